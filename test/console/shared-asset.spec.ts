@@ -208,9 +208,10 @@ describePages('The page of a shared asset', () => {
     await retires.locator('summary').click();
     await retires.getByLabel('Why').fill('Worn out');
     await retires.getByRole('button').click();
+    const phase = coordinator.locator(`li:has(a[href*="${other}"]) span`);
     await eventually(
-      () => coordinator.goto(`${server.url}/village/equipment`).then(() => coordinator.getByText('retired').count()),
-      (count) => count === 1,
+      () => coordinator.goto(`${server.url}/village/equipment`).then(() => phase.innerText()),
+      (shown) => shown === 'retired',
     );
   });
 });

@@ -1,3 +1,5 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { inspect } from 'node:util';
 import type { SpawnedServer } from './spawned-server';
 
 export interface UserError {
@@ -77,7 +79,7 @@ export class Client {
       const answer = await this.send(query, variables, about);
       const [{ extensions }] = answer.body.errors ?? [{}];
       if (extensions?.code !== 'OVERLOADED') return answer;
-      await new Promise((wait) => setTimeout(wait, extensions.retryAfter * 1_000));
+      await pause(extensions.retryAfter * 1_000);
     }
   }
 
@@ -135,20 +137,27 @@ export async function moveClock(server: SpawnedServer, to: string): Promise<void
     body: JSON.stringify({ to }),
   });
   if (answer.status === 503) {
-    await new Promise((wait) => setTimeout(wait, 1_000));
+    await pause(1_000);
     return moveClock(server, to);
   }
   if (!answer.ok) throw new Error(`The clock did not move: ${await answer.text()}`);
 }
 
-/** Asks until the answer satisfies, for a minute at most: what follows by itself takes long on a busy machine. */
+/**
+ * Asks until the answer satisfies the condition: what follows from a command can take long on a busy machine.
+ * @throws with the last answer, if it still does not after the given milliseconds
+ */
 export async function eventually<Answer>(
   ask: () => Promise<Answer>,
   satisfies: (answer: Answer) => boolean,
+  patience = 120_000,
 ): Promise<Answer> {
-  for (const end = Date.now() + 60_000; ;) {
+  for (const end = Date.now() + patience; ; await pause(30)) {
     const answer = await ask();
-    if (satisfies(answer) || Date.now() > end) return answer;
-    await new Promise((wait) => setTimeout(wait, 30));
+    if (satisfies(answer)) return answer;
+    if (Date.now() > end)
+      throw new Error(
+        `This did not come true: ${satisfies.toString()}\nThe last answer was: ${inspect(answer, { depth: 6 })}`,
+      );
   }
 }
