@@ -34,7 +34,8 @@ export class ClientThread {
   private worker!: Worker;
   /** Whether the thread accepts calls. It does not while a new one is starting. */
   private isUp = false;
-  private readonly upAgain = new ChangeSignal();
+  /** Notified when a thread has started, or has died. */
+  private readonly startEnded = new ChangeSignal();
   private readonly closing = new AbortController();
   private readonly pending = new Map<number, Pending>();
   private lastId = 0;
@@ -58,7 +59,7 @@ export class ClientThread {
     call: Name,
     ...values: Parameters<Calls[Name]>
   ): Promise<Awaited<ReturnType<Calls[Name]>>> {
-    if (!this.isUp && !this.closed) await this.upAgain.waitForChange(this.closing.signal, startTimeout);
+    if (!this.isUp && !this.closed) await this.startEnded.waitForChange(this.closing.signal, startTimeout);
     if (this.closed) throw new LogStopped('it was closed');
     if (!this.isUp) throw new CallFailed(call, `its client can't be started: ${this.lastDeath}`);
     return this.post(call, values) as Promise<Awaited<ReturnType<Calls[Name]>>>;
@@ -115,6 +116,8 @@ export class ClientThread {
   private onExit(cause: string): void {
     this.isUp = false;
     this.lastDeath = cause;
+    // Calls that waited for this thread to start fail now, with the cause.
+    this.startEnded.notify();
     for (const [id, { call }] of [...this.pending])
       this.settle(id)?.reject(new CallFailed(call, `its client died: ${cause}`));
     if (this.closed) return;
@@ -165,7 +168,7 @@ export class ClientThread {
 
   private started(): void {
     this.isUp = true;
-    this.upAgain.notify();
+    this.startEnded.notify();
     void this.beginToFollow();
   }
 
