@@ -210,6 +210,12 @@ export const ItemDisputed = defineEvent(
   { ...ofAccount, itemId: idSchema, disputeId: optional(idSchema), ...effects },
 );
 
+export const ReductionReplaced = defineEvent(
+  'ReductionReplaced',
+  'A later decision on a dispute replaced a reduction that was not in force, because its bill was voided or credited. The reduction is not repeated on a later bill.',
+  { ...ofAccount, itemId: idSchema },
+);
+
 export const accountEvents = [
   ItemEntered,
   ItemPosted,
@@ -217,6 +223,7 @@ export const accountEvents = [
   AdvancesFreed,
   ObligationLapsed,
   ItemDisputed,
+  ReductionReplaced,
 ] as const;
 
 export type AccountEvent = EventOf<typeof accountEvents>;

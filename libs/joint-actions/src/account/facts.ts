@@ -26,6 +26,7 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemRejected: restated,
   AdvancesFreed: restated,
   ItemDisputed: restated,
+  ReductionReplaced: noFacts,
   ObligationLapsed: (_before, event, account) =>
     factsAbout(account, getOrThrow(account.items, event.data.itemId), event),
 };

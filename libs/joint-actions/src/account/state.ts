@@ -52,6 +52,8 @@ export interface Item {
   readonly disputed?: string | undefined;
   /** The events that ended disputes about it. */
   readonly decidedBy?: readonly string[];
+  /** Set for a reduction that a later decision on the dispute replaced while it was not in force. */
+  readonly replaced?: true;
   /** The changes that its posting made to earlier matches. */
   readonly changed: readonly MatchChange[];
   /** The keys of its matches, in the order in which they were made. */
@@ -143,6 +145,10 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
     const decidedBy = disputed === undefined ? [...before, metadata.causationId] : before;
     return affected({ ...account, items: updateOrThrow(account.items, itemId, { disputed, decidedBy }) }, effects);
   },
+  ReductionReplaced: (account, { data: { itemId } }) => ({
+    ...account,
+    items: updateOrThrow(account.items, itemId, { replaced: true }),
+  }),
   ObligationLapsed: (account, { data: { itemId } }) => ({
     ...account,
     items: updateOrThrow(account.items, itemId, { lapsed: dueOf(account.items, getOrThrow(account.items, itemId))! }),

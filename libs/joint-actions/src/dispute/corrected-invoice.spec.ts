@@ -87,7 +87,26 @@ describe('The decision on a disputed bill', () => {
     expect(story.owes(first)).toBe(6_000_00);
   });
 
-  it('is not replaced while the invoice is voided', () => {
+  it('does not count for the corrected invoice if it was replaced while the invoice was voided', () => {
+    const { story, disputes, opened, voidsInvoice, losses } = loweredBill();
+    voidsInvoice();
+    disputes.decides(opened);
+    story.invoice([{ kind: 'GOODS', minor: 28_500_00 }]);
+    expect([story.owes(first), losses()]).toEqual([9_500_00, [0, 0]]);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it.each([900, 20_000])('does not count again if it was replaced while a credit note of %d stood', (birr) => {
+    const { story, disputes, opened, losses } = loweredBill();
+    const credits = story.purchase.invoices.keySeq().first()!;
+    const invoiceId = story.invoice([{ kind: 'GOODS', minor: birr * 100 }], 'N-1', { credits });
+    disputes.decides(opened);
+    story.does(VoidInvoice, { invoiceId, reason: 'It was another buyer’s.' }, treasurer);
+    expect([story.owes(first), losses()]).toEqual([9_500_00, [0, 0]]);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('is not replaced by another amount while the invoice is voided', () => {
     const { story, disputes, opened, voidsInvoice } = loweredBill();
     voidsInvoice();
     const proposed = disputes.proposes(opened, { amount: etb(3_000) });

@@ -1,7 +1,7 @@
 // Computes the read model of accounts from their events.
 import type { AccountEvent } from '@jointly/joint-actions';
 import { defineProjection, type Recorded } from '@jointly/projections';
-import { applyFold, documentKey, type FoldsInto } from '../documents';
+import { applyFold, documentKey, documentsUnchanged, type FoldsInto } from '../documents';
 import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts } from './items';
 import { enterIntoBooks } from './books';
 import { tables, type AccountTables } from './tables';
@@ -23,6 +23,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
     updateOpenAmounts(event, tables);
     tables.items.update(documentKey(event.association, itemId), (known) => ({ ...known, disputeId }));
   },
+  ReductionReplaced: documentsUnchanged,
   ObligationLapsed: ({ association, data, occurredAt: lapsedAt }, { items }) =>
     items.update(documentKey(association, data.itemId), (known) => ({ ...known, lapsedAt })),
 };

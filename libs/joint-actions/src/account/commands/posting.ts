@@ -11,7 +11,7 @@ import { systemCommand, type SystemCommandData } from './following';
 import { whoseIn } from './account-command';
 import { ledgerAccountSchema, type AccountEvent, type Action } from '../events';
 import { reversalOf, postingOf } from '../matching';
-import { reductionsOf, reductionsToRepeat, reductionsToRestore, replacementOf } from './reductions';
+import { canBeRepeated, reductionsOf, reductionsToRepeat, reductionsToRestore, replacementOf } from './reductions';
 import {
   isOfAction,
   openAccount,
@@ -62,7 +62,8 @@ export const PostObligation = systemCommand({
   decide: ({ now, data: given, cause }, state, { association }: AssociationLookups) => {
     const data = withReplacement(given, state);
     const amount = data.amount ?? (isPostedAlready(state, given, cause) ? undefined : restOf(state, data));
-    if (!amount || amount.minor === 0 || isPosted(state, data.itemId)) return accept();
+    if (!amount) return accept(...replacementEvents(state, given));
+    if (amount.minor === 0 || isPosted(state, data.itemId)) return accept();
     const events: AccountEvent[] = [];
     const document = data.document !== undefined && { document: data.document };
     let account = openAccount(state, { ...whoseIn(data), amount });
@@ -100,6 +101,15 @@ export const PostObligation = systemCommand({
 });
 
 const isPosted = (state: AccountState, id: string): boolean => state.status === 'OPEN' && state.items.has(id);
+
+/**
+ * A new decision on a dispute finds nothing to cancel if the earlier reduction was taken back with its bill. The account
+ * records the replacement, so that a corrected bill does not repeat that reduction.
+ */
+const replacementEvents = (state: AccountState, { undoes: itemId = '' }: Obligation): AccountEvent[] =>
+  state.status === 'OPEN' && canBeRepeated(state.items, itemId)
+    ? [{ type: 'ReductionReplaced', data: { ...state.whose, itemId } }]
+    : [];
 
 /** A decision on a dispute is in `decidedBy` once its outcome was posted. Then it is not posted again. */
 const isPostedAlready = (state: AccountState, { undoes = '' }: Obligation, cause?: Cause): boolean =>

@@ -6,6 +6,14 @@ const decisionIn = (id: string): string | undefined => /^outcome_[^_]+/.exec(id)
 
 const isReduction = ({ itemId, minor }: Item): boolean => minor < 0 && decisionIn(itemId) !== undefined;
 
+/** Whether a later decision replaced this one. If its reduction was in force then, an item cancelled it. */
+const isReplacedDecision = (items: Items, decision: string): boolean =>
+  items.get(decision)?.replaced === true || items.has(`${decision}_back`);
+
+/** Whether the item is the reduction of a decision that was not replaced, so that a later bill could repeat it. */
+export const canBeRepeated = (items: Items, id: string): boolean =>
+  decisionIn(id) === id && items.has(id) && !isReplacedDecision(items, id);
+
 /** The reductions of a bill that are in force. */
 export const reductionsOf = (items: Items, bill: string): Iterable<string> =>
   items.filter((item) => isReduction(item) && item.undoes === bill && item.left > 0).keys();
@@ -18,11 +26,10 @@ export const reductionsOf = (items: Items, bill: string): Iterable<string> =>
 export const reductionsToRepeat = (items: Items, amount: number, isReplaced: (bill: Item) => boolean) =>
   [...items.filter(isReduction).values()].flatMap(({ itemId: decision, undoes = '', minor, left }) => {
     const bill = items.get(undoes);
-    const isFirst = decisionIn(decision) === decision;
     // A bill can also be zero because of the reduction, which is then still in force.
     const isTakenBack = left === 0 && bill?.left === 0;
-    if (!isFirst || !isTakenBack || !isReplaced(bill)) return [];
-    // The reduction is on another bill already, or a later decision has cancelled it.
+    if (!canBeRepeated(items, decision) || !isTakenBack || !isReplaced(bill)) return [];
+    // The reduction is on another bill already.
     if (items.some(({ itemId, left }) => itemId.startsWith(`${decision}_`) && left > 0)) return [];
     const most = Math.min(-minor, amount - (bill.minor + minor));
     return most > 0 ? [{ itemId: `${decision}_${items.size}`, most }] : [];
@@ -36,7 +43,8 @@ export function reductionsToRestore(items: Items, amount: number, note: string) 
   const { undoes = '', left = 0 } = items.get(note) ?? {};
   const decision = decisionIn(undoes);
   const most = Math.min(left, amount);
-  return decision !== undefined && most > 0 ? [{ itemId: `${decision}_${items.size}`, most }] : [];
+  const isRestored = decision !== undefined && canBeRepeated(items, decision) && most > 0;
+  return isRestored ? [{ itemId: `${decision}_${items.size}`, most }] : [];
 }
 
 /** The bill or reduction that took the place of this one, so that a later decision changes what is owed now. */
