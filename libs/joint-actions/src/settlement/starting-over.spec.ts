@@ -1,19 +1,25 @@
 import { systemActor } from '@jointly/kernel';
 import { PostObligation } from '../account';
+import { RecordInvoice } from '../bulk-purchase';
 import { ChangeRules } from '../parties/association/commands';
-import { ExcuseBooking, ReleaseBooking, RequestBooking, RetireAsset } from '../shared-asset/commands';
+import { EndMembership } from '../parties/enterprise/commands';
+import { ChangeAccessRules, ExcuseBooking, ReleaseBooking, RetireAsset } from '../shared-asset/commands';
 import {
   AssetStory,
   coordinator,
   custodian,
   delegateOf,
   Disputes,
+  easyRules,
   etb,
+  idIn,
   memberId,
   monday,
+  paper,
   PurchaseStory,
   supplierId,
   tomorrow,
+  treasurer,
   type Story,
 } from '../testing';
 
@@ -23,6 +29,15 @@ const first = memberId(1);
 function addedBy(story: Story): string[] {
   story.world.now = tomorrow(24 * 10);
   return story.world.startOver().map(({ type }) => type);
+}
+
+/** The second enterprise moves up from the waitlist, and a quarter of an hour passes. */
+function movedUp(story: AssetStory): AssetStory {
+  const taken = story.book(1, monday('10:00'), monday('12:00'));
+  story.waits(2, monday('10:00'), monday('12:00'));
+  story.does(ReleaseBooking, { enterpriseId: first, bookingId: taken }, delegateOf(first));
+  expect(story.types()).toContain('BookingPromoted');
+  return story.wait(0.25);
 }
 
 describe('Processes that start over', () => {
@@ -37,6 +52,25 @@ describe('Processes that start over', () => {
     expect(story.account(supplierId)).toBe(account);
   });
 
+  it('add nothing for an advance that was paid after the asset was bought, and bounced before it was retired', () => {
+    const story = new AssetStory({ until: 'REGISTERED' });
+    story.saves(900_000_00);
+    story.acquire({ price: etb(600_000), salvage: etb(60_000), supplierId }).wait(24);
+    const paid = story.pay(supplierId, 50_000_00, { advanceFor: { kind: 'sharedAsset', id: story.id } });
+    story.reverse(supplierId, idIn(paid, 'itemId'));
+    story.does(RetireAsset, { reason: 'The press broke.' }, coordinator);
+    expect(addedBy(story)).toEqual([]);
+  });
+
+  it('leave a purchase closed while a late invoice awaits approval', () => {
+    const story = new PurchaseStory().charge();
+    for (const id of [...story.members, supplierId]) story.pay(id, Math.abs(story.owes(id)));
+    const lines = [{ kind: 'GOODS' as const, amount: etb(5_000) }];
+    const { events } = story.does(RecordInvoice, { supplierId, number: 'L-1', lines, evidence: paper }, treasurer);
+    expect([events[0]!.data, story.purchase.status]).toMatchObject([{ awaitsApproval: true }, 'CLOSED']);
+    expect(addedBy(story)).toEqual([]);
+  });
+
   it('leave a purchase alone for which other rules would hold today', () => {
     const story = new PurchaseStory().order(undefined, ['90']).deliver('600');
     story.invoice([{ kind: 'GOODS', minor: 54_600_00 }]);
@@ -46,15 +80,22 @@ describe('Processes that start over', () => {
   });
 
   it('pass an asset that was retired after a booking moved up from the waitlist', () => {
-    const story = new AssetStory();
-    const taken = story.book(1, monday('10:00'), monday('12:00'));
-    const slot = { start: monday('10:00'), end: monday('12:00') };
-    const second = memberId(2);
-    story.does(RequestBooking, { ...slot, enterpriseId: second, orWait: true }, delegateOf(second));
-    story.does(ReleaseBooking, { enterpriseId: first, bookingId: taken }, delegateOf(first));
-    expect(story.types()).toContain('BookingPromoted');
+    const story = movedUp(new AssetStory());
     story.does(RetireAsset, { reason: 'The press broke.' }, coordinator);
     expect(addedBy(story)).toEqual([]);
+  });
+
+  it('keep a time held for an enterprise that left after it moved up from the waitlist', () => {
+    const story = movedUp(new AssetStory());
+    story.does(EndMembership, { enterpriseId: memberId(2), reason: 'Moved away.' }, coordinator);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('keep a time held for a non-member if the rules have excluded non-members since', () => {
+    const story = new AssetStory({ members: 1, rules: { nonMembers: true } });
+    story.admit(memberId(2));
+    movedUp(story).does(ChangeAccessRules, { rules: easyRules, rulesVersion: 1 }, coordinator);
+    expect(story.world.startOver()).toEqual([]);
   });
 
   it('let a fee be waived, whatever becomes of a dispute about it', () => {

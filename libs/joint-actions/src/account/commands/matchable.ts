@@ -5,17 +5,24 @@ import { requireExisting } from '../../existing';
 import { idSchema, instantSchema } from '../../schemas';
 import { disputeIdOf, disputeStream, sharingOutStream } from '../../streams';
 import type { SharingOutState } from '../../sharing-out/state';
+import type { Action } from '../events';
 import { disputeEffectsOf, settlementEffectsOf } from '../matching';
-import { isOfAction, type Item } from '../state';
+import { isOfAction, type Item, type OpenAccount } from '../state';
+import { netReceived } from '../takings';
 import { systemCommand } from './following';
 
 /** The pool is the surplus of the joint action. Its state also says whether the joint action is over. */
 type PoolLookups = { readonly pool: StreamState<SharingOutState> };
 
-/** An advance that was posted after the causing event stays bound until the joint action is over. */
-const canBeFreed = ({ boundAt }: Item, { pool }: PoolLookups, cause?: Cause): boolean =>
-  boundAt !== undefined &&
-  (!cause || boundAt <= cause.recordedAt || (pool.state.status === 'OPEN' && pool.state.isOver === true));
+/**
+ * An advance that was posted after the causing event stays bound until the joint action is over. It is then released
+ * only if something is left of the party's advances, as in `ReleaseAdvances`.
+ */
+function hasAdvancesToFree(account: OpenAccount, action: Action, { pool }: PoolLookups, cause?: Cause): boolean {
+  const wasBound = ({ boundAt }: Item): boolean => boundAt !== undefined && (!cause || boundAt <= cause.recordedAt);
+  if (account.items.some((item) => isOfAction(item, action) && wasBound(item))) return true;
+  return pool.state.status === 'OPEN' && pool.state.isOver === true && netReceived(account, action, 'advance') !== 0;
+}
 
 export const FreeAdvances = systemCommand({
   type: 'FreeAdvances',
@@ -24,11 +31,8 @@ export const FreeAdvances = systemCommand({
   fields: { dueAt: optional(instantSchema) },
   lookups: ({ association, data }) => ({ pool: sharingOutStream(association, data.action.id) }),
   decide: ({ now, cause, data: { action, dueAt = now } }, state, known: PoolLookups) => {
-    const isBound =
-      state.status === 'OPEN' && state.items.some((item) => isOfAction(item, action) && canBeFreed(item, known, cause));
-    if (!isBound) return accept();
-    const account = requireExisting(state);
-    const data = { ...account.whose, action, ...settlementEffectsOf(account, action, now, dueAt) };
+    if (state.status !== 'OPEN' || !hasAdvancesToFree(state, action, known, cause)) return accept();
+    const data = { ...state.whose, action, ...settlementEffectsOf(state, action, now, dueAt) };
     return accept({ type: 'AdvancesFreed', data });
   },
 });

@@ -18,11 +18,12 @@ export const ContinuePurchase = purchaseCommand({
     'The system takes the next step by itself: it records the next members’ parts of a decision, shares invoices that need no approval, returns money that members paid before the order and need not pay, or closes or reopens the purchase.',
   allowed: [systemOnly],
   allowedWhenClosed: true,
-  decide: ({ id, now }, purchase, { association }: AssociationLookups) => {
+  decide: ({ id, now }, present, { association }: AssociationLookups) => {
     // A decision about many members is recorded in several appends. `sharing` is set until the last of them.
-    if (purchase.sharing) return accept(...nextMemberEvents(purchase, purchase.sharing));
+    if (present.sharing) return accept(...nextMemberEvents(present, present.sharing));
     // This command may be sent again long after the event that caused it, and has to decide the same. So it uses the
-    // association's rules from the time of that event.
+    // association's rules and the invoices from the time of that event.
+    const purchase = { ...present, invoices: present.invoices.deleteAll(present.newerInvoices) };
     const rules = rulesAt(requireExisting(association.state), purchase.movedAt);
     const invoiceIds = automaticallySharedInvoices(purchase, rules);
     if (invoiceIds.length === 0)
@@ -30,7 +31,8 @@ export const ContinuePurchase = purchaseCommand({
         // Asks another person about invoices that charge for more than was accepted.
         ...invoiceQuestionEvents(purchase, rules),
         ...restReturnEvents(purchase, id),
-        ...closingEvents(purchase),
+        // A newer invoice keeps an open purchase open, and reopens a closed one only once it is approved.
+        ...closingEvents(present.status === 'CLOSED' ? purchase : present),
       );
     return accept(...costAllocationEvents(purchase, invoiceIds, { allocationId: newAllocationId(id), now, ...rules }));
   },

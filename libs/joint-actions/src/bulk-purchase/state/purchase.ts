@@ -179,6 +179,8 @@ export interface Purchase extends Accepted {
    * this time.
    */
   readonly movedAt: Instant;
+  /** The invoices that were recorded since that event. They await approval, and `ContinuePurchase` ignores them. */
+  readonly newerInvoices: readonly string[];
   readonly purchaseId: string;
   readonly clusterId: string;
   readonly openedAt: Instant;

@@ -164,6 +164,8 @@ export interface RegisteredEnterprise {
   readonly clusterId: string;
   /** A FORMER member can be admitted again. */
   readonly membership: 'NONE' | 'MEMBER' | 'FORMER';
+  /** When the last end of its membership, or its erasure, was recorded. */
+  readonly leftAt?: Instant;
   /**
    * Mandates by id, including those that ended or were withdrawn, since a former delegate still has a personal interest
    * in the enterprise's matters.
@@ -187,7 +189,7 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
     }),
   },
   MemberAdmitted: (enterprise) => ({ ...enterprise, membership: 'MEMBER' }),
-  MembershipEnded: (enterprise) => ({ ...enterprise, membership: 'FORMER' }),
+  MembershipEnded: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, membership: 'FORMER', leftAt }),
   DelegateAppointed: (enterprise, { data, metadata }) => {
     const { enterpriseId: _, consent, ...mandate } = data;
     const unconfirmed = consent.how === 'RECORDED_ON_BEHALF' && { awaits: metadata.actor };
@@ -202,7 +204,7 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
   MandateEnded: (enterprise, { data, occurredAt }) =>
     withMandate(enterprise, { ...getOrThrow(enterprise.mandates, data.mandateId), endedAt: occurredAt }),
   EntryCorrected: unchanged,
-  EntryErased: (enterprise) => ({ ...enterprise, status: 'ERASED' }),
+  EntryErased: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, status: 'ERASED', leftAt }),
 });
 
 const withMandate = (enterprise: RegisteredEnterprise, mandate: Mandate): RegisteredEnterprise => ({

@@ -169,6 +169,8 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   /** Its price, while another person still has to approve it. */
   readonly recorded?: Omit<RecordedSharedAssetEvent<'AssetAcquired'>['data'], 'evidence'> & { readonly by: PersonId };
   readonly commissionedAt?: Instant;
+  /** The revision of the event that last changed the access rules. */
+  readonly rulesRevision?: number;
   /** In the order of `startsAt`. Old tariffs that no bill can need are removed, except the current one. */
   readonly tariffs: List<Tariff>;
   /** All occupied times: bookings, maintenance, downtime and runs. */

@@ -7,7 +7,7 @@ import type { SharedAssetState } from './asset';
  * So a new field needs only a new version here. The state contains no personal data, sealed or not.
  */
 export const snapshot: SnapshotForm<SharedAssetState> = {
-  version: 17,
+  version: 18,
   toJson: plain,
   fromJson: (json) => restored(json) as SharedAssetState,
 };

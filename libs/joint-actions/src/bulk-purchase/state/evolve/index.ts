@@ -15,10 +15,7 @@ import { settlementFolds } from './settlement';
 
 export const evolveBulkPurchase = withUnconfirmedCommands(
   (state: BulkPurchaseState, event: RecordedEvent<BulkPurchaseEvent>): Purchase => {
-    const before = withDelegate(folded(state, event), event);
-    // `ContinuePurchase` uses the association's rules at the time `movedAt`. So it decides the same if it is sent
-    // again.
-    const purchase = isContinuedAfter(event) ? { ...before, movedAt: event.recordedAt } : before;
+    const purchase = withContinuation(withDelegate(folded(state, event), event), event);
     return eventsThatChangeThePool.has(event.type)
       ? { ...purchase, progress: withChangedPart(purchase.progress, event) }
       : purchase;
@@ -46,9 +43,15 @@ const continuingEvents = new Set<BulkPurchaseEvent['type']>([
   'CostsAllocated',
 ]);
 
-/** Whether `settlementProcess` sends `ContinuePurchase` after the event. */
-const isContinuedAfter = ({ type, data }: RecordedEvent<BulkPurchaseEvent>): boolean =>
-  continuingEvents.has(type) && !(type === 'InvoiceRecorded' && data.awaitsApproval);
+/**
+ * Notes the last event after which `settlementProcess` sends `ContinuePurchase`, and the invoices since. That command
+ * needs both to decide the same if it is sent again.
+ */
+function withContinuation(purchase: Purchase, { type, data, recordedAt }: RecordedEvent<BulkPurchaseEvent>): Purchase {
+  if (type === 'InvoiceRecorded' && data.awaitsApproval)
+    return { ...purchase, newerInvoices: [...purchase.newerInvoices, data.invoiceId] };
+  return continuingEvents.has(type) ? { ...purchase, movedAt: recordedAt, newerInvoices: [] } : purchase;
+}
 
 /** How each event type changes a purchase. */
 const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
@@ -75,6 +78,7 @@ function opened({ data, occurredAt, recordedAt, eventId }: RecordedBulkPurchaseE
     openedAt: occurredAt,
     openedIn: eventId,
     movedAt: recordedAt,
+    newerInvoices: [],
     status: 'UNDERWAY',
     invitations: Map(),
     demands: Map(),

@@ -11,7 +11,12 @@ import type { Asset, Reading, SharedAssetState, Tariff } from '../asset';
 export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>> = {
   // `creates` marks the only event that needs no existing asset.
   AssetRegistered: { creates: registered },
-  AccessRulesChanged: (asset, { data: { rules, rulesVersion } }) => ({ ...asset, rules, rulesVersion }),
+  AccessRulesChanged: (asset, { data: { rules, rulesVersion }, revision }) => ({
+    ...asset,
+    rules,
+    rulesVersion,
+    rulesRevision: revision,
+  }),
   CustodiansNamed: (asset, { data }) => ({ ...asset, custodians: Set(data.custodians) }),
   // `recorded` waits for another person's approval, which leads to `AssetAcquired`.
   AcquisitionRecorded: (asset, { data: { evidence: _, ...acquired }, metadata: { actor: by } }) => ({
