@@ -62,6 +62,12 @@ describe('An installation that is restored from a backup', () => {
     const { code, out } = await jointly(['store', 'restore', backup, '--replace']);
     expect(code).toBe(0);
     expect(out).toMatch(/The log that was there is kept as .*log\.before-\d+\.db\./);
+    expect(out).not.toContain('has no keys/');
+  });
+
+  it('is restored into a new directory, which still needs the copies of the keys', async () => {
+    const { code, out } = await run(join(backups, 'new'), ['store', 'restore', backup]);
+    expect([code, out]).toEqual([0, expect.stringContaining('has no keys/. Put your copies of keys/, auth/')]);
   });
 
   it('does not start with read models of before, and starts when they are rebuilt', async () => {

@@ -106,7 +106,7 @@ export class LogOnNetworkDisk extends NamedError {
 export class ClockMismatch extends NamedError {
   constructor(path: string, found: string, wanted: string) {
     super(
-      `The log ${path} keeps ${found} time and can't be opened with a ${wanted} clock. Choose another log, or its clock.`,
+      `The log ${path} keeps ${found} time and can't be opened with a ${wanted} clock. Set JOINTLY_CLOCK=${found}, or choose another log.`,
     );
   }
 }

@@ -19,7 +19,7 @@ export class InvalidEvent extends NamedError {
 export class UnknownEvent extends NamedError {
   constructor(type: string, version: number) {
     super(
-      `The log holds ${type} version ${version}, which this build does not know. Run the build that wrote it, or a newer one.`,
+      `The log holds ${type} version ${version}, which this build does not know. A newer version wrote it, or a development version before the first release. Run the version that wrote it.`,
     );
   }
 }

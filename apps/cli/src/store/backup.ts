@@ -80,6 +80,8 @@ export async function restore(from: string, options: Options & { readonly replac
   mentionBucket(options.dataDir);
   console.log(`${directory} has the log of ${from}: ${inWords(summary)}.`);
   if (summary.setAside) console.log(`The log that was there is kept as ${summary.setAside}.`);
+  if (!existsSync(resolve(options.dataDir, 'keys')))
+    console.log(`${options.dataDir} has no keys/. Put your copies of keys/, auth/ and evidence/ there first.`);
   console.log(afterRestore);
 }
 
