@@ -86,6 +86,15 @@ describe('a consortium', () => {
     expect(bankRows).toEqual([{ certainty: 'UNKNOWN' }]);
   });
 
+  it('lists a transfer in its book beside the items of its parties', async () => {
+    const [chair, , keeper] = village.members;
+    const transfer = { book: consortiumId, from: 'BANK', to: 'CASH', amount: birr(100), reason: 'Petty cash.' };
+    await keeper!.by.does('decide', verdict(await chair!.by.does('enterTransfer', transfer, proposals)));
+    const items = 'query ($book: ID) { accountItems(first: 100, book: $book) { nodes { kind party { id } } } }';
+    const { nodes } = (await keeper!.by.ask(items, { book: consortiumId })).accountItems;
+    expect(nodes).toContainEqual(expect.objectContaining({ kind: 'TRANSFER' }));
+  });
+
   it('has its own officers asked where somebody disputes its figures, and not the association’s', async () => {
     const [chair, leaver] = village.members;
     const { enterpriseId, by } = leaver!;

@@ -1,30 +1,16 @@
 import { spawn, type ChildProcess } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { createInterface } from 'node:readline';
-import { backUpLog, restoreLog } from '@jointly/event-store';
 import { figuresOfAll } from '../released/totals';
+import { caughtUp } from './caught-up';
 import { jointly } from './command-line';
-import { freshDirectory } from './spawned-server';
-import { startOver } from './starting-over';
+import { ended, firstLine, type Ready } from './demo-process';
+import { figuresAt } from './figures';
+import { freshDirectory, SpawnedServer } from './spawned-server';
+import { eventsAfter, restoredCopy } from './starting-over';
 
 const root = resolve(__dirname, '../..');
 const examples = join(root, 'docs/examples');
-
-/** What `npm run demo -- --json` prints once it is ready. */
-interface Ready {
-  readonly url: string;
-  readonly dataDirectory: string;
-  readonly association: string;
-  /** By association. */
-  readonly members: Readonly<Record<string, readonly string[]>>;
-  readonly assets: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  readonly purchases: { readonly settled: readonly string[]; readonly failed: string; readonly underway: string };
-  readonly tokens: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  readonly query: string;
-  /** For the examples, as one who has asked for seed in the purchase underway and has not committed yet. */
-  readonly variables: Readonly<Record<'settledId' | 'underwayId' | 'enterpriseId' | 'assetId', string>>;
-}
 
 interface Answer {
   readonly data?: Record<string, any>; // eslint-disable-line @typescript-eslint/no-explicit-any -- whatever was asked for
@@ -86,13 +72,19 @@ describe('The demonstration', () => {
     expect(await ask(query!, coordinator())).toEqual(JSON.parse(answer!));
   });
 
-  it('keeps its books when it is restored from a backup', async () => {
-    const data = ready.dataDirectory;
-    const [backup, restored] = [join(directory, 'backup'), join(directory, 'restored')];
-    await backUpLog({ directory: join(data, 'log'), to: backup });
-    await restoreLog({ backup, directory: join(restored, 'log') });
-    cpSync(join(data, 'keys'), join(restored, 'keys'), { recursive: true });
-    expect(await startOver(restored)).toEqual([]);
+  it('keeps its events, books, phases and indicators when it is restored from a backup', async () => {
+    await caughtUp(ready);
+    const restored = await restoredCopy(ready.dataDirectory, join(directory, 'restored'));
+    const events = await eventsAfter(restored);
+    const server = await SpawnedServer.here(restored, { JOINTLY_CLOCK_START: events.at(-1)!.recordedAt });
+    expect((await caughtUp(server)).processes.filter(({ state }) => state !== 'running')).toEqual([]);
+    const added = (await eventsAfter(restored)).slice(events.length);
+    expect(added.filter(({ type }) => type !== 'LogRestored')).toEqual([]);
+    for (const association of Object.keys(ready.members))
+      expect(await figuresAt(server.url, ready.tokens[association]!)).toEqual(
+        await figuresAt(ready.url, ready.tokens[association]!),
+      );
+    await server.stop();
   });
 
   it('has three purchases closed, one failed below its threshold, one in the middle of its commitments', async () => {
@@ -285,14 +277,3 @@ describe('The demonstration', () => {
     }
   });
 });
-
-function firstLine({ stdout }: ChildProcess): Promise<[string]> {
-  return new Promise((resolve) => createInterface({ input: stdout! }).once('line', (line) => resolve([line])));
-}
-
-/** Rejects when the process ends: before it is ready, that is what a test wants to hear. */
-function ended(child: ChildProcess): Promise<never> {
-  return new Promise((_, reject) =>
-    child.once('exit', (code) => reject(new Error(`The demonstration ended with ${code}.`))),
-  );
-}

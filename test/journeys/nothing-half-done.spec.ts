@@ -46,6 +46,7 @@ describe('A mutation of several steps that is refused at one of them leaves noth
     });
     expect(await operator.isRefused('createAssociation', founding('XXX', 'first'))).toBe('UNKNOWN_CURRENCY');
     // Had they been entered, their logins would be taken.
-    await operator.does('createAssociation', founding('ETB', 'second'));
+    const founded = await operator.does('createAssociation', founding('ETB', 'second'), 'proposals { id }');
+    expect(founded['proposals']).toEqual([]);
   });
 });

@@ -1,11 +1,12 @@
-import { existsSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
+  backUpLog,
   CommandExecutor,
   openSqliteEventStore,
   openSqliteFeed,
+  restoreLog,
   upToHead,
-  type EventFeed,
   type Position,
   type SequencedEvent,
 } from '@jointly/event-store';
@@ -15,45 +16,51 @@ import { Consequences, ControlledClock, ProcessDatabase, startProcesses } from '
 import { aggregates, registry } from '../../apps/api/src/embedded/catalogue';
 
 /**
- * Lets all processes of a stopped server read its log from the beginning, as they do after a restore and without
- * `processes.db`. Whatever is shown is folded from the log: where no event is added, books, phases and indicators stay.
- * @returns what they add, and what they can't do
+ * Restores a backup of a stopped server, and lets all processes read its log from the beginning, since a backup has no
+ * `processes.db`. Whatever is shown is folded from the log: if no event is added, books, phases and indicators stay.
+ * @returns the errors of parked processes, and the events that were added
  */
 export async function startOver(directory: string): Promise<readonly string[]> {
-  const log = join(directory, 'log');
-  const keys = openKeys(join(directory, 'keys'));
-  const store = await openSqliteEventStore({ directory: log });
-  const feed = openSqliteFeed(log);
-  const [last] = await eventsAfter(feed, (await store.head()) - 1n);
-  const clock = new ControlledClock(last!.recordedAt);
-  const sealer = createSealer(keys.store, keys.secrets, () => undefined);
-  const executor = new CommandExecutor({ store, registry, aggregates, sealer, clock });
-  const { processes } = new Consequences(allProcesses, (request) => executor.execute(request), feed);
-
-  /** @returns what is parked in the end */
-  const run = async (name: string): Promise<string[]> => {
-    const database = new ProcessDatabase(join(directory, name));
-    const running = await startProcesses({ feed, registry, database, processes, onFault: () => undefined });
-    await running.settled();
-    const parked = running.status().flatMap(({ error }) => error ?? []);
-    await running.stop();
-    database.close();
-    return parked;
-  };
-
-  // The server may have been stopped before all was done that follows from the last events.
-  const before = existsSync(join(directory, 'processes.db')) ? await run('processes.db') : [];
-  const head = await store.head();
-  const parked = (await run('processes-anew.db')).filter((error) => !before.includes(error));
-  const added = (await eventsAfter(feed, head)).map(({ type, stream }) => `${type} in ${stream}`);
-  await feed.close();
-  await store.close();
-  keys.store.close();
-  return [...parked, ...added];
+  // The server may have been stopped before everything was done that follows from the last events.
+  if (existsSync(join(directory, 'processes.db'))) await runProcesses(directory);
+  return runProcesses(await restoredCopy(directory, join(directory, 'restored')));
 }
 
-async function eventsAfter(feed: EventFeed, position: Position): Promise<readonly SequencedEvent[]> {
+/** Makes a data directory from a backup of another one, with copies of its keys. @returns the new directory */
+export async function restoredCopy(directory: string, restored: string): Promise<string> {
+  const backup = join(restored, 'backup');
+  await backUpLog({ directory: join(directory, 'log'), to: backup });
+  await restoreLog({ backup, directory: join(restored, 'log') });
+  for (const name of ['keys', 'auth'])
+    if (existsSync(join(directory, name))) cpSync(join(directory, name), join(restored, name), { recursive: true });
+  return restored;
+}
+
+/** Runs the processes to the end of the log. @returns the errors of parked ones, and the events that were added */
+async function runProcesses(directory: string): Promise<readonly string[]> {
+  const keys = openKeys(join(directory, 'keys'));
+  const store = await openSqliteEventStore({ directory: join(directory, 'log') });
+  const feed = openSqliteFeed(join(directory, 'log'));
+  const head = await store.head();
+  const [last] = await eventsAfter(directory, head - 1n);
+  const sealer = createSealer(keys.store, keys.secrets, () => undefined);
+  const clock = new ControlledClock(last!.recordedAt);
+  const executor = new CommandExecutor({ store, registry, aggregates, sealer, clock });
+  const { processes } = new Consequences(allProcesses, (request) => executor.execute(request), feed);
+  const database = new ProcessDatabase(join(directory, 'processes.db'));
+  const running = await startProcesses({ feed, registry, database, processes, onFault: () => undefined });
+  await running.settled();
+  const parked = running.status().flatMap(({ error }) => error ?? []);
+  await running.stop();
+  for (const opened of [database, feed, store, keys.store]) await opened.close();
+  return [...parked, ...(await eventsAfter(directory, head)).map(({ type, stream }) => `${type} in ${stream}`)];
+}
+
+/** The events of a data directory's log after a position; by default, all of them. */
+export async function eventsAfter(directory: string, position: Position = 0n): Promise<readonly SequencedEvent[]> {
+  const feed = openSqliteFeed(join(directory, 'log'));
   const events: SequencedEvent[] = [];
   for await (const batch of upToHead(feed, position)) events.push(...batch.events);
+  await feed.close();
   return events;
 }

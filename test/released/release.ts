@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { buildSchema, type GraphQLSchema } from 'graphql';
-import { eventually } from '../journeys/client';
+import { caughtUp, type Health } from '../journeys/caught-up';
+import { Client } from '../journeys/client';
 import { freshDirectory, SpawnedServer } from '../journeys/spawned-server';
 
 const unpacked = (file: string): Buffer => brotliDecompressSync(readFileSync(join(__dirname, file)));
@@ -18,21 +19,29 @@ export function releasedData(): string {
   return directory;
 }
 
-interface Health {
-  readonly ready: boolean;
-  readonly projections: readonly { readonly lag: number }[];
-  readonly processes: readonly { readonly name: string; readonly lag: number; readonly state: string }[];
+/** Starts a server on that data, and waits until it has read its whole log. */
+export async function releasedServer(directory = releasedData()): Promise<{ server: SpawnedServer; health: Health }> {
+  const settings = { JOINTLY_CLOCK_START: '2026-01-28T06:00:00.000Z', JOINTLY_WORK_PER_PERSON: '1000000' };
+  const server = await SpawnedServer.here(directory, settings);
+  return { server, health: await caughtUp(server) };
 }
 
-/** A server on that data that has read all of its log. */
-export async function releasedServer(): Promise<{ server: SpawnedServer; health: Health }> {
-  const settings = { JOINTLY_CLOCK_START: '2026-01-28T06:00:00.000Z', JOINTLY_WORK_PER_PERSON: '1000000' };
-  const server = await SpawnedServer.here(releasedData(), settings);
-  const health = await eventually(
-    async () => (await (await fetch(`${server.url}/health/ready`)).json()) as Health,
-    ({ ready, projections, processes }) => ready && [...projections, ...processes].every(({ lag }) => lag === 0),
-  );
-  return { server, health };
+interface Question {
+  readonly name: string;
+  readonly as: string;
+  readonly association: string;
+  readonly query: string;
+  readonly answer: object;
+}
+
+/** Questions about that data, with the answers of commit 8a6b21a3. */
+export const questions = JSON.parse(readFileSync(join(__dirname, 'answers.json'), 'utf8')) as Question[];
+
+/** Where a server's answer differs from the released one. */
+export async function differencesAt(server: SpawnedServer, question: Question): Promise<string[]> {
+  const client = await Client.of(server, question.as, question.association);
+  const { body } = await client.inTurn(question.query);
+  return differences(`answer ${question.name}`, question.answer, body);
 }
 
 interface Corrected {
@@ -56,7 +65,7 @@ export const isCorrected = (at: string, now: unknown): boolean =>
   });
 
 /** Where an answer lacks what the released one had, or says something else. New fields are no difference. */
-export function differences(at: string, was: unknown, is: unknown): string[] {
+function differences(at: string, was: unknown, is: unknown): string[] {
   const [before, now] = [was, is] as Readonly<Record<string, unknown>>[];
   if (was === null || typeof was !== 'object')
     return was === is || isCorrected(at, is) ? [] : [`${at} was ${JSON.stringify(was)} and is ${JSON.stringify(is)}`];

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { buildSchema, findBreakingChanges, type GraphQLSchema } from 'graphql';
 import { openSqliteEventStore } from '@jointly/event-store';
-import { Client } from '../journeys/client';
 import { jointly } from '../journeys/command-line';
 import { freshDirectory, type SpawnedServer } from '../journeys/spawned-server';
+import { eventsAfter } from '../journeys/starting-over';
 import { failuresIn } from './failures';
-import { differences, isCorrected, releasedSchema, releasedServer } from './release';
+import { differencesAt, isCorrected, questions, releasedData, releasedSchema, releasedServer } from './release';
 
 const root = join(__dirname, '../..');
 const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
@@ -48,18 +48,8 @@ describe('The data of commit 8a6b21a3', () => {
     expect(fresh.format === released.format ? fresh : released).toEqual(released);
   });
 
-  const asks = JSON.parse(readFileSync(join(__dirname, 'answers.json'), 'utf8')) as {
-    readonly name: string;
-    readonly as: string;
-    readonly association: string;
-    readonly query: string;
-    readonly answer: object;
-  }[];
-
-  it.each(asks.map((one) => [one.name, one] as const))('gives the same answer: %s', async (name, ask) => {
-    const client = await Client.of(server, ask.as, ask.association);
-    const { body } = await client.send(ask.query);
-    expect(differences(`answer ${name}`, ask.answer, body)).toEqual([]);
+  it.each(questions)('gives the same answer: $name', async (question) => {
+    expect(await differencesAt(server, question)).toEqual([]);
   });
 
   it('holds when an auditor verifies it, by the rules of its time', async () => {
@@ -72,6 +62,19 @@ describe('The data of commit 8a6b21a3', () => {
     for (const association of ['reop', 'atuntaqui', 'adiyaman', 'bosawas', 'pressers', 'samara', 'medina'])
       failures.push(...(await failuresIn(server, association, schema)));
     expect(failures).toEqual([]);
+  });
+});
+
+describe('The data of commit 8a6b21a3 without processes.db', () => {
+  it('gets no new event, parks no process, and gives the same answers', async () => {
+    const directory = releasedData();
+    rmSync(join(directory, 'processes.db'));
+    const { length } = await eventsAfter(directory);
+    const { server, health } = await releasedServer(directory);
+    expect(health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
+    expect((await eventsAfter(directory)).slice(length)).toEqual([]);
+    for (const question of questions) expect(await differencesAt(server, question)).toEqual([]);
+    await server.stop();
   });
 });
 
