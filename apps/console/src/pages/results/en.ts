@@ -8,4 +8,20 @@ export const results = {
   saving: 'Saved',
   open: 'Not paid yet',
   all: 'All',
+  currency: 'Currency',
+  basis: 'Comparison',
+  bases: {
+    STANDALONE: 'Compared with the price alone',
+    LAST_PAID: 'Compared with the last price paid',
+    WEIGHTED_AVG: 'Compared with the average price paid in a year',
+    HIRE_RATE: 'Compared with hiring elsewhere',
+    GATE_PRICE: 'Compared with what traders pay at the gate',
+  },
+  apart: 'Each comparison and each currency has its own total.',
+  sale: {
+    saved: 'Gained by selling together',
+    alone: 'Income alone',
+    together: 'Income together',
+    saving: 'Extra income',
+  },
 };

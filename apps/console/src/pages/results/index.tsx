@@ -1,26 +1,13 @@
+import { gatePrice, groupBy } from '@jointly/kernel';
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { PageHeader } from '../../frame';
 import type { Page } from '../../page';
 import type { Money } from '../../texts/formatter';
 import { keepsBooks, type MemberVisit } from '../../visit';
-import { openItems } from '../account/owed';
+import { openItems, plus } from '../account/owed';
 import { provenSaving, stageFields } from '../gain';
 import { BigAmount } from '../amount';
-
-const totalDocument = graphql(
-  `
-    query Results {
-      savings {
-        class
-        realised {
-          ...StageFields
-        }
-      }
-    }
-  `,
-  [stageFields],
-);
 
 const actionsDocument = graphql(
   `
@@ -35,6 +22,7 @@ const actionsDocument = graphql(
           id
           title
           savings {
+            basis
             class
             realised {
               ...StageFields
@@ -62,73 +50,96 @@ const sumOf = (amounts: readonly string[]): number =>
 /** The class of a column. On a phone, only the last two are shown: the saving and the open amount. */
 const figureClass = (place: number): string => (place < 2 ? 'r laptop' : 'r');
 
-/** What joint actions saved, and what members still owe for them: in total and for each action. */
+/**
+ * What joint actions saved, and what members still owe for them. Hard savings are shown, with a total for each basis and
+ * currency.
+ */
 export const results: Page = async (visit) => {
   const { texts, linkTo } = visit;
   if (!keepsBooks(visit)) return undefined;
   const words = texts.results;
-  const [{ savings }, actions, items] = await Promise.all([
-    visit.query(totalDocument, {}),
+  const [actions, items] = await Promise.all([
     allOf(async (after) => (await visit.query(actionsDocument, { after })).jointActions),
     openItems(visit),
   ]);
   const owedItems = items.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-  const total = provenSaving(savings)?.realised;
-  const rows = actions.flatMap(({ __typename, id, title, savings }) => {
-    const realised = provenSaving(savings)?.realised;
-    const openAmount = sumOf(owedItems.filter(({ action }) => action?.id === id).map((item) => item.open.amount));
-    return realised ? [{ id, title, folder: folders[__typename] ?? 'purchases', open: openAmount, ...realised }] : [];
+  const rows = actions.flatMap(({ __typename, id, title, savings }): Row[] => {
+    const { basis, realised } = provenSaving(savings) ?? {};
+    const open = sumOf(owedItems.filter(({ action }) => action?.id === id).map((item) => item.open.amount));
+    return basis && realised
+      ? [{ id, title, folder: folders[__typename] ?? 'purchases', basis, open, ...realised }]
+      : [];
   });
+  const groups = [...groupBy(rows, ({ basis, saving }) => `${basis} ${saving.currency}`).values()];
   return {
     title: words.title,
     body: (
       <>
-        <PageHeader back={[linkTo(), texts.tabs.home]} title={words.title} />
-        <section>
-          <h2>{total ? words.saved : texts.home.notYet}</h2>
-          {total && <BigAmount of={total.saving} />}
-        </section>
-        {rows.length > 0 && <ResultsTable visit={visit} rows={rows} total={total} />}
+        <PageHeader back={[linkTo(), texts.tabs.home]} title={words.title}>
+          {groups.length > 1 && <p>{words.apart}</p>}
+        </PageHeader>
+        {groups.length === 0 && (
+          <section>
+            <h2>{texts.home.notYet}</h2>
+          </section>
+        )}
+        {groups.map((group) => (
+          <Group visit={visit} rows={group} />
+        ))}
       </>
     ),
     table: {
       name: words.title,
-      head: [words.action, words.alone, words.together, words.saving, words.open],
-      rows: rows.map(({ title, baselineCost, jointCost, saving, open }) => [
+      head: [words.action, words.alone, words.together, words.saving, words.open, words.currency, words.basis],
+      rows: rows.map(({ title, basis, baselineCost, jointCost, saving, open }) => [
         title,
         ...[baselineCost, jointCost, saving].map(({ amount }) => Number(amount)),
         open,
+        saving.currency,
+        basisText(visit, basis),
       ]),
     },
   };
 };
 
-/** What something costs alone and together, and the difference. */
-interface Saved {
+const basisText = ({ texts }: MemberVisit, basis: string): string | undefined =>
+  (texts.results.bases as Readonly<Record<string, string>>)[basis];
+
+/** A joint action: its amounts alone and together, and the difference. */
+interface Row {
+  readonly id: string;
+  readonly title: string;
+  /** The first part of its page address. */
+  readonly folder: string;
+  readonly basis: string;
   readonly baselineCost: Money;
   readonly jointCost: Money;
   readonly saving: Money;
+  /** What members owe for it. */
+  readonly open: number;
 }
 
-interface ResultsTableProps {
-  readonly visit: MemberVisit;
-  /** The joint actions. `folder` is the first part of an action's page address, and `open` what members owe for it. */
-  readonly rows: readonly (Saved & {
-    readonly id: string;
-    readonly title: string;
-    readonly folder: string;
-    readonly open: number;
-  })[];
-  readonly total: Saved | null | undefined;
-}
-
-function ResultsTable({ visit: { texts, format, linkTo }, rows, total }: ResultsTableProps) {
-  const words = texts.results;
+/** Joint actions with the same basis and currency, at least one, and their total. */
+function Group({ visit, rows }: { readonly visit: MemberVisit; readonly rows: readonly Row[] }) {
+  const { texts, format, linkTo } = visit;
+  const {
+    basis,
+    saving: { currency },
+  } = rows[0]!;
+  // The amounts of a sale are income, not costs.
+  const words = { ...texts.results, ...(basis === gatePrice && texts.results.sale) };
+  const total = (column: 'baselineCost' | 'jointCost' | 'saving'): Money => ({
+    amount: rows.map((row) => row[column].amount).reduce(plus),
+    currency,
+  });
   const figure = (amount: Money | number) =>
     typeof amount === 'number' ? format.number(amount, { minimumFractionDigits: 2 }) : format.exact(amount);
   const allOpen = sumOf(rows.map(({ open }) => `${open}`));
   return (
     <section>
+      <h2>{words.saved}</h2>
+      <BigAmount of={total('saving')} />
+      <p class="small">{basisText(visit, basis)}</p>
       <table>
         <thead>
           <tr>
@@ -151,18 +162,16 @@ function ResultsTable({ visit: { texts, format, linkTo }, rows, total }: Results
               ))}
             </tr>
           ))}
-          {total && (
-            <tr>
-              <td>
-                <b>{words.all}</b>
+          <tr>
+            <td>
+              <b>{words.all}</b>
+            </td>
+            {[total('baselineCost'), total('jointCost'), total('saving'), allOpen].map((amount, place) => (
+              <td class={figureClass(place)}>
+                <b>{figure(amount)}</b>
               </td>
-              {[total.baselineCost, total.jointCost, total.saving, allOpen].map((amount, place) => (
-                <td class={figureClass(place)}>
-                  <b>{figure(amount)}</b>
-                </td>
-              ))}
-            </tr>
-          )}
+            ))}
+          </tr>
         </tbody>
       </table>
     </section>

@@ -1,0 +1,58 @@
+import { pages } from '..';
+import { noMore, shown, visitBy } from '../shown-pages.fixture';
+
+/** The amounts are alone, together and the difference. */
+function figure(basis: string, amounts: readonly string[], { currency = 'USD', kind = 'HARD' } = {}) {
+  const [baselineCost, jointCost, saving] = amounts.map((amount) => ({ amount, currency }));
+  return { basis, class: kind, realised: { baselineCost, jointCost, saving } };
+}
+const action = (title: string, ...savings: object[]) => ({ id: title, title, savings });
+
+const fair = action('Fair', figure('STANDALONE', ['5400.00', '4200.00', '1200.00']));
+const cloth = action('Cloth', figure('STANDALONE', ['100.10', '90.00', '10.10']));
+const table = action(
+  'Table',
+  figure('HIRE_RATE', ['376.20', '153.90', '222.30']),
+  figure('OWN_OWNERSHIP', ['999.00', '153.90', '845.10'], { kind: 'SOFT' }),
+);
+
+const visitWith = (...nodes: object[]) =>
+  visitBy(['TREASURER'], () => ({
+    jointActions: { nodes, pageInfo: noMore },
+    accountItems: { nodes: [], pageInfo: noMore },
+  }));
+const textWith = async (...actions: object[]) =>
+  (await shown(visitWith(...actions), 'results')).replaceAll(/(<[^>]*>|\s)+/g, ' ');
+
+describe('The results of joint actions', () => {
+  it('have a total for each basis, which is the sum of the rows above it', async () => {
+    const text = await textWith(fair, table, cloth);
+    expect(text).toMatch(
+      /1,210\.10 USD Compared with the price alone.* Fair .* Cloth .* All 5,500\.10 4,290\.00 1,210\.10/,
+    );
+    expect(text).toMatch(/222\.30 USD Compared with hiring.* Table [\d. ]+ All 376\.20 153\.90 222\.30/);
+    expect(text).not.toContain('845.10');
+  });
+
+  it('say why totals are apart, if there are several', async () => {
+    expect(await textWith(fair, table)).toContain('has its own total');
+    expect(await textWith(fair, cloth)).not.toContain('has its own total');
+  });
+
+  it('are not added up across currencies', async () => {
+    const seed = action('Seed', figure('STANDALONE', ['30.00', '20.00', '10.00'], { currency: 'EUR' }));
+    expect((await textWith(fair, seed)).match(/[\d,.]+ (USD|EUR)/g)).toEqual(['1,200.00 USD', '10.00 EUR']);
+  });
+
+  it('call the gain of a sale extra income, and no saving', async () => {
+    const text = await textWith(action('Cocoa', figure('GATE_PRICE', ['224184.00', '270508.00', '46324.00'])));
+    expect(text).toMatch(/Gained by selling together 46,324\.00 .* Income alone Income together Extra income/);
+    expect(text).not.toContain('Saved');
+  });
+
+  it('have their basis and their currency in a spreadsheet', async () => {
+    expect((await pages['results']!(visitWith(table)))?.table?.rows).toEqual([
+      ['Table', 376.2, 153.9, 222.3, 0, 'USD', 'Compared with hiring elsewhere'],
+    ]);
+  });
+});
