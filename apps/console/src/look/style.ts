@@ -127,7 +127,7 @@ details:last-of-type { border-bottom: 1px solid var(--line) }
 summary { display: flex; align-items: center; gap: 1rem; min-height: 3rem; cursor: pointer }
 summary b, summary > :first-child { flex: 1 }
 summary::-webkit-details-marker { display: none }
-summary::after { content: ""; width: .5rem; height: .5rem; margin: 0 .25rem .25rem 0; border: solid; border-width: 0 2px 2px 0; rotate: 45deg }
+summary::after { content: ""; flex: none; width: .5rem; height: .5rem; margin: 0 .25rem .25rem 0; border: solid; border-width: 0 2px 2px 0; rotate: 45deg }
 [open] > summary::after { margin-bottom: -.25rem; rotate: 225deg }
 details > form, details > div { padding-bottom: 1rem }
 

@@ -12,6 +12,7 @@ import { PaidAhead, paidAhead, refundFields } from './paid-ahead';
 import { Lend, Pay } from './pay';
 import { PaymentAccount, proposedAccountFields } from './payment-account';
 import { refusedChanges } from './refused-changes';
+import { withCostNotes } from './unnamed-costs';
 import { waitingFields, waitingPayments } from './waiting-payments';
 
 const openDocument = graphql(`
@@ -30,6 +31,8 @@ const openDocument = graphql(`
           name
         }
         action {
+          __typename
+          id
           title
           ... on SharedAsset {
             timeZone
@@ -76,7 +79,10 @@ const document = graphql(
   [proposedAccountFields, recordedMoneyFields, refundFields, waitingFields],
 );
 
-type Item = NonNullable<ResultOf<typeof openDocument>['accountItems']>['nodes'][number];
+type Item = NonNullable<ResultOf<typeof openDocument>['accountItems']>['nodes'][number] & {
+  /** Only for a cost that was recorded without a supplier. */
+  readonly note?: string;
+};
 
 /**
  * The money of the association, or of a consortium, for people who keep its accounts: what will come in, and what has
@@ -93,7 +99,8 @@ export async function books(visit: MemberVisit, consortium?: string): Promise<Pa
   ]);
   // To people who may not see the accounts of a consortium, the API answers null, and there is no page for them.
   if (consortium !== undefined && !data.waiting) return undefined;
-  const items = sorted(visit, openItems);
+  // In a consortium's book, an item without a party can also be owed to the association.
+  const items = sorted(visit, consortium === undefined ? await withCostNotes(visit, openItems) : openItems);
   const toReceive = items.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
   // Most of them name the item that they settle or take back. The others are known by their party and amount.
   const waiting = await waitingPayments(visit, book, data.waiting);
@@ -199,6 +206,7 @@ interface ItemsProps {
 const detailsOf = (visit: MemberVisit, item: Item, isWaiting = false): string =>
   joinWithCommas(
     billFor(visit, item.party ? item : { ...item, action: null }),
+    item.note,
     isWaiting ? visit.texts.purchase.record.waits : dueText(visit, item),
   );
 
@@ -214,7 +222,13 @@ const ItemRows = ({ visit, items, isPaymentWaiting }: ItemRowsProps) => (
   <ul class="rows">
     {items.map((item) => (
       <li>
-        <a href={visit.linkTo('print', 'statement', item.party?.id ?? '')}>{item.party?.name ?? visit.texts.erased}</a>
+        {item.note ? (
+          <span>{item.action?.title}</span>
+        ) : (
+          <a href={visit.linkTo('print', 'statement', item.party?.id ?? '')}>
+            {item.party?.name ?? visit.texts.erased}
+          </a>
+        )}
         <b>{visit.format.exact(item.open)}</b>
         <small>{detailsOf(visit, item, isPaymentWaiting(item))}</small>
       </li>
@@ -266,11 +280,11 @@ const ToPay = ({
 const tableOf = ({ texts, format }: MemberVisit, items: readonly Item[]): PageContent['table'] => ({
   name: texts.tabs.money,
   head: [texts.purchase.firm, texts.money.toCome, texts.money.toPay, texts.money.due],
-  rows: items.map(({ party, open, inFavourOf, dueAt }) => {
+  rows: items.map(({ party, action, note, open, inFavourOf, dueAt }) => {
     const amount = Number(open.amount);
     const [toReceive, toPay] = inFavourOf === 'ASSOCIATION' ? [amount, null] : [null, amount];
     // The due date is the first moment after the last day to pay.
     const lastDay = dueAt && format.field(new Date(Date.parse(dueAt) - 1).toISOString());
-    return [party?.name, toReceive, toPay, lastDay];
+    return [note ? joinWithCommas(action?.title, note) : party?.name, toReceive, toPay, lastDay];
   }),
 });
