@@ -24,6 +24,12 @@ describe('The members of a purchase', () => {
     );
   });
 
+  it('are listed with what they received once the purchase is done, under a heading that says so', () => {
+    const share = { ...ordered('1820'), acceptedQuantity: kg('1788') };
+    expect(listed('CLOSED', [member('Mill', share)])).toMatch(/What 1 member received\|+Mill\|+1,788\|/);
+    expect(listed('ORDERED', [member('Mill', ordered('1820'))])).toMatch(/1 ordered\|+Mill\|+1,820\|/);
+  });
+
   it('are listed with all that they still have to pay, also after several invoices', () => {
     const bill = (amount: string, open: string) => ({
       ...{ settled: false, amount: { amount, currency: 'ETB' } },

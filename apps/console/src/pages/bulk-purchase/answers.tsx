@@ -63,6 +63,7 @@ export function Answers({ visit, purchase }: AnswersProps) {
       [texts.purchase.lists.unpaid, all.filter((one) => !isPaid(one))],
       [texts.purchase.lists.paid, all.filter((one) => one.allocations.length > 0 && isPaid(one))],
     ],
+    CLOSED: [[texts.purchase.lists.received, all.filter(isBound)]],
   } as const;
   const shownLists = (
     lists as Partial<Record<string, readonly (readonly [(count: number) => string, Participant[]])[]>>

@@ -103,6 +103,7 @@ export const purchase = {
     notCommitted: (count: number) => `${count} asked, not ordered yet`,
     committed: (count: number) => `${count} ordered`,
     shares: (count: number) => `What ${count} member${s(count)} get${count === 1 ? 's' : ''}`,
+    received: (count: number) => `What ${count} member${s(count)} received`,
     unpaid: (count: number) => `${count} still to pay`,
     paid: (count: number) => `${count} paid`,
   },

@@ -95,6 +95,7 @@ export const purchase: typeof english = {
     notCommitted: (count) => `${count} pidieron, aún sin encargar`,
     committed: (count) => `${count} encargaron`,
     shares: (count) => `Lo que ${count === 1 ? 'recibe 1 miembro' : `reciben ${count} miembros`}`,
+    received: (count) => `Lo que ${count === 1 ? 'recibió 1 miembro' : `recibieron ${count} miembros`}`,
     unpaid: (count) => `${count} aún deben pagar`,
     paid: (count) => `${count} pagaron`,
   },

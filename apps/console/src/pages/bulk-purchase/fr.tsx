@@ -96,6 +96,7 @@ export const purchase: typeof english = {
     notCommitted: (count) => `${count} ont demandé, pas encore commandé`,
     committed: (count) => `${count} ont commandé`,
     shares: (count) => `Ce que ${count === 1 ? 'reçoit 1 membre' : `reçoivent ${count} membres`}`,
+    received: (count) => (count === 1 ? 'Ce qu’a reçu 1 membre' : `Ce qu’ont reçu ${count} membres`),
     unpaid: (count) => `${count} doivent encore payer`,
     paid: (count) => `${count} ont payé`,
   },
