@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { VoidInvoice } from '../bulk-purchase';
 import { Disputes, etb, memberId, PurchaseStory, treasurer } from '../testing';
 
@@ -15,9 +16,7 @@ function loweredBill(birr = 4_000) {
   });
   disputes.decides(opened, { amount: etb(birr) });
   const voidsInvoice = () => {
-    const { invoiceId } = story.events.findLast(({ type }) => type === 'InvoiceRecorded')!.data as {
-      invoiceId: string;
-    };
+    const invoiceId = story.purchase.invoices.findKey(({ voided }) => !voided)!;
     story.does(VoidInvoice, { invoiceId, reason: 'The total was wrong.' }, treasurer);
   };
   /** Replaces the invoice by one of this amount, and returns what each member owes. */
@@ -104,6 +103,46 @@ describe('The decision on a disputed bill', () => {
     story.does(VoidInvoice, { invoiceId, reason: 'It was another buyer’s.' }, treasurer);
     expect([story.owes(first), losses()]).toEqual([9_500_00, [0, 0]]);
     expect(story.world.startOver()).toEqual([]);
+  });
+
+  it.each([900, 9_000, 20_000])('counts after a wrong credit note of %d under which it replaced another', (birr) => {
+    const { story, disputes, opened, losses } = loweredBill();
+    const credits = story.purchase.invoices.keySeq().first()!;
+    const invoiceId = story.invoice([{ kind: 'GOODS', minor: birr * 100 }], 'N-1', { credits });
+    disputes.decides(opened, { amount: etb(2_000) });
+    story.does(VoidInvoice, { invoiceId, reason: 'It was another buyer’s.' }, treasurer);
+    expect([story.owes(first), losses()]).toEqual([2_000_00, [7_500, 0]]);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('is what the member owes, whichever wrong credit notes and invoices were voided before or after it', () => {
+    const step = fc.oneof(
+      fc.record({ notes: fc.subarray([900, 7_000, 20_000], { minLength: 1 }), lastFirst: fc.boolean() }),
+      fc.record({ decided: fc.constantFrom(0, 2_000, 8_000, undefined) }),
+      fc.constant('the invoice again' as const),
+    );
+    const property = fc.property(fc.array(step, { maxLength: 6 }), (steps) => {
+      const { story, disputes, opened, corrects, losses } = loweredBill();
+      let owed = 4_000;
+      for (const [n, one] of steps.entries()) {
+        if (one === 'the invoice again') corrects(28_500);
+        else if ('notes' in one) {
+          const credits = story.purchase.invoices.findKey(({ voided }) => !voided)!;
+          const ids = one.notes.map((birr) =>
+            story.invoice([{ kind: 'GOODS', minor: birr * 100 }], `N-${n}-${birr}`, { credits }),
+          );
+          for (const invoiceId of one.lastFirst ? ids.toReversed() : ids)
+            story.does(VoidInvoice, { invoiceId, reason: 'It was another buyer’s.' }, treasurer);
+        } else {
+          const outcome = one.decided === undefined ? {} : { amount: etb(one.decided) };
+          const proposed = disputes.proposes(opened, outcome);
+          if (!proposed.refusal && !disputes.approves(proposed).refusal) owed = one.decided ?? 9_500;
+        }
+        expect([story.owes(first), losses()]).toEqual([owed * 100, [9_500 - owed, 0]]);
+      }
+      expect(story.world.startOver()).toEqual([]);
+    });
+    fc.assert(property, { numRuns: 40 });
   });
 
   it('is not replaced by another amount while the invoice is voided', () => {

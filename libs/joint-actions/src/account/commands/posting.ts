@@ -11,7 +11,15 @@ import { systemCommand, type SystemCommandData } from './following';
 import { whoseIn } from './account-command';
 import { ledgerAccountSchema, type AccountEvent, type Action } from '../events';
 import { reversalOf, postingOf } from '../matching';
-import { canBeRepeated, reductionsOf, reductionsToRepeat, reductionsToRestore, replacementOf } from './reductions';
+import {
+  canBeRepeated,
+  creditsOfNote,
+  reductionsBy,
+  reductionsOf,
+  reductionsToRepeat,
+  reductionsToRestore,
+  replacementOf,
+} from './reductions';
 import {
   isOfAction,
   openAccount,
@@ -93,9 +101,11 @@ export const PostObligation = systemCommand({
     if (left !== 0) {
       const [billed, bill] = [left, nextId()];
       post(newDebt(data, money(billed, amount.currency), now, requireExisting(association.state).rules));
-      for (const { itemId, most } of data.corrects ? reductionsFor(account.items, billed, data) : [])
+      for (const { itemId, most } of reductionsFor(account.items, billed, data))
         post(reversalOf(account, itemId, bill, most), itemId);
     }
+    for (const { itemId, bill, most } of restoredBy(account.items, amount.minor, data))
+      post(reversalOf(account, itemId, bill, most), itemId);
     return accept(...events);
   },
 });
@@ -121,6 +131,11 @@ const withReplacement = (data: Obligation, state: AccountState): Obligation =>
     ? { ...data, undoes: replacementOf(state.items, data.undoes) }
     : data;
 
+/** The items that are cancelled together with this one. A decision on a dispute can have several reductions. */
+const cancelledBy = (items: Items, id: string): string[] => [...new Set([id, ...reductionsBy(items, id)])];
+
+const sumOf = (amounts: readonly number[]): number => amounts.reduce((sum, amount) => sum + amount, 0);
+
 /**
  * The amount to post if the command names none: what is left of the item that it cancels. Reductions that a dispute
  * gave are cancelled too. Otherwise a new decision on the dispute would undo them, and the party would owe them again.
@@ -128,10 +143,10 @@ const withReplacement = (data: Obligation, state: AccountState): Obligation =>
 function restOf(state: AccountState, data: Obligation): Money | undefined {
   const { undoes = '', leaves } = data;
   if (state.status === 'ABSENT' || !state.items.has(undoes)) return undefined;
-  // Only the amount is needed, so this reversal gets no id.
-  const { amount } = reversalOf(state, '', undoes);
+  // Only the amounts are needed, so these reversals get no id.
+  const amounts = cancelledBy(state.items, undoes).map((id) => reversalOf(state, '', id).amount.minor);
   const reliefs = [...reliefsOf(state, data, undoes)].map((id) => getOrThrow(state.items, id).left);
-  const minor = amount.minor - reliefs.reduce((sum, left) => sum + left, 0);
+  const minor = sumOf(amounts) - sumOf(reliefs);
   if (minor === 0) return undefined;
   const stillOwed = leaves?.minor ?? 0;
   // Cancelling a debt never increases what the party owes.
@@ -157,16 +172,21 @@ const isReplacedBy = (earlier: Item, data: Obligation): boolean =>
 
 /** What disputes took off earlier bills and also have to take off a new bill of this amount. */
 const reductionsFor = (items: Items, billed: number, data: Obligation) =>
-  data.undoes === undefined
+  data.corrects && data.undoes === undefined
     ? reductionsToRepeat(items, billed, (earlier) => isReplacedBy(earlier, data))
-    : reductionsToRestore(items, billed, data.undoes);
+    : [];
+
+/** What disputes took off a bill and have to take off again, if this amount undoes a credit note. */
+const restoredBy = (items: Items, amount: number, { corrects, undoes }: Obligation) =>
+  corrects && undoes !== undefined ? reductionsToRestore(items, amount, undoes) : [];
 
 /** The earlier items that this one reduces: the named one first, then what the party owes for the same thing. */
 function correctedBy({ items }: OpenAccount, { undoes, corrects, ...of }: Obligation): string[] {
   const named = undoes !== undefined && items.has(undoes) ? [undoes] : [];
-  if (!corrects) return named;
+  if (!corrects) return named.flatMap((id) => cancelledBy(items, id));
   const isOwed = (item: Item): boolean => item.kind === 'OBLIGATION' && item.undoes === undefined && item.minor > 0;
-  return [...named, ...items.filter((item) => isOwed(item) && isOfPart(item, of)).keys()];
+  const credits = named.flatMap((id) => creditsOfNote(items, id));
+  return [...named, ...credits, ...items.filter((item) => isOwed(item) && isOfPart(item, of)).keys()];
 }
 
 /**

@@ -35,27 +35,43 @@ export const reductionsToRepeat = (items: Items, amount: number, isReplaced: (bi
     return most > 0 ? [{ itemId: `${decision}_${items.size}`, most }] : [];
   });
 
+/** The reductions of a decision that are in force: its own, and those that were repeated. Empty for any other id. */
+export const reductionsBy = (items: Items, decision: string): string[] => [
+  ...items.filter((item) => isReduction(item) && decisionIn(item.itemId) === decision && item.left > 0).keys(),
+];
+
+/** The items that a credit note posted if its first one, `note`, took back a reduction. Otherwise none. */
+const itemsOfNote = (items: Items, note: string): Item[] =>
+  decisionIn(items.get(note)?.undoes ?? '') === undefined
+    ? []
+    : [...items.filter(({ itemId }) => itemId === note || itemId.startsWith(`${note}_`)).values()];
+
+/** The items by which such a credit note lowered bills. */
+export const creditsOfNote = (items: Items, note: string): string[] =>
+  itemsOfNote(items, note).flatMap(({ itemId, minor }) => (minor < 0 ? itemId : []));
+
 /**
- * A credit note takes back reductions before it lowers a bill. If the note itself was wrong, they are repeated on what
- * is owed again. The item `note` is the first that the credit note posted.
+ * A credit note takes back reductions before it lowers a bill. If the note itself was wrong, they are repeated on that
+ * bill. If a later decision has set what is owed meanwhile, the member owes no more than that.
  */
 export function reductionsToRestore(items: Items, amount: number, note: string) {
-  const { undoes = '', left = 0 } = items.get(note) ?? {};
-  const decision = decisionIn(undoes);
-  const most = Math.min(left, amount);
-  const isRestored = decision !== undefined && canBeRepeated(items, decision) && most > 0;
-  return isRestored ? [{ itemId: `${decision}_${items.size}`, most }] : [];
+  const { undoes: reduction = '' } = items.get(note) ?? {};
+  const [decision, bill] = [decisionIn(reduction), items.get(reduction)?.undoes];
+  if (decision === undefined || bill === undefined) return [];
+  const takenBack = itemsOfNote(items, note).reduce((sum, { minor, left }) => sum + (minor > 0 ? left : 0), 0);
+  const later = items.findLast(({ itemId, undoes }) => undoes === bill && canBeRepeated(items, itemId))?.itemId;
+  const [repeated, most] = canBeRepeated(items, decision) ? [decision, Math.min(takenBack, amount)] : [later, amount];
+  return repeated !== undefined && most > 0 ? [{ itemId: `${repeated}_${items.size}`, bill, most }] : [];
 }
 
-/** The bill or reduction that took the place of this one, so that a later decision changes what is owed now. */
+/** The bill that took the place of this one, so that a later decision changes what is owed now. */
 export function replacementOf(items: Items, id: string): string {
   const repeated = items.findLast((item) => {
     const decision = decisionIn(item.itemId);
     const isRepeated = decision !== undefined && decision !== item.itemId && item.minor < 0;
-    return isRepeated && (decision === id || items.get(decision)?.undoes === id);
+    return isRepeated && item.undoes !== id && items.get(decision)?.undoes === id;
   });
-  if (!repeated) return id;
-  return decisionIn(id) === id ? repeated.itemId : replacementOf(items, repeated.undoes!);
+  return repeated ? replacementOf(items, repeated.undoes!) : id;
 }
 
 /** Whether a bill was taken back, and no corrected bill has the reduction that a dispute gave on it. */
