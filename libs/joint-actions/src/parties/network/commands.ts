@@ -117,7 +117,8 @@ export const LeaveNetwork = memberNetworkCommand({
   mandate: 'COMMIT',
   rules: [({ enterprises }, { data }) => (enterprises.has(data.enterpriseId) ? undefined : refusal('NOT_IN_NETWORK'))],
   decide: ({ data }, network) => {
-    const leadership = confirmedLeader(network);
+    // The leader has no mandate of a member whose signed list still waits for confirmation.
+    const leadership = network.awaits.has(data.enterpriseId) ? undefined : confirmedLeader(network);
     return accept({
       type: 'NetworkLeft',
       data: {

@@ -2,6 +2,7 @@ import { days, later, type PersonId } from '@jointly/kernel';
 import { enterpriseStream, personStream } from '../../streams';
 import {
   coordinator,
+  delegateOf,
   idIn,
   identityOf,
   memberId,
@@ -11,8 +12,8 @@ import {
   Story,
   testAssociation,
 } from '../../testing';
-import { actsFor } from '../enterprise/state';
-import { ConfirmNetwork, ElectLeader, FormNetwork, JoinNetwork } from '.';
+import { actsFor, type EnterpriseState } from '../enterprise/state';
+import { ConfirmNetwork, ElectLeader, FormNetwork, JoinNetwork, LeaveNetwork } from '.';
 
 it('Two people who both recorded members of a network on paper confirm each other’s lists', () => {
   const story = new Story();
@@ -36,4 +37,22 @@ it('Two people who both recorded members of a network on paper confirm each othe
   expect([led(), confirms(secondTreasurer).refusal?.code]).toEqual([[true, false], 'SAME_PERSON']);
   expect(confirms(coordinator).events[0]?.data).not.toHaveProperty('othersWait');
   expect(led()).toEqual([true, true]);
+});
+
+it('A member that left before its signed list was confirmed, and joined again, keeps its leader after a restore', () => {
+  const story = new Story();
+  const personId = 'person_leader' as PersonId;
+  story.world.tell(personStream(testAssociation, personId), personRegistered(personId));
+  const networkId = idIn(story.does(FormNetwork, { name: 'Bonanza' }), 'networkId');
+  const end = later(story.world.now, days(365));
+  story.does(ElectLeader, { networkId, personId, scopes: ['COMMIT'], end, evidence: paper });
+  story.does(ConfirmNetwork, { networkId, personId, identity: identityOf(personId) }, secondTreasurer);
+
+  const enterpriseId = memberId(1);
+  story.does(JoinNetwork, { networkId, enterpriseId, evidence: paper }, coordinator);
+  story.does(LeaveNetwork, { networkId, enterpriseId }, delegateOf(enterpriseId));
+  story.does(JoinNetwork, { networkId, enterpriseId }, delegateOf(enterpriseId));
+  expect(story.world.startOver()).toEqual([]);
+  const enterprise = story.world.state<EnterpriseState>(enterpriseStream(testAssociation, enterpriseId));
+  expect(actsFor(enterprise, personId, story.world.now)).toBe(true);
 });
