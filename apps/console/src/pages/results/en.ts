@@ -11,7 +11,7 @@ export const results = {
   currency: 'Currency',
   basis: 'Comparison',
   bases: {
-    STANDALONE: 'Compared with the price alone',
+    STANDALONE: 'Compared with buying alone',
     LAST_PAID: 'Compared with the last price paid',
     WEIGHTED_AVG: 'Compared with the average price paid in a year',
     HIRE_RATE: 'Compared with hiring elsewhere',

@@ -6,7 +6,7 @@ import type { Page } from '../../page';
 import type { Money } from '../../texts/formatter';
 import { keepsBooks, type MemberVisit } from '../../visit';
 import { openItems, plus } from '../account/owed';
-import { provenSaving, stageFields } from '../gain';
+import { stageFields } from '../gain';
 import { BigAmount } from '../amount';
 
 const actionsDocument = graphql(
@@ -64,11 +64,11 @@ export const results: Page = async (visit) => {
   ]);
   const owedItems = items.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
   const rows = actions.flatMap(({ __typename, id, title, savings }): Row[] => {
-    const { basis, realised } = provenSaving(savings) ?? {};
     const open = sumOf(owedItems.filter(({ action }) => action?.id === id).map((item) => item.open.amount));
-    return basis && realised
-      ? [{ id, title, folder: folders[__typename] ?? 'purchases', basis, open, ...realised }]
-      : [];
+    const action = { id, title, folder: folders[__typename] ?? 'purchases', open };
+    return (savings ?? []).flatMap(({ basis, class: kind, realised }) =>
+      kind === 'HARD' && realised ? [{ ...action, basis, ...realised }] : [],
+    );
   });
   const groups = [...groupBy(rows, ({ basis, saving }) => `${basis} ${saving.currency}`).values()];
   return {

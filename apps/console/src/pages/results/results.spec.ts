@@ -28,10 +28,18 @@ describe('The results of joint actions', () => {
   it('have a total for each basis, which is the sum of the rows above it', async () => {
     const text = await textWith(fair, table, cloth);
     expect(text).toMatch(
-      /1,210\.10 USD Compared with the price alone.* Fair .* Cloth .* All 5,500\.10 4,290\.00 1,210\.10/,
+      /1,210\.10 USD Compared with buying alone.* Fair .* Cloth .* All 5,500\.10 4,290\.00 1,210\.10/,
     );
     expect(text).toMatch(/222\.30 USD Compared with hiring.* Table [\d. ]+ All 376\.20 153\.90 222\.30/);
     expect(text).not.toContain('845.10');
+  });
+
+  it('count a purchase with several bases in the total of each', async () => {
+    const bases = [figure('LAST_PAID', ['25.00', '20.00', '5.00']), figure('STANDALONE', ['30.00', '20.00', '10.00'])];
+    expect((await textWith(fair, action('Seed', ...bases))).match(/[\d,.]+ USD/g)).toEqual([
+      '1,210.00 USD',
+      '5.00 USD',
+    ]);
   });
 
   it('say why totals are apart, if there are several', async () => {
