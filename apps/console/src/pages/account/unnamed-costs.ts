@@ -1,16 +1,11 @@
-import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import type { MemberVisit } from '../../visit';
 
 const document = graphql(`
-  query PurposesOfCosts($id: ID!, $after: String) {
+  query PurposesOfCosts($id: ID!) {
     sharedAsset(id: $id) {
-      costs(first: 100, after: $after) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
+      costs(first: 100) {
         nodes {
           id
           category
@@ -31,15 +26,15 @@ const isUnnamedCost = ({ party, action, inFavourOf }: Item): boolean =>
   !party && Boolean(action) && inFavourOf === 'PARTY';
 
 /**
- * Adds a note to each cost that was recorded without a supplier. The note says that no payee was named and, for a
- * running cost of a shared asset, what it is for. Such a cost has the same id as its item.
+ * Adds a note to each cost that was recorded without a supplier. The note says that no payee was named and, for the
+ * latest 100 running costs of a shared asset, what it is for. Such a cost has the same id as its item.
  */
 export async function withCostNotes<One extends Item>({ query, texts }: MemberVisit, items: readonly One[]) {
   const assetIds = new Set(
     items.filter(isUnnamedCost).flatMap(({ action }) => (action?.__typename === 'SharedAsset' ? action.id : [])),
   );
   const costs = await Promise.all(
-    [...assetIds].map((id) => allOf(async (after) => (await query(document, { id, after })).sharedAsset?.costs)),
+    [...assetIds].map(async (id) => (await query(document, { id })).sharedAsset?.costs?.nodes ?? []),
   );
   const purposes = new Map(costs.flat().map(({ id, category }) => [id, texts.money.costPurposes[category]]));
   return items.map((item) =>
