@@ -31,7 +31,7 @@ export const ContinuePurchase = purchaseCommand({
         // Asks another person about invoices that charge for more than was accepted.
         ...invoiceQuestionEvents(purchase, rules),
         ...restReturnEvents(purchase, id),
-        // A newer invoice keeps an open purchase open, and reopens a closed one only once it is approved.
+        // A newer invoice keeps an open purchase open, but does not reopen a closed one.
         ...closingEvents(present.status === 'CLOSED' ? purchase : present),
       );
     return accept(...costAllocationEvents(purchase, invoiceIds, { allocationId: newAllocationId(id), now, ...rules }));
