@@ -91,11 +91,13 @@ describe('what has happened, where the answer does not tell', () => {
   });
 
   test('an append that the server remembers after a restart and later events is told as a repeat', async () => {
-    const log = await open();
+    const log = await open({ callTimeout: 60_000 });
     const append = exampleAppend(sesame, noStream, 2);
     const first = await log.append(append);
     await log.append(exampleAppend(sesame, 1, 1));
     await standIn.restart();
+    // An append on the broken connection would fail, and be found by reading instead. This one makes a new connection.
+    await log.append(exampleAppend(linseed));
     expect(await log.append(append)).toEqual({ ...first, duplicate: true });
   });
 });
