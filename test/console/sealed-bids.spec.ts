@@ -90,7 +90,8 @@ describePages('Sealed bids from phones', () => {
     };
     await bids(far, '590', '210,000');
     expect(await far.getByRole('status').last().innerText()).toMatch(/sealed[^]*Receipt: [0-9a-f]{12}/);
-    expect(await far.content()).not.toContain('590');
+    // The receipt and the link are random, so these digits can be a part of them.
+    expect(await far.content()).not.toMatch(/(?<![\w-])590(?![\w-])/);
     await bids(near, '900', '6,000');
     await near.reload();
     await near.getByLabel(signed).setInputFiles({ ...paper, buffer: Buffer.from('no paper') });

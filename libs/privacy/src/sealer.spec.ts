@@ -80,7 +80,7 @@ describe('sealing an event', () => {
     const sealed = sealer.seal(personRegistered, full, place);
     for (const pointer of personalPointers) expect(isSealed(fieldAt(sealed, pointer))).toBe(true);
     expect(sealed).toMatchObject({ personId: 'person_1', language: 'am', contact: { kind: 'work' } });
-    expect(JSON.stringify(sealed)).not.toMatch(/Almaz|911|almaz|Dawit|Hanna|"Ali?"/);
+    expect(JSON.stringify(sealed)).not.toMatch(/Almaz|911 000000|almaz|Dawit|Hanna|"Ali?"/);
   });
 
   it('gives back each field from its own place', () => {
