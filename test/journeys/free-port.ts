@@ -1,19 +1,29 @@
 import { randomInt } from 'node:crypto';
-import { once } from 'node:events';
+import { createSocket } from 'node:dgram';
+import { once, type EventEmitter } from 'node:events';
 import { createServer } from 'node:net';
 
-/**
- * A free port below those that the system gives to programs which ask for any port. So a server can stop and start again
- * on it, and no other test gets it meanwhile.
- */
-export async function freePort(): Promise<number> {
-  const port = randomInt(11_000, 32_000);
-  const server = createServer().listen(port, '127.0.0.1');
-  const isFree = await once(server, 'listening').then(
+const listens = (socket: EventEmitter): Promise<boolean> =>
+  once(socket, 'listening').then(
     () => true,
     () => false,
   );
-  if (!isFree) return freePort();
+
+/**
+ * A free TCP port below those that the system gives to programs which ask for any port. This process keeps the UDP port
+ * of the same number as a reservation, so no other test gets the port while its server starts or restarts.
+ */
+export async function freePort(): Promise<number> {
+  const port = randomInt(11_000, 32_000);
+  const reservation = createSocket('udp4').bind({ port, address: '127.0.0.1', exclusive: true }).unref();
+  if ((await listens(reservation)) && (await isFree(port))) return port;
+  reservation.close();
+  return freePort();
+}
+
+async function isFree(port: number): Promise<boolean> {
+  const server = createServer().listen(port, '127.0.0.1');
+  if (!(await listens(server))) return false;
   await once(server.close(), 'close');
-  return port;
+  return true;
 }
