@@ -1,8 +1,9 @@
-import { spawn } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsClient } from 'aws4fetch';
 import { freePort } from '../journeys/free-port';
@@ -31,9 +32,11 @@ export async function startSeaweed() {
   const ports = ['master', 'volume', 'filer', 's3'].flatMap((part) => [`${part}.port`, `${part}.port.grpc`]);
   for (const port of ports) options[port] = await freePort();
   const args = Object.entries(options).map(([name, value]) => `-${name}=${String(value)}`);
-  const child = spawn('weed', ['server', ...args], { stdio: 'ignore' });
+  const child = spawn('weed', ['server', ...args], { stdio: ['ignore', 'ignore', 'pipe'] });
+  const log = text(child.stderr);
   const host = `127.0.0.1:${String(options['s3.port'])}`;
-  await createBucket(`http://${host}/papers`);
+  await createBucket(`http://${host}/papers`, child);
+  if (hasEnded(child)) throw new Error(`SeaweedFS did not start. The end of its log:\n${(await log).slice(-4_000)}`);
   return {
     setting: `http://${jointly.accessKey}:${encodeURIComponent(jointly.secretKey)}@${host}/papers`,
     async stop(): Promise<void> {
@@ -48,13 +51,15 @@ export async function startSeaweed() {
   };
 }
 
+const hasEnded = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode !== null || signalCode !== null;
+
 /**
  * With an administrator's key, the first paper makes the bucket. The second one waits for some 20 seconds, until the store
  * has made room. All later ones are stored at once.
  */
-async function createBucket(url: string): Promise<void> {
+async function createBucket(url: string, store: ChildProcess): Promise<void> {
   const client = new AwsClient({ accessKeyId: admin.accessKey, secretAccessKey: admin.secretKey, service: 's3' });
-  for (let stored = 0; stored < 2; await sleep(100))
+  for (let stored = 0; stored < 2 && !hasEnded(store); await sleep(100))
     stored += await client.fetch(`${url}/${stored}`, { method: 'PUT', body: Buffer.alloc(1_048_576) }).then(
       ({ ok }) => Number(ok),
       () => 0,
