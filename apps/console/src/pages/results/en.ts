@@ -6,6 +6,7 @@ export const results = {
   alone: 'Alone',
   together: 'Together',
   saving: 'Saved',
+  savingOrGain: 'Saved or gained',
   open: 'Not paid yet',
   all: 'All',
   currency: 'Currency',

@@ -7,6 +7,7 @@ export const results: typeof english = {
   alone: 'Por separado',
   together: 'Juntos',
   saving: 'Ahorrado',
+  savingOrGain: 'Ahorrado o ganado',
   open: 'Aún sin pagar',
   all: 'Todo',
   currency: 'Moneda',

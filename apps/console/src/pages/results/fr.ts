@@ -7,6 +7,7 @@ export const results: typeof english = {
   alone: 'Seuls',
   together: 'Ensemble',
   saving: 'Économisé',
+  savingOrGain: 'Économisé ou gagné',
   open: 'Pas encore payé',
   all: 'Tout',
   currency: 'Monnaie',

@@ -71,6 +71,7 @@ export const results: Page = async (visit) => {
     );
   });
   const groups = [...groupBy(rows, ({ basis, saving }) => `${basis} ${saving.currency}`).values()];
+  const difference = rows.some(({ basis }) => basis === gatePrice) ? words.savingOrGain : words.saving;
   return {
     title: words.title,
     body: (
@@ -90,7 +91,7 @@ export const results: Page = async (visit) => {
     ),
     table: {
       name: words.title,
-      head: [words.action, words.alone, words.together, words.saving, words.open, words.currency, words.basis],
+      head: [words.action, words.alone, words.together, difference, words.open, words.currency, words.basis],
       rows: rows.map(({ title, basis, baselineCost, jointCost, saving, open }) => [
         title,
         ...[baselineCost, jointCost, saving].map(({ amount }) => Number(amount)),

@@ -63,4 +63,10 @@ describe('The results of joint actions', () => {
       ['Table', 376.2, 153.9, 222.3, 0, 'USD', 'Compared with hiring elsewhere'],
     ]);
   });
+
+  it('are not all called savings in a spreadsheet that has a sale', async () => {
+    const cocoa = action('Cocoa', figure('GATE_PRICE', ['100.00', '120.00', '20.00']));
+    const headWith = async (...actions: object[]) => (await pages['results']!(visitWith(...actions)))?.table?.head[3];
+    expect([await headWith(fair), await headWith(fair, cocoa)]).toEqual(['Saved', 'Saved or gained']);
+  });
 });
