@@ -11,6 +11,8 @@ export interface Ready {
   readonly assets: Readonly<Record<string, Readonly<Record<string, string>>>>;
   readonly purchases: { readonly settled: readonly string[]; readonly failed: string; readonly underway: string };
   readonly tokens: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Links into the console, by role. */
+  readonly links: Readonly<Record<string, string>>;
   readonly query: string;
   /** For the examples, as one who has asked for seed in the purchase underway and has not committed yet. */
   readonly variables: Readonly<Record<'settledId' | 'underwayId' | 'enterpriseId' | 'assetId', string>>;

@@ -6,6 +6,7 @@ import { caughtUp } from './caught-up';
 import { jointly } from './command-line';
 import { ended, firstLine, type Ready } from './demo-process';
 import { figuresAt } from './figures';
+import { enterWith } from './sign-in';
 import { freshDirectory, SpawnedServer } from './spawned-server';
 import { eventsAfter, restoredCopy } from './starting-over';
 
@@ -263,6 +264,11 @@ describe('The demonstration', () => {
       expect(answer.userErrors ?? []).toEqual([]);
       expect(answer.nodes ?? ['something']).not.toEqual([]);
     }
+  });
+
+  it('has a link for the treasurer of the association that shares a machine', async () => {
+    const code = ready.links['treasurer of members who share a machine']!.split('/').at(-1)!;
+    expect((await enterWith(ready, code)).headers.get('location')).toMatch(/\/atuntaqui$/);
   });
 
   it('hands out a query that works, and a token for everybody', async () => {

@@ -24,7 +24,7 @@ export async function linksFor(server: SpawnedServer, village: Village, people: 
 }
 
 /** Sends a code as the page for it does. */
-export const enterWith = (server: SpawnedServer, code: string): Promise<Response> =>
+export const enterWith = (server: Pick<SpawnedServer, 'url'>, code: string): Promise<Response> =>
   fetch(`${server.url}/enter`, {
     method: 'POST',
     redirect: 'manual',

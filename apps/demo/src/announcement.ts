@@ -56,6 +56,7 @@ export const guestsOf = ({
   ...officers(cast),
   member('member who committed', cast.members[0]!),
   member('member who shares a machine', equipment.cuttingTable.cast.members[0]!),
+  { ...officer(equipment.cuttingTable.cast, 'treasurer'), role: 'treasurer of members who share a machine' },
   member('member who sells cocoa', equipment.nursery.cast.members[0]!),
   member('chair of a company', consortia.company.cast.members[0]!),
 ];
