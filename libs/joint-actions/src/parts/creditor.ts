@@ -1,4 +1,4 @@
-// To whom a cost is owed: a supplier, or nobody if the association paid it itself.
+// To whom a cost is owed: a supplier, or the book's own account if no supplier is named.
 import { days, later, optional, type Command, type Instant, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups, PolicyOn } from '../authority';
 import { requireExisting } from '../existing';
@@ -11,7 +11,10 @@ import { associationStream, supplierStream } from '../streams';
 
 /** The supplier to whom a cost is owed, and when it is due. */
 export const creditorFields = {
-  supplierId: optional(idSchema, 'The supplier who is owed it. Absent if the association paid it itself.'),
+  supplierId: optional(
+    idSchema,
+    'The supplier who is owed it. Without one, the cost is open on the account of the party BOOK until its payment is entered.',
+  ),
   dueAt: optional(
     instantSchema,
     'When the supplier has to be paid. Absent for the association’s usual payment period.',

@@ -10,9 +10,7 @@ export const supplierParty = (id: string): Party => ({ kind: 'SUPPLIER', id });
 
 export const ownAccount = (book = associationBook): Party => ({ kind: 'BOOK', id: book });
 
-/**
- * The party to whom a cost of a joint action is owed: a supplier, or the owner of the book if it paid the cost itself.
- */
+/** The party to whom a cost of a joint action is owed: a supplier, or the book's own account if none is named. */
 export const creditor = ({ id }: Action, supplierId?: string): Party =>
   supplierId === undefined ? ownAccount(bookOf(id)) : supplierParty(supplierId);
 

@@ -27,7 +27,7 @@ const budget = defineDocument('CampaignBudget', 'A campaign’s budget.', budget
 const cost = defineDocument('CampaignCost', 'What a campaign cost.', {
   id,
   ...campaignCostFields,
-  supplierId: optional(idSchema, 'The supplier who is owed it. Null if the association paid it itself.'),
+  supplierId: optional(idSchema, 'The supplier who is owed it. Null if none was named.'),
   status: enumSchema('CampaignCostStatus', 'Whether a cost counts.', {
     WAITING: 'It exceeds its line and waits for another person’s approval.',
     COUNTED: 'It counts.',

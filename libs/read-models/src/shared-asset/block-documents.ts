@@ -97,7 +97,7 @@ export const runShape = defineDocument('JointRun', 'A joint production or testin
   joined: sumOf(ofParts, quantitySchema, 'The total quantity that members have announced.'),
   isMinimumReached: nullable(Type.Boolean(), 'Whether the minimum was reached. Null until joining ends.'),
   cost: sumOf(ofParts, nullable(cost), 'Its cost. Null until it is known and approved.'),
-  supplierId: memberTotal(supplierId, 'The supplier who is owed it. Null if the association paid it itself.'),
+  supplierId: memberTotal(supplierId, 'The supplier who is owed it. Null if none was named.'),
   cancelledFor: nullable(runCancellationSchema, 'Why it was cancelled.'),
   parts: perEnterprise(
     Type.Array(runPart),

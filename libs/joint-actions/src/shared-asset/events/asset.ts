@@ -88,7 +88,7 @@ export const acquisitionFields = {
   salvage: described(amountSchema, 'Its expected value at the end of its life.'),
   lifeYears: described(lifeYearsSchema, 'Its life in years, over which it is depreciated in a straight line.'),
   granted: optional(amountSchema, 'What grants paid, in addition to the price.'),
-  supplierId: optional(idSchema, 'The supplier who is owed both. Null if the association paid it itself.'),
+  supplierId: optional(idSchema, 'The supplier who is owed both. Null if none was named.'),
 };
 
 const acquired = objectSchema({

@@ -33,7 +33,7 @@ export const costFields = {
   variable: described(Type.Boolean(), 'Whether it grows with use. Energy does, rent does not.'),
   amount: described(amountSchema, 'The amount.'),
   incurredAt: described(instantSchema, 'When it was incurred.'),
-  supplierId: optional(idSchema, 'The supplier who is owed it. Null if the association paid it itself.'),
+  supplierId: optional(idSchema, 'The supplier who is owed it. Null if none was named.'),
 };
 
 const recordedCost = { assetId: idSchema, costId: idSchema, ...costFields, dueAt: optional(instantSchema) };

@@ -74,7 +74,7 @@ export const RunCompleted = defineEvent('RunCompleted', 'The run took place. Run
 /** The fields of a run's cost, in the command, the event and the run. */
 export const runCostFields = {
   cost: described(amountSchema, 'The cost.'),
-  supplierId: optional(idSchema, 'The supplier who is owed it. Null if the association paid it itself.'),
+  supplierId: optional(idSchema, 'The supplier who is owed it. Null if none was named.'),
 };
 
 const stated = {
