@@ -41,7 +41,7 @@ export const en = {
   reason: 'Why',
   download: 'Save this list:',
   asOf: (day: string, time: string) => `No connection. This is how it was on ${day} at ${time}.`,
-  daysLeft: (days: number) => (days === 0 ? 'last day' : `${days} day${s(days)} left`),
+  daysLeft: (days: number) => (days < 0 ? 'deadline passed' : days === 0 ? 'last day' : `${days} day${s(days)} left`),
   perUnit: (currency: string, unit: string) => `${currency} a ${unit}`,
   /**
    * The API gives its reasons in English. They are replaced here if they name fields of the API, since pages do not show

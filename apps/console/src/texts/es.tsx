@@ -43,7 +43,8 @@ export const es: Texts = {
   reason: 'Por qué',
   download: 'Guardar esta lista:',
   asOf: (day, time) => `Sin conexión. Así estaba el ${day} a las ${time}.`,
-  daysLeft: (days) => (days === 0 ? 'último día' : `${days === 1 ? 'queda' : 'quedan'} ${days} día${s(days)}`),
+  daysLeft: (days) =>
+    days < 0 ? 'plazo vencido' : days === 0 ? 'último día' : `${days === 1 ? 'queda' : 'quedan'} ${days} día${s(days)}`,
   perUnit: (currency, unit) => `${currency} por ${unit}`,
   refusal: refusalIn(esRefusals),
 

@@ -1,3 +1,4 @@
+import { en } from './en';
 import { Formatter } from './formatter';
 
 const english = new Formatter('en-GB', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
@@ -82,4 +83,10 @@ describe('Figures and days', () => {
     ]);
     expect(english.moment('2026-02-09T09:30', 'at')).toBe('2026-02-09T06:30:00Z');
   });
+});
+
+it('A deadline is not called the last day once it has passed', () => {
+  const ends = ['2026-01-28T08:00:00.001Z', english.now, '2025-03-24T21:00:00.000Z'];
+  const said = ends.map((end) => en.daysLeft(english.daysLeft(end)));
+  expect(said).toEqual(['last day', 'deadline passed', 'deadline passed']);
 });

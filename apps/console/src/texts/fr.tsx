@@ -43,7 +43,7 @@ export const fr: Texts = {
   reason: 'Pourquoi',
   download: 'Enregistrer cette liste :',
   asOf: (day, time) => `Pas de connexion. C’était ainsi le ${day} à ${time}.`,
-  daysLeft: (days) => (days === 0 ? 'dernier jour' : `encore ${days} jour${s(days)}`),
+  daysLeft: (days) => (days < 0 ? 'délai dépassé' : days === 0 ? 'dernier jour' : `encore ${days} jour${s(days)}`),
   perUnit: (currency, unit) => `${currency} par ${unit}`,
   refusal: refusalIn(frRefusals),
 
