@@ -33,6 +33,7 @@ export async function startSeaweed() {
   for (const port of ports) options[port] = await freePort();
   const args = Object.entries(options).map(([name, value]) => `-${name}=${String(value)}`);
   const child = spawn('weed', ['server', ...args], { stdio: ['ignore', 'ignore', 'pipe'] });
+  child.once('exit', () => removeSockets(ports.map((port) => options[port])));
   const log = text(child.stderr);
   const host = `127.0.0.1:${String(options['s3.port'])}`;
   await createBucket(`http://${host}/papers`, child);
@@ -43,12 +44,15 @@ export async function startSeaweed() {
       child.kill('SIGKILL'); // it would wait half a minute for its clients
       await once(child, 'exit');
       rmSync(directory, { recursive: true });
-      // It leaves its sockets in this folder, wherever its data is.
-      const sockets = ports.map((port) => `-${String(options[port])}.sock`);
-      for (const name of readdirSync('/tmp'))
-        if (name.startsWith('seaweedfs-') && sockets.some((end) => name.endsWith(end))) rmSync(join('/tmp', name));
     },
   };
+}
+
+/** SeaweedFS leaves its sockets in /tmp, wherever its data is. */
+function removeSockets(ports: readonly unknown[]): void {
+  const ends = ports.map((port) => `-${String(port)}.sock`);
+  for (const name of readdirSync('/tmp'))
+    if (name.startsWith('seaweedfs-') && ends.some((end) => name.endsWith(end))) rmSync(join('/tmp', name));
 }
 
 const hasEnded = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode !== null || signalCode !== null;
