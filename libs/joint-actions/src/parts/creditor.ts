@@ -13,11 +13,11 @@ import { associationStream, supplierStream } from '../streams';
 export const creditorFields = {
   supplierId: optional(
     idSchema,
-    'The supplier who is owed it. Without one, the cost is open on the account of the party BOOK until its payment is entered.',
+    'The supplier who is owed it. A cost without a supplier is posted to the account of the party BOOK. Its payment is entered separately.',
   ),
   dueAt: optional(
     instantSchema,
-    'When the supplier has to be paid. Absent for the association’s usual payment period.',
+    'When the supplier has to be paid. Absent for the association’s usual payment period. A cost without a supplier is due at once.',
   ),
 };
 

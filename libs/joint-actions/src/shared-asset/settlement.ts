@@ -77,7 +77,7 @@ function useCharged(bill: RecordedSharedAssetEvent<'UsageBilled'>['data']): Reac
   ];
 }
 
-/** The cost of a run is owed to the party that advanced it. */
+/** The cost of a run is owed to its supplier, or posted to the book's own account. */
 function runCostOwed({ assetId, runId, costId: itemId, cost, supplierId, dueAt, replaces }: RunCost): Reaction[] {
   const amount = replaces ? subtractMoney(cost, replaces.cost) : cost;
   const owed = { itemId, action: actionOf(assetId, runId), amount, dueAt, undoes: replaces?.costId };

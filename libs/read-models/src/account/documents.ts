@@ -18,7 +18,7 @@ const itemKindSchema = enumSchema('AccountItemKind', 'The kind of an account ite
   CHARGE: 'A member owes its part of a cost, a use or a contribution.',
   INVOICE: 'The association owes a supplier.',
   CREDIT: 'The association owes a member, such as its part of a surplus.',
-  ADVANCED: 'The association advanced a cost, which has to be paid back.',
+  ADVANCED: 'An amount is owed to no named party, such as a cost without a supplier.',
   PAYMENT_IN: 'Money was received.',
   PAYMENT_OUT: 'Money was paid out.',
   DEPOSIT: 'Money was received in advance, for one joint action.',
@@ -81,7 +81,10 @@ export const itemShape = defineDocument(
   {
     id: described(idSchema, 'Its id.'),
     kind,
-    partyId: described(idSchema, 'The enterprise or supplier whose account it is on.'),
+    partyId: described(
+      idSchema,
+      'The enterprise or supplier whose account it is on. There is none on the book’s own account.',
+    ),
     bookId,
     actionId,
     bookingId: optional(idSchema, 'The booking that it is for, where it is about the use of an asset.'),

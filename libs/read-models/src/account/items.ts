@@ -22,7 +22,7 @@ export function kindOf({
   if (kind === 'PAYMENT' && isForOneAction) return isDebit ? 'ADVANCE' : 'DEPOSIT';
   if (kind === 'PAYMENT') return isDebit ? 'PAYMENT_OUT' : 'PAYMENT_IN';
   if (isDebit) return 'CHARGE';
-  // `BOOK` is the owner of the book. A cost is owed to it if it paid the cost itself.
+  // `BOOK` is the owner of the book. Its account has the costs that name no supplier.
   return party.kind === 'BOOK' ? 'ADVANCED' : party.kind === 'SUPPLIER' ? 'INVOICE' : 'CREDIT';
 }
 

@@ -44,7 +44,7 @@ export const RecordAcquisition = assetCommand({
   type: 'RecordAcquisition',
   mayBeRecordedLater: true,
   description:
-    'A coordinator records that the asset was acquired at `occurredAt`: bought, lent or donated. If it cost more than the association’s limit, another person has to approve it first. Recording it again corrects it, from the price to the supplier. The day of the acquisition stays, unless `occurredAt` is given.',
+    'A coordinator records that the asset was acquired at `occurredAt`: bought, lent or donated. If it cost more than the association’s limit, another person has to approve it first. Recording it again corrects it, from the price to the supplier. The day of the acquisition stays, unless `occurredAt` is given. The price of an asset that an enterprise or an institution owns is not posted to the books.',
   fields: {
     price,
     salvage,
