@@ -4,24 +4,38 @@
 const mayImport = {
   kernel: [],
   merkle: [],
-  'joint-actions': ['kernel'],
+  domain: ['kernel'],
   indicators: ['kernel'],
   'event-store': ['kernel', 'merkle'],
   privacy: ['kernel'],
   projections: ['kernel', 'event-store'],
-  processes: ['kernel', 'event-store', 'projections', 'joint-actions'],
-  'read-models': ['kernel', 'projections', 'joint-actions', 'indicators'],
-  audit: ['kernel', 'merkle', 'joint-actions', 'indicators', 'privacy'],
+  processes: ['kernel', 'event-store', 'projections', 'domain'],
+  'read-models': ['kernel', 'projections', 'domain', 'indicators'],
+  audit: ['kernel', 'merkle', 'domain', 'indicators', 'privacy'],
   terminal: ['event-store'],
   contacts: [],
   tables: [],
+  'bank-statements': ['kernel', 'domain', 'tables'],
+  messages: ['domain'],
+  papers: ['kernel', 'domain', 'event-store', 'privacy'],
+  installation: [
+    'kernel',
+    'domain',
+    'event-store',
+    'privacy',
+    'projections',
+    'processes',
+    'read-models',
+    'messages',
+    'papers',
+  ],
 };
 
 /** And their tests: events to hash, a log in memory to fold from, keys to seal a story with. */
 const testsMayAlsoImport = { merkle: ['kernel'], 'read-models': ['event-store'] };
 
 const spec = '\\.spec\\.ts$';
-const pure = '^libs/(kernel|joint-actions|indicators)/';
+const pure = '^libs/(kernel|domain|indicators)/';
 /** Other libraries import a library by its index. Two parts have an index of their own: stories for tests, and the kernel without schemas. */
 const index = '^libs/[^/]+/src/((testing/)?index|without-schemas)\\.ts$';
 const purePackages = [
@@ -63,8 +77,8 @@ const floors = ['events/', 'state/', 'rules/', 'commands/', '(facts|deadlines|se
 const floorRules = floors.slice(0, -1).map((floor, index) => ({
   name: `no-higher-floor-than-${floor.slice(0, -1)}`,
   severity: 'error',
-  from: { path: `^libs/joint-actions/src/([^/]+)/${floor}` },
-  to: { path: floors.slice(index + 1).map((higher) => `^libs/joint-actions/src/$1/${higher}`) },
+  from: { path: `^libs/domain/src/(kinds/[^/]+|accounts)/${floor}` },
+  to: { path: floors.slice(index + 1).map((higher) => `^libs/domain/src/$1/${higher}`) },
 }));
 
 /** @type {import('dependency-cruiser').IConfiguration} */

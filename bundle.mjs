@@ -54,5 +54,5 @@ const bundle = (file) =>
     logLevel: 'warning',
   });
 
-const files = ['api/src/main.js', 'api/src/embedded/projections.worker.js', 'console/src/respond.js'];
-await Promise.all(files.map((file) => bundle(`dist/apps/${file}`)));
+const files = ['apps/api/src/main.js', 'libs/installation/src/projections.worker.js', 'apps/console/src/respond.js'];
+await Promise.all(files.map((file) => bundle(`dist/${file}`)));

@@ -1,7 +1,7 @@
 import eslint from '@eslint/js';
 import tseslint from 'typescript-eslint';
 
-const pure = ['libs/kernel/**/*.ts', 'libs/joint-actions/**/*.ts', 'libs/indicators/**/*.ts'];
+const pure = ['libs/kernel/**/*.ts', 'libs/domain/**/*.ts', 'libs/indicators/**/*.ts'];
 const tests = ['**/*.spec.ts', 'test/**/*.ts', '**/testing/**/*.ts'];
 
 /** What loses events on a crash, or hides where they come from. */

@@ -9,38 +9,46 @@ interface Violation {
 /** A file that breaks a rule, and the rule. Each library's own rule is broken by importing the room next to it. */
 const forbidden: readonly (readonly [rule: string, file: string, source: string])[] = [
   ['kernel-knows-itself', 'libs/kernel/src/a.ts', "import '@jointly/privacy';"],
-  ['joint-actions-knows-itself-kernel', 'libs/joint-actions/src/a.ts', "import '@jointly/event-store';"],
-  ['indicators-knows-itself-kernel', 'libs/indicators/src/a.ts', "import '@jointly/joint-actions';"],
-  ['event-store-knows-itself-kernel-merkle', 'libs/event-store/src/a.ts', "import '@jointly/joint-actions';"],
+  ['domain-knows-itself-kernel', 'libs/domain/src/a.ts', "import '@jointly/event-store';"],
+  ['indicators-knows-itself-kernel', 'libs/indicators/src/a.ts', "import '@jointly/domain';"],
+  ['event-store-knows-itself-kernel-merkle', 'libs/event-store/src/a.ts', "import '@jointly/domain';"],
   ['privacy-knows-itself-kernel', 'libs/privacy/src/a.ts', "import '@jointly/event-store';"],
-  ['projections-knows-itself-kernel-event-store', 'libs/projections/src/a.ts', "import '@jointly/joint-actions';"],
+  ['projections-knows-itself-kernel-event-store', 'libs/projections/src/a.ts', "import '@jointly/domain';"],
   [
-    'processes-knows-itself-kernel-event-store-projections-joint-actions',
+    'processes-knows-itself-kernel-event-store-projections-domain',
     'libs/processes/src/a.ts',
     "import '@jointly/indicators';",
   ],
   [
-    'read-models-knows-itself-kernel-projections-joint-actions-indicators',
+    'read-models-knows-itself-kernel-projections-domain-indicators',
     'libs/read-models/src/a.ts',
     "import type {} from '@jointly/privacy';",
   ],
   [
-    'read-models-knows-itself-kernel-projections-joint-actions-indicators-and-in-tests-event-store',
+    'read-models-knows-itself-kernel-projections-domain-indicators-and-in-tests-event-store',
     'libs/read-models/src/a.spec.ts',
     "import '@jointly/processes';",
   ],
   ['merkle-knows-itself', 'libs/merkle/src/a.ts', "import '@jointly/kernel';"],
   ['merkle-knows-itself-and-in-tests-kernel', 'libs/merkle/src/a.spec.ts', "import '@jointly/privacy';"],
   [
-    'audit-knows-itself-kernel-merkle-joint-actions-indicators-privacy',
+    'audit-knows-itself-kernel-merkle-domain-indicators-privacy',
     'libs/audit/src/a.ts',
     "import '@jointly/event-store';",
   ],
   ['terminal-knows-itself-event-store', 'libs/terminal/src/a.ts', "import '@jointly/kernel';"],
   ['tables-knows-itself', 'libs/tables/src/a.ts', "import '@jointly/kernel';"],
   ['contacts-knows-itself', 'libs/contacts/src/a.ts', "import '@jointly/kernel';"],
+  ['bank-statements-knows-itself-kernel-domain-tables', 'libs/bank-statements/src/a.ts', "import '@jointly/privacy';"],
+  ['messages-knows-itself-domain', 'libs/messages/src/a.ts', "import '@jointly/privacy';"],
+  ['papers-knows-itself-kernel-domain-event-store-privacy', 'libs/papers/src/a.ts', "import '@jointly/indicators';"],
+  [
+    'installation-knows-itself-kernel-domain-event-store-privacy-projections-processes-read-models-messages-papers',
+    'libs/installation/src/a.ts',
+    "import '@jointly/indicators';",
+  ],
   ['library-by-its-index', 'libs/projections/src/b.ts', "import '../../event-store/src/inner';"],
-  ['library-by-its-index', 'libs/read-models/src/b.spec.ts', "import '../../joint-actions/src/testing/inner';"],
+  ['library-by-its-index', 'libs/read-models/src/b.spec.ts', "import '../../domain/src/testing/inner';"],
   ['library-by-its-index-from-outside', 'apps/api/src/b.ts', "import '../../../libs/kernel/src/inner';"],
   ['library-by-its-index-from-outside', 'test/b.ts', "import '../libs/kernel/src/inner';"],
   ['library-by-its-name', 'libs/projections/src/c.ts', "import '../../event-store/src/index';"],
@@ -50,15 +58,15 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ['framework-in-apps-only', 'libs/projections/src/e.ts', "import '@nestjs/common';"],
   ['framework-in-apps-only', 'libs/privacy/src/e.ts', "import type {} from 'graphql';"],
   ['domain-without-the-machine', 'libs/kernel/src/e.ts', "import 'node:crypto';"],
-  ['domain-without-the-machine', 'libs/joint-actions/src/e.ts', "import 'fs';"],
+  ['domain-without-the-machine', 'libs/domain/src/e.ts', "import 'fs';"],
   ['domain-with-pure-packages-only', 'libs/indicators/src/e.ts', "import 'better-sqlite3';"],
-  ['no-higher-floor-than-events', 'libs/joint-actions/src/kind/events/a.ts', "import '../state/a';"],
-  ['no-higher-floor-than-state', 'libs/joint-actions/src/kind/state/a.ts', "import '../rules/a';"],
-  ['no-higher-floor-than-rules', 'libs/joint-actions/src/kind/rules/a.ts', "import '../commands/a';"],
-  ['no-higher-floor-than-commands', 'libs/joint-actions/src/kind/commands/a.ts', "import '../aggregate';"],
+  ['no-higher-floor-than-events', 'libs/domain/src/kinds/kind/events/a.ts', "import '../state/a';"],
+  ['no-higher-floor-than-state', 'libs/domain/src/kinds/kind/state/a.ts', "import '../rules/a';"],
+  ['no-higher-floor-than-rules', 'libs/domain/src/kinds/kind/rules/a.ts', "import '../commands/a';"],
+  ['no-higher-floor-than-commands', 'libs/domain/src/kinds/kind/commands/a.ts', "import '../aggregate';"],
   ['no-cycle', 'libs/kernel/src/f.ts', "import './g';"],
   ['product-without-tests', 'libs/kernel/src/h.ts', "import './h.spec';"],
-  ['product-without-tests', 'libs/read-models/src/h.ts', "import '@jointly/joint-actions/testing';"],
+  ['product-without-tests', 'libs/read-models/src/h.ts', "import '@jointly/domain/testing';"],
   ['product-without-tests', 'apps/api/src/h.ts', "import '../../../test/inner';"],
   ['product-without-development-packages', 'apps/api/src/i.ts', "import 'fast-check';"],
   ['declared-packages-only', 'apps/api/src/j.ts', "import 'light-my-request';"],
@@ -67,16 +75,16 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
 
 const allowed: Readonly<Record<string, string>> = {
   'libs/read-models/src/fine.ts':
-    "import '@jointly/kernel'; import '@jointly/projections'; import '@jointly/joint-actions'; import '@jointly/indicators';",
+    "import '@jointly/kernel'; import '@jointly/projections'; import '@jointly/domain'; import '@jointly/indicators';",
   'libs/read-models/src/fine.spec.ts':
-    "import './fine'; import '@jointly/event-store'; import '@jointly/joint-actions/testing';",
+    "import './fine'; import '@jointly/event-store'; import '@jointly/domain/testing';",
   'libs/read-models/src/testing/fine.ts': "import '@jointly/event-store';",
   'libs/processes/src/fine.ts':
-    "import '@jointly/kernel'; import '@jointly/event-store'; import '@jointly/projections'; import '@jointly/joint-actions';",
+    "import '@jointly/kernel'; import '@jointly/event-store'; import '@jointly/projections'; import '@jointly/domain';",
   'libs/event-store/src/fine.ts': "import './inner'; import 'node:fs'; import 'better-sqlite3';",
   'libs/kernel/src/fine.ts': "import './inner'; import 'decimal.js';",
   'libs/kernel/src/fine.spec.ts': "import './fine'; import 'node:fs'; import 'fast-check';",
-  'libs/joint-actions/src/kind/rules/fine.ts': "import '../state/fine'; import '../refusals';",
+  'libs/domain/src/kinds/kind/rules/fine.ts': "import '../state/fine'; import '../refusals';",
   'apps/api/src/fine.ts': "import '@jointly/kernel'; import '@jointly/read-models'; import '@nestjs/common';",
   'test/fine.ts': "import '@jointly/event-store'; import 'fast-check';",
 };
@@ -85,14 +93,14 @@ const allowed: Readonly<Record<string, string>> = {
 const props: Readonly<Record<string, string>> = {
   'libs/kernel/src/g.ts': "import type {} from './f';",
   'libs/kernel/src/h.spec.ts': 'export {};',
-  'libs/joint-actions/src/kind/refusals.ts': 'export const no = 1;',
-  'libs/joint-actions/src/kind/aggregate.ts': 'export const kind = 1;',
-  'libs/joint-actions/src/kind/state/fine.ts': 'export const state = 1;',
-  'libs/joint-actions/src/testing/index.ts': 'export const story = 1;',
-  'libs/joint-actions/src/testing/inner.ts': 'export const inner = 1;',
+  'libs/domain/src/kinds/kind/refusals.ts': 'export const no = 1;',
+  'libs/domain/src/kinds/kind/aggregate.ts': 'export const kind = 1;',
+  'libs/domain/src/kinds/kind/state/fine.ts': 'export const state = 1;',
+  'libs/domain/src/testing/index.ts': 'export const story = 1;',
+  'libs/domain/src/testing/inner.ts': 'export const inner = 1;',
 };
 
-const libraries = 'kernel joint-actions indicators event-store privacy projections processes read-models'.split(' ');
+const libraries = 'kernel domain indicators event-store privacy projections processes read-models'.split(' ');
 const rooms = Object.fromEntries(
   [...libraries.map((name) => `libs/${name}/src`), 'apps/api/src', 'test'].flatMap((room) => [
     [`${room}/index.ts`, 'export const room = 1;'],

@@ -37,7 +37,7 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
         `import { ${name} } from '@nestjs/cqrs';\nexport const x = ${name};`,
       ] as const,
   ),
-  ...['kernel', 'joint-actions', 'indicators'].flatMap(
+  ...['kernel', 'domain', 'indicators'].flatMap(
     (pure) =>
       [
         [`new Date() in ${pure}`, 'no-restricted-syntax', `libs/${pure}/src/date.ts`, 'export const x = new Date();'],
@@ -55,19 +55,19 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
   [
     'a default in an evolve function',
     'no-restricted-syntax',
-    'libs/joint-actions/src/evolve-function.ts',
+    'libs/domain/src/evolve-function.ts',
     `${events}export function evolveTerms(event: Event): number { ${aSwitch('default: return 2;')} }`,
   ],
   [
     'a default in an evolve method',
     'no-restricted-syntax',
-    'libs/joint-actions/src/evolve-method.ts',
+    'libs/domain/src/evolve-method.ts',
     `${events}export const a = { evolve(event: Event): number { ${aSwitch('default: return 2;')} } };`,
   ],
   [
     'a default in an evolve constant',
     'no-restricted-syntax',
-    'libs/joint-actions/src/evolve-constant.ts',
+    'libs/domain/src/evolve-constant.ts',
     `${events}export const evolve = (event: Event): number => { ${aSwitch('default: return 2;')} };`,
   ],
   ['the console', 'no-console', 'apps/api/console.ts', "console.log('x');"],

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CommandExecutor, openSqliteEventStore, openSqliteSnapshots, type EventStore } from '@jointly/event-store';
-import { allAggregates, allEvents } from '@jointly/joint-actions';
+import { allAggregates, allEvents } from '@jointly/domain';
 import { EventRegistry, instant } from '@jointly/kernel';
 import { createSealer, openKeys, type Keys } from '@jointly/privacy';
 import { ahead, association, delegate, enterpriseId, found, hoursAfter, share } from './bookings';

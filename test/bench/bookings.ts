@@ -8,7 +8,7 @@ import {
   type AssociationEvent,
   type EnterpriseEvent,
   type SharedAssetEvent,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   associationId,
   commandId,

@@ -7,7 +7,7 @@ import {
   enterpriseStream,
   type AccountEvent,
   type BulkPurchaseEvent,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   associationId,
   instant,

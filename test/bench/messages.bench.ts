@@ -1,5 +1,5 @@
-import { openChannels } from '../../apps/api/src/messages/channels';
-import { readSettings } from '../../apps/api/src/settings';
+import { openChannels } from '@jointly/messages';
+import { readSettings } from '../../apps/api/src/core/settings/settings';
 import { moveClock, type Client } from '../journeys/client';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found } from '../journeys/village';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openSqliteEventStore, openSqliteFeed } from '@jointly/event-store';
-import { allEvents } from '@jointly/joint-actions';
+import { allEvents } from '@jointly/domain';
 import { EventRegistry, type StoredEvent } from '@jointly/kernel';
 import { rebuildProjections, type AnyProjection } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openSqliteEventStore, openSqliteFeed } from '@jointly/event-store';
-import { allEvents } from '@jointly/joint-actions';
+import { allEvents } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
 import { AnswerCache, openReadModel, rebuildProjections } from '@jointly/projections';
 import { facts, IndicatorQueries } from '@jointly/read-models';

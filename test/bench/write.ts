@@ -1,5 +1,5 @@
 import type { EventStore } from '@jointly/event-store';
-import { associationStream, LinkIdentity } from '@jointly/joint-actions';
+import { associationStream, LinkIdentity } from '@jointly/domain';
 import {
   deadlineEventId,
   eventId,

@@ -3,7 +3,7 @@
 const process = require('node:process');
 const { inspect } = require('node:util');
 const { openSqliteFeed } = require('../../dist/libs/event-store/src');
-const { allEvents } = require('../../dist/libs/joint-actions/src');
+const { allEvents } = require('../../dist/libs/domain/src');
 const { EventRegistry } = require('../../dist/libs/kernel/src');
 const { runProjections } = require('../../dist/libs/projections/src');
 const { readModels } = require('../../dist/libs/read-models/src');

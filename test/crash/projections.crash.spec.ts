@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { openSqliteEventStore, openSqliteFeed } from '@jointly/event-store';
-import { allEvents } from '@jointly/joint-actions';
+import { allEvents } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
 import { projectionPath, rebuildProjections } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';

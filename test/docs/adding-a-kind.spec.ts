@@ -8,7 +8,7 @@ const extracts = [...page.matchAll(/```ts\n\/\/ (\S+)\n(.*?)```/gs)].map(([, fil
 describe('docs/adding-a-kind.md', () => {
   it('follows one verb through every room', () => {
     expect(new Set(extracts.map(([file]) => file.split('/').slice(0, 2).join('/')))).toEqual(
-      new Set(['libs/joint-actions', 'libs/read-models', 'apps/api']),
+      new Set(['libs/domain', 'libs/read-models', 'apps/api']),
     );
   });
 

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { invariants } from '@jointly/audit';
 import { openSqliteEventStore } from '@jointly/event-store';
-import { allEvents, associationStream, personStream } from '@jointly/joint-actions';
-import { paper, PurchaseStory, testAssociation, roleGranted } from '@jointly/joint-actions/testing';
+import { allEvents, associationStream, personStream } from '@jointly/domain';
+import { paper, PurchaseStory, testAssociation, roleGranted } from '@jointly/domain/testing';
 import {
   days,
   eventId,

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { readSettings, settingsTable } from '../../apps/api/src/settings';
+import { readSettings, settingsTable } from '../../apps/api/src/core/settings/settings';
 
 // Without types of its own here.
 const { load } = jest.requireActual<{ load(text: string): unknown }>('js-yaml');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { settingsTable } from '../../apps/api/src/settings';
+import { settingsTable } from '../../apps/api/src/core/settings/settings';
 
 const page = readFileSync(join(resolve(__dirname, '../..'), 'docs/operations.md'), 'utf8');
 const cells = (line: string): string[] => line.split('|').map((cell) => cell.trim());

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { cpSync } from 'node:fs';
 import { SharedFolder } from '@jointly/privacy';
-import { openInstallation, type Installation } from '../../apps/api/src/embedded/installation';
-import { createLogger } from '../../apps/api/src/http/log';
-import { readSettings } from '../../apps/api/src/settings';
+import { openInstallation, type Installation } from '@jointly/installation';
+import { createLogger } from '../../apps/api/src/core/http/log';
+import { readSettings } from '../../apps/api/src/core/settings/settings';
 import { startBucket } from '../papers/bucket-stand-in';
 import { Nodes } from './nodes';
 import { startStandIn, type StandIn } from './stand-in/stand-in';

@@ -1,7 +1,7 @@
 import { createSecretKey } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { allCommands, allEvents } from '@jointly/joint-actions';
+import { allCommands, allEvents } from '@jointly/domain';
 import { EventRegistry, isSealed, leafBody, type RecordedEvent, type JsonObject, type StoredEvent } from '@jointly/kernel';
 import { hashLeaf } from '@jointly/merkle';
 import { createSealer, deriveSecrets, fieldKey, MemoryKeyStore, openField } from '@jointly/privacy';

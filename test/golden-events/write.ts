@@ -1,6 +1,6 @@
 import { createSecretKey } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { allEvents } from '@jointly/joint-actions';
+import { allEvents } from '@jointly/domain';
 import { EventRegistry, isSealed, leafBody, type StoredEvent } from '@jointly/kernel';
 import { hashLeaf } from '@jointly/merkle';
 import { createSealer, deriveSecrets, MemoryKeyStore } from '@jointly/privacy';

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { openLocalIssuer, type LocalIssuer } from '@jointly/privacy';
 import { serve, type Seed } from '../../apps/api/src/serve';
-import { readSettings } from '../../apps/api/src/settings';
+import { readSettings } from '../../apps/api/src/core/settings/settings';
 import { startOver } from './starting-over';
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: { start: string } };

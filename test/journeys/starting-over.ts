@@ -10,10 +10,10 @@ import {
   type Position,
   type SequencedEvent,
 } from '@jointly/event-store';
-import { allProcesses } from '@jointly/joint-actions';
+import { allProcesses } from '@jointly/domain';
 import { createSealer, openKeys } from '@jointly/privacy';
 import { Consequences, ControlledClock, ProcessDatabase, startProcesses } from '@jointly/processes';
-import { aggregates, registry } from '../../apps/api/src/embedded/catalogue';
+import { aggregates, registry } from '@jointly/installation';
 
 /**
  * Restores a backup of a stopped server, and lets all processes read its log from the beginning, since a backup has no

@@ -1,5 +1,5 @@
 import { CommandExecutor, openMemoryEventStore } from '@jointly/event-store';
-import { allAggregates, allEvents, newPersonId } from '@jointly/joint-actions';
+import { allAggregates, allEvents, newPersonId } from '@jointly/domain';
 import {
   canonicalJson,
   EventRegistry,

@@ -20,7 +20,7 @@ import {
   type AccountEvent,
   type AccountState,
   type CostKind,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   AssetStory,
   inspector,
@@ -30,7 +30,7 @@ import {
   secondTreasurer,
   supplierId,
   treasurer,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 
 /** Short by default, long in `npm run soak`. */
 const runs = 5 * Number(process.env.JOINTLY_SOAK_ROUNDS ?? 8);

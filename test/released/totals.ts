@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { openSqliteFeed } from '@jointly/event-store';
 import { foldFacts, folds, mergeStates, participation, savings, type IndicatorStates } from '@jointly/indicators';
-import { allEvents } from '@jointly/joint-actions';
+import { allEvents } from '@jointly/domain';
 import { EventRegistry, type AssociationId, type Fact, type Instant } from '@jointly/kernel';
 import { AnswerCache, openReadModel, rebuildProjections } from '@jointly/projections';
 import { facts, IndicatorQueries } from '@jointly/read-models';

@@ -27,7 +27,7 @@ import {
   settlementProcess,
   supplierStream,
   type Purchase,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 
 const reop = associationId('reop');
 const count = 1_000;

@@ -1,10 +1,10 @@
 // Starts the server.
 // Loaded first: from then on, the process can be stopped.
+import { isLogReadOnly, logWritable } from '@jointly/installation';
 import { onStop } from './stopping';
 import { isAbsolute, resolve } from 'node:path';
-import { isLogReadOnly, logWritable } from './embedded/read-only-disk';
 import { CannotListen, serve, type RunningServer } from './serve';
-import { InvalidSettings, readSettings, type Settings } from './settings';
+import { InvalidSettings, readSettings, type Settings } from './core/settings/settings';
 
 /** Faults that an operator can mend. Their message is enough, and a stack trace would only hide it. */
 const mendable = new Set([

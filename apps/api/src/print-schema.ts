@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { operationsPage } from './graphql/operations-page';
-import { schemaText } from './graphql/schema';
+import { operationsPage } from './schema/operations-page';
+import { schemaText } from './schema/schema';
 
 const page = 'docs/graphql.md';
 

@@ -2,10 +2,10 @@ import { generateKeyPairSync } from 'node:crypto';
 import { Controller, Get, Req } from '@nestjs/common';
 import { Query, Resolver } from '@nestjs/graphql';
 import type { FastifyRequest } from 'fastify';
-import { TokenVerifier } from './auth/tokens';
-import { WorkBudget } from './graphql/work-budget';
-import { createLogger } from './http/log';
-import { maxPaperBytes } from './evidence/evidence-files';
+import { TokenVerifier } from '@jointly/installation';
+import { maxPaperBytes } from '@jointly/papers';
+import { WorkBudget } from './core/graphql/work-budget';
+import { createLogger } from './core/http/log';
 import { createServer } from './server';
 
 const { publicKey } = generateKeyPairSync('ed25519');

@@ -3,29 +3,35 @@ import type { Provider } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { localIssuerName } from '@jointly/privacy';
 import { NamedError } from '@jointly/kernel';
+import {
+  appointFirstOperator,
+  MovableClock,
+  openHealthPort,
+  openInstallation,
+  outdatedTimeZones,
+  type HealthPort,
+  type Installation,
+  type Page,
+} from '@jointly/installation';
 import { apiProviders } from './api';
-import { CalendarFeedController } from './calendar-feed/feed.controller';
-import { appointFirstOperator } from './embedded/first-operator';
-import { consolePages, openConsole } from './console/pages';
-import { Sessions } from './console/sessions';
-import { WrongCodes } from './console/wrong-codes';
-import { openHealthPort, type HealthPort, type Page } from './embedded/health-port';
-import { outdatedTimeZones } from './embedded/time-zone-data';
-import { openInstallation, type Installation } from './embedded/installation';
-import { EvidenceController } from './evidence/evidence.controller';
-import { evidencePath, EvidenceFiles } from './evidence/evidence-files';
-import { WorkBudget } from './graphql/work-budget';
-import { Letters } from './messages/letters';
-import { MessagePages } from './messages/message-pages';
-import { Messenger } from './messages/messenger';
-import { GraphiqlController } from './http/graphiql.controller';
+import { CalendarFeedController } from './features/calendar-feed/feed.controller';
+import { consolePages, openConsole } from './features/console/pages';
+import { Sessions } from './features/console/sessions';
+import { WrongCodes } from './features/console/wrong-codes';
+import { EvidenceController } from './features/papers/evidence.controller';
+import { evidencePath, EvidenceFiles } from './features/papers/evidence-files';
+import { WorkBudget } from './core/graphql/work-budget';
+import { Letters } from './features/messages/letters';
+import { MessagePages } from './features/messages/message-pages';
+import { Messenger } from './features/messages/messenger';
+import { GraphiqlController } from './core/http/graphiql.controller';
 import type { Logger } from 'pino';
-import { createLogger } from './http/log';
-import { ClockController, clockPath, MovableClock } from './operations/clock.controller';
+import { createLogger } from './core/http/log';
+import { ClockController, clockPath } from './features/operations/clock.controller';
 import { createServer } from './server';
-import { MarkCheckController } from './quality-mark/check.controller';
-import type { Settings } from './settings';
-import { Bidding } from './tender/bidding';
+import { MarkCheckController } from './features/quality-mark/check.controller';
+import type { Settings } from './core/settings/settings';
+import { Bidding } from './features/tender/bidding';
 
 /** The port is taken, or the user may not use it. */
 export class CannotListen extends NamedError {

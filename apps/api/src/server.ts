@@ -10,21 +10,20 @@ import { GraphQLModule } from '@nestjs/graphql';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import fastify, { LogController, type FastifyInstance, type FastifyPluginAsync } from 'fastify';
 import type { Logger } from 'pino';
-import { requireBearer } from './auth/bearer';
-import type { TokenVerifier } from './auth/tokens';
-import { maxPaperBytes, paperTypes } from './evidence/evidence-files';
-import { graphqlOptions, graphqlPath } from './graphql/options';
-import type { WorkBudget } from './graphql/work-budget';
-import { takeInTurn } from './http/admission';
-import { manageConnections } from './http/connections';
-import { Health } from './http/health';
-import { HealthController } from './http/health.controller';
-import { logResponses, nestLogger } from './http/log';
-import { Metrics } from './http/metrics';
-import { requireAcceptable, removeNullExtensions } from './http/respond';
-import type { Open, Reading } from './graphql/document-fields';
-import type { Linked } from './graphql/links';
-import { LinkedThings } from './reading/linked-things';
+import { Health, type TokenVerifier } from '@jointly/installation';
+import { maxPaperBytes, paperTypes } from '@jointly/papers';
+import { requireBearer } from './core/auth/bearer';
+import { graphqlOptions, graphqlPath } from './core/graphql/options';
+import type { WorkBudget } from './core/graphql/work-budget';
+import { takeInTurn } from './core/http/admission';
+import { manageConnections } from './core/http/connections';
+import { HealthController } from './core/http/health.controller';
+import { logResponses, nestLogger } from './core/http/log';
+import { Metrics } from './core/http/metrics';
+import { requireAcceptable, removeNullExtensions } from './core/http/respond';
+import type { Open, Reading } from './core/graphql/document-fields';
+import type { Linked } from './core/graphql/links';
+import { LinkedThings } from './core/queries/linked-things';
 
 /** What the HTTP server needs from the installation. */
 export interface ServerParts {

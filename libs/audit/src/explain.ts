@@ -8,7 +8,7 @@ import {
   type ActiveAssociation,
   type AllocatedLine,
   type NameOf,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   formatMoney,
   instant,

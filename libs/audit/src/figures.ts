@@ -9,7 +9,7 @@ import {
   savings,
   type IndicatorStates,
 } from '@jointly/indicators';
-import type { AccountEvent, AssociationRules } from '@jointly/joint-actions';
+import type { AccountEvent, AssociationRules } from '@jointly/domain';
 import {
   canonicalJson,
   latest,

@@ -1,5 +1,5 @@
 // Keeps the state of every stream while a log is read.
-import { allAggregates, allEvents } from '@jointly/joint-actions';
+import { allAggregates, allEvents } from '@jointly/domain';
 import {
   EventRegistry,
   LogRestored,

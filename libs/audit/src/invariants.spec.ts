@@ -8,7 +8,7 @@ import {
   personStream,
   RecordAcquisition,
   ReportVotes,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { days, later, leafBody, money, type JsonObject, type PersonId, type StoredEvent } from '@jointly/kernel';
 import {
   AssetStory,
@@ -29,7 +29,7 @@ import {
   supplierId,
   testAssociation,
   treasurer,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { entryOf, invariants, type Entry } from '.';
 import { entriesOf, exported, purchase, verified } from './testing/story-log';
 

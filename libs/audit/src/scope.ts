@@ -1,5 +1,5 @@
 // Limits an export to what an auditor may see.
-import { isWithin, type Permit } from '@jointly/joint-actions';
+import { isWithin, type Permit } from '@jointly/domain';
 import { parseStreamId, type StoredEvent, type StreamId } from '@jointly/kernel';
 import { hideEntry, type Entry } from './entry';
 

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import fc from 'fast-check';
 import { deadlineEventId, later, leafBody, systemActor, type EventMetadata, type StoredEvent } from '@jointly/kernel';
-import { stranger } from '@jointly/joint-actions/testing';
+import { stranger } from '@jointly/domain/testing';
 import { entryOf, hideEntry, readKept, type Entry } from '.';
 import { checkpointOf, entriesOf, exported, key, purchase, verified } from './testing/story-log';
 

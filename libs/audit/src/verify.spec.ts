@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { eventId, leafBody, logStream, parseStreamId, type CommandId } from '@jointly/kernel';
-import { associationStream } from '@jointly/joint-actions';
+import { associationStream } from '@jointly/domain';
 import {
   AssetStory,
   ConsortiumStory,
@@ -12,7 +12,7 @@ import {
   PurchaseStory,
   testAssociation,
   roleGranted,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import {
   entryOf,
   exportLine,

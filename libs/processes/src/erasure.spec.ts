@@ -1,5 +1,5 @@
 import type { RecordedEvent } from '@jointly/kernel';
-import { EntryCorrected, EntryErased } from '@jointly/joint-actions';
+import { EntryCorrected, EntryErased } from '@jointly/domain';
 import { erasure } from '.';
 
 it('the keys of whoever was erased are destroyed, and of nobody else', async () => {

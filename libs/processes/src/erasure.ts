@@ -1,5 +1,5 @@
 import type { AssociationId } from '@jointly/kernel';
-import { EntryErased } from '@jointly/joint-actions';
+import { EntryErased } from '@jointly/domain';
 import type { Process } from './process';
 
 /**

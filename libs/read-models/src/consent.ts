@@ -1,5 +1,5 @@
 // How a member gave its consent. Members can see what others declared in their name.
-import { idSchema, type Consent } from '@jointly/joint-actions';
+import { idSchema, type Consent } from '@jointly/domain';
 import { nullable, described, enumSchema, type EventMetadata } from '@jointly/kernel';
 
 export const consentFields = {

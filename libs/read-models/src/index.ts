@@ -1,5 +1,5 @@
 // What queries read: a folder for each read model, with its shape, its fold and its queries.
-export * from './account';
+export * from './accounts';
 export * from './bulk-purchase';
 export * from './campaign';
 export * from './consortium';

@@ -1,5 +1,5 @@
 import Database from 'better-sqlite3';
-import { PurchaseStory, type World } from '@jointly/joint-actions/testing';
+import { PurchaseStory, type World } from '@jointly/domain/testing';
 import { projectionPath, rebuildProjections, runProjections } from '@jointly/projections';
 import { readModels } from './read-models';
 import { assetLife } from './testing/asset-life';

@@ -6,7 +6,7 @@ import {
   type ProjectionStatus,
   type Repairs,
 } from '@jointly/projections';
-import { accounts, AccountQueries } from './account';
+import { accounts, AccountQueries } from './accounts';
 import { bulkPurchases, BulkPurchaseQueries } from './bulk-purchase';
 import { CampaignQueries, campaigns } from './campaign';
 import { consortia, ConsortiumQueries } from './consortium';

@@ -1,6 +1,6 @@
 // The common parts of all documents that read models store and the API shows.
 import { Type, type Static, type TProperties, type TSchema } from '@sinclair/typebox';
-import { bookOf, idSchema, associationBook } from '@jointly/joint-actions';
+import { bookOf, idSchema, associationBook } from '@jointly/domain';
 import { named, nullable, described, type SealedField } from '@jointly/kernel';
 import type { WithSealPlaces } from './documents';
 

@@ -1,5 +1,5 @@
 import type { CommandExecutor } from '@jointly/event-store';
-import { newClusterId, newMandateId, newPersonId, newPurchaseId } from '@jointly/joint-actions';
+import { newClusterId, newMandateId, newPersonId, newPurchaseId } from '@jointly/domain';
 import {
   systemActor,
   type AssociationId,

@@ -1,4 +1,4 @@
-import { newAssetId, newBaselineId, newSupplierId } from '@jointly/joint-actions';
+import { newAssetId, newBaselineId, newSupplierId } from '@jointly/domain';
 import type { CommandId, EnterpriseId, JsonObject, PersonId } from '@jointly/kernel';
 
 type Run = (type: string, data: JsonObject, actor?: PersonId) => Promise<CommandId>;

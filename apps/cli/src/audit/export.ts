@@ -4,13 +4,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { exportLine, hideEntry, History, limitToScope, type Entry, type AuditInput } from '@jointly/audit';
 import { LogRows } from '@jointly/event-store';
-import {
-  associationStream,
-  permitOf,
-  platformStream,
-  type AssociationState,
-  type Permit,
-} from '@jointly/joint-actions';
+import { associationStream, permitOf, platformStream, type AssociationState, type Permit } from '@jointly/domain';
 import { platform, readLeafBody, wallClock, type AssociationId, type PersonId } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
 import { Failure, terminalProgress } from '@jointly/terminal';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { entryOf, exportLine, hideEntry } from '@jointly/audit';
-import { PurchaseStory } from '@jointly/joint-actions/testing';
+import { PurchaseStory } from '@jointly/domain/testing';
 import { leafBody } from '@jointly/kernel';
 import { replay } from './replay';
 

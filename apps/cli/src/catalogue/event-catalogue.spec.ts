@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Type } from '@sinclair/typebox';
 import { defineEvent, EventRegistry, moneySchema, optional, personal, described } from '@jointly/kernel';
-import { allCommands, allEvents, RegisterDemand } from '@jointly/joint-actions';
+import { allCommands, allEvents, RegisterDemand } from '@jointly/domain';
 
 import { eventCatalogue } from './event-catalogue';
 import { originsIn } from './origins';

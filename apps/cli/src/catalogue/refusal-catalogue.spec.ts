@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { allRefusals } from '@jointly/joint-actions';
+import { allRefusals } from '@jointly/domain';
 import { refusalCatalogue } from './refusal-catalogue';
 
 const page = readFileSync(join(__dirname, '../../../../docs/errors.md'), 'utf8');

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { allCommands, allEvents, allRefusals } from '@jointly/joint-actions';
+import { allCommands, allEvents, allRefusals } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
 import { eventCatalogue } from './event-catalogue';
 import { originsIn } from './origins';

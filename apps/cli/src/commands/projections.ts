@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { LogLocked, openSqliteEventStore, openSqliteFeed, verifyLog, type EventFeed } from '@jointly/event-store';
-import { allEvents } from '@jointly/joint-actions';
+import { allEvents } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
 import {
   LogShortened,

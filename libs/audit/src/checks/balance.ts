@@ -1,10 +1,4 @@
-import {
-  checkEvent,
-  emptyCheck,
-  type AccountEvent,
-  type CheckedAccount,
-  type OpenAccount,
-} from '@jointly/joint-actions';
+import { checkEvent, emptyCheck, type AccountEvent, type CheckedAccount, type OpenAccount } from '@jointly/domain';
 import type { RecordedEvent, StreamId } from '@jointly/kernel';
 
 /**

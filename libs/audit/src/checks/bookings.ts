@@ -1,4 +1,4 @@
-import { blocksWithin, type Asset } from '@jointly/joint-actions';
+import { blocksWithin, type Asset } from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 
 /** Checks that no two parties have an asset at the same time. `stateAfter` is the asset's state after the event. */

@@ -1,5 +1,5 @@
 // Checks that members are bound only by what they agreed to.
-import { amountRoundedDown, type Purchase } from '@jointly/joint-actions';
+import { amountRoundedDown, type Purchase } from '@jointly/domain';
 import type { EnterpriseId, Quantity } from '@jointly/kernel';
 import type { Invariant } from './check';
 

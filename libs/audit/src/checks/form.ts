@@ -1,6 +1,6 @@
 // Checks the format and the ids of events.
 import { Type } from '@sinclair/typebox';
-import { allEvents } from '@jointly/joint-actions';
+import { allEvents } from '@jointly/domain';
 import {
   checkOf,
   deadlineEventId,

@@ -1,5 +1,5 @@
 // Checks the rights of people, and everything that must always be true.
-import { allCommands, associationStream, factsIn, type ActiveAssociation } from '@jointly/joint-actions';
+import { allCommands, associationStream, factsIn, type ActiveAssociation } from '@jointly/domain';
 import {
   foreseenRefusal,
   platform,

@@ -1,5 +1,5 @@
 // Checks how invoices are shared among members.
-import type { AllocatedLine } from '@jointly/joint-actions';
+import type { AllocatedLine } from '@jointly/domain';
 import { Decimal, type EnterpriseId, type RecordedEvent, type Money } from '@jointly/kernel';
 
 /** What is still to be charged for an invoice: to how many members, and how much, in minor units of the currency. */

@@ -1,5 +1,5 @@
 // Checks votes and guarantees of consortia.
-import { compareWithRule, leverageRefusal, type Consortium, type ConsortiumEvent } from '@jointly/joint-actions';
+import { compareWithRule, leverageRefusal, type Consortium, type ConsortiumEvent } from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 

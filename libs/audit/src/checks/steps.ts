@@ -1,5 +1,5 @@
 // Checks the order of steps, and that two people took part where two are needed.
-import { allProposals, confirmedPaperCommandId, lookUp } from '@jointly/joint-actions';
+import { allProposals, confirmedPaperCommandId, lookUp } from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 

@@ -8,8 +8,8 @@ import {
   type SealedField,
   type StreamId,
 } from '@jointly/kernel';
-import { allEvents } from '@jointly/joint-actions';
-import { PurchaseStory, testAssociation } from '@jointly/joint-actions/testing';
+import { allEvents } from '@jointly/domain';
+import { PurchaseStory, testAssociation } from '@jointly/domain/testing';
 import { emptyFrontier, withLeaf, rootOf } from '@jointly/merkle';
 import { createSealer, deriveSecrets, MemoryKeyStore } from '@jointly/privacy';
 import {

@@ -8,7 +8,7 @@ import {
   type BulkPurchaseState,
   type Pool,
   type Purchase,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { Decimal, quantityOf, type AssociationId } from '@jointly/kernel';
 import { bookIdOf } from '../shown';
 import type { ActionDocument, PurchaseDocument, Volume } from './documents';

@@ -1,4 +1,4 @@
-import { DeclineInvitation, RegisterDemand, WithdrawFromPurchase } from '@jointly/joint-actions';
+import { DeclineInvitation, RegisterDemand, WithdrawFromPurchase } from '@jointly/domain';
 import {
   committee,
   coordinator,
@@ -12,7 +12,7 @@ import {
   testAssociation,
   verifier,
   supplierId,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];

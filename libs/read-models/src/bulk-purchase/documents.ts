@@ -24,7 +24,7 @@ import {
   termsVersionSchema,
   unitPriceSchema,
   type Disclosure,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   moneySchema,
   memberTotal,

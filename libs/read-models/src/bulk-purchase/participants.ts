@@ -1,5 +1,5 @@
 // Keeps each member's own part of a purchase up to date: invitation, demand, commitment and costs.
-import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@jointly/joint-actions';
+import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@jointly/domain';
 import { money, type EnterpriseId, type EventMetadata } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { withChange, withChangesWhere, documentKey, type Change, type FoldsInto } from '../documents';

@@ -5,7 +5,7 @@ import {
   phaseOf,
   type BulkPurchaseEvent,
   type BulkPurchaseState,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { documentsUnchanged, applyFold, documentKey, type FoldsInto } from '../documents';

@@ -1,6 +1,6 @@
 // Keeps the part of a purchase that all members share up to date: offers, award, deliveries and invoices. Personal
 // fields stay encrypted, and `withSealPlaces` adds what is needed to open them later.
-import type { BulkPurchaseEvent } from '@jointly/joint-actions';
+import type { BulkPurchaseEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import {

@@ -1,4 +1,4 @@
-import { CampaignStory, etb, testAssociation } from '@jointly/joint-actions/testing';
+import { CampaignStory, etb, testAssociation } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 describe('What waits for another person in a campaign', () => {

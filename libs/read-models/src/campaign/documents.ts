@@ -8,7 +8,7 @@ import {
   idSchema,
   instantSchema,
   nameSchema,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described, enumSchema } from '@jointly/kernel';
 import { evidence, id, defineDocument, type DocumentOf } from '../shown';
 

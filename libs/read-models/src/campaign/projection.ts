@@ -1,13 +1,6 @@
 // Computes the read model of campaigns from the events of campaigns, fundings and accounts. Personal fields stay
 // encrypted, and `withSealPlaces` adds what is needed to open them later.
-import {
-  account,
-  campaign,
-  funding,
-  type AccountEvent,
-  type CampaignEvent,
-  type FundingEvent,
-} from '@jointly/joint-actions';
+import { account, campaign, funding, type AccountEvent, type CampaignEvent, type FundingEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded } from '@jointly/projections';
 import { withChangesWhere, documentKey, withSealPlaces } from '../documents';

@@ -1,4 +1,4 @@
-import { CancelMeeting, ConfirmVotes, GiveProxy, RecordMinutes, ReportVotes } from '@jointly/joint-actions';
+import { CancelMeeting, ConfirmVotes, GiveProxy, RecordMinutes, ReportVotes } from '@jointly/domain';
 import {
   ConsortiumStory,
   delegateOf,
@@ -10,7 +10,7 @@ import {
   secondTreasurer,
   theCompany,
   treasurer,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { later, type PersonId } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 

@@ -19,7 +19,7 @@ import {
   relationFields,
   resultFields,
   statutesRulesSchema,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described } from '@jointly/kernel';
 import { evidence, id, defineDocument, type DocumentOf } from '../shown';
 

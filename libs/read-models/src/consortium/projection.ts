@@ -11,7 +11,7 @@ import {
   type ConsortiumEvent,
   type ConsortiumState,
   type RulePackEvent,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   defineProjection,
   documents,

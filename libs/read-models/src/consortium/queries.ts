@@ -1,6 +1,6 @@
 // Queries on the read model of consortia.
 import { sql, type Kysely } from 'kysely';
-import { laws } from '@jointly/joint-actions';
+import { laws } from '@jointly/domain';
 import type { AssociationId, EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import { findByIds, findDocuments, columnsMatch, findMentioning, newestFirst, oldestFirst } from '../select';

@@ -8,7 +8,7 @@ import {
   testAssociation,
   secondMediator,
   tomorrow,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { lookAt, sealed } from '../testing/look-at';
 
 const first = memberId(1);

@@ -8,7 +8,7 @@ import {
   instantSchema,
   outcomeFields,
   personIdSchema,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { moneySchema, nullable, described, enumSchema } from '@jointly/kernel';
 import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../shown';
 

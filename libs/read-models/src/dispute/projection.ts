@@ -1,6 +1,6 @@
 // Computes the read model of disputes from their events. Personal fields stay encrypted, and `withSealPlaces` adds what
 // is needed to open them later.
-import { dispute, type DisputeEvent } from '@jointly/joint-actions';
+import { dispute, type DisputeEvent } from '@jointly/domain';
 import { money } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type SchemaOf, type Writers } from '@jointly/projections';
 import {

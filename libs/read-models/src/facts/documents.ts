@@ -1,6 +1,6 @@
 // What the read model of facts stores: the facts from which indicators are computed, and their present results.
 import type { CountTimeline, SavingsSums } from '@jointly/indicators';
-import type { AssociationRules } from '@jointly/joint-actions';
+import type { AssociationRules } from '@jointly/domain';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 
 /** A stored fact; `body` is the whole fact as JSON. */

@@ -1,5 +1,5 @@
-import { allEvents, DeclineInvitation, factTable } from '@jointly/joint-actions';
-import { delegateOf, etb, memberId, PurchaseStory, testAssociation, Story } from '@jointly/joint-actions/testing';
+import { allEvents, DeclineInvitation, factTable } from '@jointly/domain';
+import { delegateOf, etb, memberId, PurchaseStory, testAssociation, Story } from '@jointly/domain/testing';
 import { days, instant, later, LogRestored, type Fact } from '@jointly/kernel';
 import { participation, foldFacts, folds, type Fold } from '@jointly/indicators';
 import fc from 'fast-check';

@@ -1,6 +1,6 @@
 // The read model of facts, from which all indicators are computed.
 import { folds, reasonOf, type Fold, type IndicatorStates } from '@jointly/indicators';
-import { allAggregates, factsIn, type AssociationEvent } from '@jointly/joint-actions';
+import { allAggregates, factsIn, type AssociationEvent } from '@jointly/domain';
 import { latest, type DomainEvent, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 import {
   defineProjection,

@@ -18,7 +18,7 @@ import {
   type Reliability,
   type SavingsFigure,
 } from '@jointly/indicators';
-import type { AssociationRules } from '@jointly/joint-actions';
+import type { AssociationRules } from '@jointly/domain';
 import { NamedError, type AssociationId, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 import type { AnswerCache, SchemaOf } from '@jointly/projections';
 import { sql, type Kysely } from 'kysely';

@@ -1,4 +1,4 @@
-import { AssetStory, memberId, monday, testAssociation } from '@jointly/joint-actions/testing';
+import { AssetStory, memberId, monday, testAssociation } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 it('Members that used a machine of another member are known, and its owner’s own use is none', async () => {

@@ -1,6 +1,6 @@
 // What the read model of fundings stores and the API shows. `perEnterprise` and `sumOf` limit who may see a field.
 import { Type } from '@sinclair/typebox';
-import { enterpriseIdSchema, FundingOpened, grantFields, idSchema, instantSchema } from '@jointly/joint-actions';
+import { enterpriseIdSchema, FundingOpened, grantFields, idSchema, instantSchema } from '@jointly/domain';
 import { moneySchema, perEnterprise, nullable, described, sumOf, enumSchema } from '@jointly/kernel';
 import { id, sealedText, defineDocument, type DocumentOf } from '../shown';
 

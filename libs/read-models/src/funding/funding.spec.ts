@@ -1,4 +1,4 @@
-import { CancelFunding, CloseFunding, RecordAssetCost, WithdrawGrant, WithdrawPledge } from '@jointly/joint-actions';
+import { CancelFunding, CloseFunding, RecordAssetCost, WithdrawGrant, WithdrawPledge } from '@jointly/domain';
 import {
   AssetStory,
   CampaignStory,
@@ -9,7 +9,7 @@ import {
   memberId,
   testAssociation,
   supplierId,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { days, later } from '@jointly/kernel';
 import { lookAt, sealed } from '../testing/look-at';
 

@@ -1,6 +1,6 @@
 // Computes the read model of fundings from their events. Personal fields stay encrypted, and `withSealPlaces` adds what
 // is needed to open them later.
-import { funding, isAboutConfirmation, type FundingEvent } from '@jointly/joint-actions';
+import { funding, isAboutConfirmation, type FundingEvent } from '@jointly/domain';
 import { money, sumMoney, type Money } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type SchemaOf, type Writers } from '@jointly/projections';
 import {

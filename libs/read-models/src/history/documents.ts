@@ -1,6 +1,6 @@
 // The history of a thing or a person, as sentences for people.
 import { Type } from '@sinclair/typebox';
-import { instantSchema } from '@jointly/joint-actions';
+import { instantSchema } from '@jointly/domain';
 import { nullable, described } from '@jointly/kernel';
 import { id, defineDocument, type DocumentOf } from '../shown';
 

@@ -1,4 +1,4 @@
-import { memberId, PurchaseStory, testAssociation } from '@jointly/joint-actions/testing';
+import { memberId, PurchaseStory, testAssociation } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const [first, second] = [memberId(1), memberId(2)];

@@ -1,4 +1,4 @@
-import { allAggregates } from '@jointly/joint-actions';
+import { allAggregates } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { defineProjection, rows, type Recorded } from '@jointly/projections';
 import type { Mention } from './documents';

@@ -17,7 +17,7 @@ import {
   saleFields,
   saleOfferFields,
   salePhases,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   moneySchema,
   memberTotal,

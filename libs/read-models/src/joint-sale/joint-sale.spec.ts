@@ -1,5 +1,5 @@
-import { SendSaleLot } from '@jointly/joint-actions';
-import { etb, exporter, inspector, kg, memberId, testAssociation, SaleStory } from '@jointly/joint-actions/testing';
+import { SendSaleLot } from '@jointly/domain';
+import { etb, exporter, inspector, kg, memberId, testAssociation, SaleStory } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const page = { first: 10 };

@@ -10,7 +10,7 @@ import {
   type JointSaleEvent,
   type JointSaleState,
   type Sale,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type SchemaOf, type StreamStates } from '@jointly/projections';
 import { documentKey, withSealPlaces } from '../documents';

@@ -1,6 +1,6 @@
 // What the read model of networks stores and the API shows.
 import { Type } from '@sinclair/typebox';
-import { enterpriseIdSchema, idSchema, instantSchema, leadershipFields, nameSchema } from '@jointly/joint-actions';
+import { enterpriseIdSchema, idSchema, instantSchema, leadershipFields, nameSchema } from '@jointly/domain';
 import { nullable, described } from '@jointly/kernel';
 import { id, defineDocument, type DocumentOf } from '../shown';
 

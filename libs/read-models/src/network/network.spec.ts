@@ -1,4 +1,4 @@
-import { ConfirmNetwork, DismissLeader, ElectLeader, FormNetwork, personStream } from '@jointly/joint-actions';
+import { ConfirmNetwork, DismissLeader, ElectLeader, FormNetwork, personStream } from '@jointly/domain';
 import {
   etb,
   idIn,
@@ -8,7 +8,7 @@ import {
   Story,
   testAssociation,
   treasurer,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { days, later, type Money, type PersonId } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 

@@ -1,5 +1,5 @@
 // Computes the read model of networks from their events.
-import type { NetworkEvent } from '@jointly/joint-actions';
+import type { NetworkEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type SchemaOf, type Writers } from '@jointly/projections';
 import { withChange, documentsUnchanged, applyFold, documentKey, type Change, type FoldsInto } from '../documents';

@@ -25,7 +25,7 @@ import {
   studyFields,
   trainingFields,
   type RoleGrant,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   nullable,
   described,

@@ -15,7 +15,7 @@ import {
   type PersonEvent,
   type RoleGrant,
   type SupplierEvent,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { documentsUnchanged, documentKey, withSealPlaces, type FoldsInto } from '../documents';

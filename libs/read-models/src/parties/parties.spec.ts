@@ -14,7 +14,7 @@ import {
   RegisterSupplier,
   ReserveLegalIdentity,
   RevokeRole,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   idIn,
   inspector,
@@ -26,7 +26,7 @@ import {
   testAssociation,
   Story,
   treasurer,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { days, later, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { sealed, lookAt } from '../testing/look-at';
 

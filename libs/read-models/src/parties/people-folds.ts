@@ -1,5 +1,5 @@
 // Keeps people and suppliers in the directory up to date.
-import type { ContactEvent, EntryEvent, IdentityEvent, PersonEvent, SupplierEvent } from '@jointly/joint-actions';
+import type { ContactEvent, EntryEvent, IdentityEvent, PersonEvent, SupplierEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { documentKey, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';

@@ -1,12 +1,6 @@
 // What the read model of proposals stores and the API shows.
 import { Type } from '@sinclair/typebox';
-import {
-  enterpriseIdSchema,
-  idSchema,
-  instantSchema,
-  personIdSchema,
-  proposalKindSchema,
-} from '@jointly/joint-actions';
+import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, proposalKindSchema } from '@jointly/domain';
 import {
   moneySchema,
   optional,

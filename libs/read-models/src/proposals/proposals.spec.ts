@@ -18,7 +18,7 @@ import {
   RecordAcquisition,
   ReverseItem,
   ScheduleRun,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   AssetStory,
   custodian,
@@ -36,7 +36,7 @@ import {
   Story,
   testAssociation,
   treasurer,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { days, later, type PersonId } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 

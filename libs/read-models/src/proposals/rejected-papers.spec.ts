@@ -1,4 +1,4 @@
-import { allCommands, MakeCommitment } from '@jointly/joint-actions';
+import { allCommands, MakeCommitment } from '@jointly/domain';
 import {
   coordinator,
   idIn,
@@ -8,7 +8,7 @@ import {
   PurchaseStory,
   testAssociation,
   treasurer,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const reject = allCommands.find(({ type }) => type === 'TurnDownBulkPurchaseWord')!;

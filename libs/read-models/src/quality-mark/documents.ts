@@ -10,7 +10,7 @@ import {
   markDecision,
   markStanding,
   nameSchema,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { optional, nullable, described, type AssociationId } from '@jointly/kernel';
 import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../shown';
 

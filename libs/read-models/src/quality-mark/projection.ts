@@ -1,12 +1,6 @@
 // Computes the read model of quality marks from their events. Personal fields stay encrypted, and `withSealPlaces` adds
 // what is needed to open them later.
-import {
-  holderIn,
-  qualityMark,
-  type QualityMark,
-  type QualityMarkEvent,
-  type QualityMarkState,
-} from '@jointly/joint-actions';
+import { holderIn, qualityMark, type QualityMark, type QualityMarkEvent, type QualityMarkState } from '@jointly/domain';
 import { defineProjection, documents, type Recorded, type SchemaOf, type StreamStates } from '@jointly/projections';
 import { documentKey, withSealPlaces } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';

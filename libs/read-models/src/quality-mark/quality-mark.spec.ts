@@ -1,4 +1,4 @@
-import { MarkStory, memberId, testAssociation } from '@jointly/joint-actions/testing';
+import { MarkStory, memberId, testAssociation } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const page = { first: 10 };

@@ -1,5 +1,5 @@
 // A shared asset as lists show it.
-import { assetPhase, sharesIssued, type Asset, type SharedAssetState } from '@jointly/joint-actions';
+import { assetPhase, sharesIssued, type Asset, type SharedAssetState } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
 import { bookIdOf } from '../shown';
 import type { AssetDocument } from './documents';

@@ -16,7 +16,7 @@ import {
   RunCostShared,
   runTerms,
   slotSchema,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   memberTotal,
   perEnterprise,

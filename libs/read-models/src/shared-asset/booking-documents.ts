@@ -17,7 +17,7 @@ import {
   RecurringBookingRequested,
   recurrenceFields,
   returnFields,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { moneySchema, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
 import { id, sealedText, defineDocument, type DocumentOf } from '../shown';
 

@@ -1,4 +1,4 @@
-import { overlap, type BookingStatus } from '@jointly/joint-actions';
+import { overlap, type BookingStatus } from '@jointly/domain';
 import type { Period } from '@jointly/indicators';
 import type { AssociationId, CommandId, EnterpriseId } from '@jointly/kernel';
 import { sql, type Kysely } from 'kysely';

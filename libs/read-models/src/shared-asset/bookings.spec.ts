@@ -1,4 +1,4 @@
-import * as commands from '@jointly/joint-actions';
+import * as commands from '@jointly/domain';
 import {
   AssetStory,
   custodian,
@@ -10,7 +10,7 @@ import {
   price,
   testAssociation,
   type AssetSetting,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { later } from '@jointly/kernel';
 import { lookAt, sealed } from '../testing/look-at';
 

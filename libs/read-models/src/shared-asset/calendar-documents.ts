@@ -1,6 +1,6 @@
 // An asset's calendar, by day and week, as the API shows it.
 import { Type } from '@sinclair/typebox';
-import { enterpriseIdSchema, idSchema, nameSchema, slotSchema, type BookingStatus } from '@jointly/joint-actions';
+import { enterpriseIdSchema, idSchema, nameSchema, slotSchema, type BookingStatus } from '@jointly/domain';
 import { optional, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../shown';
 

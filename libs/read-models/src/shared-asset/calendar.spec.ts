@@ -1,4 +1,4 @@
-import * as commands from '@jointly/joint-actions';
+import * as commands from '@jointly/domain';
 import {
   AssetStory,
   coordinator,
@@ -10,7 +10,7 @@ import {
   kg,
   memberId,
   testAssociation,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { days, later, type Instant } from '@jointly/kernel';
 import { lookAt, sealed } from '../testing/look-at';
 

@@ -1,6 +1,6 @@
 // Reads what occupies an asset: bookings, downtimes, maintenance and joint runs.
 import type { Period } from '@jointly/indicators';
-import { emptyCalendar, withBlock, type Calendar, type Slot } from '@jointly/joint-actions';
+import { emptyCalendar, withBlock, type Calendar, type Slot } from '@jointly/domain';
 import { instant, latest, type AssociationId, type Instant } from '@jointly/kernel';
 import type { Kysely } from 'kysely';
 import { parseDocument } from '../documents';

@@ -16,7 +16,7 @@ import {
   readingSchema,
   shareCapitalSchema,
   type AccessRules,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   named,
   managersOnly,

@@ -9,7 +9,7 @@ import {
   shareCountSchema,
   tariffTermsSchema,
   type Opening,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { perEnterprise, managersOnly, nullable, described, type Instant } from '@jointly/kernel';
 import { id, sealedText, defineDocument, type DocumentOf } from '../shown';
 

@@ -5,7 +5,7 @@ import {
   RetireAsset,
   ScheduleMaintenance,
   ReportDowntime,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import {
   AssetStory,
   custodian,
@@ -14,7 +14,7 @@ import {
   memberId,
   testAssociation,
   workdays,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const slot = (from: string, until: string) => ({ start: january(7, from), end: january(7, until) });

@@ -1,6 +1,6 @@
 // Reads the data from which an asset's statement for a period is computed.
 import type { Period } from '@jointly/indicators';
-import type { BookingStatus } from '@jointly/joint-actions';
+import type { BookingStatus } from '@jointly/domain';
 import type { AssociationId, Instant } from '@jointly/kernel';
 import type { Kysely } from 'kysely';
 import { parseDocument } from '../documents';

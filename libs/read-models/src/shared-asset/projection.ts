@@ -6,7 +6,7 @@ import {
   type FundingEvent,
   type SharedAssetEvent,
   type SharedAssetState,
-} from '@jointly/joint-actions';
+} from '@jointly/domain';
 import { parseStreamId, type AssociationId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type SchemaOf, type StreamStates } from '@jointly/projections';
 import { applyFold, documentKey, type FoldsInto } from '../documents';

@@ -1,5 +1,5 @@
 import type { Period } from '@jointly/indicators';
-import { freeSlots, freeSpans, type Schedule, type Slot } from '@jointly/joint-actions';
+import { freeSlots, freeSpans, type Schedule, type Slot } from '@jointly/domain';
 import type { AssociationId, Instant, PersonId } from '@jointly/kernel';
 import type { AnswerCache } from '@jointly/projections';
 import type { Kysely } from 'kysely';

@@ -2,7 +2,7 @@ import { instant } from '@jointly/kernel';
 import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect } from 'kysely';
 import { AnswerCache, projectionPath, rebuildProjections } from '@jointly/projections';
-import { AssetStory, january, memberId, testAssociation, filterPressId } from '@jointly/joint-actions/testing';
+import { AssetStory, january, memberId, testAssociation, filterPressId } from '@jointly/domain/testing';
 import { logOf, registry, temporaryDirectory } from '../testing/look-at';
 import { BookingQueries } from './booking-queries';
 import { sharedAssets, type SharedAssetSchema } from './projection';

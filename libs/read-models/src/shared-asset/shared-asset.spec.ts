@@ -1,4 +1,4 @@
-import * as commands from '@jointly/joint-actions';
+import * as commands from '@jointly/domain';
 import {
   AssetStory,
   coordinator,
@@ -15,7 +15,7 @@ import {
   price,
   testAssociation,
   verifier,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { lookAt, sealed } from '../testing/look-at';
 
 const [first, second] = [memberId(1), memberId(2)];

@@ -1,4 +1,4 @@
-import * as commands from '@jointly/joint-actions';
+import * as commands from '@jointly/domain';
 import {
   AssetStory,
   custodian,
@@ -13,7 +13,7 @@ import {
   treasurer,
   workdays,
   type AssetSetting,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { instant, type Instant } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 

@@ -9,7 +9,7 @@ import {
   type CostAccount,
   type Period,
 } from '@jointly/indicators';
-import { depreciation, openings } from '@jointly/joint-actions';
+import { depreciation, openings } from '@jointly/domain';
 import { Decimal, earliest, instantSchema, latest, money, described, type Money } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import { defineDocument, type DocumentOf } from '../shown';

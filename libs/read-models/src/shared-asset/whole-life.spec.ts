@@ -1,5 +1,5 @@
-import { sharedAssetEvents, type Asset, type Block, type Booking } from '@jointly/joint-actions';
-import { january, testAssociation } from '@jointly/joint-actions/testing';
+import { sharedAssetEvents, type Asset, type Block, type Booking } from '@jointly/domain';
+import { january, testAssociation } from '@jointly/domain/testing';
 import type { Money } from '@jointly/kernel';
 import { assetLife, chapters, newPress } from '../testing/asset-life';
 import { lookAt } from '../testing/look-at';

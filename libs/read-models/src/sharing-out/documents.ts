@@ -1,7 +1,7 @@
 // What the read model of distributions stores and the API shows. `memberTotal` and `perEnterprise` limit who may see a
 // field.
 import { Type } from '@sinclair/typebox';
-import { distributionFields, idSchema, surplusPartSchema } from '@jointly/joint-actions';
+import { distributionFields, idSchema, surplusPartSchema } from '@jointly/domain';
 import { memberTotal, perEnterprise, nullable, described, enumSchema } from '@jointly/kernel';
 import { id, defineDocument, type DocumentOf } from '../shown';
 

@@ -1,5 +1,5 @@
 // Computes the read model of distributions from their events.
-import { sharingOut, type SharingOutEvent } from '@jointly/joint-actions';
+import { sharingOut, type SharingOutEvent } from '@jointly/domain';
 import { defineProjection, documents, type Recorded, type SchemaOf, type Writers } from '@jointly/projections';
 import { documentsUnchanged, applyFold, documentKey, type FoldsInto } from '../documents';
 import type { DistributionDocument } from './documents';

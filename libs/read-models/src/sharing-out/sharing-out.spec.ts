@@ -1,4 +1,4 @@
-import { ApproveDistribution, ProposeDistribution, RejectDistribution } from '@jointly/joint-actions';
+import { ApproveDistribution, ProposeDistribution, RejectDistribution } from '@jointly/domain';
 import {
   AssetStory,
   committee,
@@ -8,7 +8,7 @@ import {
   testAssociation,
   tomorrow,
   treasurer,
-} from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const first = memberId(1);

@@ -1,4 +1,4 @@
-import * as commands from '@jointly/joint-actions';
+import * as commands from '@jointly/domain';
 import {
   AssetStory,
   custodian,
@@ -13,8 +13,8 @@ import {
   testAssociation,
   treasurer,
   verifier,
-} from '@jointly/joint-actions/testing';
-import type { World } from '@jointly/joint-actions/testing';
+} from '@jointly/domain/testing';
+import type { World } from '@jointly/domain/testing';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
 const slot = (day: number, from: string, until: string) => ({ start: january(day, from), end: january(day, until) });

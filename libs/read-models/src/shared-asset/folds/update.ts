@@ -1,5 +1,5 @@
 // Changes the stored documents of an asset and of its bookings.
-import type { SharedAssetEvent } from '@jointly/joint-actions';
+import type { SharedAssetEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { withChange, documentKey, type Change, type FoldsInto } from '../../documents';

@@ -1,0 +1,49 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { BadToken, type TokenHolder, type TokenVerifier } from '@jointly/installation';
+import { sendFault } from '../http/respond';
+import { Fault } from '../http/fault';
+
+declare module 'fastify' {
+  interface FastifyRequest {
+    /** Set on every request to a protected path before its body is read. */
+    holder: TokenHolder | null;
+  }
+}
+
+/** Answers 401 to requests to `paths` without a valid bearer token, before their body is read. */
+export function requireBearer(server: FastifyInstance, verifier: TokenVerifier, paths: readonly string[]): void {
+  const guarded = new Set(paths);
+  server.decorateRequest('holder', null);
+  server.addHook('onRequest', (request, reply, done) => {
+    // Before a cross-origin request, a browser asks for permission without its token.
+    if (request.method === 'OPTIONS' || !guarded.has(request.routeOptions.url ?? '')) return done();
+    const token = bearerOf(request);
+    // A token that was verified before needs no asynchronous check.
+    const known = token === undefined ? undefined : verifier.known(token);
+    if (known) {
+      request.holder = known;
+      return done();
+    }
+    admit(verifier, token, request).then(
+      () => done(),
+      (error: unknown) => refuse(request, reply, error),
+    );
+  });
+}
+
+async function admit(verifier: TokenVerifier, token: string | undefined, request: FastifyRequest): Promise<void> {
+  if (token === undefined)
+    throw new BadToken('This needs a token: send it in the header "Authorization: Bearer <token>".');
+  request.holder = await verifier.verify(token);
+}
+
+function refuse(request: FastifyRequest, reply: FastifyReply, error: unknown): void {
+  if (!(error instanceof BadToken)) return sendFault(request, reply, error);
+  void reply.header('www-authenticate', 'Bearer');
+  sendFault(request, reply, new Fault('UNAUTHENTICATED', error.message, 401));
+}
+
+function bearerOf({ headers }: FastifyRequest): string | undefined {
+  const match = /^Bearer +([\w.~+/-]+=*) *$/i.exec(headers.authorization ?? '');
+  return match?.[1];
+}

@@ -1,0 +1,111 @@
+import { LRUCache } from 'lru-cache';
+import { associationId, parseStreamId, type AssociationId, type PersonId, type StreamId } from '@jointly/kernel';
+import type { CommandExecutor, Position } from '@jointly/event-store';
+import { identityStream, personStream, type IdentityState, type PersonState } from '@jointly/domain';
+import type { Secrets } from '@jointly/privacy';
+import type { TokenHolder } from '@jointly/installation';
+import { filterAsync } from '../queries/filter-async';
+import { Fault } from '../http/fault';
+
+/** The sender of a request, and the association that the request names. */
+interface Sender {
+  readonly holder: TokenHolder;
+  readonly association?: string | undefined;
+}
+
+interface SignedIn {
+  readonly person: PersonId;
+  /** The person who recorded this login, or who handed out the code for it. */
+  readonly signInBy: PersonId;
+  /** The end of the log when they were found. The rest of the request relies on this or a later state. */
+  readonly asOf?: Position;
+}
+
+/** A person of an association. */
+export interface AssociationPerson extends SignedIn {
+  readonly association: AssociationId;
+}
+
+const cachedStreams = 50_000;
+
+/** The answer is the same for an association that does not exist and for one in which the sender has no part. */
+export const associationUnknown = (): Fault =>
+  new Fault(
+    'ASSOCIATION_UNKNOWN',
+    'You have no role in this association, or it does not exist. Check the header Jointly-Association and your token.',
+  );
+
+/**
+ * Finds the person behind a token in an association. This is read from the log and not from a read model: the identity
+ * stream of the login names the person, and the person's stream shows whether they were erased.
+ */
+export class Viewers {
+  private readonly streams = new LRUCache<string, StreamId>({ max: cachedStreams });
+
+  constructor(
+    private readonly executor: Pick<CommandExecutor, 'load' | 'head'>,
+    private readonly secrets: Pick<Secrets, 'identityKey'>,
+    /** All associations of the installation. */
+    private readonly associations: () => Promise<readonly AssociationId[]>,
+  ) {}
+
+  /**
+   * The person and their association: the one that the request names, or the only one that the holder belongs to.
+   * @throws Fault ASSOCIATION_UNKNOWN, also for an association to which the holder does not belong
+   */
+  async identify({ holder, association: named }: Sender): Promise<AssociationPerson> {
+    const association = named === undefined ? await this.onlyOneOf(holder) : readAssociation(named);
+    const signedIn = association && (await this.signedIn(holder, association));
+    if (signedIn) return { association, ...signedIn };
+    throw associationUnknown();
+  }
+
+  private async onlyOneOf(holder: TokenHolder): Promise<AssociationId | undefined> {
+    const [first, ...more] = await this.associationsOf(holder);
+    if (more.length === 0) return first;
+    const all = [first, ...more].join(', ');
+    throw new Fault('ASSOCIATION_UNKNOWN', `You act in ${all}. Name one of them in the header Jointly-Association.`);
+  }
+
+  /** The associations that registered the holder. */
+  async associationsOf(holder: TokenHolder): Promise<AssociationId[]> {
+    return filterAsync(await this.associations(), (association) => this.personOf(holder, association));
+  }
+
+  /** Undefined if the holder does not belong to the association, or if there is no such association. */
+  async personOf(holder: TokenHolder, association: AssociationId): Promise<PersonId | undefined> {
+    return (await this.signedIn(holder, association))?.person;
+  }
+
+  private async signedIn(holder: TokenHolder, association: AssociationId): Promise<SignedIn | undefined> {
+    const stream = this.identityStreamOf(holder, association);
+    const asOf = await this.executor.head();
+    // Both states are read as of `asOf`, so no revision of the stream is required (`undefined`).
+    // `codeFrom` is the person who handed out the code, if this login came from a sign-in code.
+    const { personId: person, codeFrom } = (await this.executor.load<IdentityState>(stream, undefined, asOf)).state;
+    if (!person) return undefined;
+    const { state } = await this.executor.load<PersonState>(personStream(association, person), undefined, asOf);
+    const { status, login } = state;
+    // After a login was corrected, the old one still names the person for a moment. It has no `signInBy` then.
+    const signInBy = codeFrom ?? (login?.identity === parseStreamId(stream).id ? login.by : undefined);
+    return status === 'REGISTERED' && signInBy ? { person, signInBy, asOf } : undefined;
+  }
+
+  private identityStreamOf({ issuer, subject }: TokenHolder, association: AssociationId): StreamId {
+    const key = JSON.stringify([association, issuer, subject]);
+    const known = this.streams.get(key);
+    if (known) return known;
+    const stream = identityStream(association, this.secrets.identityKey(association, issuer, subject));
+    this.streams.set(key, stream);
+    return stream;
+  }
+}
+
+/** The id that a client sent; undefined if it can't be an association's id. */
+function readAssociation(id: string): AssociationId | undefined {
+  try {
+    return associationId(id);
+  } catch {
+    return undefined;
+  }
+}

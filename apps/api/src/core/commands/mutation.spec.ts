@@ -1,0 +1,15 @@
+import 'reflect-metadata';
+import { RegisterDemand } from '@jointly/domain';
+import { mutation } from './mutation';
+
+it('A mutation is named after its command, in stack traces too', async () => {
+  const RegisterDemandMutation = mutation(RegisterDemand);
+  const steps = async () => {
+    await Promise.resolve();
+    throw new Error('broken');
+  };
+  const resolver = new RegisterDemandMutation({ run: steps }) as Record<string, (input: object) => Promise<unknown>>;
+  const broken = resolver['registerDemand']!({});
+  await expect(broken).rejects.toMatchObject({ stack: expect.stringContaining('.registerDemand (') });
+  expect(RegisterDemandMutation.name).toBe('RegisterDemand');
+});

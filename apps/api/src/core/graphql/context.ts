@@ -1,0 +1,37 @@
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { Position } from '@jointly/event-store';
+import type { TokenHolder } from '@jointly/installation';
+import type { AssociationPerson } from '../auth/viewers';
+import { graphqlResponse, negotiate } from '../http/respond';
+
+/** What resolvers know about a request. */
+export interface RequestContext {
+  readonly holder: TokenHolder;
+  readonly correlationId: string;
+  /** The association that the request names. */
+  readonly association?: string | undefined;
+  /** A consistency token: answers must include everything up to it. */
+  readonly atLeast?: string | undefined;
+  /** A person opens a page. It should show what others have just recorded. */
+  readonly isPage?: true;
+  /**
+   * The receiver of a message that the server is writing. The server reads with the rights of this person, who is not
+   * signed in. Such a request can't change anything.
+   */
+  readonly reader?: AssociationPerson;
+  /** After a mutation: its position in the log. Later answers in the same request include it. */
+  written?: Position;
+}
+
+/** Headers that apply to a whole request, so that its fields need no arguments for this. */
+const requestHeaders = { association: 'jointly-association', atLeast: 'jointly-at-least' } as const;
+
+export function requestContext(request: FastifyRequest, reply: FastifyReply): RequestContext {
+  const mediaType = negotiate(request.headers.accept) ?? graphqlResponse;
+  void reply.type(`${mediaType}; charset=utf-8`).header('cache-control', 'private, no-cache');
+  const { [requestHeaders.association]: association, [requestHeaders.atLeast]: atLeast } = request.headers as Record<
+    string,
+    string
+  >;
+  return { holder: request.holder!, correlationId: request.id, association, atLeast };
+}

@@ -1,0 +1,136 @@
+import { IntrinsicException } from '@nestjs/common';
+import { isTransient } from '@jointly/event-store';
+
+/** The codes for clients in `errors[].extensions.code`. docs/errors.md explains each one. */
+export type FaultCode =
+  | 'BAD_REQUEST'
+  | 'GRAPHQL_PARSE_FAILED'
+  | 'GRAPHQL_VALIDATION_FAILED'
+  | 'BAD_USER_INPUT'
+  | 'UNAUTHENTICATED'
+  | 'FORBIDDEN'
+  | 'NOT_FOUND'
+  | 'ASSOCIATION_UNKNOWN'
+  | 'METHOD_NOT_ALLOWED'
+  | 'NOT_ACCEPTABLE'
+  | 'PAYLOAD_TOO_LARGE'
+  | 'UNSUPPORTED_MEDIA_TYPE'
+  | 'PROJECTION_BEHIND'
+  | 'PROJECTION_FAULTED'
+  | 'RATE_LIMITED'
+  | 'OVERLOADED'
+  | 'UNAVAILABLE'
+  | 'INTERNAL';
+
+/**
+ * An answer that is an error, with a message for the person. `status` is the HTTP status if there is no data. Nest does
+ * not log these, since they are no failures of the server.
+ */
+export class Fault extends IntrinsicException {
+  constructor(
+    readonly code: FaultCode,
+    message: string,
+    readonly status = 200,
+    readonly extensions: Readonly<Record<string, unknown>> = {},
+  ) {
+    super(message);
+    this.name = 'Fault';
+  }
+}
+
+/** The same answer is given for things that do not exist and things that the viewer may not see. */
+export const notFound = (what: string): Fault =>
+  new Fault('NOT_FOUND', `This ${what} does not exist, or you may not see it. Check the id.`);
+
+/** Converts an error of another library to a fault; undefined if it does not know the error. */
+export type FaultReader = (error: Error) => Fault | undefined;
+
+const seconds = (milliseconds: number): number => Math.max(1, Math.ceil(milliseconds / 1_000));
+
+/** Faults for errors of the libraries below, by the name of their class. */
+const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: number }) => Fault>> = {
+  Overloaded: ({ message, retryAfterMs = 1_000 }) =>
+    new Fault('OVERLOADED', message, 503, { retryAfter: seconds(retryAfterMs) }),
+  Contended: ({ message }) => new Fault('OVERLOADED', message, 503, { retryAfter: 1 }),
+  OutcomeUnknown: () =>
+    new Fault(
+      'OVERLOADED',
+      'It is not known yet whether this was recorded. Repeat it with the same idempotencyKey; it is recorded only once.',
+      503,
+      { retryAfter: 1 },
+    ),
+  LogStopped: () =>
+    new Fault('UNAVAILABLE', 'The log can’t be written at the moment. Nothing was recorded. Try again later.', 503),
+  LogUnreachable: ({ message }) => new Fault('UNAVAILABLE', message, 503),
+  BucketUnreachable: ({ message }) => new Fault('UNAVAILABLE', message, 503),
+  BidsMissing: ({ message }) => new Fault('UNAVAILABLE', message, 503),
+  ProviderUnreachable: ({ message }) => new Fault('UNAVAILABLE', message, 503),
+  UnsupportedPaper: ({ message }) => new Fault('UNSUPPORTED_MEDIA_TYPE', message, 415),
+  NotReadableYet: ({ message, retryAfterMs = 1_000 }) =>
+    new Fault('UNAVAILABLE', message, 503, { retryAfter: seconds(retryAfterMs) }),
+  UnknownEvent: () =>
+    new Fault(
+      'UNAVAILABLE',
+      'Another server wrote this with a newer version than this server has. Try again in a moment; the operator has to update this server.',
+      503,
+      { retryAfter: 5 },
+    ),
+  ClockInDoubt: () =>
+    new Fault(
+      'UNAVAILABLE',
+      'This server’s clock may be wrong. Nothing was recorded. Try again later. The operator finds in /health/ready what to do.',
+      503,
+    ),
+  ProjectionFaulted: (error) =>
+    new Fault(
+      'PROJECTION_FAULTED',
+      'A read model that this needs has stopped. Recorded data is safe. Tell the operator of this server.',
+      503,
+      { projection: (error as typeof error & { projection?: string }).projection },
+    ),
+  SubjectErased: ({ message }) => new Fault('BAD_USER_INPUT', message),
+  AppendTooLarge: ({ message }) => new Fault('BAD_USER_INPUT', message),
+  ProjectionBehind: (error) => {
+    const { projection, lagEvents, retryAfterMs = 1_000 } = error as typeof error & Record<string, unknown>;
+    return new Fault(
+      'PROJECTION_BEHIND',
+      'The latest data is not visible yet. Try again in a moment, with the same token and idempotencyKey.',
+      503,
+      { retryAfter: seconds(retryAfterMs), projection, lagEvents },
+    );
+  },
+};
+
+const diskNotWritable = new Fault(
+  'UNAVAILABLE',
+  'This server’s disk can’t be written at the moment. Repeat this later with the same idempotencyKey; it is recorded only once.',
+  503,
+);
+
+/** Converts errors of our own libraries. Other transient ones come from a disk that can't be written at present. */
+export const readKnown: FaultReader = (error) =>
+  error instanceof Fault
+    ? error
+    : (faultsByName[error.name]?.(error) ?? (isTransient(error) ? diskNotWritable : undefined));
+
+const fastifyFaults: Readonly<Record<string, [FaultCode, string]>> = {
+  FST_ERR_CTP_INVALID_MEDIA_TYPE: [
+    'UNSUPPORTED_MEDIA_TYPE',
+    'Send the body as application/json, or evidence as a PDF or a photo.',
+  ],
+  FST_ERR_CTP_BODY_TOO_LARGE: ['PAYLOAD_TOO_LARGE', 'The request is too large. Send less at once.'],
+  FST_ERR_CTP_INVALID_JSON_BODY: ['BAD_REQUEST', 'The body is not JSON.'],
+  FST_ERR_CTP_EMPTY_JSON_BODY: ['BAD_REQUEST', 'The body is empty. Send {"query": "..."} as JSON.'],
+  MER_ERR_METHOD_NOT_ALLOWED: ['METHOD_NOT_ALLOWED', 'Send mutations by POST, not by GET.'],
+  MER_ERR_GQL_PERSISTED_QUERY_NOT_FOUND: ['BAD_REQUEST', 'The body has no query. Send {"query": "..."} as JSON.'],
+};
+
+/** Converts errors with which Fastify and Mercurius refuse a request before our code runs. */
+export const readTransport: FaultReader = (error) => {
+  const { code = '', statusCode } = error as Error & { code?: string; statusCode?: number };
+  const [faultCode, message] = fastifyFaults[code] ?? [];
+  if (faultCode) return new Fault(faultCode, message!, statusCode ?? 400);
+  if (error instanceof SyntaxError && statusCode === 400) return new Fault('BAD_REQUEST', 'The body is not JSON.', 400);
+  if (statusCode === undefined || statusCode < 400 || statusCode >= 500) return undefined;
+  return new Fault('BAD_REQUEST', 'The request is malformed.', statusCode);
+};

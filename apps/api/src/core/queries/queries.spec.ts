@@ -1,0 +1,40 @@
+import { ProjectionStatus } from '@jointly/projections';
+import type { ReadModels } from '@jointly/installation';
+import { defineQuery, QuestionHandler } from './queries';
+import type { Viewer } from './viewer';
+
+describe('a question', () => {
+  const status = new ProjectionStatus([{ name: 'proposals', foldVersion: 1 }]);
+  const reach = (position: bigint) => {
+    const reached = { projection: 'proposals', version: 1, position, state: 'running' as const };
+    status.report({ head: 7n, projections: [reached], heapBytes: 0 });
+  };
+  const models = { status, head: async () => 7n } as ReadModels;
+  const answer = async () => status.position('proposals');
+  const asks = (latest: boolean, recorded?: bigint) =>
+    new QuestionHandler(models).execute({
+      definition: defineQuery({ waitsFor: ['proposals'], latest, answer }),
+      viewer: {} as Viewer,
+      args: {},
+      atLeast: undefined,
+      ...(recorded !== undefined && { recorded: { position: recorded, until: Date.now() + 100 } }),
+    });
+
+  it('that a decision is taken on is answered with all that the log holds; any other with what is in view', async () => {
+    reach(6n);
+    const answers = [asks(false), asks(true)];
+    setTimeout(() => reach(7n), 20);
+    expect(await Promise.all(answers)).toEqual([6n, 7n]);
+  });
+
+  it('of a page is answered with what others recorded before it was opened', async () => {
+    reach(7n);
+    const page = asks(false, 8n);
+    setTimeout(() => reach(8n), 20);
+    expect(await page).toBe(8n);
+  });
+
+  it('of a page is answered without it while the read model can not go on', async () => {
+    expect(await asks(false, 9n)).toBe(8n);
+  });
+});

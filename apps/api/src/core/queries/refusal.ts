@@ -1,0 +1,42 @@
+// Finds out whether a person could send a command.
+import {
+  foreseenRefusal,
+  type AnyCommandDefinition,
+  type Command,
+  type FutureState,
+  type Instant,
+  type Refusal,
+} from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import type { Viewer } from './viewer';
+
+type Who = Pick<Viewer, 'association' | 'person'>;
+
+/** The command that a person would send at a point in time. */
+export const commandOf = (
+  { type }: AnyCommandDefinition,
+  data: object,
+  { association, person: actor }: Who,
+  now: Instant,
+): Command => ({ type, association, actor, now, occurredAt: now, data }) as Command;
+
+/** The refusal that the person would get in a future state; undefined if the command is possible. */
+export const refusalOn = (
+  definition: AnyCommandDefinition,
+  data: object,
+  who: Who,
+  { load }: ReadModels,
+  { due, state }: FutureState,
+): Promise<Refusal | undefined> => foreseenRefusal(definition, commandOf(definition, data, who, due), state, load);
+
+/** The refusal that the person would get now. */
+export async function refusalNow(
+  definition: AnyCommandDefinition,
+  data: object,
+  who: Who,
+  models: ReadModels,
+): Promise<Refusal | undefined> {
+  const now = models.clock.now();
+  const { state } = await models.load(definition.stream(commandOf(definition, data, who, now)));
+  return refusalOn(definition, data, who, models, { due: now, state });
+}

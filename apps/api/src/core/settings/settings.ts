@@ -1,0 +1,278 @@
+import 'reflect-metadata';
+import { applyDecorators } from '@nestjs/common';
+import {
+  IsBase64,
+  IsIn,
+  IsInt,
+  IsNotEmpty,
+  IsOptional,
+  IsUrl,
+  Matches,
+  Max,
+  Min,
+  ValidateIf,
+  validateSync,
+} from 'class-validator';
+import { embeddedLog, type InstallationSettings } from '@jointly/installation';
+import { NamedError } from '@jointly/kernel';
+
+/** One environment variable, as docs/operations.md lists it. */
+export interface SettingRow {
+  readonly name: string;
+  readonly property: keyof Settings;
+  readonly description: string;
+  /** A valid value. It is shown to a person who sets an invalid one. */
+  readonly example: string;
+  readonly secret: boolean;
+}
+
+/** All settings, in the order of the documentation. */
+export const settingsTable: SettingRow[] = [];
+
+/** For settings whose values are never shown. */
+const isSecret = true;
+
+const Setting =
+  (name: string, description: string, example: string, secret = false): PropertyDecorator =>
+  (_target, property) => {
+    settingsTable.push({ name, property: property as keyof Settings, description, example, secret });
+  };
+
+const IsWhole = (least: number, most: number): PropertyDecorator => {
+  const message = `it must be a whole number from ${least} to ${most}`;
+  return applyDecorators(IsInt({ message }), Min(least, { message }), Max(most, { message }));
+};
+
+/** The settings from the environment. They are checked once at start. */
+export class Settings implements InstallationSettings {
+  @Setting('JOINTLY_PORT', 'TCP port of the HTTP server; 0 takes any free one.', '4000')
+  @IsWhole(0, 65_535)
+  port = 4000;
+
+  @Setting('JOINTLY_HOST', 'Address to listen on. The default can be reached from this machine only.', '127.0.0.1')
+  @Matches(/^[\w.:-]+$/, { message: 'it must be a host name or an address' })
+  host = '127.0.0.1';
+
+  @Setting(
+    'JOINTLY_HEALTH_PORT',
+    'A separate port for health and metrics, which answers even if the server is busy; 0 for none.',
+    '4001',
+  )
+  @IsWhole(0, 65_535)
+  healthPort = 0;
+
+  @Setting(
+    'JOINTLY_GRAPHIQL',
+    'Whether /graphiql shows a page to try queries: `on` or `off`. The page needs no token, the queries do.',
+    'on',
+  )
+  @IsIn(['on', 'off'], { message: 'it must be on or off' })
+  graphiql: 'on' | 'off' = 'on';
+
+  @Setting(
+    'JOINTLY_CORS_ORIGINS',
+    'Origins of web pages that may send requests to this server, separated by commas; none by default.',
+    'https://members.example.org',
+  )
+  @Matches(/^$|^https?:\/\/[\w.:-]+(,https?:\/\/[\w.:-]+)*$/i, { message: 'it must be origins, separated by commas' })
+  corsOrigins = '';
+
+  @Setting(
+    'JOINTLY_PUBLIC_URL',
+    'The server’s public address, if it is behind a proxy. Links to the console begin with it, and the client’s address is read from the proxy’s `X-Forwarded-For`.',
+    'https://jointly.example.org',
+  )
+  // Links in messages begin with it, so it is required if messages are sent.
+  @ValidateIf(({ publicUrl, smtpUrl, messageHookUrl }: Settings) => Boolean(publicUrl ?? smtpUrl ?? messageHookUrl))
+  @Matches(/^https?:\/\/[\w.:-]+$/i, { message: 'it must be an address without a path' })
+  publicUrl?: string;
+
+  @Setting(
+    'JOINTLY_DATA_DIR',
+    'Directory of the log, the keys and the read models. It is created if it does not exist.',
+    './data',
+  )
+  @IsNotEmpty({ message: 'it must name a directory' })
+  dataDir = './data';
+
+  @Setting(
+    'JOINTLY_PAPERS_DIR',
+    'Where uploaded papers and sealed bids are stored: a directory, or a bucket of an S3-compatible store. Servers on one log need the same one. Without it, they are in the data directory.',
+    '/mnt/jointly',
+    isSecret,
+  )
+  @IsOptional()
+  @Matches(
+    /^(?!\w+:\/\/)|^(https:\/\/|http:\/\/(?=[^@]*@(localhost|127\.0\.0\.1)[:/]))[^:@/]+:[^:@/]+@[^@/]+\/[^/?]+/,
+    {
+      message: 'it must be a directory, or https://<key id>:<secret>@<host>/<bucket> with a percent-encoded secret',
+    },
+  )
+  papersDir?: string;
+
+  @Setting(
+    'JOINTLY_EVENT_STORE_URL',
+    'Where the log is stored: `sqlite:` for the data directory, `esdb://…` for an EventStoreDB server or cluster.',
+    embeddedLog,
+    isSecret,
+  )
+  @Matches(/^(sqlite:|esdb(\+discover)?:\/\/.+)$/, { message: 'it must be sqlite: or begin with esdb://' })
+  eventStoreUrl = embeddedLog;
+
+  @Setting('JOINTLY_READ_MODEL_URL', 'Where the read models are stored: `sqlite:` for the data directory.', 'sqlite:')
+  @IsIn(['sqlite:'], { message: 'this version keeps its read models on the embedded SQLite only' })
+  readModelUrl = 'sqlite:';
+
+  @Setting(
+    'JOINTLY_CLOCK',
+    '`wall` for real time, `controlled` for demonstrations and tests. It can’t be changed for an existing log.',
+    'wall',
+  )
+  @IsIn(['wall', 'controlled'], { message: 'it must be wall or controlled' })
+  clock: 'wall' | 'controlled' = 'wall';
+
+  @Setting(
+    'JOINTLY_CLOCK_START',
+    'The time at which a controlled clock starts on a new log.',
+    '2026-01-05T08:00:00.000Z',
+  )
+  @Matches(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/, { message: 'it must be an instant in UTC' })
+  clockStart = '2026-01-05T08:00:00.000Z';
+
+  @Setting(
+    'JOINTLY_CLOCK_CONFIRMED',
+    'Today’s date. Set it only if the server asks for it because the log’s last event is old or later than the machine’s clock.',
+    '2026-03-01',
+  )
+  @IsOptional()
+  @Matches(/^\d{4}-\d{2}-\d{2}$/, { message: 'it must be a day' })
+  clockConfirmed?: string;
+
+  @Setting('JOINTLY_LOG_LEVEL', 'What is logged: fatal, error, warn, info, debug, trace or silent.', 'info')
+  @IsIn(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent'], { message: 'it must be one of $constraint1' })
+  logLevel = 'info';
+
+  @Setting('JOINTLY_BODY_LIMIT', 'Maximum size of a request in bytes.', '262144')
+  @IsWhole(1024, 8_388_608)
+  bodyLimit = 262_144;
+
+  @Setting(
+    'JOINTLY_WORK_PER_PERSON',
+    'The work budget of a person: milliseconds of one core per second, of which a minute’s worth can be saved up. A mutation takes 5, a screen 1 to 50. Requests above the budget are refused until later.',
+    '100',
+  )
+  @IsWhole(1, 1_000_000)
+  workPerPerson = 100;
+
+  @Setting(
+    'JOINTLY_MASTER_KEY',
+    'The key that encrypts all other keys: 32 bytes in base64. Without it, a key file is created in the data directory.',
+    'the output of `openssl rand -base64 32`',
+    isSecret,
+  )
+  @IsOptional()
+  @IsBase64({}, { message: 'it must be 32 bytes in base64' })
+  @Matches(/^.{43}=$/, { message: 'it must be 32 bytes in base64' })
+  masterKey?: string;
+
+  @Setting(
+    'JOINTLY_AUTH_JWKS_URL',
+    'Address of the keys of your own identity provider. Without it, this installation issues its own tokens.',
+    'https://id.example.org/.well-known/jwks.json',
+  )
+  @IsOptional()
+  @IsUrl({ require_tld: false, protocols: ['https', 'http'] }, { message: 'it must be an https address' })
+  @Matches(/^(https:|http:\/\/(localhost|127\.0\.0\.1)[:/])/, { message: 'it must be an https address' })
+  authJwksUrl?: string;
+
+  @Setting(
+    'JOINTLY_AUTH_ISSUER',
+    'The `iss` of the identity provider’s tokens. Required with JOINTLY_AUTH_JWKS_URL.',
+    'https://id.example.org',
+  )
+  @IsOptional()
+  @IsNotEmpty({ message: 'it must name the issuer' })
+  authIssuer?: string;
+
+  @Setting('JOINTLY_AUTH_AUDIENCE', 'The `aud` that a token must have.', 'jointly')
+  @IsNotEmpty({ message: 'it must name the audience' })
+  authAudience = 'jointly';
+
+  @Setting('JOINTLY_OPERATOR_SUBJECT', 'The `sub` of the operator, who may create associations.', 'operator')
+  @IsNotEmpty({ message: 'it must name somebody' })
+  operatorSubject = 'operator';
+
+  @Setting(
+    'JOINTLY_SMTP_URL',
+    'The mail server for messages to people about their tasks. Without it, no e-mail is sent.',
+    'smtps://jointly:password@mail.example.org',
+    isSecret,
+  )
+  @IsOptional()
+  @Matches(/^smtps?:\/\/[^\s/]+/, { message: 'it must begin with smtps:// or smtp://' })
+  smtpUrl?: string;
+
+  @Setting('JOINTLY_MAIL_FROM', 'The sender of these e-mails.', 'Jointly <jointly@example.org>')
+  @ValidateIf(({ smtpUrl }: Settings) => Boolean(smtpUrl))
+  @Matches(/^[^\r\n]*[^\s@<]+@[^\s@>]+>?$/, { message: 'it must be an e-mail address' })
+  mailFrom?: string;
+
+  @Setting(
+    'JOINTLY_MESSAGE_HOOK_URL',
+    'The address to which messages for telephones are posted, such as a gateway for SMS or WhatsApp. Without it, none are sent.',
+    'https://gateway.example.org/jointly',
+  )
+  @IsOptional()
+  @Matches(/^(https:\/\/|http:\/\/(localhost|127\.0\.0\.1)[:/])\S+$/, { message: 'it must be an https address' })
+  messageHookUrl?: string;
+
+  @Setting(
+    'JOINTLY_MESSAGE_HOOK_SECRET',
+    'The secret that signs these posts, as Standard Webhooks says.',
+    'whsec_ and the output of `openssl rand -base64 32`',
+    isSecret,
+  )
+  @ValidateIf(({ messageHookUrl }: Settings) => Boolean(messageHookUrl))
+  @Matches(/^whsec_[A-Za-z0-9+/]{32,}=*$/, { message: 'it must be whsec_ and at least 24 bytes in base64' })
+  messageHookSecret?: string;
+}
+
+/** Names every invalid setting, its fault, and a valid value. */
+export class InvalidSettings extends NamedError {
+  constructor(readonly problems: readonly string[]) {
+    super(problems.join('\n'));
+  }
+}
+
+/** @throws InvalidSettings */
+export function readSettings(environment: Readonly<Record<string, string | undefined>>): Settings {
+  const settings = new Settings();
+  for (const { name, property } of settingsTable) {
+    const text = environment[name];
+    if (text === undefined || text === '') continue;
+    const value = typeof settings[property] === 'number' ? numberIn(text) : text;
+    Object.assign(settings, { [property]: value });
+  }
+  const problems = validateSync(settings, { stopAtFirstError: true }).map(({ property, constraints }) =>
+    problem(property, Object.values(constraints ?? {})[0] ?? 'it is not valid', environment),
+  );
+  if (problems.length === 0 && (settings.authJwksUrl === undefined) !== (settings.authIssuer === undefined))
+    problems.push(
+      'JOINTLY_AUTH_JWKS_URL and JOINTLY_AUTH_ISSUER go together: set both, such as https://id.example.org/.well-known/jwks.json and https://id.example.org, or neither.',
+    );
+  if (problems.length > 0) throw new InvalidSettings(problems);
+  if (settings.publicUrl) settings.publicUrl = originOf(settings.publicUrl);
+  settings.corsOrigins = settings.corsOrigins.split(',').map(originOf).join(',');
+  return settings;
+}
+
+/** An origin as browsers send it: in lower case, without the default port. */
+const originOf = (address: string): string => (URL.canParse(address) ? new URL(address).origin : address);
+
+const numberIn = (text: string): number => (/^\d+$/.test(text) ? Number(text) : NaN);
+
+function problem(property: string, why: string, environment: Readonly<Record<string, string | undefined>>): string {
+  const row = settingsTable.find((candidate) => candidate.property === property)!;
+  const value = row.secret ? '(not shown)' : `"${environment[row.name] ?? ''}"`;
+  return `${row.name} is ${value}: ${why}. A valid value: ${row.example}`;
+}

@@ -1,0 +1,184 @@
+import { isPrepayment, associationBook, paymentReferenceOf } from '@jointly/domain';
+import type { CommandId, Instant } from '@jointly/kernel';
+import {
+  accounts,
+  balanceSheetOf,
+  directory,
+  resultsOf,
+  standingOf,
+  type BalanceSheet,
+  type InBook,
+  type ItemDocument,
+  type ItemStanding,
+  type ItemStatus,
+  type LedgerDocument,
+  type StatementLine,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { filterAsync } from '../../core/queries/filter-async';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import { Fault, notFound } from '../../core/http/fault';
+import type { PageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { defineQuery } from '../../core/queries/queries';
+import type { Viewer } from '../../core/queries/viewer';
+
+export interface Item extends ItemDocument {
+  /** Whether its amount is due, overdue or settled. Its `status` says whether the item counts yet. */
+  readonly standing: ItemStanding;
+  readonly paymentReference: string | null;
+  readonly isPrepayment: boolean;
+}
+
+/** Each query waits until these read models include what the client wrote before. */
+const waitsFor = [accounts.name];
+
+/** The book and the period. Arguments that are null or left out are not applied. */
+interface BookArgs {
+  readonly book?: string | null;
+  readonly start?: Instant | null;
+  readonly end?: Instant | null;
+  /** The end of the period for queries that show a state, such as the balance sheet. They have no `start` and `end`. */
+  readonly asOf?: Instant | null;
+}
+
+/** The viewer with the rights that they have in this book. */
+const atBook = (viewer: Viewer, book: string | null = null): Promise<Viewer> =>
+  viewer.withRightsIn(book ?? associationBook);
+
+const forbiddenBooks = (): Fault => new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
+
+/** The arguments as the read model takes them. It finds the association's own book if none is named. */
+const inBook = ({ book, start: from, end, asOf: until = end }: BookArgs): InBook => ({
+  ...(book && book !== associationBook && { book }),
+  ...(from && { from }),
+  ...(until && { until }),
+});
+
+/** An account line by line, for the member itself and for people who keep the accounts. @throws Fault NOT_FOUND */
+export const memberStatement = defineQuery({
+  waitsFor,
+  answer: async (
+    viewer,
+    args: PageArgs & BookArgs & { readonly partyId: string; readonly latestFirst?: boolean | null },
+    models,
+  ): Promise<Connection<StatementLine>> => {
+    if (!(await (await atBook(viewer, args.book)).sees(args.partyId))) throw notFound('account');
+    const request = { ...inBook(args), latestFirst: args.latestFirst === true };
+    return connectionOf(await models.accounts.statement(viewer.association, args.partyId, pageRequest(args), request));
+  },
+});
+
+/** An item as it is shown at a point in time. */
+export const itemAt =
+  (now: Instant) =>
+  (item: ItemDocument): Item => ({
+    ...item,
+    standing: standingOf(item, now),
+    paymentReference: item.inFavourOf === 'ASSOCIATION' ? paymentReferenceOf(item.id) : null,
+    isPrepayment: isPrepayment(item.id),
+  });
+
+interface ItemArgs extends PageArgs {
+  readonly partyId?: string | null;
+  readonly book?: string | null;
+  readonly open?: boolean | null;
+  readonly status?: ItemStatus | null;
+}
+
+/** Items that are owed, paid or waiting for a second person. @throws Fault FORBIDDEN, NOT_FOUND */
+export const accountItems = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: ItemArgs, models): Promise<Connection<Item>> => {
+    const { partyId, book, open, status } = args;
+    const viewerInBook = await atBook(viewer, book);
+    if (!partyId && !viewerInBook.seesMembers)
+      throw new Fault(
+        'FORBIDDEN',
+        'Only people who keep the books can see all accounts. Name an enterprise that you act for.',
+      );
+    if (partyId && !(await viewerInBook.sees(partyId))) throw notFound('account');
+    const only = {
+      ...(partyId && { party: partyId }),
+      // In this read model, null is the association's own book.
+      ...(book && { book: book === associationBook ? null : book }),
+      ...(typeof open === 'boolean' && { open }),
+      ...(status && { status }),
+    };
+    const page = await models.accounts.items(viewer.association, pageRequest(args), only);
+    return connectionOf(page, itemAt(models.clock.now()));
+  },
+});
+
+/** A query on the accounts of a book, for people who keep them. @throws Fault FORBIDDEN */
+const booksQuery = <Args extends BookArgs, Answer>(answer: (accounts: LedgerDocument[]) => Answer) =>
+  defineQuery({
+    waitsFor,
+    answer: async (viewer, args: Args, models): Promise<Answer> => {
+      if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
+      return answer(await models.accounts.balances(viewer.association, inBook(args)));
+    },
+  });
+
+/** The balances of all accounts, which add up to zero. */
+export const trialBalance = booksQuery((accounts) => accounts);
+
+/** Null while the books are empty. */
+export const balanceSheet = booksQuery((accounts): BalanceSheet | null =>
+  accounts[0] ? balanceSheetOf(accounts, accounts[0].balance.currency) : null,
+);
+
+export const incomeAndCosts = booksQuery(resultsOf);
+
+const maxOpenItems = 500;
+
+interface AsOf {
+  readonly asOf?: Instant | null;
+  readonly book?: string | null;
+}
+
+/** The items that were open at a time, for people who keep the accounts. @throws Fault FORBIDDEN */
+export const openItems = defineQuery({
+  waitsFor,
+  answer: async (viewer, { asOf, ...args }: AsOf, models): Promise<Item[]> => {
+    if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
+    const at = asOf ?? models.clock.now();
+    return (await models.accounts.openItems(viewer.association, at, maxOpenItems, inBook(args).book)).map(itemAt(at));
+  },
+});
+
+/** The items with these ids that the viewer may see. */
+export async function itemsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Item[]> {
+  const found = await models.accounts.itemsById(viewer.association, ids);
+  const visible = await filterAsync(found, async ({ partyId, bookId }) => (await atBook(viewer, bookId)).sees(partyId));
+  return visible.map(itemAt(models.clock.now()));
+}
+
+/** Everything that a mutation changed on its account. A person who may change an account may see it. */
+export const changedItems = defineQuery({
+  waitsFor,
+  answer: async (viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> => {
+    const { entries } = await models.accounts.items(viewer.association, { first: maxChangedItems }, { changedBy });
+    return entries.map(itemAt(models.clock.now()));
+  },
+});
+
+const maxChangedItems = 1000;
+const maxItemsPerEnterprise = 100;
+
+/** What the viewer's enterprises owe, the earliest due date first. */
+export const myObligations = defineQuery({
+  waitsFor: [accounts.name, directory.name],
+  answer: async (viewer, _args: object, models): Promise<Item[]> => {
+    const own = await viewer.ownEnterprises(models.directory);
+    const pages = await Promise.all(
+      own.map((party) =>
+        models.accounts.items(viewer.association, { first: maxItemsPerEnterprise }, { party, open: true }),
+      ),
+    );
+    return pages
+      .flatMap(({ entries }) => entries.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'))
+      .map(itemAt(models.clock.now()))
+      .sort(({ dueAt: a }, { dueAt: b }) => ((a ?? '') < (b ?? '') ? -1 : (a ?? '') > (b ?? '') ? 1 : 0));
+  },
+});

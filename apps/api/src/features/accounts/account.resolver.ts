@@ -1,0 +1,137 @@
+// The API’s queries on accounts: items, statements and books.
+import { ArgsType, Field } from '@nestjs/graphql';
+import type { Instant } from '@jointly/kernel';
+import {
+  balanceSheetShape,
+  itemShape,
+  itemStatusSchema,
+  ledgerShape,
+  resultShape,
+  statementLineShape,
+  type ItemStatus,
+} from '@jointly/read-models';
+import { connectionType } from '../../core/graphql/connection.graphql';
+import { DateTimeField, enumOf, IdField } from '../../core/graphql/fields';
+import { objectType } from '../../core/graphql/output';
+import { PageArgs } from '../../core/queries/arguments.graphql';
+import { queryField } from '../../core/queries/fields';
+import { SpanArgs } from '../shared-asset/asset.arguments';
+import {
+  accountItems,
+  balanceSheet,
+  incomeAndCosts,
+  memberStatement,
+  myObligations,
+  openItems,
+  trialBalance,
+} from './account.queries';
+
+const Item = objectType(itemShape);
+
+const theBook = 'The book, by the id of a registered consortium. Absent for the association’s own.';
+
+@ArgsType()
+class StatementArgs extends PageArgs {
+  @IdField('The member enterprise or the supplier.')
+  partyId!: string;
+
+  @IdField(theBook, { optional: true })
+  book?: string | null;
+
+  @DateTimeField('Only lines from then on. The balance includes earlier ones.', { optional: true })
+  start?: Instant | null;
+
+  @DateTimeField('Only lines before then.', { optional: true })
+  end?: Instant | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description: 'True to begin with the latest line. Otherwise the earliest line comes first.',
+  })
+  latestFirst?: boolean | null;
+}
+
+@ArgsType()
+class BookArgs {
+  @IdField(theBook, { optional: true })
+  book?: string | null;
+
+  @DateTimeField('The state at that time, regardless of later entries. Absent for now.', { optional: true })
+  asOf?: Instant | null;
+}
+
+@ArgsType()
+class BookPeriodArgs extends SpanArgs {
+  @IdField(theBook, { optional: true })
+  book?: string | null;
+}
+
+@ArgsType()
+class OpenItemsArgs {
+  @IdField(theBook, { optional: true })
+  book?: string | null;
+
+  @DateTimeField('The state at that time. Absent for now.', { optional: true })
+  asOf?: Instant | null;
+}
+
+@ArgsType()
+class ItemsArgs extends PageArgs {
+  @IdField('Only those of this enterprise or supplier.', { optional: true })
+  partyId?: string | null;
+
+  @IdField('Only those in these books, by the id of a registered consortium, or "association" for its own.', {
+    optional: true,
+  })
+  book?: string | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description: 'True for items with an open amount only, false for settled items only.',
+  })
+  open?: boolean | null;
+
+  @Field(() => enumOf(itemStatusSchema), {
+    nullable: true,
+    description: 'Only those with this status, such as what waits for a second person.',
+  })
+  status?: ItemStatus | null;
+}
+
+export const accountResolvers = [
+  queryField('memberStatement', memberStatement, {
+    type: connectionType(objectType(statementLineShape), 'StatementLine'),
+    args: StatementArgs,
+    description: 'An account line by line, each with the balance after it.',
+  }),
+  queryField('accountItems', accountItems, {
+    type: connectionType(Item, 'AccountItem'),
+    args: ItemsArgs,
+    description: 'The account items: debts, payments, write-offs and reversals, the earliest first.',
+  }),
+  queryField('trialBalance', trialBalance, {
+    type: [objectType(ledgerShape)],
+    args: BookArgs,
+    description: 'The balance of every account of a book, at any date. Together they add up to zero.',
+  }),
+  queryField('balanceSheet', balanceSheet, {
+    type: objectType(balanceSheetShape),
+    args: BookArgs,
+    nullable: true,
+    description: 'The balance sheet of a book, at any date. Null while the book is empty.',
+  }),
+  queryField('incomeAndCosts', incomeAndCosts, {
+    type: [objectType(resultShape)],
+    args: BookPeriodArgs,
+    description: 'What each joint action, and the book itself, earned and cost in a period.',
+  }),
+  queryField('openItems', openItems, {
+    type: [Item],
+    args: OpenItemsArgs,
+    description: 'The open items at any date, the earliest due date first, 500 at most.',
+  }),
+  queryField('myObligations', myObligations, {
+    type: [Item],
+    description: 'What the viewer’s enterprises owe, the earliest due date first, 100 of each enterprise at most.',
+  }),
+];

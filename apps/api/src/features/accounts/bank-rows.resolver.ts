@@ -1,0 +1,163 @@
+// The API’s query that reads a bank statement and suggests what each payment is for.
+import { ArgsType, Field } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { IsOptional, MaxLength } from 'class-validator';
+import { idSchema, paymentDirectionSchema } from '@jointly/domain';
+import { currencyDigits, moneySchema, nullable, parseMoney, described, enumSchema, type Money } from '@jointly/kernel';
+import { accounts, directory, itemShape, defineDocument } from '@jointly/read-models';
+import { limits, UnreadableTable } from '@jointly/tables';
+import {
+  AmbiguousList,
+  matchBankRows,
+  readList,
+  referenceOf,
+  type BankList,
+  type BankRow,
+} from '@jointly/bank-statements';
+import { itemAt } from './account.queries';
+import { knownForRows } from './known-for-rows';
+import { enumOf } from '../../core/graphql/fields';
+import { objectType } from '../../core/graphql/output';
+import { Fault } from '../../core/http/fault';
+import { association } from '../parties/association.queries';
+import { queryField } from '../../core/queries/fields';
+import { defineQuery } from '../../core/queries/queries';
+
+const dayOrderSchema = enumSchema('DayOrder', 'The order of day and month in a list.', {
+  DAY_FIRST: '"02/03/2027" is 2 March.',
+  MONTH_FIRST: '"02/03/2027" is 3 February.',
+  YEAR_FIRST: '"27-03-02" is 2 March.',
+});
+const decimalMarkSchema = enumSchema('DecimalMark', 'The decimal mark in a list.', {
+  DOT: '"1.250" is one and a quarter.',
+  COMMA: '"1,250" is one and a quarter.',
+});
+
+type DayOrderName = (typeof dayOrderSchema)['static'];
+const DayOrder = enumOf(dayOrderSchema);
+const DecimalMark = enumOf(decimalMarkSchema);
+
+const unreadRow = defineDocument('UnreadBankRow', 'A row of a bank statement that was not read as a payment.', {
+  row: described(
+    Type.Integer(),
+    'Where it is in the list, from 1: the row of a table, the line of an MT940 text, or else the number of the message or booking.',
+  ),
+  text: described(Type.String(), 'What the row says.'),
+  reason: described(
+    enumSchema('UnreadBankRowReason', 'Why a row is not read.', {
+      NO_DAY: 'It has no date, or none that is clear.',
+      NO_AMOUNT: 'It has no amount, or more than one.',
+      NOT_COMPLETED: 'The bank reports that it was not carried out.',
+    }),
+    'Why it is not read.',
+  ),
+});
+
+const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the items that it may pay.', {
+  day: described(Type.String(), 'The booking date, such as "2027-01-18".'),
+  amount: described(moneySchema, 'The amount, in the currency of the list or, if there is none, of the association.'),
+  direction: described(paymentDirectionSchema, 'The direction of the money.'),
+  text: described(Type.String(), 'The bank’s text.'),
+  reference: described(Type.String(), 'The payment’s reference to enter: the text, with the bank’s own number.'),
+  certainty: described(
+    enumSchema('Certainty', 'How certain a match is.', {
+      SURE: 'Its payment reference, or name and amount, fit one open item and no other.',
+      CHOOSE: 'Only one of them fits, so somebody has to choose.',
+      UNKNOWN: 'Nothing fits.',
+      ENTERED: 'It is entered already.',
+    }),
+    'How certain the match is.',
+  ),
+  items: described(Type.Array(itemShape), 'The open items that it may pay, 4 at most.'),
+  partyId: nullable(idSchema, 'The party that the text names, or whose payment the last one with this text was.'),
+  notRead: described(Type.Array(unreadRow), 'The rows that were not read. They are listed in the first entry only.'),
+});
+
+const tooLongMessage = 'must have 20 million characters at most';
+
+@ArgsType()
+class BankRowsArgs {
+  @Field(() => String, {
+    description: 'The bank statement: a copied or saved table, messages about mobile money, CAMT.053, MT940 or OFX.',
+  })
+  @MaxLength(limits.bytes, { message: tooLongMessage })
+  text!: string;
+
+  @Field(() => DayOrder, { nullable: true, description: 'Required only if the list does not show it.' })
+  @IsOptional()
+  dayOrder?: DayOrderName | null;
+
+  @Field(() => DecimalMark, { nullable: true, description: 'Required only if the list does not show it.' })
+  @IsOptional()
+  decimalMark?: 'DOT' | 'COMMA' | null;
+}
+
+/** What to answer if a list can be read in several ways. */
+const questions = {
+  DAY_ORDER: 'The list does not show whether the day or the month comes first. Set `dayOrder`.',
+  DECIMAL_MARK: 'The list does not show its decimal mark. Set `decimalMark`.',
+  COLUMNS:
+    'It is not clear which amounts were received and which were paid out. Add a first row with the names of the columns: Date, Text, Received, Paid out. Or write a minus before what was paid out.',
+} as const;
+
+/** Reads the list. @throws Fault BAD_USER_INPUT if it can't be read, or can be read in several ways */
+async function listIn({ text, dayOrder, decimalMark }: BankRowsArgs, currency: string): Promise<BankList> {
+  const answers = {
+    dayOrder: dayOrder ?? undefined,
+    decimalMark: decimalMark ? ({ DOT: '.', COMMA: ',' } as const)[decimalMark] : undefined,
+  };
+  try {
+    return await readList({ text, books: { currency, decimals: currencyDigits(currency) }, answers });
+  } catch (error) {
+    if (error instanceof UnreadableTable)
+      throw new Fault('BAD_USER_INPUT', error.message, 200, { reason: error.reason });
+    if (!(error instanceof AmbiguousList)) throw error;
+    const { question, example } = error;
+    throw new Fault('BAD_USER_INPUT', `${questions[question]} The list says: ${example}`, 200, { question, example });
+  }
+}
+
+/** Rows without a currency are in that of the association's books. */
+const moneyOf = ({ amount, currency }: BankRow, bookCurrency: string): Money =>
+  parseMoney(amount, currency ?? bookCurrency);
+
+/** For those who keep the books. @throws Fault FORBIDDEN */
+const readBankRows = defineQuery({
+  waitsFor: [accounts.name, directory.name],
+  answer: async (viewer, args: BankRowsArgs, models): Promise<object[]> => {
+    if (!viewer.seesMembers) throw new Fault('FORBIDDEN', 'Only people who keep the books can use bank statements.');
+    const { currency } = await association.answer(viewer, {}, models);
+    const { rows, unread } = await listIn(args, currency);
+    if (rows.length === 0 && unread.length > 0)
+      throw new Fault(
+        'BAD_USER_INPUT',
+        `No row of the list can be read. The first one says: ${unread[0]!.text.slice(0, 200)}`,
+      );
+    // What the rows are compared with, and the open items by their ids.
+    const { known, items } = await knownForRows(models, viewer.association, rows);
+    const itemAsOfNow = itemAt(models.clock.now());
+    return matchBankRows(rows, known).map(({ certainty, itemIds, partyId = null }, index) => {
+      const { day, direction, text } = rows[index]!;
+      return {
+        day,
+        direction,
+        text,
+        certainty,
+        partyId,
+        amount: moneyOf(rows[index]!, currency),
+        reference: referenceOf(rows[index]!),
+        items: itemIds.map((id) => itemAsOfNow(items.get(id)!)),
+        notRead: index === 0 ? unread : [],
+      };
+    });
+  },
+});
+
+export const bankRowResolvers = [
+  queryField('bankRows', readBankRows, {
+    type: [objectType(bankRow)],
+    args: BankRowsArgs,
+    cost: 1_000,
+    description: 'Suggests what each payment on a bank statement is for. This query enters nothing.',
+  }),
+];

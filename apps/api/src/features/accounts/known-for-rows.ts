@@ -1,0 +1,73 @@
+// Collects what an association knows about the payments on a bank statement.
+import { paymentReferenceOf } from '@jointly/domain';
+import { formatMoney, type AssociationId, type Instant } from '@jointly/kernel';
+import type { ItemDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
+import { delegatesIn } from '../parties/alphabetical';
+
+const allEntries = { first: 20_000 };
+
+/** Debts of the association to a supplier or a member. Other items in a party's favour are payments and corrections. */
+const owedKinds: readonly ItemDocument['kind'][] = ['INVOICE', 'CREDIT', 'ADVANCED'];
+
+/**
+ * Payers are remembered from payments up to this many days before the first row. If the bank names the payer of an
+ * earlier payment again, the same party is suggested.
+ */
+const rememberedDays = 400;
+
+/** Returns what the rows are compared with, and the open items by their ids. */
+export async function knownForRows(models: ReadModels, association: AssociationId, rows: readonly BankRow[]) {
+  const { directory, accounts, clock } = models;
+  const first = rows.map(({ day }) => day).reduce((one, other) => (one < other ? one : other), clock.now());
+  const since = new Date(Date.parse(first) - rememberedDays * 86_400_000).toISOString() as Instant;
+  // `book: null` is the association's own book.
+  const { entries } = await accounts.items(association, allEntries, { open: true, book: null });
+  const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
+  const parties = [
+    ...(await directory.enterprises(association, allEntries)).entries,
+    ...(await directory.suppliers(association, allEntries)).entries,
+  ];
+  const delegates = await delegatesIn(association, models);
+  const { timeZone } = (await directory.association(association))!;
+  // Swedish dates have the form "2027-01-18".
+  const days = new Intl.DateTimeFormat('sv-SE', { timeZone });
+  const payments = await accounts.payments(association, since);
+  const known: Known = {
+    items: owedItems.map(({ id, partyId, inFavourOf, open: left }) => ({
+      id,
+      partyId,
+      open: formatMoney(left),
+      direction: inFavourOf === 'ASSOCIATION' ? 'IN' : 'OUT',
+    })),
+    parties: [
+      ...parties.map(({ id, name: sealedName }) => ({ id, name: models.name(sealedName) ?? '' })),
+      ...[...delegates].flatMap(([id, names]) => names.map((name) => ({ id, name: name ?? '' }))),
+    ],
+    payments: payments.map(({ partyId, paidAt, amount, inFavourOf, reference }) => ({
+      partyId,
+      day: days.format(new Date(paidAt!)),
+      amount: formatMoney(amount),
+      // A payment by a party is an item in its favour, so this money came in. With debts it is the other way round.
+      direction: inFavourOf === 'PARTY' ? 'IN' : 'OUT',
+      reference: models.name(reference) ?? '',
+    })),
+    bills: await billsNamedBy(rows, models, association),
+  };
+  return { known, items: new Map(owedItems.map((item) => [item.id, item])) };
+}
+
+/** The bills whose payment references appear in the rows. */
+async function billsNamedBy(
+  rows: readonly BankRow[],
+  { accounts }: ReadModels,
+  association: AssociationId,
+): Promise<Bill[]> {
+  const named = new Set(rows.flatMap(referencesIn));
+  if (named.size === 0) return [];
+  const bills = await accounts.bills(association);
+  return bills
+    .map((bill) => ({ ...bill, paymentReference: paymentReferenceOf(bill.id) }))
+    .filter(({ paymentReference }) => named.has(paymentReference));
+}

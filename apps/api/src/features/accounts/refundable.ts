@@ -1,0 +1,56 @@
+// Finds the money that the association has to pay back to members.
+import { associationBook, bookOf, type BookingStatus, type BulkPurchasePhase } from '@jointly/domain';
+import type { AssociationId, EnterpriseId } from '@jointly/kernel';
+import type { ItemDocument, ParticipantDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { filterAsync } from '../../core/queries/filter-async';
+import { searchLimit } from '../joint-actions/waiting';
+
+const isOfAssociation = (actionId: string): boolean => bookOf(actionId) === associationBook;
+
+/** Until the order, a member that asked for goods may still buy them. */
+const untilOrder: readonly BulkPurchasePhase[] = ['OPEN', 'POOLED', 'TENDERING', 'AWARDED', 'COMMITTING'];
+const underway: readonly BulkPurchasePhase[] = [...untilOrder, 'ORDERED', 'DELIVERING', 'SETTLING'];
+
+/** Bookings that may still lead to a bill. */
+const unbilled: readonly BookingStatus[] = ['REQUESTED', 'HELD', 'CONFIRMED', 'IN_USE', 'RETURNED'];
+
+/**
+ * The open items in members' favour that no later bill is expected to use: payments above what was owed, and shares of
+ * a surplus. Money that a member paid early for a purchase or a booking stays until the member is billed.
+ */
+export async function refundable(
+  association: AssociationId,
+  open: readonly ItemDocument[],
+  models: ReadModels,
+): Promise<ItemDocument[]> {
+  // Items in a party's favour that have a due date are paid then, and are no refunds.
+  const credits = open.filter(
+    ({ inFavourOf, dueAt, partyId, isReserved }) =>
+      inFavourOf === 'PARTY' && dueAt === null && !isReserved && partyId.startsWith('enterprise_'),
+  );
+  if (credits.length === 0) return [];
+  const { entries } = await models.bulkPurchases.actions(association, { first: searchLimit }, { phases: underway });
+  const phases = new Map(entries.flatMap(({ id, phase }) => (isOfAssociation(id) ? [[id, phase] as const] : [])));
+  return filterAsync(credits, async ({ partyId }) => {
+    const enterprise = partyId as EnterpriseId;
+    if (await hasUnbilledBooking(association, enterprise, models)) return false;
+    const parts = await models.bulkPurchases.partsOf(association, enterprise, [...phases.keys()]);
+    return !parts.some((part) => isStillBilled(part, phases.get(part.purchaseId)!));
+  });
+}
+
+/** Whether the member booked something of the association that is not free. A consortium's bills have a book of their own. */
+async function hasUnbilledBooking(association: AssociationId, enterprise: EnterpriseId, models: ReadModels) {
+  const only = { enterprise, statuses: unbilled };
+  const { entries } = await models.bookings.bookings(association, { first: searchLimit }, only);
+  return entries.some(({ assetId, expectedCharge }) => isOfAssociation(assetId) && expectedCharge?.minor !== 0);
+}
+
+/** Whether the member will get a bill for its part in a purchase underway. */
+function isStillBilled({ response, demand, commitment, allocations }: ParticipantDocument, phase: BulkPurchasePhase) {
+  // After a wrong invoice was taken back, nothing is charged until the right one is recorded.
+  const charged = allocations.reduce((sum, { amount }) => sum + amount.minor, 0);
+  if (charged !== 0 || response === 'DECLINED') return false;
+  return commitment ? commitment.status === 'BINDING' : demand !== null && untilOrder.includes(phase);
+}

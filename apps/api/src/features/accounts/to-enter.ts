@@ -1,0 +1,61 @@
+import { days, later, type Instant } from '@jointly/kernel';
+import type { ItemDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import type { ToDo } from '../joint-actions/waiting';
+import type { Viewer } from '../../core/queries/viewer';
+import { refundable } from './refundable';
+
+/** The most open items that are looked at. */
+const firstPage = { first: 500 };
+
+/** A payment is listed from this long before it is due. */
+const ahead = days(7);
+
+/**
+ * For people who enter payments: each bill of a supplier, the money that has to be paid back to members, and the joint
+ * actions for which another payment is due, in or out.
+ */
+export async function paymentsToEnter(viewer: Viewer, models: ReadModels): Promise<ToDo[]> {
+  if (!viewer.holds('COORDINATOR', 'TREASURER')) return [];
+  const { association } = viewer;
+  // Without a book, these are the items of the association itself. Each consortium has a book of its own.
+  const [toReceive, toPay, entered] = await Promise.all([
+    models.accounts.items(association, firstPage, { book: null, open: true, inFavourOf: 'ASSOCIATION' }),
+    models.accounts.items(association, firstPage, { book: null, open: true, inFavourOf: 'PARTY' }),
+    models.accounts.items(association, firstPage, { book: null, status: 'ENTERED' }),
+  ]);
+  /**
+   * Whether its payment was entered already, or the item is a payment that was reported as wrong. Both then wait for
+   * another person's confirmation. A payment that names no item is known by its party and amount.
+   */
+  const isEntered = (item: ItemDocument): boolean =>
+    entered.entries.some(
+      ({ partyId, amount, undoesId, settlesId }) =>
+        (undoesId ?? settlesId) === item.id ||
+        (settlesId === null && partyId === item.partyId && amount.minor === item.open.minor),
+    );
+  const itemsToEnter = [...toReceive.entries, ...toPay.entries].filter((item) => !isEntered(item));
+  const bills = itemsToEnter.filter(isSuppliersBill);
+  const others = itemsToEnter.filter((item) => !isSuppliersBill(item));
+  const refunds = await refundable(association, others, models);
+  return [
+    ...bills.filter(({ disputeId }) => disputeId === null).map(taskFor),
+    ...dueByAction(others, later(models.clock.now(), ahead)),
+    ...refunds.map(taskFor),
+  ];
+}
+
+const isSuppliersBill = ({ kind }: ItemDocument): boolean => kind === 'INVOICE';
+
+const taskFor = ({ id: subjectId, dueAt }: ItemDocument): ToDo => ({ command: 'enterPayments', dueAt, subjectId });
+
+/** One task for each joint action, with the earliest due date. */
+function dueByAction(items: readonly ItemDocument[], until: Instant): ToDo[] {
+  const earliest = new Map<string, string>();
+  for (const { actionId, dueAt } of items) {
+    if (actionId === null || dueAt === null || dueAt > until) continue;
+    const known = earliest.get(actionId);
+    if (!known || dueAt < known) earliest.set(actionId, dueAt);
+  }
+  return [...earliest].map(([subjectId, dueAt]) => ({ command: 'enterPayments', dueAt, subjectId }));
+}

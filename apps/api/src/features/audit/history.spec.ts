@@ -1,0 +1,62 @@
+import { leafBody, systemActor, type AssociationId, type StoredEvent, type StreamId } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { entriesAt } from './history';
+
+const association = 'village' as AssociationId;
+
+/** One chain of events: each is the cause of the next one. */
+const chain = [
+  { stream: 'bulkPurchase-village.purchase_other', recordedAt: '2026-02-01T00:00:00.000Z', of: 'other' },
+  { stream: 'bulkPurchase-village.purchase_own', recordedAt: '2026-02-02T00:00:00.000Z', of: 'own' },
+  { stream: 'bulkPurchase-village.purchase_own', recordedAt: '2026-03-02T00:00:00.000Z', of: 'own, later' },
+].map(({ stream, recordedAt, of: title }, place) => ({
+  association,
+  stream: stream as StreamId,
+  revision: 0,
+  eventId: `event_${place + 1}`,
+  type: 'BulkPurchaseOpened',
+  schemaVersion: 1,
+  occurredAt: recordedAt,
+  recordedAt,
+  data: { title },
+  metadata: { actor: systemActor, authority: [], causationId: `event_${Math.max(place, 1)}` },
+})) as unknown as StoredEvent[];
+
+const none = () => Promise.resolve([]);
+const models = {
+  log: { rows: (_: string, sequence: number) => [{ body: leafBody(chain[sequence - 1]!) }] },
+  history: {
+    mentions: (_: string, as: 'EVENT' | 'CAUSE', ids: readonly string[]) =>
+      Promise.resolve(
+        chain.flatMap(({ eventId, metadata: { causationId } }, place) => {
+          const id = as === 'EVENT' ? eventId : causationId;
+          return ids.includes(id) ? [{ id, sequence: place + 1 }] : [];
+        }),
+      ),
+  },
+  directory: { enterprisesById: none, personsById: none, suppliersById: none },
+} as unknown as ReadModels;
+
+const linksOfSecond = async (scope: object) => {
+  const [entry] = await entriesAt(association, [2], scope, models);
+  return [entry!.cause, ...entry!.effects];
+};
+
+describe('The cause and the effects of an event', () => {
+  const cause = 'The purchase “other” was opened.';
+  const effect = 'The purchase “own, later” was opened.';
+  const hidden = 'This is outside your permit.';
+
+  it('are described to people who may read the whole log', async () => {
+    expect(await linksOfSecond({})).toEqual([cause, effect]);
+  });
+
+  it('are hidden from an auditor outside the period of the permit', async () => {
+    expect(await linksOfSecond({ end: '2026-03-01T00:00:00.000Z' })).toEqual([cause, hidden]);
+    expect(await linksOfSecond({ start: '2026-02-02T00:00:00.000Z' })).toEqual([hidden, effect]);
+  });
+
+  it('are hidden from an auditor if they are about a joint action that the permit does not name', async () => {
+    expect(await linksOfSecond({ actions: ['purchase_own'] })).toEqual([hidden, effect]);
+  });
+});

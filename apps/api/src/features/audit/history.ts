@@ -1,0 +1,110 @@
+import { isOfNamedActions, type VisibleScope } from '@jointly/audit';
+import { isWithin, describeEvent, type NameOf } from '@jointly/domain';
+import { readLeafBody, systemActor, type AssociationId, type StoredEvent } from '@jointly/kernel';
+import type { HistoryEntry } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+
+interface NumberedEvent {
+  readonly sequence: number;
+  readonly event: StoredEvent;
+}
+
+/**
+ * Events by their numbers, each with its actor, their right to act, its cause and its consequences. What an auditor's
+ * permit does not cover is not described.
+ */
+export async function entriesAt(
+  association: AssociationId,
+  sequences: readonly number[],
+  visibleScope: VisibleScope,
+  models: ReadModels,
+): Promise<HistoryEntry[]> {
+  const events = sequences.map((sequence) => eventAt(association, sequence, models));
+  const causes = await linked(
+    association,
+    'EVENT',
+    events.map(({ event }) => event.metadata.causationId),
+    models,
+  );
+  const effects = await linked(
+    association,
+    'CAUSE',
+    events.map(({ event }) => event.eventId),
+    models,
+  );
+  const nameOf = await namesIn([...events, ...causes.values(), ...effects.values()].flat(), association, models);
+  const describeLinked = ({ event }: NumberedEvent): string =>
+    isWithin(visibleScope, event.recordedAt) && isOfNamedActions(event, visibleScope)
+      ? describeEvent(event, nameOf)
+      : 'This is outside your permit.';
+  return events.map(({ sequence, event }) => {
+    const { eventId: id, type, recordedAt, occurredAt, metadata } = event;
+    // Pages are sorted by `since`.
+    const place = { id, since: sequence, sequence, recordedAt };
+    if (!isWithin(visibleScope, recordedAt)) return { ...outsidePermit, ...place };
+    const { actor, command = null, authority, causationId } = metadata;
+    // An event that follows from a deadline names itself as its cause.
+    const cause = causationId === id ? undefined : causes.get(causationId)?.[0];
+    return {
+      ...place,
+      type,
+      occurredAt,
+      command,
+      says: describeEvent(event, nameOf),
+      actorId: actor === systemActor ? null : actor,
+      reliedOn: authority.map(({ stream, revision }) => `${stream} up to ${revision}`),
+      cause: cause ? describeLinked(cause) : null,
+      effects: (effects.get(id) ?? []).filter(({ event: { eventId } }) => eventId !== id).map(describeLinked),
+    };
+  });
+}
+
+/** Of events outside the period of an auditor's permit, only the place is shown. */
+const outsidePermit = {
+  type: 'Hidden',
+  says: 'This is outside the period of your permit.',
+  actorId: null,
+  command: null,
+  occurredAt: null,
+  reliedOn: [],
+  cause: null,
+  effects: [],
+};
+
+/** An event by its number. */
+export function eventAt(association: AssociationId, sequence: number, { log }: ReadModels): NumberedEvent {
+  const [row] = log.rows(association, sequence, sequence);
+  return { sequence, event: readLeafBody(row!.body) };
+}
+
+/** The events with these ids ("EVENT"), or the events that they caused ("CAUSE"), by these ids. */
+async function linked(
+  association: AssociationId,
+  as: 'EVENT' | 'CAUSE',
+  ids: readonly string[],
+  models: ReadModels,
+): Promise<Map<string, NumberedEvent[]>> {
+  const found = new Map<string, NumberedEvent[]>();
+  for (const { id, sequence } of await models.history.mentions(association, as, ids))
+    found.set(id, [...(found.get(id) ?? []), eventAt(association, sequence, models)]);
+  return found;
+}
+
+/** Names for a history. An erased person or enterprise is shown by its id. */
+async function namesIn(
+  events: readonly NumberedEvent[],
+  association: AssociationId,
+  models: ReadModels,
+): Promise<NameOf> {
+  const { directory } = models;
+  const ids = [
+    ...new Set(events.flatMap(({ event }) => JSON.stringify(event).match(/\b(enterprise|person|supplier)_\w+/g) ?? [])),
+  ];
+  const known = await Promise.all([
+    directory.enterprisesById(association, ids),
+    directory.personsById(association, ids),
+    directory.suppliersById(association, ids),
+  ]);
+  const names = new Map(known.flat().map(({ id, name: sealedName }) => [id, models.name(sealedName)] as const));
+  return (id) => names.get(id) ?? id;
+}

@@ -1,0 +1,75 @@
+import {
+  AwardDirectly,
+  AbsorbExcessCost,
+  CancelBulkPurchase,
+  ChangeTerms,
+  CloseDemand,
+  ConfirmPurchase,
+  DeclareBaseline,
+  DeclareDeliveryComplete,
+  DeclineInvitation,
+  EndConflictOfInterest,
+  InspectDelivery,
+  InviteEnterprises,
+  LeaveOutUnpaid,
+  MakeCommitment,
+  newBaselineId,
+  newDeliveryId,
+  newInvoiceId,
+  newOfferId,
+  OpenBulkPurchase,
+  RecordDelivery,
+  RecordInvoice,
+  RecordOffer,
+  RegisterDemand,
+  StateConflictOfInterest,
+  VoidInvoice,
+  WithdrawAward,
+  WithdrawFromPurchase,
+  WithdrawInspection,
+} from '@jointly/domain';
+import { idOfStream, mutation } from '../../core/commands/mutation';
+import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
+import { changedEntity } from '../../core/queries/entities';
+
+const returns = [changedEntity('BulkPurchase')];
+
+/** All mutations of a purchase, each named after its command: `registerDemand` is made from `RegisterDemand`. */
+export const purchaseMutations = [
+  // The input need not name a cluster (`withOptionalCluster`). The purchase is then for the association's first one
+  // (`withFirstCluster`).
+  mutation(withOptionalCluster(OpenBulkPurchase), {
+    returns,
+    creates: ['purchaseId', idOfStream],
+    handle: withFirstCluster(OpenBulkPurchase),
+  }),
+  mutation(ChangeTerms, { returns }),
+  mutation(InviteEnterprises, { returns }),
+  mutation(DeclineInvitation, { returns }),
+
+  mutation(RegisterDemand, { returns }),
+  mutation(CloseDemand, { returns }),
+
+  mutation(DeclareBaseline, { returns, creates: ['baselineId', newBaselineId] }),
+
+  mutation(RecordOffer, { returns, creates: ['offerId', newOfferId] }),
+  mutation(AwardDirectly, { returns }),
+  mutation(WithdrawAward, { returns }),
+  mutation(StateConflictOfInterest, { returns }),
+  mutation(EndConflictOfInterest, { returns }),
+
+  mutation(MakeCommitment, { returns }),
+  mutation(WithdrawFromPurchase, { returns }),
+  mutation(LeaveOutUnpaid, { returns }),
+  mutation(ConfirmPurchase, { returns }),
+  mutation(CancelBulkPurchase, { returns }),
+
+  mutation(RecordDelivery, { returns, creates: ['deliveryId', newDeliveryId] }),
+  mutation(InspectDelivery, { returns }),
+  mutation(WithdrawInspection, { returns }),
+  mutation(DeclareDeliveryComplete, { returns }),
+
+  mutation(RecordInvoice, { returns, creates: ['invoiceId', newInvoiceId] }),
+  mutation(VoidInvoice, { returns }),
+  mutation(AbsorbExcessCost, { returns }),
+];

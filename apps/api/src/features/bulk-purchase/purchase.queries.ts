@@ -1,0 +1,183 @@
+import type { EnterpriseId } from '@jointly/kernel';
+import {
+  bulkPurchaseStream,
+  compareOffers,
+  orderPrices as orderPricesOf,
+  type BulkPurchasePhase,
+  type BulkPurchaseState,
+  type OfferComparison,
+  type OrderPrice,
+} from '@jointly/domain';
+import {
+  bulkPurchases,
+  bulkPurchaseShape,
+  directory,
+  participantShape,
+  purchaseDetailsShape,
+  type ActionDocument,
+  type ParticipantDocument,
+  type PurchaseDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import { notFound } from '../../core/http/fault';
+import type { PageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { defineQuery } from '../../core/queries/queries';
+import { visiblePart } from '../../core/queries/visibility';
+import type { Viewer } from '../../core/queries/viewer';
+
+interface ListArgs extends PageArgs {
+  readonly clusterId?: string | null;
+  readonly phases?: readonly BulkPurchasePhase[] | null;
+}
+interface OfPurchase {
+  readonly id: string;
+}
+
+const waitsFor = [bulkPurchases.name];
+
+/** A purchase with the rule about what its members see of each other. "OPEN" shows them everything. */
+interface Disclosed {
+  readonly disclosure: ActionDocument['disclosure'];
+}
+
+export const seesTotals = (viewer: Viewer, { disclosure }: Disclosed): boolean =>
+  viewer.seesTotals || disclosure === 'OPEN';
+
+/** The purchase without the totals that the viewer may not see. */
+const visibleTo = (viewer: Viewer, action: ActionDocument): ActionDocument =>
+  visiblePart({ totals: seesTotals(viewer, action) }, bulkPurchaseShape, action);
+
+/** Whether members see each other's quantities in this purchase. Looked up once in a request. */
+async function isDisclosed(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
+  const action = await viewer.once(isDisclosed, id, () => models.bulkPurchases.action(viewer.association, id));
+  return action?.disclosure === 'OPEN';
+}
+
+/**
+ * Returns the newest first. Viewers with the same rights share one answer until the read model changes. Rights in the
+ * purchases of a consortium depend on its offices, so these are checked for each viewer.
+ */
+export const purchaseList = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: ListArgs, models): Promise<Connection<ActionDocument>> => {
+    const { association } = viewer;
+    const cacheKey = `view ${association} ${viewer.seesTotals} ${args.first} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
+    const page = await models.cache.answer(bulkPurchases.name, cacheKey, async () => {
+      const { clusterId, phases } = args;
+      const only = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
+      const page = await models.bulkPurchases.actions(association, pageRequest(args), only);
+      return connectionOf(page, (action) => visibleTo(viewer, action));
+    });
+    // Offices in a consortium, and roles that are limited, give rights in single purchases.
+    const belongsToConsortium = ({ bookId }: ActionDocument): boolean => bookId !== null;
+    const toCheck = page.nodes.filter((action) => viewer.isLimited || belongsToConsortium(action)).map(({ id }) => id);
+    if (toCheck.length === 0) return page;
+    const checked = new Map((await purchasesShownTo(viewer, toCheck, models)).map((action) => [action.id, action]));
+    const asVisible = (action: ActionDocument): ActionDocument => checked.get(action.id) ?? action;
+    const edges = page.edges.map((edge) => ({ ...edge, node: asVisible(edge.node) }));
+    return { ...page, edges, nodes: page.nodes.map(asVisible) };
+  },
+});
+
+/** Returns the purchases with these ids, without those that do not exist. */
+export async function purchasesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
+  const found = await models.bulkPurchases.actionsById(viewer.association, ids);
+  return Promise.all(found.map(async (action) => visibleTo(await viewer.withRightsIn(action.id), action)));
+}
+
+/** The details of a purchase without the members' parts. @throws Fault NOT_FOUND */
+export const purchaseDetails = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id }: OfPurchase, models): Promise<PurchaseDocument> => {
+    const purchase = await models.bulkPurchases.purchase(viewer.association, id);
+    if (!purchase) throw notFound('bulk purchase');
+    return visiblePart({ totals: seesTotals(await viewer.withRightsIn(id), purchase) }, purchaseDetailsShape, purchase);
+  },
+});
+
+/** All members' parts for viewers who may see them. Others see the parts of their own enterprises. */
+export const participants = defineQuery({
+  waitsFor: [bulkPurchases.name, directory.name],
+  answer: async (person, args: PageArgs & OfPurchase, models): Promise<Connection<ParticipantDocument>> => {
+    // A purchase may belong to a consortium, whose officers have rights there.
+    const viewer = await person.withRightsIn(args.id);
+    const isOpenToMembers = await isDisclosed(viewer, args.id, models);
+    const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
+    const page = maySeeAllParts
+      ? await models.bulkPurchases.participants(viewer.association, args.id, pageRequest(args))
+      : { entries: await ownParts(viewer, args.id, models), hasNextPage: false };
+    return connectionOf(page, (part) =>
+      visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part),
+    );
+  },
+});
+
+/** The part of one member, or the viewer's own if none is named. Null if there is none or the viewer may not see it. */
+export const participant = defineQuery({
+  waitsFor: [bulkPurchases.name, directory.name],
+  answer: async (person, { id, enterpriseId }: OfPurchase & PartArgs, models): Promise<ParticipantDocument | null> => {
+    const viewer = await person.withRightsIn(id);
+    const isOpenToMembers = await isDisclosed(viewer, id, models);
+    if (enterpriseId && !isOpenToMembers && !(await viewer.sees(enterpriseId))) return null;
+    const part = enterpriseId
+      ? await models.bulkPurchases.participant(viewer.association, id, enterpriseId as EnterpriseId)
+      : (await ownParts(viewer, id, models))[0];
+    return part ? visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part) : null;
+  },
+});
+
+interface PartArgs {
+  readonly enterpriseId?: string | null;
+}
+
+async function ownParts(viewer: Viewer, purchase: string, models: ReadModels): Promise<ParticipantDocument[]> {
+  const { association } = viewer;
+  const own = await viewer.ownEnterprises(models.directory);
+  const parts = await Promise.all(
+    own.map((enterprise) => models.bulkPurchases.participant(association, purchase, enterprise)),
+  );
+  return parts.filter((part) => part !== undefined);
+}
+
+/** Null for viewers who may not see what all members demand, since each total would reveal it. */
+export const offerComparison = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id }: OfPurchase, models): Promise<OfferComparison | null> => {
+    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, id));
+    if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return null;
+    return compareOffers(state) ?? null;
+  },
+});
+
+/** Null for viewers who may not see all members' parts, since a price depends on what its member takes. */
+export const orderPrices = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id }: OfPurchase, models): Promise<OrderPrice[] | null> => {
+    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, id));
+    if (state.status === 'ABSENT') return null;
+    const { seesMembers } = await viewer.withRightsIn(id);
+    return seesMembers || state.disclosure === 'OPEN' ? orderPricesOf(state) : null;
+  },
+});
+
+const maxSuppliers = 100;
+
+/** The ids that commands on a purchase can name, by the field for them. */
+export async function partsOfPurchase({ association }: Viewer, id: string, models: ReadModels) {
+  const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, id));
+  const suppliers = await models.directory.suppliers(association, { first: maxSuppliers });
+  const supplierId = suppliers.entries.filter(({ status }) => status === 'ACTIVE').map(({ id }) => id);
+  if (state.status === 'ABSENT') return { supplierId };
+  const { baselines, offers, deliveries, invoices, conflicts } = state;
+  return {
+    supplierId,
+    baselineId: [...baselines.keys()],
+    offerId: [...offers.keys()],
+    deliveryId: [...deliveries.keys()],
+    invoiceId: [...invoices.keys()],
+    // The officers whose conflict of interest can be ended.
+    personId: conflicts,
+  };
+}

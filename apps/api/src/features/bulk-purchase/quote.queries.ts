@@ -1,0 +1,67 @@
+// What a member will pay in a bulk purchase.
+import {
+  bulkPurchaseStream,
+  quote,
+  quoteRefusal,
+  quoteShape,
+  type BulkPurchaseState,
+  type Purchase,
+  type Quote,
+} from '@jointly/domain';
+import type { EnterpriseId, Quantity } from '@jointly/kernel';
+import { bulkPurchases } from '@jointly/read-models';
+import { Fault, notFound } from '../../core/http/fault';
+import { defineQuery } from '../../core/queries/queries';
+import { visiblePart } from '../../core/queries/visibility';
+import { seesTotals } from './purchase.queries';
+
+interface QuoteRequest {
+  readonly purchaseId: string;
+  readonly enterpriseId: string;
+  readonly quantity?: string | null;
+}
+
+/**
+ * What a member would pay for a quantity, or for the quantity that it stated. Computed from the same state of the
+ * purchase as decisions, and not from a read model.
+ */
+export const whatWillIPay = defineQuery({
+  waitsFor: [bulkPurchases.name],
+  answer: async (viewer, { purchaseId, enterpriseId, quantity }: QuoteRequest, models): Promise<Quote | null> => {
+    if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
+    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, purchaseId));
+    if (state.status === 'ABSENT') throw notFound('bulk purchase');
+    if (state.status !== 'UNDERWAY') return null;
+    const { commitments, demands, item } = state;
+    const member = enterpriseId as EnterpriseId;
+    const declared = (commitments.get(member) ?? demands.get(member))?.quantity;
+    const wanted = quantity ? { value: quantity, unit: item.unit } : declared;
+    if (!wanted) return null;
+    const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
+    const compute = () => visibleQuote(state, member, wanted, maySeeTotals);
+    return quantity ? compute() : keptQuote(state, `${member} ${maySeeTotals}`, compute);
+  },
+});
+
+/** @throws Fault BAD_USER_INPUT for a quantity that is not possible */
+function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity, maySeeTotals: boolean): Quote | null {
+  const refusal = quoteRefusal(purchase, wanted);
+  if (refusal) throw new Fault('BAD_USER_INPUT', refusal.message, 200, { field: refusal.field, reason: refusal.code });
+  // `banded` computes the price from a coarse step of the total, so that it does not reveal others' quantities.
+  const found = quote(purchase, member, wanted, { banded: !maySeeTotals });
+  return found ? visiblePart({ totals: maySeeTotals }, quoteShape, found) : null;
+}
+
+/**
+ * What members pay for the quantities that they stated. This follows from the purchase's state alone. Every event
+ * replaces the state, and its quotes go with it.
+ */
+const quotes = new WeakMap<Purchase, Map<string, Quote | null>>();
+
+function keptQuote(purchase: Purchase, question: string, compute: () => Quote | null): Quote | null {
+  const known = quotes.get(purchase) ?? new Map<string, Quote | null>();
+  quotes.set(purchase, known);
+  const answer = known.get(question) ?? compute();
+  known.set(question, answer);
+  return answer;
+}

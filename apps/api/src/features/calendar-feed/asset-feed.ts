@@ -1,0 +1,35 @@
+import type { Secrets } from '@jointly/privacy';
+import type { CalendarEntry } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import type { Viewer } from '../../core/queries/viewer';
+import { blockEntry, bookingEntry, takenEntry } from './entries';
+import type { Feed, FeedEvent } from './ics';
+import { windowAround } from './window';
+import { wordsOf } from './words';
+
+/**
+ * The feed of an asset's bookings. It shows only whether a booking belongs to the reader's own enterprises. Of others'
+ * bookings it shows the time, but not their ids, their status or when they changed.
+ */
+export async function assetFeed(
+  viewer: Viewer,
+  id: string,
+  models: ReadModels,
+  secrets: Pick<Secrets, 'feedEntry'>,
+): Promise<Feed | undefined> {
+  const { association } = viewer;
+  const asset = await models.sharedAssets.asset(association, id);
+  if (!asset) return undefined;
+  const now = models.clock.now();
+  const takenTimes = await models.sharedAssets.calendar(association, id, windowAround(now), now);
+  const own = await viewer.ownEnterprises(models.directory);
+  const words = await wordsOf(association, models);
+  const eventOf = (entry: CalendarEntry): FeedEvent => {
+    // An entry without an enterprise is not a booking, but a downtime, for example.
+    if (!entry.enterpriseId) return blockEntry(entry, now, words);
+    if (own.includes(entry.enterpriseId)) return bookingEntry(entry, words.own);
+    // `feedEntry` makes an id that hides the booking's own.
+    return takenEntry(secrets.feedEntry(association, entry.id), entry, words);
+  };
+  return { association, name: asset.title, events: takenTimes.map(eventOf) };
+}

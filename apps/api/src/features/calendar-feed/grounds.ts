@@ -1,0 +1,65 @@
+// Decides whether a calendar feed may still be read.
+import {
+  enterpriseStream,
+  isMandateInForce,
+  personStream,
+  type EnterpriseState,
+  type Mandate,
+  type PersonState,
+} from '@jointly/domain';
+import type { EnterpriseId, PersonId } from '@jointly/kernel';
+import type { FeedGrant } from '@jointly/privacy';
+import type { ReadModels } from '@jointly/installation';
+import { Viewer } from '../../core/queries/viewer';
+
+/** The mandate under which a feed's address was given. */
+type Under = NonNullable<FeedGrant['under']>;
+
+/**
+ * A feed works as long as the right that it was created under: the same mandate, a role in the association, or the
+ * custody of the asset. A new mandate does not reactivate the address, since it may have become known to others.
+ */
+export async function viewerOf(grant: FeedGrant, models: ReadModels): Promise<Viewer | undefined> {
+  const { association, person, under, expiresAt } = grant;
+  const { load, clock } = models;
+  if (clock.now() >= expiresAt) return undefined;
+  const { state } = await load<PersonState>(personStream(association, person));
+  if (state.status !== 'REGISTERED') return undefined;
+  const viewer = await Viewer.of(association, person, load, clock);
+  if (!viewer) return undefined;
+  const isRightInForce = under ? await mandateLasts(viewer, under, models) : await officeLasts(viewer, grant, models);
+  return isRightInForce ? viewer : undefined;
+}
+
+async function mandateLasts({ association }: Viewer, { enterpriseId, mandateId }: Under, models: ReadModels) {
+  const { state } = await models.load<EnterpriseState>(enterpriseStream(association, enterpriseId));
+  const mandate = state.status === 'REGISTERED' ? state.mandates.get(mandateId) : undefined;
+  return mandate !== undefined && isMandateInForce(mandate, models.clock.now());
+}
+
+/** Whether the person still has a role, or the custody of the asset, that lets them see what the feed shows. */
+async function officeLasts(viewer: Viewer, { of: shown }: FeedGrant, models: ReadModels): Promise<boolean> {
+  if (shown.kind === 'ENTERPRISE') return viewer.seesMembers;
+  if (viewer.hasOffice) return true;
+  const asset = await models.sharedAssets.asset(viewer.association, shown.id);
+  return asset?.custodianIds.includes(viewer.person) ?? false;
+}
+
+/** The first valid mandate of the person for one of these enterprises. */
+export async function mandateOf(
+  { association, person }: Viewer,
+  enterprises: readonly EnterpriseId[],
+  { load, clock }: ReadModels,
+): Promise<Under | undefined> {
+  for (const enterpriseId of enterprises) {
+    const { state } = await load<EnterpriseState>(enterpriseStream(association, enterpriseId));
+    if (state.status !== 'REGISTERED') continue;
+    const mandate = state.mandates.find(
+      (one: Mandate) => isMandateOf(one, person) && isMandateInForce(one, clock.now()),
+    );
+    if (mandate) return { enterpriseId, mandateId: mandate.mandateId };
+  }
+  return undefined;
+}
+
+const isMandateOf = ({ personId }: Mandate, person: PersonId): boolean => personId === person;

@@ -1,0 +1,39 @@
+import { campaigns, campaignShape, directory, type CampaignDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import type { PageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { defineQuery } from '../../core/queries/queries';
+import { visiblePart, type Visibility } from '../../core/queries/visibility';
+import type { Viewer } from '../../core/queries/viewer';
+
+/** Contributions and sales of each member are visible to people who keep the accounts, and to the member itself. */
+export async function campaignVisibility(person: Viewer, id: string, models: ReadModels): Promise<Visibility> {
+  // A role that is limited to other joint actions does not count here.
+  const viewer = await person.within(id);
+  const own = await person.ownEnterprises(models.directory);
+  return { own, all: viewer.seesMembers, totals: viewer.seesTotals };
+}
+
+/** The campaigns without the fields that the viewer may not see. */
+const visibleTo = (
+  viewer: Viewer,
+  found: readonly CampaignDocument[],
+  models: ReadModels,
+): Promise<CampaignDocument[]> =>
+  Promise.all(
+    found.map(async (one) => visiblePart(await campaignVisibility(viewer, one.id, models), campaignShape, one)),
+  );
+
+/** Returns the campaigns with these ids, without those that do not exist. */
+export const campaignsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  visibleTo(viewer, await models.campaigns.campaignsById(viewer.association, ids), models);
+
+/** Returns the newest first. */
+export const campaignList = defineQuery({
+  waitsFor: [campaigns.name, directory.name],
+  answer: async (viewer, args: PageArgs, models): Promise<Connection<CampaignDocument>> => {
+    const page = await models.campaigns.campaigns(viewer.association, pageRequest(args));
+    return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries, models) });
+  },
+});

@@ -1,0 +1,280 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { coerceInputValue, type GraphQLInputObjectType } from 'graphql';
+import { bidSchema, type Evidence } from '@jointly/domain';
+import type { Clock, JsonObject, Refusal } from '@jointly/kernel';
+import type { SessionGrant } from '@jointly/privacy';
+import { UnreadableTable, type Rows } from '@jointly/tables';
+import { tableIn, textIn } from '@jointly/bank-statements';
+import { asSignedList, evidenceOf, maxScanBytes } from '@jointly/papers';
+import { type EvidenceFiles } from '../papers/evidence-files';
+import { costOfList } from '../../core/graphql/cost';
+import { domainData } from '../../core/graphql/input';
+import type { WorkBudget } from '../../core/graphql/work-budget';
+import { Fault } from '../../core/http/fault';
+import type { MessagePages } from '../messages/message-pages';
+import type { Bidding, BidLink } from '../tender/bidding';
+import { inputOf, type Reading } from './form';
+import { subjectOf, type Sessions } from './sessions';
+
+/** What the console's pages can use of this server, for one request. */
+export interface Server {
+  /** The time by the installation's clock. */
+  readonly now: string;
+  readonly signedIn: boolean;
+  /** The associations in which this browser is signed in, each with its API. Only for the page `/my-day`. */
+  everywhere(): Promise<readonly { readonly association: string; readonly ask: Server['ask'] }[]>;
+  /** Asks the API with the rights of the person who is signed in. */
+  ask(document: string, variables?: object): Promise<unknown>;
+  /** Sends a form as the mutation with this name. `refused` is empty if it was done. */
+  act(
+    mutation: string,
+    form: FormData,
+    reading: Omit<Reading, 'keep'>,
+  ): Promise<{ readonly refused: readonly unknown[]; readonly listed?: object | null | undefined }>;
+  /** The text of a file with a list, or why it can't be read. */
+  textOf(file: File): Promise<string | { readonly reason: string }>;
+  /** The rows of a list that was uploaded or pasted, or why it can't be read. */
+  tableOf(list: File | string): Promise<Rows | { readonly reason: string }>;
+  /** Signs in. Returns the association, or why it was refused. */
+  enter(code: string): Promise<{ readonly association: string } | Refusal>;
+  leave(): void;
+  /** What people can do with messages without signing in; absent if this installation sends none. */
+  readonly messages?: MessagePages;
+  /** What a supplier reads behind its link. Undefined unless the browser has both halves of the link. */
+  invitation(link: Link): ReturnType<Bidding['invitation']>;
+  /** Seals a supplier's bid, or withdraws it if no form is given. */
+  bid(link: Link, form: FormData | undefined, reading: Omit<Reading, 'keep'>): Promise<unknown>;
+}
+type Link = Omit<BidLink, 'address'>;
+
+export interface ConsoleParts {
+  readonly budget: WorkBudget;
+  readonly sessions: Sessions;
+  readonly clock: Clock;
+  /** The server's public address, if it is behind a proxy. */
+  readonly publicUrl?: string | undefined;
+  readonly papers: Pick<EvidenceFiles, 'keep'>;
+  readonly messages?: MessagePages;
+  readonly bidding: Bidding;
+}
+
+/**
+ * The page about everything that waits in all associations in which a browser is signed in. No association's id has a
+ * hyphen. The browser sends a copy of each session there, under the name of its association.
+ */
+export const myDay = '/my-day';
+const copyOf = (association: string): string => `session-${association}`;
+
+export type PageRequest = FastifyRequest<{ Params: { association?: string } }>;
+
+/** Makes the `Server` for one request, with the rights of the browser's session. */
+export async function serverFor(
+  { sessions, clock, papers, budget, messages, bidding }: ConsoleParts,
+  http: FastifyInstance,
+  request: PageRequest,
+  reply: FastifyReply,
+  secure: boolean,
+): Promise<Server> {
+  const association = request.params.association ?? '';
+  const cookies = new Cookies(association, request, reply, secure);
+  const grant = await sessions.holderOf(request.cookies['session'], association);
+  const renewed = grant && sessions.renewed(grant);
+  if (renewed) cookies.remember(association, renewed);
+  const askAs =
+    (who: SessionGrant | undefined): Server['ask'] =>
+    async (document, variables = {}) => {
+      if (!who) throw new Fault('UNAUTHENTICATED', 'Sign in first.', 401);
+      const holder = subjectOf(who);
+      const { association } = who;
+      const context = { holder, correlationId: request.id, association, atLeast: cookies.written, isPage: true };
+      return reply.graphql(document, context, variables);
+    };
+  const ask = askAs(grant);
+  return {
+    now: clock.now(),
+    signedIn: grant !== undefined,
+    async everywhere() {
+      const grants = await Promise.all(cookies.copies.map(([id, session]) => sessions.holderOf(session, id)));
+      return grants.flatMap((one) => (one ? [{ association: one.association, ask: askAs(one) }] : []));
+    },
+    ask,
+    act: sendingForms(http, ask, cookies, storingOnce(papers, grant)),
+    ...readingLists(budget, grant),
+    async enter(code) {
+      const entered = await sessions.enter(code);
+      if ('code' in entered) return entered;
+      cookies.remember(entered.grant.association, entered.cookie);
+      return { association: entered.grant.association };
+    },
+    leave: () => cookies.forget(),
+    ...(messages && { messages }),
+    invitation: (link) => bidding.invitation({ ...link, address: request.ip }),
+    bid: sendingBids(http, (link, ...bid) => bidding.send({ ...link, address: request.ip }, ...bid)),
+  };
+}
+
+/** For this many seconds after a write, answers wait until they include it. After that, all read models contain it. */
+const freshSeconds = 60;
+
+/** The cookies of a browser in one association: its session, and how far it has written. */
+class Cookies {
+  /** The consistency token of the last write. Answers include everything up to it. */
+  written: string | undefined;
+  private readonly options;
+
+  constructor(
+    private readonly association: string,
+    private readonly request: PageRequest,
+    private readonly reply: FastifyReply,
+    secure: boolean,
+  ) {
+    this.written = request.cookies['written'];
+    this.options = { path: `/${association}`, httpOnly: true, sameSite: 'lax', secure } as const;
+  }
+
+  /** Remembers a write for the browser's next requests, and for answers in this request, which must include it too. */
+  noteWrite(consistencyToken: string): void {
+    this.written = consistencyToken;
+    this.reply.setCookie('written', consistencyToken, { ...this.options, maxAge: freshSeconds });
+  }
+
+  remember(id: string, session: string): void {
+    const forMonths = { ...this.options, maxAge: 180 * 86_400 };
+    this.reply.setCookie('session', session, { ...forMonths, path: `/${id}` });
+    this.reply.setCookie(copyOf(id), session, { ...forMonths, path: myDay });
+  }
+
+  forget(): void {
+    this.reply.clearCookie('session', this.options);
+    this.reply.clearCookie(copyOf(this.association), { ...this.options, path: myDay });
+  }
+
+  /** The sessions in all associations, which only the page `/my-day` gets. */
+  get copies(): [association: string, session: string | undefined][] {
+    const ids = Object.keys(this.request.cookies).map((name) => /^session-(.*)$/.exec(name)?.[1] ?? '');
+    return ids.map((id) => [id, this.request.cookies[copyOf(id)]]);
+  }
+}
+
+/** Stores each document once, even if it is attached to many rows. */
+function storingOnce(papers: ConsoleParts['papers'], grant: SessionGrant | undefined) {
+  const stored = new Map<File, Promise<Evidence>>();
+  return (paper: File): Promise<Evidence> => {
+    const { association } = grant!;
+    const evidence =
+      stored.get(paper) ??
+      paper.arrayBuffer().then((bytes) => papers.keep(subjectOf(grant!), association, Buffer.from(bytes)));
+    stored.set(paper, evidence);
+    return evidence;
+  };
+}
+
+const inputTypeOf = (http: FastifyInstance, mutation: string) =>
+  http.graphql.schema.getType(`${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`) as GraphQLInputObjectType;
+
+/** Sends forms as mutations. */
+const sendingForms =
+  (
+    http: FastifyInstance,
+    ask: Server['ask'],
+    cookies: Cookies,
+    store: (paper: File) => Promise<Evidence>,
+  ): Server['act'] =>
+  async (mutation, form, reading) => {
+    const type = inputTypeOf(http, mutation);
+    // A list that many members signed shows their telephone numbers, so fewer people may look at it.
+    const keep = async (paper: File) => (form.has('isSignedList') ? asSignedList(await store(paper)) : store(paper));
+    const read = await inputOf(type, form, { ...reading, keep }).catch(asFault);
+    if (read instanceof Fault) return { refused: refusedBy(read) };
+    const { input, unclear, fieldOf } = read;
+    if (unclear.length > 0) return { refused: unclear };
+    // Only this mutation reads a list of members, and returns how many it added and changed.
+    const counts = mutation === 'registerEnterprises' ? 'listed{entered updated}' : '';
+    const document = `mutation($input:${type.name}!){done:${mutation}(input:$input){consistencyToken ${counts} userErrors{code message path values{name text}}}}`;
+    const { data, errors } = (await ask(document, { input }).catch(incomplete)) as Written;
+    if (!data)
+      return {
+        refused: (errors ?? []).map(({ message, extensions: { code } }) => ({ code, message, path: null, values: [] })),
+      };
+    const { consistencyToken, userErrors, listed } = data.done;
+    const refused = userErrors.map((one) => inForm(one, fieldOf));
+    if (consistencyToken) cookies.noteWrite(consistencyToken);
+    return { refused, listed: counts ? { entered: 0, updated: 0, ...listed } : null };
+  };
+
+/** Reads lists. The work counts against the budget of the person who sent them. */
+function readingLists(budget: WorkBudget, grant: SessionGrant | undefined): Pick<Server, 'textOf' | 'tableOf'> {
+  const reading = async <Read>(size: number, read: () => Promise<Read>) => {
+    budget.spend(subjectOf(grant!), costOfList(size));
+    return read().catch((error: unknown) => {
+      if (error instanceof UnreadableTable) return { reason: error.reason };
+      throw error;
+    });
+  };
+  return {
+    textOf: (file) => reading(file.size, async () => textIn(await bytesOf(file))),
+    tableOf: (list) =>
+      typeof list === 'string'
+        ? reading(list.length, () => tableIn(list))
+        : reading(list.size, async () => tableIn(await bytesOf(list))),
+  };
+}
+
+type SendBid = (link: Link, bid: JsonObject | undefined, scan: Buffer | undefined) => ReturnType<Bidding['send']>;
+
+/** Sends a supplier's form as a bid. Its document is kept with the sealed bid, and not among the other documents. */
+const sendingBids =
+  (http: FastifyInstance, send: SendBid): Server['bid'] =>
+  async (link, form, reading) => {
+    const type = inputTypeOf(http, 'recordOffer');
+    let scan: Buffer | undefined;
+    const keep = async (paper: File) => {
+      if (paper.size > maxScanBytes) throw new Fault('PAYLOAD_TOO_LARGE', 'The paper is larger than 5 MB.', 413);
+      scan = Buffer.from(await paper.arrayBuffer());
+      return evidenceOf(scan);
+    };
+    const read = form && (await inputOf(type, form, { ...reading, keep }).catch(asFault));
+    if (read instanceof Fault) return refusedBy(read);
+    if (read && read.unclear.length > 0) return read.unclear;
+    // What is missing or wrong in the bid is reported by its own schema.
+    const given = read && (coerceInputValue(read.input, type, () => undefined) as object);
+    const answer = await send(link, given && domainData(bidSchema, given), scan);
+    return read && 'map' in answer ? answer.map((one) => inForm(one, read.fieldOf)) : answer;
+  };
+
+const bytesOf = async (file: File): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());
+
+/** An unsuitable document is reported beside the form, like every other error. */
+function asFault(error: unknown): Fault {
+  if (error instanceof Fault) return error;
+  throw error;
+}
+
+/** A refusal with the path of the field in the form. */
+const inForm = <Refused extends { readonly path: string | null }>(
+  refused: Refused,
+  fieldOf: (path: string) => string,
+) => ({
+  ...refused,
+  path: refused.path && fieldOf(refused.path),
+});
+
+const refusedBy = ({ code, message }: Fault) => [{ code, message, path: null, values: [] }];
+
+/** Mercurius throws if a required field is missing. The form is then shown again, with a text for this code. */
+function incomplete(error: unknown): Written {
+  if ((error as { readonly code?: string }).code !== 'MER_ERR_GQL_VALIDATION') throw error;
+  return { data: null, errors: [{ message: '', extensions: { code: 'GRAPHQL_VALIDATION_FAILED' } }] };
+}
+
+interface Done {
+  readonly consistencyToken: string | null;
+  readonly userErrors: readonly { readonly path: string | null }[];
+  /** How many members a list added and changed. */
+  readonly listed?: object | null;
+}
+
+interface Written {
+  readonly data: { readonly done: Done } | null;
+  readonly errors?: readonly { readonly message: string; readonly extensions: { readonly code: string } }[];
+}

@@ -1,0 +1,46 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { associationId, instant } from '@jointly/kernel';
+import { deriveSecrets, SharedFolder } from '@jointly/privacy';
+import { WorkBudget } from '../../core/graphql/work-budget';
+import { Sessions } from './sessions';
+import { WrongCodes } from './wrong-codes';
+
+describe('whoever guesses codes', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'jointly-codes-'));
+  afterAll(() => rmSync(directory, { recursive: true }));
+
+  it('has one person’s share of the server, however many they are', async () => {
+    const budget = new WorkBudget(1, () => 0);
+    const sessions = new Sessions({ budget, associations: async () => [], secrets: {} } as never);
+    for (let tries = 0; tries < 60; tries++)
+      expect(await sessions.enter(`ABCDE ${10_000 + tries}`)).toMatchObject({ code: 'CODE_NOT_GOOD' });
+    await expect(sessions.enter('ABCDE 20000')).rejects.toMatchObject({ code: 'RATE_LIMITED' });
+  });
+
+  it('has ten tries at the other half of a code, on all servers together', async () => {
+    const secrets = deriveSecrets(Buffer.alloc(32, 1));
+    const reop = associationId('reop');
+    const sheet = { sheetId: 'sheet', personIds: ['almaz', 'baraka'], handedOut: { expiresAt: '2026-03-04' } };
+    const server = () =>
+      new Sessions({
+        budget: new WorkBudget(1_000),
+        secrets,
+        wrongCodes: new WrongCodes(new SharedFolder(directory), secrets),
+        clock: { now: () => instant('2026-03-01T00:00:00Z') },
+        associations: async () => [reop],
+        executor: { load: async () => ({ state: { sheets: [sheet] } }), execute: async () => ({}) },
+      } as never);
+    const codeOf = (person: string) => secrets.signInCode(reop, 'sheet', person);
+    const [here, there] = [server(), server()];
+    const [known] = codeOf('almaz');
+    for (let tries = 0; tries < 10; tries++) {
+      expect(await here.enter(codeOf('almaz').join(''))).toHaveProperty('cookie');
+      await (tries % 2 ? here : there).enter(`${known}0000${tries}`);
+    }
+    for (const one of [here, there, server()])
+      expect(await one.enter(codeOf('almaz').join(''))).toMatchObject({ code: 'CODE_NOT_GOOD' });
+    expect(await there.enter(codeOf('baraka').toReversed().join(' '))).toHaveProperty('cookie');
+  });
+});

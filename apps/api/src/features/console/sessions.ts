@@ -1,0 +1,127 @@
+import { randomUUID } from 'node:crypto';
+import { days, later, type AssociationId, type Clock, type Refusal } from '@jointly/kernel';
+import type { CommandExecutor } from '@jointly/event-store';
+import {
+  hasValidCodes,
+  refusal,
+  personStream,
+  SignIn,
+  signInStream,
+  type PersonState,
+  type SignInState,
+} from '@jointly/domain';
+import { sessionTokens, type Secrets, type SessionGrant } from '@jointly/privacy';
+import type { TokenHolder } from '@jointly/installation';
+import { costOfMillisecond } from '../../core/graphql/cost';
+import type { WorkBudget } from '../../core/graphql/work-budget';
+import type { WrongCodes } from './wrong-codes';
+
+/** The issuer of people who signed in by a code. */
+const codeIssuer = 'urn:jointly:code';
+
+/**
+ * People who are not signed in share the work budget of one person, so that guessing codes can't slow the server down.
+ */
+export const anonymousHolder: TokenHolder = { issuer: codeIssuer, subject: 'nobody' };
+
+/** A session ends if it is not used for this long. */
+const idle = days(180);
+const renewedAfter = days(1);
+
+interface Parts {
+  readonly executor: Pick<CommandExecutor, 'load' | 'execute'>;
+  readonly secrets: Secrets;
+  readonly clock: Clock;
+  readonly associations: () => Promise<readonly AssociationId[]>;
+  readonly budget: WorkBudget;
+  readonly wrongCodes: WrongCodes;
+  /** For demonstrations: a code can be used more than once. */
+  readonly codesLast: boolean;
+}
+
+/**
+ * Sessions of people who signed in with a browser. The browser keeps an encrypted cookie. The log says who the person
+ * is, and whether the session was ended.
+ */
+export class Sessions {
+  private readonly tokens;
+
+  constructor(private readonly parts: Parts) {
+    this.tokens = sessionTokens(parts.secrets.session);
+  }
+
+  /** Returns undefined for a person who is not signed in here, or not any more. */
+  async holderOf(cookie: string | undefined, association: string): Promise<SessionGrant | undefined> {
+    const grant = cookie ? this.tokens.decode(cookie) : undefined;
+    if (!grant || grant.association !== association || this.parts.clock.now() >= grant.expiresAt) return undefined;
+    const { state } = await this.parts.executor.load<PersonState>(personStream(grant.association, grant.person));
+    const isEnded = state.signedOutAt !== undefined && state.signedOutAt >= grant.since;
+    return state.status === 'REGISTERED' && !isEnded ? grant : undefined;
+  }
+
+  /** Returns a new cookie once a day, so that a session in use does not expire. */
+  renewed(grant: SessionGrant): string | undefined {
+    const expiresAt = later(this.parts.clock.now(), idle);
+    return expiresAt > later(grant.expiresAt, renewedAfter) ? this.tokens.encode({ ...grant, expiresAt }) : undefined;
+  }
+
+  /**
+   * Uses up a one-time code. A person gets its halves from two people, and may type them in any order.
+   * @throws Fault RATE_LIMITED
+   */
+  async enter(typed: string): Promise<{ readonly cookie: string; readonly grant: SessionGrant } | Refusal> {
+    this.parts.budget.spend(anonymousHolder, costOfMillisecond);
+    // Codes contain neither O, I nor L, since people confuse them with digits.
+    const code = typed
+      .toUpperCase()
+      .replace(/[^0-9A-Z]/g, '')
+      .replace(/O/g, '0')
+      .replace(/[IL]/g, '1');
+    if (code.length !== 10) return refusal('CODE_NOT_GOOD');
+    const halves = [code.slice(0, 5), code.slice(5)];
+    const found = await this.findPerson(halves);
+    if (!found) return refusal('CODE_NOT_GOOD');
+    const { association, person, sheetId } = found;
+    const subject = `${sheetId}.${person}`;
+    const identity = this.parts.secrets.identityKey(association, codeIssuer, subject);
+    const { refusal: refused } = await this.parts.executor.execute({
+      type: SignIn.type,
+      association,
+      actor: person,
+      idempotencyKey: randomUUID(),
+      data: { identity, personId: person, sheetId },
+    });
+    if (refused && !(this.parts.codesLast && refused.code === 'CODE_USED')) return refused;
+    const since = this.parts.clock.now();
+    const grant = { association, person, subject, since, expiresAt: later(since, idle) };
+    return { cookie: this.tokens.encode(grant), grant };
+  }
+
+  /**
+   * Codes are not stored, so the entered one is compared with all codes that are valid now. Wrong attempts are counted
+   * by the half that was right and not by address, since a whole village may share one address.
+   */
+  private async findPerson(halves: readonly string[]) {
+    const { executor, secrets, clock, wrongCodes } = this.parts;
+    const rightHalves = new Set<string>();
+    for (const association of await this.parts.associations()) {
+      const { state } = await executor.load<SignInState>(signInStream(association));
+      // A sheet lists people for whom codes were requested together.
+      for (const { sheetId, personIds } of state.sheets.filter((sheet) => hasValidCodes(sheet, clock.now())))
+        for (const person of personIds) {
+          const code = secrets.signInCode(association, sheetId, person);
+          if (code.every((half) => halves.includes(half))) {
+            // Even the right code is refused if one of its halves was in too many wrong ones.
+            const spent = await Promise.all(code.map((half) => wrongCodes.isSpent(half)));
+            return spent.includes(true) ? undefined : { association, sheetId, person };
+          }
+          for (const half of code) if (halves.includes(half)) rightHalves.add(half);
+        }
+    }
+    await Promise.all([...rightHalves].map((half) => wrongCodes.add(half)));
+    return undefined;
+  }
+}
+
+/** The login of a session, in the form of a token's holder. */
+export const subjectOf = ({ subject }: SessionGrant): TokenHolder => ({ issuer: codeIssuer, subject });

@@ -1,0 +1,58 @@
+import {
+  AgreeToShareTransfer,
+  CallGuarantee,
+  CallMeeting,
+  CancelMeeting,
+  CastBallot,
+  MakeOfficerDecision,
+  DraftStatutes,
+  FoundConsortium,
+  GiveProxy,
+  LeaveConsortium,
+  newConsortiumId,
+  newMeetingId,
+  newRulePackId,
+  ProposeConsortium,
+  RecordGuaranteedDebt,
+  RecordMinutes,
+  RecordRelation,
+  ReportVotes,
+  SignStatutes,
+  WriteRulePack,
+} from '@jointly/domain';
+import { mutation } from '../../core/commands/mutation';
+import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
+import { changedEntity } from '../../core/queries/entities';
+import { registerConsortium } from './register';
+
+const returns = [changedEntity('Consortium')];
+
+/** All mutations of a consortium, from its foundation to its end. */
+export const consortiumMutations = [
+  mutation(WriteRulePack, { creates: ['rulePackId', newRulePackId] }),
+  // If the input names no cluster, the consortium is proposed in the association's first one.
+  mutation(withOptionalCluster(ProposeConsortium), {
+    returns,
+    creates: ['consortiumId', newConsortiumId],
+    handle: withFirstCluster(ProposeConsortium),
+  }),
+  mutation(DraftStatutes, { returns }),
+  mutation(SignStatutes, { returns }),
+  mutation(FoundConsortium, { returns }),
+  // `RegisterConsortium`, which can also enter the consortium as an enterprise.
+  registerConsortium(returns),
+  mutation(AgreeToShareTransfer, { returns }),
+  mutation(RecordRelation, { returns }),
+  mutation(LeaveConsortium, { returns }),
+
+  mutation(RecordGuaranteedDebt, { returns }),
+  mutation(CallGuarantee, { returns }),
+
+  mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId] }),
+  mutation(CancelMeeting, { returns }),
+  mutation(GiveProxy, { returns }),
+  mutation(CastBallot, { returns }),
+  mutation(ReportVotes, { returns }),
+  mutation(RecordMinutes, { returns }),
+  mutation(MakeOfficerDecision, { returns }),
+];

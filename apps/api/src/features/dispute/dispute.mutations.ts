@@ -1,0 +1,48 @@
+import {
+  AddDisputeStatement,
+  OpenDispute,
+  ProposeDisputeOutcome,
+  objectSchema,
+  WithdrawDispute,
+} from '@jointly/domain';
+import type { EnterpriseId } from '@jointly/kernel';
+import { idOfStream, mutation } from '../../core/commands/mutation';
+import { changedEntity } from '../../core/queries/entities';
+import { viewersInvolvement } from './dispute.queries';
+import { lineOf } from './line';
+
+const returns = [changedEntity('Dispute')];
+
+/**
+ * The server finds these fields of the commands itself, so the mutations do not ask for them. `line` is what the log
+ * has about the disputed item. The others exclude a mediator who acts for a member (`memberId`) or `recorded` something
+ * about the item.
+ */
+const { line: _, ...asked } = OpenDispute.input.properties;
+const { memberId: _member, recorded: _recorded, ...proposed } = ProposeDisputeOutcome.input.properties;
+
+/** Another person decides on a mediator's proposal, with the mutation `decide` that all proposals have in common. */
+export const disputeMutations = [
+  mutation(
+    { ...OpenDispute, input: objectSchema(asked) },
+    {
+      returns,
+      creates: ['disputeId', idOfStream],
+      handle: async ({ send, ask }, data) => {
+        const { enterpriseId, lineId } = data as { enterpriseId: EnterpriseId; lineId: string };
+        const line = await ask(lineOf, { enterpriseId, lineId });
+        return send(OpenDispute, { ...data, ...(line && { line }) });
+      },
+    },
+  ),
+  mutation(AddDisputeStatement, { returns }),
+  mutation(WithdrawDispute, { returns }),
+  mutation(
+    { ...ProposeDisputeOutcome, input: objectSchema(proposed) },
+    {
+      returns,
+      handle: async ({ send, ask }, data) =>
+        send(ProposeDisputeOutcome, { ...data, ...(await ask(viewersInvolvement, data['disputeId'] as string)) }),
+    },
+  ),
+];

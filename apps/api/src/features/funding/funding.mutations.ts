@@ -1,0 +1,38 @@
+import {
+  BridgeGrant,
+  CancelFunding,
+  CloseFunding,
+  newFundingId,
+  newGrantId,
+  newPledgeId,
+  OpenFunding,
+  Pledge,
+  RecordGrant,
+  WithdrawGrant,
+  WithdrawPledge,
+} from '@jointly/domain';
+import { fundingShape } from '@jointly/read-models';
+import { mutation } from '../../core/commands/mutation';
+import { objectType } from '../../core/graphql/output';
+import type { PayloadField } from '../../core/graphql/payload';
+import { latestFunding } from './funding.queries';
+
+const funding: PayloadField = {
+  field: 'funding',
+  type: () => objectType(fundingShape),
+  read: ({ id }, ask) => ask(latestFunding, { id }),
+};
+
+const returns = [funding];
+
+/** Mutations on the funding of any joint action: opening and ending it, pledges and grants. */
+export const fundingMutations = [
+  mutation(OpenFunding, { returns, creates: ['fundingId', newFundingId] }),
+  mutation(Pledge, { returns, creates: ['pledgeId', newPledgeId] }),
+  mutation(WithdrawPledge, { returns }),
+  mutation(RecordGrant, { returns, creates: ['grantId', newGrantId] }),
+  mutation(BridgeGrant, { returns }),
+  mutation(WithdrawGrant, { returns }),
+  mutation(CloseFunding, { returns }),
+  mutation(CancelFunding, { returns }),
+];

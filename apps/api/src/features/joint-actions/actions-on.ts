@@ -1,0 +1,88 @@
+// Finds out which commands a person may send now.
+import { systemOnly } from '@jointly/domain';
+import { futureStates, type AnyCommandDefinition, type FutureState, type Instant, type Refusal } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { isOffered } from '../../core/commands/mutation';
+import { fieldName } from '../../core/graphql/field-name';
+import { userError, type UserError } from '../../core/graphql/mutation.graphql';
+import { commandOf, refusalOn } from '../../core/queries/refusal';
+import type { Viewer } from '../../core/queries/viewer';
+import type { CommandTarget } from './kind';
+
+export interface ViewerAction {
+  readonly command: string;
+  readonly dueAt: Instant | null;
+  readonly refusal: UserError | null;
+}
+
+/** The number of coming deadlines that are checked. Later ones do not matter today. */
+const deadlinesChecked = 3;
+
+/** A command, with the inputs that are tried for it: one for each part of the joint action that it can name. */
+interface Candidate {
+  readonly definition: AnyCommandDefinition;
+  readonly inputs: readonly object[];
+}
+
+type Ids = Readonly<Record<string, unknown>>;
+
+/**
+ * The commands on a joint action that the viewer may send. `refusal` says why a command is not possible now. `dueAt` is
+ * the deadline after which it is no longer possible.
+ * @param ids the ids in the commands' input that are given: of the joint action and, for a member, of its enterprise
+ * @param only the mutations to check; all if absent
+ */
+export async function actionsOn(
+  { aggregate, id: idField, parts }: CommandTarget,
+  ids: Ids,
+  viewer: Viewer,
+  models: ReadModels,
+  only?: readonly string[],
+): Promise<ViewerAction[]> {
+  const partIds = (await parts?.(viewer, ids[idField] as string, models)) ?? {};
+  const candidates = aggregate.commands
+    .filter(({ type, policies }) => isOffered(type) && !policies.includes(systemOnly))
+    .filter(({ type }) => !only || only.includes(fieldName(type)))
+    .map((definition) => ({ definition, inputs: inputsOf(definition, ids, partIds) }))
+    .filter(({ inputs }) => inputs.length > 0);
+  if (candidates.length === 0) return [];
+  // All commands of an aggregate are decided on the same stream, so the first one is enough to find it.
+  const { definition } = candidates[0]!;
+  const now = models.clock.now();
+  const { stream, state } = await models.load(definition.stream(commandOf(definition, ids, viewer, now)));
+  const later = [...futureStates(aggregate, stream, state, deadlinesChecked)];
+  const actions = candidates.map((one) => actionOf(one, { due: now, state }, later, viewer, models));
+  return (await Promise.all(actions)).filter((action) => action !== undefined);
+}
+
+/** A command that needs ids of two different parts is left out, since there could be too many combinations. */
+function inputsOf({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly<Record<string, Iterable<string>>>) {
+  const { properties, required = [] } = input;
+  // Required ids that are not given, such as that of a delivery.
+  const [part, ...more] = required.filter((field) => properties[field]!.title === 'ID' && !(field in ids));
+  if (part === undefined) return [ids];
+  // A person who records something about a member is assumed to have the member's signed paper.
+  const paper = part === 'enterpriseId' && { evidence: {} };
+  return more.length > 0 ? [] : [...(partIds[part] ?? [])].map((one) => ({ ...ids, [part]: one, ...paper }));
+}
+
+/** Undefined if the command is only for others, since the viewer could never send it. */
+async function actionOf(
+  { definition, inputs }: Candidate,
+  now: FutureState,
+  later: readonly FutureState[],
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<ViewerAction | undefined> {
+  /** The command is possible if it is possible with one of the inputs. */
+  const refusalIn = async (state: FutureState): Promise<Refusal | undefined> => {
+    const all = await Promise.all(inputs.map((input) => refusalOn(definition, input, viewer, models, state)));
+    return all.includes(undefined) ? undefined : all[0];
+  };
+  const command = fieldName(definition.type);
+  const refusal = await refusalIn(now);
+  if (refusal?.code === 'NOT_PERMITTED') return undefined;
+  if (refusal) return { command, dueAt: null, refusal: userError(refusal) };
+  for (const state of later) if (await refusalIn(state)) return { command, dueAt: state.due, refusal: null };
+  return { command, dueAt: null, refusal: null };
+}

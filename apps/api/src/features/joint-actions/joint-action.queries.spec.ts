@@ -1,0 +1,22 @@
+import 'reflect-metadata';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { jointActions } from './joint-action.queries';
+import type { Listed } from './kind';
+import { kinds } from './kinds';
+
+const action = (id: string, phase: string, since: number): Listed => ({ id, phase, since, title: id, clusterId: 'c' });
+
+it('A search over all kinds reaches what stands behind a thousand that do not fit', async () => {
+  const closed = Array.from({ length: 1_500 }, (_, at) => action(`purchase_${at}`, 'CLOSED', 2_000 - at));
+  const all = [...closed, action('purchase_old', 'ORDERED', 400), action('asset_older', 'AVAILABLE', 300)];
+  for (const [prefix, { list }] of Object.entries(kinds)) {
+    const its = all.filter(({ id }) => id.startsWith(`${prefix}_`));
+    jest.spyOn(list, 'answer').mockImplementation((_viewer, asked) => {
+      const { first, after = Infinity } = pageRequest(asked);
+      const rest = its.filter(({ since }) => since < after);
+      return Promise.resolve(connectionOf({ entries: rest.slice(0, first), hasNextPage: rest.length > first }));
+    });
+  }
+  const { nodes } = await jointActions.answer({} as never, { first: 5, stages: ['RUNNING'] }, {} as never);
+  expect(nodes.map(({ id }) => id)).toEqual(['purchase_old', 'asset_older']);
+});

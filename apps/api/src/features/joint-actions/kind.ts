@@ -1,0 +1,70 @@
+// What the API has to know about each kind of joint action.
+import { funding, sharingOut } from '@jointly/domain';
+import { enumSchema, type AnyAggregate, type AssociationId, type EnterpriseId, type Instant } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import type { PageArgs } from '../../core/queries/arguments.graphql';
+import type { QueryDefinition } from '../../core/queries/queries';
+import type { Viewer } from '../../core/queries/viewer';
+import type { Outcome } from './outcomes';
+import type { ToDo } from './waiting';
+
+export const actionStageSchema = enumSchema(
+  'ActionStage',
+  'The stage of a joint action, which is common to all kinds.',
+  {
+    PREPARING: 'It is being prepared.',
+    GATHERING: 'Enterprises say whether they take part.',
+    RUNNING: 'It goes ahead.',
+    SETTLING: 'What it cost or brought in is shared and paid.',
+    CLOSED: 'It is over.',
+    FAILED: 'It failed.',
+    CANCELLED: 'It was cancelled.',
+  },
+);
+export type ActionStage = keyof (typeof actionStageSchema)['words'];
+
+/** Commands on a joint action. */
+export interface CommandTarget {
+  readonly aggregate: AnyAggregate;
+  /** The field by which its commands name the joint action. */
+  readonly id: string;
+  /** The parts that its commands can name, such as a delivery or an offer, by field. */
+  readonly parts?: (
+    viewer: Viewer,
+    id: string,
+    models: ReadModels,
+  ) => Promise<Readonly<Record<string, Iterable<string>>>>;
+}
+
+/** A joint action as the list of its kind shows it. */
+export interface Listed {
+  readonly id: string;
+  readonly title: string;
+  readonly phase: string;
+  readonly clusterId: string;
+  /** The number of the first event about it. */
+  readonly since: number;
+}
+
+/** What the API needs to know about a kind of joint action: its list, the stage of each phase, and its commands. */
+export interface Kind {
+  readonly type: string;
+  readonly targets: readonly CommandTarget[];
+  readonly list: QueryDefinition<PageArgs, Connection<Listed>>;
+  readonly stages: Readonly<Record<string, ActionStage>>;
+  /** When its current stage ends by itself. */
+  readonly dueAt?: (action: never) => Instant | null;
+  /** What the viewer has to do in joint actions of this kind. `own` are the viewer's enterprises. */
+  readonly toDo?: (viewer: Viewer, own: readonly EnterpriseId[], models: ReadModels) => Promise<readonly ToDo[]>;
+  /** What recently became of joint actions of this kind, for those of the `own` enterprises that took part. */
+  readonly outcomes: (
+    association: AssociationId,
+    own: readonly EnterpriseId[],
+    models: ReadModels,
+  ) => Promise<readonly Outcome[]>;
+}
+
+/** Commands that several kinds have besides their own. */
+export const fundingCommands: CommandTarget = { aggregate: funding, id: 'actionId' };
+export const sharingOutCommands: CommandTarget = { aggregate: sharingOut, id: 'actionId' };

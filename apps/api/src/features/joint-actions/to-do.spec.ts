@@ -1,0 +1,112 @@
+import { allProposals, DeclineBooking, enterpriseStream } from '@jointly/domain';
+import {
+  AssetStory,
+  ConsortiumStory,
+  coordinator,
+  custodian,
+  delegateAppointed,
+  delegateOf,
+  Disputes,
+  hawi,
+  idIn,
+  MarkStory,
+  memberId,
+  monday,
+  Story,
+  testAssociation,
+  treasurer,
+} from '@jointly/domain/testing';
+import type { PersonId } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { consortiumKind } from '../consortium/kind';
+import { unanswered } from '../dispute/dispute.queries';
+import { proposalsOf } from '../proposals/proposal.queries';
+import { markTasks } from '../quality-mark/to-do';
+import { Viewer } from '../../core/queries/viewer';
+import { assetKind } from '../shared-asset/kind';
+
+const own = memberId(1);
+
+/** The person as a viewer of the story, and the story with these read models. */
+async function viewing({ world }: Story, person: PersonId, files: object) {
+  const load = (stream: never) => Promise.resolve({ state: world.state(stream), revision: 0 });
+  const models = { ...files, load, clock: { now: () => world.now } } as unknown as ReadModels;
+  return { viewer: await Viewer.of(testAssociation, person, models.load, models.clock), models };
+}
+
+it('A booking from the waitlist that needs approval waits for a custodian, and not for the member', async () => {
+  const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
+  const [from, until] = [monday('12:00'), monday('13:00')];
+  const declined = story.book(1, from, until);
+  const [other, bookingId] = [memberId(2), story.book(2, from, until, { orWait: true })];
+  const { events } = story.does(DeclineBooking, { ...story.naming(declined), reason: 'Not then.' }, custodian);
+  const held = { id: bookingId, assetId: story.id, expiresAt: events.at(-1)!.data['expiresAt'] };
+  const listed = (...entries: object[]) => Promise.resolve({ entries });
+  const proposal = allProposals.opened['BookingPromoted'] as (data: object) => object;
+  const files = {
+    sharedAssets: { assets: () => listed() },
+    bookings: { bookings: () => listed(held) },
+    proposals: { madeBy: () => Promise.resolve([proposal(events.at(-1)!.data)]) },
+  };
+  const { viewer, models } = await viewing(story, delegateOf(other), files);
+  expect(await assetKind.toDo!(viewer, [other], models)).toEqual([]);
+  // Whoever frees the time does not learn who gets it, unless they keep the asset.
+  const seenBy = async (person: PersonId) =>
+    (await proposalsOf.answer((await viewing(story, person, files)).viewer, [], models)).length;
+  expect([await seenBy(delegateOf(own)), await seenBy(delegateOf(other)), await seenBy(custodian)]).toEqual([0, 1, 1]);
+});
+
+describe('The tasks of a delegate', () => {
+  it('include a vote only if the mandate includes votes', async () => {
+    const story = new ConsortiumStory();
+    story.world.tell(
+      enterpriseStream(testAssociation, own),
+      delegateAppointed(hawi, { enterpriseId: own, scopes: ['BOOK'] }),
+    );
+    const [itemId] = story.begins(story.calls([{ subject: 'DISSOLVE' }]));
+    const items = [{ id: itemId, result: null, ballots: [{ enterpriseId: own, choice: null }] }];
+    const meeting = { id: 'meeting_1', consortiumId: story.id, endsAt: story.world.now, minutes: null, items };
+    const consortia = {
+      meetingsUntil: () => Promise.resolve([meeting]),
+      newest: () => Promise.resolve({ entries: [] }),
+    };
+    const tasks = async (person: PersonId) => {
+      const { viewer, models } = await viewing(story, person, { consortia });
+      return (await consortiumKind.toDo!(viewer, [own], models)).map(({ command }) => command);
+    };
+    expect([await tasks(delegateOf(own)), await tasks(hawi)]).toEqual([['castBallot'], []]);
+  });
+
+  it('include the answer to a finding only until somebody decided that nothing follows from it', async () => {
+    const story = new MarkStory().licenses(1);
+    const audit = story.audits(1, 'LICENCE', false);
+    const { decidableAt } = audit.events[0]!.data;
+    const holder = { markId: story.id, enterpriseId: own, audits: [{ passed: false, decidableAt }], application: null };
+    const listed = (...entries: object[]) => Promise.resolve({ entries });
+    const qualityMarks = { marks: () => listed({ id: story.id }), holders: () => listed(holder) };
+    const tasks = async () => {
+      const { viewer, models } = await viewing(story, delegateOf(own), { qualityMarks });
+      return (await markTasks(viewer, [own], models)).map(({ command }) => command);
+    };
+    expect(await tasks()).toEqual(['answerMarkNotice']);
+    story.turnsDown(audit);
+    expect(await tasks()).toEqual([]);
+  });
+});
+
+it('The association still has to answer a dispute after the member has made two statements', async () => {
+  const story = new Story();
+  const disputes = new Disputes(story);
+  const action = { kind: 'sharedAsset', id: 'asset_1' };
+  const id = idIn(disputes.opens({ enterpriseId: own, lineId: 'booking_1', action }), 'disputeId');
+  const openedAt = story.world.now;
+  const waiting = async (...people: PersonId[]) => {
+    const statements = people.map((saidById) => ({ saidById, saidAt: openedAt }));
+    const dispute = { id, side: 'MEMBER', enterpriseId: own, openedAt, statements };
+    const files = { disputes: { disputes: () => Promise.resolve([dispute]) } };
+    const { viewer, models } = await viewing(story, coordinator, files);
+    return (await unanswered.answer(viewer, {}, models)).length;
+  };
+  const delegate = delegateOf(own);
+  expect([await waiting(delegate, delegate), await waiting(delegate, treasurer)]).toEqual([1, 0]);
+});

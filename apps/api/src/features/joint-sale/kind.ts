@@ -1,0 +1,69 @@
+// How joint sales appear in the list of joint actions, and what people have to do in them.
+import { PromiseToSell, type JointSalePhase } from '@jointly/domain';
+import type { JointSaleDocument } from '@jointly/read-models';
+import type { AssociationId, EnterpriseId } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import type { Viewer } from '../../core/queries/viewer';
+import type { ActionStage, Kind } from '../joint-actions/kind';
+import { isRecent, type Outcome } from '../joint-actions/outcomes';
+import { tasksToJoin, searchLimit, type ToDo } from '../joint-actions/waiting';
+import { saleCommands, nextSaleSteps } from './next-step';
+import { saleList } from './sale.queries';
+
+const saleStages: Readonly<Record<JointSalePhase, ActionStage>> = {
+  OPEN: 'GATHERING',
+  CONTRACTED: 'RUNNING',
+  COLLECTING: 'RUNNING',
+  DELIVERED: 'SETTLING',
+  PAID: 'SETTLING',
+  PAID_OUT: 'SETTLING',
+  CLOSED: 'CLOSED',
+  CANCELLED: 'CANCELLED',
+};
+
+export const saleKind: Kind = {
+  type: 'JointSale',
+  targets: [saleCommands],
+  list: saleList,
+  stages: saleStages,
+  dueAt: ({ phase, contract }: JointSaleDocument) => (saleStages[phase] === 'RUNNING' ? contract!.deliveryDueAt : null),
+  toDo: salesToDo,
+  outcomes,
+};
+
+const became: Readonly<Partial<Record<JointSalePhase, Outcome['became']>>> = {
+  CONTRACTED: 'GOES_AHEAD',
+  CANCELLED: 'CANCELLED',
+};
+
+/** What recently became of sales, for those of a person's `own` enterprises that promised a quantity. */
+async function outcomes(association: AssociationId, own: readonly EnterpriseId[], models: ReadModels) {
+  const { entries } = await models.jointSales.sales(association, { first: searchLimit });
+  const found = await Promise.all(
+    entries.map(async ({ id: subjectId, title, phase, phaseSince }): Promise<Outcome[]> => {
+      const outcome = isRecent(phaseSince, models) && became[phase];
+      if (!outcome) return [];
+      const parts = await models.jointSales.partsOf(association, subjectId, own);
+      const promised = parts.filter((part) => part.promised.length > 0);
+      return promised.map(({ enterpriseId }) => ({ subjectId, enterpriseId, title, became: outcome }));
+    }),
+  );
+  return found.flat();
+}
+
+/**
+ * Sales to which one of the viewer's `own` enterprises can still promise a quantity and has not answered, and the next
+ * steps of officers.
+ */
+async function salesToDo(viewer: Viewer, own: readonly EnterpriseId[], models: ReadModels): Promise<ToDo[]> {
+  const { association } = viewer;
+  const { entries } = await models.jointSales.sales(association, { first: searchLimit });
+  const openSales = entries.filter(({ phase }) => phase === 'OPEN');
+  const found = await Promise.all(
+    openSales.map(async ({ id: saleId }) => {
+      const parts = await models.jointSales.partsOf(association, saleId, own);
+      return tasksToJoin(own, parts, { definition: PromiseToSell, data: { saleId }, dueAt: null }, viewer, models);
+    }),
+  );
+  return [...found.flat(), ...(await nextSaleSteps(entries, viewer, models))];
+}

@@ -1,0 +1,100 @@
+import { jointSaleStream, type JointSaleState } from '@jointly/domain';
+import {
+  directory,
+  jointSales,
+  jointSaleShape,
+  saleDetailsShape,
+  type JointSaleDocument,
+  type SaleDetails,
+  type SalePartDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import { notFound } from '../../core/http/fault';
+import type { PageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { defineQuery } from '../../core/queries/queries';
+import { visiblePart } from '../../core/queries/visibility';
+import type { Viewer } from '../../core/queries/viewer';
+
+/** Queries wait until these read models include what the client wrote before. */
+const waitsFor = [jointSales.name, directory.name];
+
+interface OfSale {
+  readonly id: string;
+}
+
+/**
+ * The sales without the totals that the viewer may not see. A role that is limited to other joint actions does not
+ * count.
+ */
+const visibleTo = (viewer: Viewer, sales: readonly JointSaleDocument[]): Promise<JointSaleDocument[]> =>
+  Promise.all(
+    sales.map(async (sale) => visiblePart({ totals: (await viewer.within(sale.id)).seesTotals }, jointSaleShape, sale)),
+  );
+
+/** Returns the sales with these ids, without those that do not exist. */
+export const salesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  visibleTo(viewer, await models.jointSales.salesById(viewer.association, ids));
+
+/** Returns the newest first. */
+export const saleList = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: PageArgs, models): Promise<Connection<JointSaleDocument>> => {
+    const page = await models.jointSales.sales(viewer.association, pageRequest(args));
+    return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
+  },
+});
+
+/** @throws Fault NOT_FOUND */
+export const saleDetails = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id }: OfSale, models): Promise<SaleDetails> => {
+    const details = await models.jointSales.details(viewer.association, id);
+    if (!details) throw notFound('joint sale');
+    const own = await viewer.ownEnterprises(models.directory);
+    return visiblePart({ own, all: viewer.seesMembers, totals: viewer.seesTotals }, saleDetailsShape, details);
+  },
+});
+
+/** All members' parts for viewers who may see them. Others see the parts of their own enterprises. */
+export const saleParts = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id, ...args }: OfSale & PageArgs, models): Promise<Connection<SalePartDocument>> => {
+    const { association } = viewer;
+    if (viewer.seesMembers) return connectionOf(await models.jointSales.parts(association, id, pageRequest(args)));
+    const own = await viewer.ownEnterprises(models.directory);
+    return connectionOf({ entries: await models.jointSales.partsOf(association, id, own), hasNextPage: false });
+  },
+});
+
+/** The part of one member, or the viewer's own if none is named. Null if there is none or the viewer may not see it. */
+export const salePart = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id, enterpriseId }: OfSale & PartArgs, models): Promise<SalePartDocument | null> => {
+    if (enterpriseId && !(await viewer.sees(enterpriseId))) return null;
+    const enterpriseIds = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises(models.directory);
+    return (await models.jointSales.partsOf(viewer.association, id, enterpriseIds))[0] ?? null;
+  },
+});
+
+interface PartArgs {
+  readonly enterpriseId?: string | null;
+}
+
+/**
+ * The ids that commands on a sale can name, to find out which commands are possible. One supplier is enough to find out
+ * whether an offer can be recorded. For deliveries there are two members, since an officer can't weigh the goods of a
+ * member that they act for.
+ */
+export async function partsOfSale({ association, hasOffice }: Viewer, id: string, models: ReadModels) {
+  const { state } = await models.load<JointSaleState>(jointSaleStream(association, id));
+  const suppliers = await models.directory.suppliers(association, { first: 1 });
+  const anySupplier = suppliers.entries.map((supplier) => supplier.id);
+  if (state.status === 'ABSENT') return { buyerId: anySupplier };
+  return {
+    buyerId: [...anySupplier, ...state.offers.keys()],
+    lotId: [...state.lots.keys()],
+    enterpriseId: hasOffice ? [...state.promises.keys()].slice(0, 2) : [],
+  };
+}

@@ -1,0 +1,106 @@
+import { randomUUID } from 'node:crypto';
+import {
+  ChooseMessages,
+  isContactConfirmed,
+  personStream,
+  SendSignInCode,
+  type MessagesState,
+  type PersonState,
+} from '@jointly/domain';
+import { systemActor, type AssociationId, type JsonObject, type PersonId } from '@jointly/kernel';
+import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
+import type { Logger } from 'pino';
+import type { Installation } from '@jointly/installation';
+import { anonymousHolder } from '../console/sessions';
+import { costOfMillisecond } from '../../core/graphql/cost';
+import type { WorkBudget } from '../../core/graphql/work-budget';
+import { withContacts } from '../parties/contacts';
+import { shortId, type Letters } from './letters';
+import { messagesOf, contactsFor } from './people';
+
+/** Everybody's contacts are opened to find whom a request names. */
+const costOfCode = 20 * costOfMillisecond;
+
+type Parts = Pick<Installation, 'models' | 'executor' | 'keys' | 'channels'> & {
+  readonly log: Logger;
+  readonly budget: WorkBudget;
+  readonly letters: Letters;
+};
+
+/** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
+export class MessagePages {
+  constructor(private readonly parts: Parts) {}
+
+  /**
+   * Sends a code to everybody whom `to` names: a telephone number, an e-mail address, or the end of the id in a link.
+   * Each code is for one person, since several may share a telephone. The caller does not learn who is known here.
+   * @param then the path of the page that the person wanted to see. It begins with the association's id.
+   */
+  sendCodes(to: string, then: string): void {
+    this.parts.budget.spend(anonymousHolder, costOfCode);
+    const association = then.split('/')[1] as AssociationId;
+    this.sendTo(association, to, then).catch(({ code, name }: Error & { readonly code?: string }) =>
+      this.parts.log.warn({ error: code ?? name }, 'a code to sign in could not be sent'),
+    );
+  }
+
+  private async sendTo(association: AssociationId, to: string, then: string): Promise<void> {
+    const { models } = this.parts;
+    // While the directory is behind the log, it may still have a number that was replaced.
+    await models.status.waitFor([directory.name], await models.head(), 60_000);
+    const associationDocument = await models.directory.association(association);
+    if (!associationDocument) return;
+    // Brings a telephone number or an e-mail address into the form in which contacts are stored. A number
+    // without a country code gets that of the association's country.
+    const typed = await withContacts({ phone: to, email: to }, () => Promise.resolve(associationDocument as never));
+    // `models.name` opens any sealed text, here a number or an address.
+    const isNamed = ({ id, phone, email }: PersonDocument): boolean =>
+      to === shortId(id) || models.name(phone) === typed['phone'] || models.name(email) === typed['email'];
+    const named = (await models.directory.people(association)).filter(isNamed);
+    await Promise.all(named.map((person) => this.sendCode(associationDocument, person, then, Object.values(typed))));
+  }
+
+  /**
+   * How messages reach a person, after a change if there is one.
+   * @param pageId the end of the address of the person's page about messages
+   * @returns undefined if this server did not issue the address
+   */
+  async choiceAt(pageId: string, change?: JsonObject): Promise<MessagesState['choice'] | undefined> {
+    // A link may arrive cut off.
+    const [association, person = '' as PersonId, proof] = pageId.split('.') as [AssociationId, PersonId?, string?];
+    if (proof !== this.parts.keys.secrets.messagesPage(association, person)) return undefined;
+    if (change) await this.execute(ChooseMessages.type, association, person, change);
+    return (await messagesOf(association, person, this.parts.models)).choice;
+  }
+
+  private execute(type: string, association: AssociationId, actor: PersonId, data: JsonObject) {
+    return this.parts.executor.execute({ type, association, actor, idempotencyKey: randomUUID(), data });
+  }
+
+  private async sendCode(
+    associationDocument: AssociationDocument,
+    person: PersonDocument,
+    then: string,
+    typed: readonly unknown[],
+  ): Promise<void> {
+    const { models, keys, channels, letters } = this.parts;
+    const { id: association, name, locale } = associationDocument;
+    const { id: personId } = person;
+    const { state } = await models.load<PersonState>(personStream(association, personId));
+    // A person who asks for a code gets it, even if they stopped other messages.
+    const all = contactsFor(person, [], models).filter(({ contact }) => isContactConfirmed(state, contact));
+    // Somebody who lost their telephone types their e-mail address.
+    const reach = all.find(({ address }) => typed.includes(address)) ?? all[0];
+    if (!reach) return;
+    const { contact, address } = reach;
+    const [codeEvent] = (await this.execute(SendSignInCode.type, association, systemActor, { personId, contact }))
+      .events;
+    if (!codeEvent) return;
+    // Each code belongs to a sheet, even if it is the only one and is not printed.
+    const sheetId = codeEvent.data['sheetId'] as string;
+    const code = keys.secrets.signInCode(association, sheetId, personId).join('');
+    const { language = locale?.slice(0, 2) ?? 'en' } = (await messagesOf(association, personId, models)).choice;
+    const parts = { person: models.name(person.name) ?? '', association: name, code };
+    await channels[contact]!(address, sheetId, letters.code(language, then, parts));
+  }
+}

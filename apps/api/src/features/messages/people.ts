@@ -1,0 +1,22 @@
+import { messagesStream, type Contact, type MessagesState } from '@jointly/domain';
+import type { AssociationId } from '@jointly/kernel';
+import type { PersonDocument, SupplierDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+
+/** The contacts to which messages for a person or supplier are sent, the preferred one first, without stopped ones. */
+export function contactsFor(
+  { phone = null, email = null }: Pick<SupplierDocument, 'phone' | 'email'> | PersonDocument,
+  stopped: readonly Contact[],
+  models: ReadModels,
+) {
+  // `name` decrypts every kind of personal text.
+  const addresses = { PHONE: models.name(phone), EMAIL: models.name(email) };
+  return models.contacts.flatMap((contact) => {
+    const address = addresses[contact];
+    return address && !stopped.includes(contact) ? [{ contact, address }] : [];
+  });
+}
+
+/** The newest message to a person or a supplier, and how they want to be reached. */
+export const messagesOf = async (association: AssociationId, person: string, { load }: ReadModels) =>
+  (await load<MessagesState>(messagesStream(association, person))).state;

@@ -1,0 +1,88 @@
+// The API’s query for the newest message to each person, and why messages do not reach somebody.
+import { Type, type Static } from '@sinclair/typebox';
+import { idSchema, instantSchema, personIdSchema, type Contact, type Message } from '@jointly/domain';
+import { nullable, described, enumSchema } from '@jointly/kernel';
+import { directory, defineDocument, type PersonDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { objectType } from '../../core/graphql/output';
+import { Fault } from '../../core/http/fault';
+import { queryField } from '../../core/queries/fields';
+import { defineQuery } from '../../core/queries/queries';
+import { messagesOf, contactsFor } from './people';
+
+const obstacles = enumSchema('MessageObstacle', 'Why messages do not reach a person.', {
+  NO_SERVICE: 'This installation sends no messages.',
+  UNCONFIRMED: 'Nobody has confirmed the person’s telephone number or e-mail address yet.',
+  NO_ADDRESS: 'The person has no telephone number or e-mail address to which it can send.',
+  STOPPED: 'The person wants no more messages.',
+  REFUSED: 'The person’s telephone number or e-mail address does not exist.',
+  NOT_DELIVERED: 'The newest message could not be delivered yet.',
+});
+type Obstacle = keyof (typeof obstacles)['words'];
+
+const sentShape = defineDocument('MessagesToPerson', 'How messages reach a person, and the newest one.', {
+  personId: described(personIdSchema, 'The person.'),
+  isReached: described(
+    Type.Boolean(),
+    'Whether messages reach them: there is a way to send one, and the newest one was delivered.',
+  ),
+  obstacle: nullable(obstacles, 'Why messages do not reach them. Null if they do.'),
+  writtenAt: nullable(instantSchema, 'When the newest message was first sent. Null if there was none.'),
+  subjectIds: described(Type.Array(idSchema), 'What it is about.'),
+});
+
+/** What keeps messages from a person, the most lasting obstacle first. */
+function obstacleTo(
+  person: PersonDocument,
+  stopped: readonly Contact[],
+  last: Message | undefined,
+  models: ReadModels,
+) {
+  const hasNoAddress = contactsFor(person, [], models).length === 0;
+  const found: Partial<Record<Obstacle, boolean>> = {
+    NO_SERVICE: models.contacts.length === 0,
+    UNCONFIRMED: hasNoAddress && Boolean(person.newPhone ?? person.newEmail),
+    NO_ADDRESS: hasNoAddress,
+    STOPPED: contactsFor(person, stopped, models).length === 0,
+    REFUSED: last?.isRefused === true,
+    NOT_DELIVERED: last?.isDone === false,
+  };
+  return (Object.keys(found) as Obstacle[]).find((obstacle) => found[obstacle]) ?? null;
+}
+
+/** For coordinators. @throws Fault FORBIDDEN */
+const messages = defineQuery({
+  waitsFor: [directory.name],
+  answer: async (viewer, _args: object, models): Promise<Static<typeof sentShape>[]> => {
+    if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can see whom messages reach.');
+    const { association } = viewer;
+    const people = (await models.directory.people(association)).filter(({ erasedAt }) => !erasedAt);
+    const found = await Promise.all(
+      people.map(async (person) => {
+        const { last, choice } = await messagesOf(association, person.id, models);
+        // A message that `isOld` was only noted and never sent.
+        const written = last?.isOld ? undefined : last;
+        const obstacle = obstacleTo(person, choice.stopped, written, models);
+        return {
+          personId: person.id,
+          isReached: obstacle === null,
+          obstacle,
+          writtenAt: written?.since ?? null,
+          // The key of a task begins with the id of what it is about.
+          subjectIds: [...new Set(written?.about.map((task) => task.split(' ')[0]!))],
+        };
+      }),
+    );
+    return found.sort((one, other) => Number(one.isReached) - Number(other.isReached));
+  },
+});
+
+export const messageResolvers = [
+  queryField('messages', messages, {
+    type: [objectType(sentShape)],
+    // About 50 ms of work, since the newest message of every person is read.
+    cost: 5_000,
+    description:
+      'The newest message to each person. Those whom messages do not reach come first. Only for coordinators.',
+  }),
+];

@@ -1,0 +1,37 @@
+import { mostInMessage, type Message, type Task } from '@jointly/domain';
+import type { AssociationId, Instant, PersonId } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { kinds } from '../joint-actions/kinds';
+import type { Outcome } from '../joint-actions/outcomes';
+import { toDo } from '../joint-actions/to-do';
+import { Viewer } from '../../core/queries/viewer';
+
+/**
+ * The tasks of a person, as their home page lists them. Outcomes of joint actions count as tasks too. `news` has those
+ * that the last message did not name, or all of them if that message was not sent.
+ */
+export async function waitingFor(
+  association: AssociationId,
+  person: PersonId,
+  last: Message | undefined,
+  models: ReadModels,
+): Promise<{ readonly tasks: readonly Task[]; readonly news: readonly Outcome[] }> {
+  const viewer = await Viewer.of(association, person, models.load, models.clock);
+  const own = await viewer.ownEnterprises(models.directory);
+  const found = own.length > 0 ? Object.values(kinds).map(({ outcomes }) => outcomes(association, own, models)) : [];
+  const outcomes = (await Promise.all(found)).flat();
+  const tasks = (await toDo.answer(viewer, {}, models)).map(({ subjectId, command, enterpriseId, dueAt }) => ({
+    key: [subjectId, command, enterpriseId, dueAt].filter(Boolean).join(' '),
+    dueAt,
+  }));
+  return {
+    tasks: [...outcomes.map((one) => ({ key: keyOf(one), dueAt: null })), ...tasks].slice(0, mostInMessage),
+    news: outcomes.filter((one) => !last?.isDone || !last.about.includes(keyOf(one))),
+  };
+}
+
+const keyOf = ({ subjectId, became, enterpriseId }: Outcome): string => `${subjectId} ${became} ${enterpriseId}`;
+
+/** The hour of the day in a time zone. In Swedish, it is written as a number from 00 to 23 and nothing else. */
+export const hourIn = (timeZone: string, now: Instant): number =>
+  Number(new Date(now).toLocaleString('sv-SE', { timeZone, hour: '2-digit' }));

@@ -1,0 +1,92 @@
+import type { Evidence } from '@jointly/domain';
+import type { AssociationId, Clock, PersonId, SealedAt } from '@jointly/kernel';
+import type { Secrets, SharedFiles } from '@jointly/privacy';
+import type { TokenHolder } from '@jointly/installation';
+import { listScheme, paperFileName, paperScheme, paperTypeOf, storeEvidence } from '@jointly/papers';
+import type { Open } from '../../core/graphql/document-fields';
+import type { WorkBudget } from '../../core/graphql/work-budget';
+import type { Viewer } from '../../core/queries/viewer';
+
+export const evidencePath = '/evidence';
+
+const hour = 3_600_000;
+
+interface Parts {
+  readonly files: SharedFiles;
+  readonly secrets: Pick<Secrets, 'paperAddress'>;
+  readonly clock: Clock;
+  readonly open: Open;
+  readonly budget: WorkBudget;
+}
+
+/**
+ * The cost in the work budget. It is higher than the time suggests, since papers are stored forever and could fill the
+ * disk.
+ */
+const costOf = ({ length }: Buffer): number => 2_000 + length / 50;
+
+/** The reference to a document, as read models contain it. */
+export interface Claimed {
+  readonly uri: SealedAt | null;
+  readonly sha256: string;
+}
+
+type Reader = Pick<Viewer, 'association' | 'person'>;
+
+interface Paper {
+  readonly type: string;
+  readonly bytes: Buffer;
+  /** The person for whom its address was made. */
+  readonly reader: Reader;
+}
+
+/**
+ * Photos and PDFs that support claims. They are stored beside the log, in a folder for each association and named by
+ * their hash, so that a change is always noticed. A person who may see a claim gets an address of its paper that works
+ * for one to two hours, as long as the person takes part in the association.
+ */
+export class EvidenceFiles {
+  constructor(private readonly parts: Parts) {}
+
+  /**
+   * Stores a paper. Resolves, once it is stored, to the evidence that commands accept.
+   * @param holder the sender, whose work budget is charged
+   * @throws Fault RATE_LIMITED, UnsupportedPaper
+   */
+  async keep(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
+    this.parts.budget.spend(holder, costOf(bytes));
+    return storeEvidence(this.parts.files, association, bytes);
+  }
+
+  /**
+   * The address stays the same for one hour, so that answers can be cached. Null if the paper is stored elsewhere, or
+   * is not the one with the recorded hash.
+   * @param seesLists whether the viewer may see a paper that many members signed
+   */
+  addressOf(reader: Reader, { uri: sealed, sha256 }: Claimed, seesLists = false): string | null {
+    const uri = sealed && this.parts.open(sealed);
+    if (uri !== `${paperScheme}${sha256}` && !(seesLists && uri === `${listScheme}${sha256}`)) return null;
+    const until = (Math.floor(this.now() / hour) + 2) * hour;
+    return `${evidencePath}/${this.signed(reader, sha256, `${until}`)}`;
+  }
+
+  /** Undefined for an address that was never issued or has expired. */
+  async read(address: string): Promise<Paper | undefined> {
+    const [association, person, sha256, until] = address.split('.') as [AssociationId, PersonId?, string?, string?];
+    if (person === undefined || sha256 === undefined || until === undefined) return undefined;
+    const reader = { association, person };
+    const isGood = address === this.signed(reader, sha256, until) && this.now() < Number(until);
+    if (!isGood) return undefined;
+    const bytes = await this.parts.files.read(paperFileName(association, sha256));
+    return bytes && { bytes, type: paperTypeOf(bytes)!, reader };
+  }
+
+  private signed({ association, person }: Reader, sha256: string, until: string): string {
+    const about = [person, sha256, until];
+    return [association, ...about, this.parts.secrets.paperAddress(association, ...about)].join('.');
+  }
+
+  private now(): number {
+    return Date.parse(this.parts.clock.now());
+  }
+}

@@ -1,0 +1,85 @@
+import { Type } from '@sinclair/typebox';
+import {
+  AdmitMember,
+  ChangeClusterStage,
+  ChangeRules,
+  CreateCluster,
+  DeactivateSupplier,
+  EndMandate,
+  EndMembership,
+  GrantRole,
+  LocatePlot,
+  newClusterId,
+  newPaymentAccountId,
+  newPersonId,
+  newSupplierId,
+  personIdSchema,
+  ProposePaymentAccount,
+  RegisterSupplier,
+  RevokeRole,
+} from '@jointly/domain';
+import { optional } from '@jointly/kernel';
+import { mutation } from '../../core/commands/mutation';
+import { allOrNothing, type MutationHandler } from '../../core/commands/mutations';
+import type { PayloadField } from '../../core/graphql/payload';
+import { changedEntity } from '../../core/queries/entities';
+import { association } from './association.queries';
+import { Association } from './association.resolver';
+import { withContacts } from './contacts';
+import { enterPerson, person, type PersonData } from './people';
+import { RegisterEnterprises } from './import-members';
+import { registrationMutations } from './registration';
+
+const theAssociation: PayloadField = {
+  field: 'association',
+  type: () => Association,
+  read: (_written, ask) => ask(association, {}),
+};
+const theCluster = changedEntity('Cluster');
+const theEnterprise = changedEntity('Enterprise');
+const theSupplier = changedEntity('Supplier');
+
+/** The command requires a person's id. The mutation also accepts the details of a person who is not entered yet. */
+const { personId: _required, ...roleFields } = GrantRole.input.properties;
+
+const grantRole: MutationHandler = async (work, { person, ...data }) => {
+  const enteredPersonId = person && newPersonId((await enterPerson(work, person as PersonData)).commandId);
+  return work.send(GrantRole, { ...data, ...(enteredPersonId && { personId: enteredPersonId }) });
+};
+
+/** Mutations to found and run an association: people, clusters, enterprises and suppliers. */
+export const associationMutations = [
+  ...registrationMutations,
+  RegisterEnterprises,
+  mutation(ChangeRules, { returns: [theAssociation] }),
+  mutation(
+    {
+      ...GrantRole,
+      input: Type.Object({
+        ...roleFields,
+        personId: optional(personIdSchema, 'The person.'),
+        person: optional(person, 'Who they are, where they are not entered yet.'),
+      }),
+    },
+    { returns: [theAssociation], normalize: withContacts, handle: allOrNothing(grantRole) },
+  ),
+  mutation(ProposePaymentAccount, { returns: [theAssociation], creates: ['paymentAccountId', newPaymentAccountId] }),
+  mutation(RevokeRole, { returns: [theAssociation] }),
+
+  mutation(CreateCluster, { returns: [theCluster], creates: ['clusterId', newClusterId] }),
+  mutation(ChangeClusterStage, { returns: [theCluster] }),
+
+  mutation(AdmitMember, { returns: [theEnterprise] }),
+  mutation(EndMembership, { returns: [theEnterprise] }),
+  mutation(EndMandate, { returns: [theEnterprise] }),
+  mutation(LocatePlot, { returns: [theEnterprise] }),
+
+  mutation(RegisterSupplier, {
+    returns: [theSupplier],
+    creates: ['supplierId', newSupplierId],
+    normalize: withContacts,
+    // `normalize` only applies to mutations with a handler.
+    handle: ({ send }, data) => send(RegisterSupplier, data),
+  }),
+  mutation(DeactivateSupplier, { returns: [theSupplier] }),
+];

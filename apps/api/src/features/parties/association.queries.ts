@@ -1,0 +1,177 @@
+// Queries on an association, its people, enterprises and suppliers.
+import { Type, type Static } from '@sinclair/typebox';
+import { enterpriseIdSchema, limitedRoles, personIdSchema, roleSchema } from '@jointly/domain';
+import { described } from '@jointly/kernel';
+import {
+  directory,
+  defineDocument,
+  type AssociationDocument,
+  type ClusterDocument,
+  type EnterpriseDocument,
+  type MandateDocument,
+  type PersonDocument,
+  type PlotDocument,
+  type SupplierDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import { Fault, notFound } from '../../core/http/fault';
+import type { PageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { defineQuery } from '../../core/queries/queries';
+import { matchesSearch, matchingPage } from '../../core/queries/search';
+import { alphabetical } from './alphabetical';
+import type { Viewer } from '../../core/queries/viewer';
+
+interface EnterprisesArgs extends PageArgs {
+  readonly clusterId?: string | null;
+  readonly membership?: EnterpriseDocument['membership'] | null;
+  readonly search?: string | null;
+  readonly byName?: boolean | null;
+}
+
+interface SuppliersArgs extends PageArgs {
+  readonly search?: string | null;
+}
+
+/** Queries wait until this read model includes what the client wrote before. */
+const waitsFor = [directory.name];
+
+export const meShape = defineDocument('Me', 'The viewer: the person who sends the request.', {
+  personId: described(personIdSchema, 'The person, as the association knows them.'),
+  roles: described(Type.Array(roleSchema), 'The roles they hold now.'),
+  enterpriseIds: described(Type.Array(enterpriseIdSchema), 'The enterprises they act for now.'),
+});
+
+export const me = defineQuery({
+  waitsFor,
+  isAboutViewer: () => true,
+  answer: async (viewer, _args: object, models): Promise<Static<typeof meShape>> => ({
+    personId: viewer.person,
+    roles: [...viewer.roles],
+    enterpriseIds: await viewer.ownEnterprises(models.directory),
+  }),
+});
+
+/** @throws Fault NOT_FOUND */
+export const association = defineQuery({
+  waitsFor,
+  answer: async (viewer, _args: object, models): Promise<AssociationDocument> => {
+    const found = await models.directory.association(viewer.association);
+    if (!found) throw notFound('association');
+    return found;
+  },
+});
+
+/** Everybody in the association may know its officers. */
+export const roleGrants = defineQuery({
+  waitsFor,
+  answer: async (viewer, _args: object, models) => {
+    const { grants } = await association.answer(viewer, {}, models);
+    return grants.map(({ clusterIds = [], actionIds = [], ...grant }) => ({
+      ...{ ...grant, clusterIds, actionIds },
+      // Whether the role still waits for another person's confirmation.
+      awaits: grant.awaits !== undefined,
+    }));
+  },
+});
+
+export const clusters = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: PageArgs, models): Promise<Connection<ClusterDocument>> =>
+    connectionOf(await models.directory.clusters(viewer.association, pageRequest(args))),
+});
+
+export const enterprises = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: EnterprisesArgs, models): Promise<Connection<EnterpriseDocument>> => {
+    const { clusterId, membership, search, byName } = args;
+    const only = { ...(clusterId && { clusterId }), ...(membership && { membership }) };
+    if (byName) return alphabetical(viewer.association, args, only, models, viewer.seesMembers);
+    const list = async (page: PageArgs) =>
+      connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), only));
+    return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
+  },
+});
+
+/** Whether the viewer may see how to reach everybody. */
+export const seesContacts = defineQuery({
+  waitsFor: [],
+  answer: (viewer, _args: object) => Promise.resolve(viewer.holds('COORDINATOR', 'TREASURER')),
+});
+
+/**
+ * People with their names. Other details are only for coordinators, treasurers and the people themselves. Cluster
+ * development agents (`CDA`) also see how to reach the officers.
+ */
+export async function peopleShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
+  const people = await models.directory.personsById(viewer.association, ids);
+  const seesAllDetails = viewer.holds('COORDINATOR', 'TREASURER');
+  const officers = viewer.roles.includes('CDA') ? viewer.officers : [];
+  const hiddenContacts = { phone: null, email: null };
+  const hiddenDetails = {
+    newPhone: null,
+    newEmail: null,
+    otherPhones: null,
+    sex: null,
+    yearOfBirth: null,
+  };
+  return people.map((person) =>
+    seesAllDetails || viewer.person === person.id
+      ? person
+      : { ...person, ...hiddenDetails, ...(!officers.includes(person.id) && hiddenContacts) },
+  );
+}
+
+/** For coordinators and for the person. @throws Fault NOT_FOUND */
+export const person = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id }: { readonly id: string }, models): Promise<PersonDocument> => {
+    const mayLook = viewer.person === id || viewer.holds('COORDINATOR');
+    const [found] = mayLook ? await peopleShownTo(viewer, [id], models) : [];
+    if (!found) throw notFound('person');
+    return found;
+  },
+});
+
+/** For coordinators, treasurers and the enterprise's delegates. Empty for others, since a mandate names a person. */
+export const mandates = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id }: { readonly id: string }, models): Promise<MandateDocument[]> =>
+    (await viewer.sees(id)) ? models.directory.mandatesFor(viewer.association, id) : [],
+});
+
+/** For coordinators, treasurers, inspectors and the enterprise's delegates. Empty for others. */
+export const plots = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id }: { readonly id: string }, models): Promise<readonly PlotDocument[]> => {
+    const maySee = viewer.holds('INSPECTOR') || (await viewer.sees(id));
+    const [found] = maySee ? await models.directory.enterprisesById(viewer.association, [id]) : [];
+    return found?.plots ?? [];
+  },
+});
+
+/** How to reach a supplier, for people who send orders to it. */
+export const supplierContacts = defineQuery({
+  waitsFor,
+  answer: async (viewer, { id }: { readonly id: string }, models) => {
+    const found = viewer.holds('COORDINATOR', 'TREASURER')
+      ? await models.directory.suppliersById(viewer.association, [id])
+      : [];
+    const { phone = null, email = null } = found[0] ?? {};
+    return { phone, email };
+  },
+});
+
+/** For people whose role has to do with suppliers. @throws Fault FORBIDDEN */
+export const suppliers = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: SuppliersArgs, models): Promise<Connection<SupplierDocument>> => {
+    if (!viewer.seesTotals && !viewer.roles.some((role) => limitedRoles.includes(role)))
+      throw new Fault('FORBIDDEN', 'Only people with a role in the association can see suppliers.');
+    const { search } = args;
+    const list = async (page: PageArgs) =>
+      connectionOf(await models.directory.suppliers(viewer.association, pageRequest(page)));
+    return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
+  },
+});

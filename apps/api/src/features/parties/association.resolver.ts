@@ -1,0 +1,112 @@
+// The API’s queries on the association, its clusters, members, people and suppliers.
+import { ArgsType, Field } from '@nestjs/graphql';
+import { IsBoolean, IsOptional } from 'class-validator';
+import {
+  associationShape,
+  clusterShape,
+  enterpriseShape,
+  mandateShape,
+  membershipSchema,
+  personShape,
+  plotShape,
+  roleGrantShape,
+  supplierContactsShape,
+  supplierShape,
+  type EnterpriseDocument,
+} from '@jointly/read-models';
+import { connectionType } from '../../core/graphql/connection.graphql';
+import { enumOf, IdField, TextField } from '../../core/graphql/fields';
+import { objectType } from '../../core/graphql/output';
+import { PageArgs, IdArgs } from '../../core/queries/arguments.graphql';
+import { detailsOf } from '../../core/queries/details';
+import { fieldOf, queryField } from '../../core/queries/fields';
+import { entityQuery } from '../../core/queries/entities';
+import {
+  association,
+  clusters,
+  enterprises,
+  mandates,
+  person,
+  plots,
+  roleGrants,
+  supplierContacts,
+  suppliers,
+} from './association.queries';
+
+export const Association = objectType(associationShape);
+
+export const Enterprise = objectType(enterpriseShape);
+export const Cluster = objectType(clusterShape);
+export const Supplier = objectType(supplierShape);
+export const Person = objectType(personShape);
+
+@ArgsType()
+class EnterprisesArgs extends PageArgs {
+  @IdField('Only those of this cluster.', { optional: true })
+  clusterId?: string | null;
+
+  @Field(() => enumOf(membershipSchema), { nullable: true, description: 'Only those with this membership.' })
+  membership?: EnterpriseDocument['membership'] | null;
+
+  @TextField(
+    'Only those with this in their name, whatever the case and the accents. With `byName`, coordinators and treasurers also find members by who speaks for them.',
+  )
+  search?: string | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      'By name, in the alphabetical order of the association’s language. Absent for the order of registration.',
+  })
+  @IsOptional()
+  @IsBoolean({ message: 'must be true or false' })
+  byName?: boolean | null;
+}
+
+@ArgsType()
+class SuppliersArgs extends PageArgs {
+  @TextField('Only those with this in their name, whatever the case and the accents.')
+  search?: string | null;
+}
+
+export const associationResolvers = [
+  queryField('association', association, {
+    type: Association,
+    description: 'An association in which the viewer has a role or a mandate.',
+  }),
+  fieldOf(Association, 'roles', roleGrants, {
+    type: [objectType(roleGrantShape)],
+    description: 'The people with roles.',
+  }),
+  queryField('clusters', clusters, {
+    type: connectionType(Cluster, 'Cluster'),
+    args: PageArgs,
+    description: 'The clusters of an association.',
+  }),
+  queryField('suppliers', suppliers, {
+    type: connectionType(Supplier, 'Supplier'),
+    args: SuppliersArgs,
+    description: 'The suppliers of an association.',
+  }),
+  detailsOf(Supplier, supplierContactsShape, supplierContacts),
+  queryField('enterprises', enterprises, {
+    type: connectionType(Enterprise, 'Enterprise'),
+    args: EnterprisesArgs,
+    description: 'The enterprises in an association’s register.',
+  }),
+  entityQuery('Enterprise', 'One enterprise.'),
+  fieldOf(Enterprise, 'mandates', mandates, {
+    type: [objectType(mandateShape)],
+    description:
+      'The people with a mandate for it, including unconfirmed ones. Only for coordinators, treasurers and its delegates.',
+  }),
+  fieldOf(Enterprise, 'plots', plots, {
+    type: [objectType(plotShape)],
+    description: 'Where its harvest grows. Only for coordinators, treasurers, inspectors and its delegates.',
+  }),
+  queryField('person', person, {
+    type: Person,
+    args: IdArgs,
+    description: 'A person. Only for coordinators and for the person themselves.',
+  }),
+];

@@ -1,0 +1,61 @@
+// Brings telephone numbers and e-mail addresses into one form.
+import { countryOf, phonesIn, type CountryCode } from '@jointly/contacts';
+import type { JsonObject, JsonValue } from '@jointly/kernel';
+import { defineQuery, type Ask } from '../../core/queries/queries';
+import { association } from './association.queries';
+
+/** Somebody else may have founded the association a moment ago. */
+const whereWeAre = defineQuery({ ...association, latest: true });
+
+/**
+ * Converts all telephone numbers and e-mail addresses in an input, at any depth. A number without a country code
+ * belongs to the association's country. Text that can't be read is left unchanged, and the command refuses it.
+ */
+export async function withContacts(data: JsonObject, ask: Ask): Promise<JsonObject> {
+  if (!/"(phones?|email)":/.test(JSON.stringify(data))) return data;
+  // The input for a new association says where it is.
+  const place = 'timeZone' in data ? (data as { timeZone: string; locale?: string }) : await ask(whereWeAre, {});
+  return contactsIn(data, countryIn(place)) as JsonObject;
+}
+
+function countryIn(place: Parameters<typeof countryOf>[0]): CountryCode | undefined {
+  try {
+    return countryOf(place);
+  } catch (error) {
+    // The command refuses a language that does not exist.
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+function contactsIn(value: JsonValue, country: CountryCode | undefined): JsonValue {
+  if (Array.isArray(value)) return (value as readonly JsonValue[]).map((each) => contactsIn(each, country));
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([field, given]) => {
+      if (field === 'phones' && Array.isArray(given))
+        return [
+          field,
+          (given as readonly JsonValue[]).flatMap((typed) =>
+            typeof typed === 'string' ? phonesOf(typed, country) : typed,
+          ),
+        ];
+      if (typeof given !== 'string') return [field, contactsIn(given, country)];
+      return [field, field === 'phone' ? phoneOf(given, country) : field === 'email' ? emailOf(given) : given];
+    }),
+  );
+}
+
+/** People write several numbers in one field. */
+function phonesOf(typed: string, country: CountryCode | undefined): readonly string[] {
+  const { phones, fault } = phonesIn(typed, country);
+  return fault ? [typed] : phones;
+}
+
+function phoneOf(typed: string, country: CountryCode | undefined): string {
+  const { phones, fault } = phonesIn(typed, country);
+  return phones.length === 1 && !fault ? phones[0]! : typed;
+}
+
+/** Phone keyboards add blanks and begin with a capital. Capitals have no meaning in addresses. */
+const emailOf = (typed: string): string => typed.replace(/\s+/g, '').toLowerCase();

@@ -1,0 +1,55 @@
+// Lets commands leave out the cluster.
+import { Type } from '@sinclair/typebox';
+import { clusterIdSchema, CreateCluster, newClusterId } from '@jointly/domain';
+import { optional, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
+import { directory } from '@jointly/read-models';
+import { allOrNothing, type MutationHandler, type MutationContext } from '../../core/commands/mutations';
+import { defineQuery } from '../../core/queries/queries';
+
+const firstClusterAndName = defineQuery({
+  waitsFor: [directory.name],
+  latest: true,
+  answer: async ({ association }, _args: object, { directory }) => ({
+    cluster: (await directory.clusters(association, { first: 1 })).entries[0] ?? null,
+    name: (await directory.association(association))!.name,
+  }),
+});
+
+interface Cluster {
+  readonly clusterId: string;
+  readonly sector: string;
+}
+
+/**
+ * The association's first cluster. It is created if there is none, so that people who need only one never have to deal
+ * with clusters.
+ */
+export async function firstCluster({ ask, send }: MutationContext, data: JsonObject): Promise<Cluster> {
+  const { cluster, name } = await ask(firstClusterAndName, {});
+  if (cluster) return { clusterId: cluster.id, sector: cluster.sector };
+  // What is known about the member to be entered describes the cluster too. Otherwise the association's name is used.
+  const { sector = name, village: territory = name } = data as { readonly sector?: string; readonly village?: string };
+  // The last argument gives this step an idempotency key of its own.
+  const formed = await send(CreateCluster, { name, sector, territory, stage: 'PRE_CLUSTER' }, 'first cluster');
+  return { clusterId: newClusterId(formed.commandId), sector };
+}
+
+/** Makes the cluster of a command's input optional. */
+export const withOptionalCluster = ({
+  input,
+  ...command
+}: Pick<AnyCommandDefinition, 'type' | 'description' | 'input'>) => ({
+  ...command,
+  input: Type.Object({
+    ...input.properties,
+    clusterId: optional(clusterIdSchema, 'The cluster that it is for. Absent for the association’s first one.'),
+  }),
+});
+
+/** Carries out such a command, with the association's first cluster if none is named. */
+export const withFirstCluster = (command: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
+  allOrNothing(async (work, data) => {
+    // No member is entered here, so nothing is known that could describe a new cluster.
+    const { clusterId } = data['clusterId'] === undefined ? await firstCluster(work, {}) : data;
+    return work.send(command, { ...data, clusterId });
+  });

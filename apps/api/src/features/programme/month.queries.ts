@@ -1,0 +1,66 @@
+// A cluster month by month: its members, plans and trainings, their joint actions, and what they saved by them.
+import { Type, type Static } from '@sinclair/typebox';
+import { actedTogether } from '@jointly/indicators';
+import { instantSchema } from '@jointly/domain';
+import { nullable, quantityValueSchema, described, type Instant } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { monthEndsIn } from '../indicators/indicators.queries';
+import { association } from '../parties/association.queries';
+import { defineQuery } from '../../core/queries/queries';
+import { periodIn } from '../shared-asset/period';
+import { clusterOf, scopeOf, targetResults } from './programme.queries';
+import { membersOverTime, ties } from './tie.queries';
+import { trainedUntil } from './training.queries';
+
+const count = Type.Integer();
+
+export const monthShape = defineDocument('ClusterMonth', 'What a cluster had reached by the end of a month.', {
+  asOf: described(instantSchema, 'The end of the month, or of the period.'),
+  members: described(count, 'Its members.'),
+  plans: described(count, 'The versions of its plan that were adopted.'),
+  trained: described(count, 'The members that came to trainings and visits.'),
+  actions: described(count, 'The joint actions that members were asked to.'),
+  takingPart: described(count, 'The members that met an obligation in one.'),
+  saved: described(quantityValueSchema, 'What members saved or gained by them, in the association’s currency.'),
+  kept: nullable(quantityValueSchema, 'The share of obligations that members met, in percent. Null if there was none.'),
+  linked: described(count, 'The members in the largest group that acted together, directly or through others.'),
+});
+
+interface MonthsArgs {
+  readonly id: string;
+  readonly start: Instant;
+  readonly end: Instant;
+}
+
+const maxDays = 3 * 366;
+
+/** For viewers who may see totals over all members; null for others. */
+export const months = defineQuery({
+  waitsFor: [...new Set([...targetResults.waitsFor, ...ties.waitsFor])],
+  answer: async (viewer, { id, ...asked }: MonthsArgs, models): Promise<Static<typeof monthShape>[] | null> => {
+    if (!viewer.seesTotals) return null;
+    const { from, until } = periodIn(asked, maxDays);
+    const { timeZone, currency } = await association.answer(viewer, {}, models);
+    const ends = [...monthEndsIn(from, until, timeZone)];
+    const { plans } = await clusterOf(viewer.association, id, models);
+    const trainings = await models.directory.trainings(viewer.association, id);
+    const memberCounts = await membersOverTime(viewer.association, id, ends, models);
+    const scope = await scopeOf(viewer, id, models);
+    const figures = await models.indicators.overTime(viewer.association, scope, ends);
+    return ends.map((asOf, month) => {
+      const { members, linked } = memberCounts[month]!;
+      const together = actedTogether(figures[month]!, currency);
+      return {
+        asOf,
+        members,
+        linked,
+        plans: plans.filter(({ adoptedAt }) => adoptedAt <= asOf).length,
+        trained: trainedUntil(trainings, asOf),
+        actions: together.JOINT_ACTIONS.toNumber(),
+        takingPart: together.TAKING_PART.toNumber(),
+        saved: together.SAVED.toFixed(),
+        kept: together.KEPT?.toFixed() ?? null,
+      };
+    });
+  },
+});

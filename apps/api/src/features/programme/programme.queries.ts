@@ -1,0 +1,147 @@
+// The targets of a cluster's plan, with the figures so far.
+import type { Static } from '@sinclair/typebox';
+import { actedTogether, type ActedTogether, type Participation } from '@jointly/indicators';
+import { targetSchema, type ClusterIndicator } from '@jointly/domain';
+import { Decimal, nullable, quantityValueSchema, type AssociationId, type Instant } from '@jointly/kernel';
+import {
+  directory,
+  facts,
+  defineDocument,
+  type ClusterDocument,
+  type Scope,
+  type TrainingDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { notFound } from '../../core/http/fault';
+import { jointActions } from '../joint-actions/joint-action.queries';
+import { defineQuery } from '../../core/queries/queries';
+import type { Viewer } from '../../core/queries/viewer';
+import { trainedUntil } from './training.queries';
+
+export const targetResultShape = defineDocument('TargetResult', 'A target beside the figures so far.', {
+  ...targetSchema.properties,
+  first: nullable(quantityValueSchema, 'The figure when the plan started. Null if there was none.'),
+  reached: nullable(
+    quantityValueSchema,
+    'The latest figure or, in an earlier version of the plan, the one when it was replaced. Null if there is none.',
+  ),
+});
+type TargetResult = Static<typeof targetResultShape>;
+
+interface ClusterArgs {
+  readonly id: string;
+  readonly version?: number | null;
+  readonly start?: Instant | null;
+  readonly end?: Instant | null;
+}
+
+/** A cluster’s targets with their figures, for viewers who may see totals over all members; null for others. */
+export const targetResults = defineQuery({
+  // `facts` holds what `indicators` and `ties` read.
+  waitsFor: [facts.name, directory.name, ...jointActions.waitsFor],
+  answer: async (viewer, { id, version, start, end }: ClusterArgs, models): Promise<TargetResult[] | null> => {
+    if (!viewer.seesTotals) return null;
+    const cluster = await clusterOf(viewer.association, id, models);
+    // The requested version of the plan, or the latest one that was adopted before the end of the period.
+    const planIndex = cluster.plans.findLastIndex((one) =>
+      version ? one.version === version : !end || one.adoptedAt < end,
+    );
+    const plan = cluster.plans[planIndex];
+    if (!plan) return [];
+    const scope = await scopeOf(viewer, id, models);
+    const trainings = await models.directory.trainings(viewer.association, id);
+    const until = end ?? cluster.plans[planIndex + 1]?.adoptedAt;
+    const [figureAtStart, latestFigure] = await Promise.all(
+      [start ?? plan.startsAt, until].map((asOf) =>
+        figuresAt(viewer.association, { ...cluster, trainings }, scope, models, asOf),
+      ),
+    );
+    return plan.targets.map((target) => ({ ...target, first: figureAtStart!(target), reached: latestFigure!(target) }));
+  },
+});
+
+/** Why members declined, for viewers who may see totals over all members; null for others. */
+export const declinesIn = defineQuery({
+  waitsFor: targetResults.waitsFor,
+  answer: async (viewer, { id }: ClusterArgs, models): Promise<Participation['declined'] | null> => {
+    if (!viewer.seesTotals) return null;
+    const scope = await scopeOf(viewer, id, models);
+    const { figure } = await models.indicators.participation(viewer.association, scope);
+    return [...figure.declined].sort((one, other) => other.count - one.count);
+  },
+});
+
+/** The figures that people reported about a cluster, for viewers who may see totals of all members; null for others. */
+export const reportedFigures = defineQuery({
+  waitsFor: [directory.name],
+  answer: async ({ seesTotals, association }, { id }: ClusterArgs, models) =>
+    seesTotals ? (await clusterOf(association, id, models)).figures : null,
+});
+
+/** @throws Fault NOT_FOUND */
+export async function clusterOf(association: AssociationId, id: string, models: ReadModels): Promise<ClusterDocument> {
+  const [cluster] = await models.directory.clustersById(association, [id]);
+  if (!cluster) throw notFound('cluster');
+  return cluster;
+}
+
+/** The joint actions of a cluster. If an association has no other cluster, they are all that it has. */
+export async function scopeOf(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Scope> {
+  const { total } = await models.directory.clusters(viewer.association, { first: 1 });
+  return total === 1 ? {} : { action: await actionsOf(viewer, clusterId, models) };
+}
+
+/** The ids of a cluster’s joint actions, the newest first. */
+export async function actionsOf(viewer: Viewer, clusterId: string, models: ReadModels): Promise<string[]> {
+  const ids: string[] = [];
+  for (let after: string | null = null; ;) {
+    const { nodes, pageInfo } = await jointActions.answer(viewer, { first: 100, after, clusterId }, models);
+    ids.push(...nodes.map(({ id }) => id));
+    if (!pageInfo.hasNextPage) return ids;
+    after = pageInfo.endCursor;
+  }
+}
+
+/** What members did together until `asOf`, or until now. */
+export async function togetherIn(
+  association: AssociationId,
+  scope: Scope,
+  indicators: ReadModels['indicators'],
+  asOf?: Instant,
+): Promise<ActedTogether> {
+  const [participation, savings] = await Promise.all([
+    indicators.participation(association, scope, asOf),
+    indicators.savings(association, scope, asOf),
+  ]);
+  return { participation: participation.figure, savings: savings.figure };
+}
+
+type FigureOf = (target: { readonly indicator?: ClusterIndicator; readonly name: string }) => string | null;
+
+/** The figures of a cluster at a moment, or now if it is left out. */
+async function figuresAt(
+  association: AssociationId,
+  { figures, trainings }: ClusterDocument & { readonly trainings: readonly TrainingDocument[] },
+  scope: Scope,
+  { directory, indicators, ties }: ReadModels,
+  asOf?: Instant,
+): Promise<FigureOf> {
+  const { currency } = (await directory.association(association))!;
+  const isKnown = (at: Instant) => !asOf || at <= asOf;
+  const hires = (await ties.hires(association)).filter(
+    ({ actionId, recordedAt }) => isKnown(recordedAt) && (!scope.action || scope.action.includes(actionId)),
+  );
+  const computed: Readonly<Record<ClusterIndicator, Decimal | null>> = {
+    ...actedTogether(await togetherIn(association, scope, indicators, asOf), currency),
+    TRAINED: new Decimal(trainedUntil(trainings, asOf)),
+    // Members that hired a machine from each other.
+    TRADED: new Decimal(new Set(hires.flatMap(({ parties }) => parties)).size),
+  };
+  const reported = figures
+    .filter(({ countedAt }) => isKnown(countedAt))
+    .sort((one, other) => (one.countedAt < other.countedAt ? -1 : 1));
+  return ({ indicator, name }) =>
+    indicator
+      ? (computed[indicator]?.toFixed() ?? null)
+      : (reported.findLast((one) => one.name === name)?.value ?? null);
+}

@@ -1,0 +1,112 @@
+// Who acted together with whom in a cluster.
+import { randomUUID } from 'node:crypto';
+import { Type, type Static } from '@sinclair/typebox';
+import { enterpriseIdSchema, idSchema, shareSchema } from '@jointly/domain';
+import { described, type AssociationId, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { directory, facts, history, defineDocument, type EnterpriseDocument, type Tie } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { defineQuery } from '../../core/queries/queries';
+import { graphOf, linkedIn, linkedWithoutFirst, partnersOf } from './tie-graph';
+
+const count = Type.Integer();
+
+export const tiesShape = defineDocument('Ties', 'Who acted together with whom in a cluster.', {
+  members: described(count, 'Its members.'),
+  linked: described(count, 'Those in the largest group that acted together, directly or through others.'),
+  density: described(shareSchema, 'The share of all pairs of members that acted together.'),
+  withoutAgent: described(count, 'How many would be linked by joint actions in which no development agent had a part.'),
+  withoutFirst: described(count, 'How many would be linked without the member that took part in most joint actions.'),
+  enterpriseIds: described(
+    Type.Array(enterpriseIdSchema),
+    'The members in the order of `places`. Empty if the viewer is neither coordinator nor treasurer.',
+  ),
+  actions: described(
+    Type.Array(
+      defineDocument('TiedAction', 'A joint action in which members acted together.', {
+        actionId: described(idSchema, 'The joint action.'),
+        places: described(Type.Array(count), 'These members, each by its place among all members, beginning with 0.'),
+      }),
+    ),
+    'The joint actions that link them.',
+  ),
+});
+
+/** For viewers who may see totals over all members; null for others. Only coordinators and treasurers see names. */
+export const ties = defineQuery({
+  waitsFor: [facts.name, directory.name, history.name],
+  answer: async (viewer, { id }: { readonly id: string }, models): Promise<Static<typeof tiesShape> | null> => {
+    if (!viewer.seesTotals) return null;
+    const { association } = viewer;
+    const { entries } = await membersOf(association, id, models);
+    const ids = entries.map((one) => one.id);
+    const enterpriseIds = viewer.seesMembers ? ids : shuffled(ids);
+    const members = new Set<string>(enterpriseIds);
+    const all = await models.ties.all(association);
+    const graph = graphOf(members, all);
+    const pairs = (members.size * (members.size - 1)) / 2;
+    // Each pair is counted for both of its members.
+    const linkedPairs = enterpriseIds.reduce((sum, one) => sum + partnersOf(graph, one).size, 0) / 2;
+    // The nodes of the graph are members and joint actions.
+    const actions = graph.filterNodes((node) => !members.has(node));
+    return {
+      members: members.size,
+      linked: linkedIn(graph, members),
+      density: String(Number((linkedPairs / (pairs || 1)).toFixed(6))),
+      withoutAgent: linkedIn(graphOf(members, await withoutAgents(association, all, models)), members),
+      withoutFirst: linkedWithoutFirst(graph, members),
+      enterpriseIds: viewer.seesMembers ? enterpriseIds : [],
+      actions: actions.map((actionId) => ({
+        actionId,
+        places: graph
+          .neighbors(actionId)
+          .map((one) => enterpriseIds.indexOf(one as EnterpriseId))
+          .sort((one, other) => one - other),
+      })),
+    };
+  },
+});
+
+/** In a random order. Everybody can list the members, so a place in the usual order would reveal a member's name. */
+const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] =>
+  ids
+    .map((id) => ({ id, at: randomUUID() }))
+    .sort((one, other) => (one.at < other.at ? -1 : 1))
+    .map(({ id }) => id);
+
+/** One page with all enterprises, since no association has this many. */
+export const allEnterprises = { first: 100_000 };
+
+const membersOf = (association: AssociationId, clusterId: string, models: ReadModels) =>
+  models.directory.enterprises(association, allEnterprises, { clusterId, membership: 'MEMBER' });
+
+/** The ties in joint actions of which no event was recorded by a development agent, whether present or former. */
+async function withoutAgents(association: AssociationId, ties: readonly Tie[], models: ReadModels): Promise<Tie[]> {
+  const { agentIds } = (await models.directory.association(association))!;
+  const actions = [...new Set(ties.map(({ actionId }) => actionId))];
+  const hadAgent = await Promise.all(
+    actions.map(async (action) => {
+      const found = agentIds.map((agent) => models.history.hasEventAbout(association, [action, agent]));
+      return (await Promise.all(found)).includes(true);
+    }),
+  );
+  return ties.filter(({ actionId }) => !hadAgent[actions.indexOf(actionId)]);
+}
+
+const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
+  memberships.some(({ start, end }) => start <= at && (end === null || at < end));
+
+/** How many enterprises of a cluster were members at each of these moments, and how many of them were linked. */
+export async function membersOverTime(
+  association: AssociationId,
+  clusterId: string,
+  moments: readonly Instant[],
+  models: ReadModels,
+) {
+  const { entries } = await models.directory.enterprises(association, allEnterprises, { clusterId });
+  const all = await models.ties.all(association);
+  return moments.map((at) => {
+    const members = new Set<string>(entries.filter((one) => wasMember(one, at)).map(({ id }) => id));
+    const earlierTies = all.filter(({ recordedAt }) => recordedAt <= at);
+    return { members: members.size, linked: linkedIn(graphOf(members, earlierTies), members) };
+  });
+}

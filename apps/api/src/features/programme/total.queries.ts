@@ -1,0 +1,64 @@
+// An association's totals for a quarter, for people who follow several associations.
+import { Type, type Static } from '@sinclair/typebox';
+import { actedTogether } from '@jointly/indicators';
+import { instantSchema, localTime } from '@jointly/domain';
+import { instant, moneySchema, nullable, roundMoney, described, type Instant } from '@jointly/kernel';
+import { directory, facts, defineDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { association } from '../parties/association.queries';
+import { defineQuery } from '../../core/queries/queries';
+import type { Viewer } from '../../core/queries/viewer';
+import { togetherIn } from './programme.queries';
+import { smallestGroup } from './training.queries';
+
+export const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
+  start: described(instantSchema, 'The start of the quarter.'),
+  end: described(instantSchema, 'Its end, exclusive.'),
+  members: described(Type.Integer(), 'The enterprises that were members for long enough in the quarter.'),
+  takingPart: described(Type.Integer(), 'Of these members, those that met an obligation in the quarter.'),
+  saved: nullable(moneySchema, 'What members saved or gained. Null if fewer than three of them did.'),
+});
+
+/**
+ * Null for a quarter that is not over, or in which fewer than three members took part. Quarters don't overlap, so that
+ * none can be subtracted from another.
+ */
+export const quarterTotals = defineQuery({
+  waitsFor: [facts.name, directory.name],
+  answer: async (viewer, { at }: { readonly at: Instant }, models): Promise<Static<typeof totalsShape> | null> => {
+    const { timeZone, currency } = await association.answer(viewer, {}, models);
+    const local = localTime(at, timeZone);
+    const first = local.with({ month: local.month - ((local.month - 1) % 3), day: 1 }).startOfDay();
+    const [start, end] = [first, first.add({ months: 3 })].map((one) => instant(one.epochMilliseconds)) as [
+      Instant,
+      Instant,
+    ];
+    if (!(viewer.holds('PROGRAMME') || viewer.seesTotals) || end > models.clock.now()) return null;
+    const rate = await models.indicators.participationRate(viewer.association, { from: start, until: end });
+    const { k: takingPart, n: members } = rate.figure;
+    if (takingPart < smallestGroup) return null;
+    // What members had saved by the start and by the end of the quarter. `{}` stands for the whole association.
+    const [savedByStart, savedByEnd] = await Promise.all(
+      [start, end].map(async (moment) => {
+        const together = await togetherIn(viewer.association, {}, models.indicators, moment);
+        return actedTogether(together, currency).SAVED;
+      }),
+    );
+    const hasEnoughSavers = (await saversIn(viewer, start, end, models)) >= smallestGroup;
+    return {
+      start,
+      end,
+      members,
+      takingPart,
+      saved: hasEnoughSavers ? roundMoney(savedByEnd!.minus(savedByStart!), currency) : null,
+    };
+  },
+});
+
+/** How many members’ savings were recorded in a period. */
+async function saversIn({ association }: Viewer, start: Instant, end: Instant, models: ReadModels): Promise<number> {
+  const savers = new Set<string>();
+  for await (const page of models.indicators.facts(association, { start }, end))
+    for (const one of page) if (one.fact === 'saving') savers.add(one.enterprise);
+  return savers.size;
+}

@@ -1,0 +1,109 @@
+import { Args, Context, Mutation, Resolver } from '@nestjs/graphql';
+import { Type, type Static } from '@sinclair/typebox';
+import { MalformedCommand } from '@jointly/event-store';
+import { ConfirmFirstContacts, ConfirmMandate, ConfirmRole, idSchema, refusal, reasonSchema } from '@jointly/domain';
+import { named, optional, described, enumSchema } from '@jointly/kernel';
+import { seesContacts } from '../parties/association.queries';
+import { identityOf, login } from '../parties/people';
+import { carryOutEach } from '../../core/commands/each';
+import { Mutations, type Answer, type MutationHandler } from '../../core/commands/mutations';
+import type { RequestContext } from '../../core/graphql/context';
+import { Costs } from '../../core/graphql/cost';
+import { inputType } from '../../core/graphql/input';
+import { envelope } from '../../core/graphql/mutation.graphql';
+import { payloadType } from '../../core/graphql/payload';
+import { proposalsById, fieldsAcceptedBy } from './proposal.queries';
+
+const decision = named(
+  'Decision',
+  'A decision on a proposal.',
+  Type.Object({
+    proposalId: described(idSchema, 'The proposal.'),
+    verdict: described(
+      enumSchema('Verdict', 'The verdict on a proposal.', {
+        FOR: 'Approve it.',
+        AGAINST: 'Reject it.',
+      }),
+      'The verdict.',
+    ),
+    reason: optional(reasonSchema, 'The reason. Required to reject a proposal.'),
+    login: optional(
+      login,
+      'For a role or a mandate: the holder’s login, as they gave it to you in person. This prevents somebody else from signing in in their place.',
+    ),
+  }),
+);
+
+const description =
+  'Approves or rejects proposals of other people, such as an award, a payment, a booking, a baseline, an invoice, a distribution, a role or a signed paper. Each decision is independent. Decisions that `userErrors` does not name were carried out.';
+
+const input = Type.Object(
+  {
+    ...envelope.properties,
+    decisions: described(
+      Type.Array(decision, { minItems: 1, maxItems: 50 }),
+      'The decisions, one for each proposal, 50 at most.',
+    ),
+  },
+  { description },
+);
+type Decisions = Static<typeof input>;
+
+/**
+ * Decides on one proposal. It sends the command that approves or rejects this kind of proposal, and the rules of that
+ * command apply.
+ */
+const decideOnOne: MutationHandler = async (work, data) => {
+  const { proposalId, verdict, reason, login } = data as Static<typeof decision>;
+  const [proposal] = await work.ask(proposalsById, [proposalId]);
+  if (!proposal) throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'proposal', field: 'proposalId' })]);
+  const type = verdict === 'FOR' ? proposal.approve : proposal.reject;
+  if (!type) throw new MalformedCommand([refusal('NOT_TURNED_DOWN')]);
+  // Only rejections record a reason.
+  const why = verdict === 'AGAINST' && reason !== undefined && { reason };
+  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: identityOf(work, login), ...why });
+  // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
+  const { personId } = proposal;
+  const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);
+  if (confirmsPerson && (await work.ask(seesContacts, {}))) {
+    // Whoever confirms their own successor loses the role, and could not confirm the contacts after that. So the
+    // confirmation is only tried at first, and recorded last.
+    await work.rehearsed().send({ type }, input);
+    await work.send(ConfirmFirstContacts, { personId });
+  }
+  return work.send({ type }, input);
+};
+
+/**
+ * Decisions of one group are carried out in their order. Each account item, such as a payment, is a group of its own.
+ * Other decisions may need an earlier one: a sign-in code can only be approved after the role of its owner.
+ */
+const groupOf = ({ proposalId }: Static<typeof decision>): string =>
+  proposalId.startsWith('item_') ? proposalId : 'others';
+
+const DecideInput = inputType(class {}, 'DecideInput', input);
+const DecidePayload = payloadType({ name: 'Decide' });
+
+@Resolver()
+export class Decide {
+  constructor(private readonly mutations: Mutations) {}
+
+  @Mutation(() => DecidePayload, { description })
+  @Costs(2_000)
+  async decide(
+    @Args('input', { type: () => DecideInput }) { idempotencyKey, decisions }: Decisions,
+    @Context() context: RequestContext,
+  ): Promise<Answer> {
+    const list = {
+      field: 'decisions',
+      items: decisions,
+      idempotencyKey,
+      nameOf: ({ proposalId }: Static<typeof decision>) => proposalId,
+      groupOf,
+    };
+    const { answer } = await carryOutEach(list, ({ ...data }, itemEnvelope, inputPath) =>
+      this.mutations.run(context, itemEnvelope, data, decideOnOne, { within: inputPath }),
+    );
+    return { ...answer, decidedOn: decisions.map(({ proposalId }) => proposalId) };
+  }
+}

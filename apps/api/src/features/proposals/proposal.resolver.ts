@@ -1,0 +1,77 @@
+// The API’s queries on proposals that wait for a second person.
+import { Context, Parent, ResolveField, Resolver } from '@nestjs/graphql';
+import { CorrectUse } from '@jointly/domain';
+import { personShape, proposalShape, type ProposalDocument } from '@jointly/read-models';
+import type { Answer } from '../../core/commands/mutations';
+import type { RequestContext } from '../../core/graphql/context';
+import { Costs } from '../../core/graphql/cost';
+import { MutationPayload } from '../../core/graphql/mutation.graphql';
+import { objectType } from '../../core/graphql/output';
+import { Association } from '../parties/association.resolver';
+import { fieldOf, queryField } from '../../core/queries/fields';
+import { Queries } from '../../core/queries/queries';
+import { entitiesByIds } from '../../core/queries/entities';
+import { correctedUse, correctedUseShape } from '../shared-asset/corrected-use';
+import { Decide } from './decide';
+import { proposalsOf, proposedPaymentAccount, waitingForViewer } from './proposal.queries';
+import { whoMayDecide } from './who-may-decide';
+
+const Proposal = objectType(proposalShape);
+const CorrectedUse = objectType(correctedUseShape);
+
+@Resolver(() => MutationPayload)
+class ProposalsInPayload {
+  constructor(private readonly queries: Queries) {}
+
+  @ResolveField(() => [Proposal], {
+    description:
+      'The proposals that now wait for another person because of this mutation. For `decide`, the proposals that it decided on.',
+  })
+  async proposals(@Parent() { commands, decidedOn }: Answer, @Context() context: RequestContext): Promise<object[]> {
+    if (decidedOn?.length === 0) return [];
+    if (decidedOn)
+      return (await this.queries.ask(context, entitiesByIds.Proposal, decidedOn)).filter((one) => one !== null);
+    return commands?.length ? this.queries.ask(context, proposalsOf, commands) : [];
+  }
+}
+
+@Resolver(() => Proposal)
+class CorrectedUseInProposal {
+  constructor(private readonly queries: Queries) {}
+
+  @ResolveField(() => CorrectedUse, {
+    nullable: true,
+    description: 'For a correction of the times of a use: the use as it is recorded now. Null once it is decided.',
+  })
+  @Costs(20)
+  async correctedUse(
+    @Parent() { data, terms }: ProposalDocument,
+    @Context() context: RequestContext,
+  ): Promise<object | null> {
+    const isCorrection = terms.some(({ field, value }) => field === 'command' && value === CorrectUse.type);
+    return isCorrection ? this.queries.ask(context, correctedUse, data as never) : null;
+  }
+}
+
+export const proposalResolvers = [
+  Decide,
+  ProposalsInPayload,
+  CorrectedUseInProposal,
+  queryField('proposals', waitingForViewer, {
+    type: [Proposal],
+    cost: 500,
+    description:
+      'The proposals that wait for the viewer’s decision, the oldest first, 200 at most. Use `decide` to decide on them.',
+  }),
+  fieldOf(Association, 'proposedPaymentAccount', proposedPaymentAccount, {
+    type: Proposal,
+    nullable: true,
+    description: 'An account for members’ payments that waits for a second person. Only for people with a role.',
+  }),
+  fieldOf(Proposal, 'waitsFor', whoMayDecide, {
+    type: [objectType(personShape)],
+    cost: 100,
+    description:
+      'The people who can decide on it now. Empty once it is decided. Members’ delegates are listed only if no officer can decide. Of them, only coordinators and treasurers see others than themselves, 100 at most.',
+  }),
+];

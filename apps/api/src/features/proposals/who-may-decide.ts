@@ -1,0 +1,49 @@
+import { bookOfCommand, ConfirmRole } from '@jointly/domain';
+import type { PersonId } from '@jointly/kernel';
+import { sharedAssets, type PersonDocument, type ProposalDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { mandates, peopleShownTo } from '../parties/association.queries';
+import { filterAsync } from '../../core/queries/filter-async';
+import { defineQuery } from '../../core/queries/queries';
+import { Viewer } from '../../core/queries/viewer';
+import { mayDecide, waitsFor, withInvolvementOf } from './proposal.queries';
+
+/** The most delegates of members who are checked and shown. A large association has thousands. */
+const maxDelegates = 100;
+
+/** Everybody who can decide on it now; nobody if it is decided. */
+export const whoMayDecide = defineQuery({
+  waitsFor: [...waitsFor, sharedAssets.name],
+  answer: async (viewer, { id }: { readonly id: string }, models): Promise<PersonDocument[]> => {
+    const { association } = viewer;
+    const [proposal] = await models.proposals.byIds(association, [id]);
+    if (proposal?.status !== 'OPEN') return [];
+    const asset = proposal.assetId && (await models.sharedAssets.asset(association, proposal.assetId));
+    const { officers } = await viewer.withRightsIn(bookOfCommand(proposal.data));
+    const whoCan = (people: readonly PersonId[]): Promise<PersonId[]> =>
+      filterAsync([...new Set(people)], async (person) => {
+        const decider = await Viewer.of(association, person, models.load, models.clock);
+        return mayDecide(decider, await withInvolvementOf(decider, proposal, models), models);
+      });
+    const deciding = await whoCan([...officers, ...(asset ? asset.custodianIds : [])]);
+    // Delegates are asked only if no officer can decide.
+    if (deciding.length === 0) deciding.push(...(await whoCan(await delegatesFor(proposal, viewer, models))));
+    return peopleShownTo(viewer, deciding, models);
+  },
+});
+
+/**
+ * Delegates who may be able to decide: those of any member on a role, and those of the enterprise on what is about it.
+ * Only people who may see an enterprise's mandates learn who its delegates are. Others find at most themselves.
+ */
+async function delegatesFor(
+  { approve, enterpriseId }: ProposalDocument,
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<PersonId[]> {
+  const { association, person, seesMembers } = viewer;
+  const ofEnterprise = enterpriseId === undefined ? [] : await mandates.answer(viewer, { id: enterpriseId }, models);
+  const ofMembers = approve === ConfirmRole.type && seesMembers ? await models.directory.mandatesIn(association) : [];
+  const current = [...ofEnterprise, ...ofMembers].filter(({ endedAt }) => endedAt === null);
+  return [...new Set([person, ...current.map(({ personId }) => personId)])].slice(0, maxDelegates);
+}

@@ -1,0 +1,46 @@
+import { Controller, Get, Param, Query, Req, Res } from '@nestjs/common';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { asRequest, openConsole, sendPage } from '../console/pages';
+import { WorkBudget } from '../../core/graphql/work-budget';
+import { Fault } from '../../core/http/fault';
+import { faultHeaders, faultOf, sendFault } from '../../core/http/respond';
+import { checkPath, MarkChecks } from './checks';
+
+/** Allows each address to check a few hundred licences per minute. */
+const cost = 1_000;
+
+/** Lets anybody check a licence: as a page for browsers, and as JSON for programs. */
+@Controller()
+export class MarkCheckController {
+  constructor(
+    private readonly checks: MarkChecks,
+    private readonly budget: WorkBudget,
+  ) {}
+
+  /** The code is printed on products. `at` is an earlier time for which the licence is checked; absent for now. */
+  @Get(`${checkPath}/:code`)
+  async read(
+    @Param('code') code: string,
+    @Query('at') at: unknown,
+    @Req() request: FastifyRequest,
+    @Res() reply: FastifyReply,
+  ): Promise<void> {
+    const found = await this.find(code, at, request).catch((error: unknown) => faultOf(error, request));
+    const isFault = found instanceof Fault;
+    const caching = isFault ? 'no-store' : 'public, max-age=300';
+    void reply.headers({ vary: 'accept, accept-language', 'cache-control': caching });
+    if (request.headers.accept?.includes('text/html')) {
+      if (isFault) faultHeaders(found, reply);
+      const page = openConsole().markPage(asRequest(request, `${request.protocol}://${request.host}`), found);
+      page.headers.set('cache-control', caching);
+      await sendPage(reply, page);
+    } else if (isFault) sendFault(request, reply, found);
+    else void reply.send(found);
+  }
+
+  private async find(code: string, at: unknown, { ip }: FastifyRequest) {
+    // Nobody signs in here, so the work is charged to the caller's address.
+    this.budget.spend({ issuer: 'address', subject: ip }, cost);
+    return await this.checks.read(code, at);
+  }
+}

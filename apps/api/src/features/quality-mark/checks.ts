@@ -1,0 +1,45 @@
+import { licenceAt } from '@jointly/domain';
+import { instant, type Instant } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { Fault } from '../../core/http/fault';
+
+export const checkPath = '/marks';
+
+/** The public information about a licence, by the code that is printed on products. */
+export class MarkChecks {
+  constructor(private readonly models: ReadModels) {}
+
+  /** The licence as it is now, or as it was `at` some day. @throws Fault */
+  async read(code: string, at?: unknown) {
+    const { models } = this;
+    const now = models.clock.now();
+    const time = at === undefined ? now : pastTime(at, now);
+    const holder = await models.qualityMarks.holderByCode(code.replaceAll(/[\s-]/g, '').toUpperCase());
+    const licence = holder && licenceAt(holder.licences, time);
+    if (!licence)
+      throw new Fault(
+        'NOT_FOUND',
+        'There is no licence with this code, or there was none at that time. Check both.',
+        404,
+      );
+    const { association, markId, enterpriseId } = holder;
+    const { name: givenBy } = (await models.directory.association(association))!;
+    const [mark] = await models.qualityMarks.marksById(association, [markId]);
+    const [enterprise] = await models.directory.enterprisesById(association, [enterpriseId]);
+    const { standing, products, decidedAt, endsAt, criteriaVersion } = licence;
+    const { requirements } = mark!.criteria[criteriaVersion - 1]!;
+    const name = enterprise ? models.name(enterprise.name) : null;
+    return { mark: mark!.title, givenBy, requirements, holder: name, standing, products, decidedAt, endsAt, at: time };
+  }
+}
+
+/** @throws Fault */
+function pastTime(at: unknown, now: Instant): Instant {
+  try {
+    const time = instant(String(at));
+    if (time <= now) return time;
+  } catch {
+    // An unreadable time gets the same answer as a future one.
+  }
+  throw new Fault('BAD_REQUEST', '`at` has to be a date or time in the past, such as 2026-03-01.', 400);
+}

@@ -1,0 +1,24 @@
+import {
+  AnswerMarkNotice,
+  ApplyForMark,
+  ChangeMarkCriteria,
+  newMarkId,
+  RecordMarkAudit,
+  SetUpQualityMark,
+} from '@jointly/domain';
+import { mutation } from '../../core/commands/mutation';
+import { changedEntity } from '../../core/queries/entities';
+
+const returns = [changedEntity('QualityMark')];
+
+/**
+ * An audit proposes to give, suspend, restore or revoke a licence. Another person decides on this by the mutation
+ * `decide`, as on all proposals.
+ */
+export const markMutations = [
+  mutation(SetUpQualityMark, { returns, creates: ['markId', newMarkId] }),
+  mutation(ChangeMarkCriteria, { returns }),
+  mutation(ApplyForMark, { returns }),
+  mutation(RecordMarkAudit, { returns }),
+  mutation(AnswerMarkNotice, { returns }),
+];

@@ -1,0 +1,143 @@
+import {
+  BillBooking,
+  CancelMaintenance,
+  CancelRun,
+  ChangeAccessRules,
+  ChangeBooking,
+  CommissionAsset,
+  CompleteMaintenance,
+  CompleteRun,
+  ConfirmBooking,
+  CorrectMeterReading,
+  CorrectRunCost,
+  CorrectUse,
+  DeclareHireBaseline,
+  EndDowntime,
+  ExcuseBooking,
+  IssueShare,
+  JoinRun,
+  LeaveRun,
+  NameCustodians,
+  newBookingId,
+  newCostId,
+  newDamageId,
+  newBaselineId,
+  newMaintenanceId,
+  newReadingId,
+  newRunId,
+  newSeriesId,
+  newTariffId,
+  nextFreeSlots,
+  RecordAcquisition,
+  RecordAssetCost,
+  RecordHandOver,
+  RecordMeterReading,
+  RecordReturn,
+  RegisterAsset,
+  ReleaseBooking,
+  ReportDamage,
+  ReportDowntime,
+  RequestBooking,
+  RequestRecurringBooking,
+  RetireAsset,
+  ScheduleMaintenance,
+  ScheduleRun,
+  SetMaintenancePlan,
+  SetTariff,
+  TransferShare,
+  VoidAssetCost,
+  type SharedAssetState,
+  slotSchema,
+  type Slot,
+} from '@jointly/domain';
+import type { CommandId } from '@jointly/kernel';
+import { bookingShape } from '@jointly/read-models';
+import { idOfStream, mutation } from '../../core/commands/mutation';
+import { objectType } from '../../core/graphql/output';
+import type { PayloadField } from '../../core/graphql/payload';
+import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
+import { changedEntity } from '../../core/queries/entities';
+import { displacedBookings } from './booking.queries';
+
+const asset = changedEntity('SharedAsset');
+
+/** The booking that the mutation created or that its input names. */
+const booking = changedEntity('Booking', ({ created, data }) => created ?? (data.bookingId as string | undefined));
+
+const displaced: PayloadField = {
+  field: 'displaced',
+  type: () => objectType(bookingShape),
+  many: 'The bookings that this mutation displaced, each with free slots, as far as the viewer may see them.',
+  read: ({ id, command }, ask) => ask(displacedBookings, { id, command }),
+};
+
+/** Read from the same state by which the time was refused, since a read model may be older. */
+const slots: PayloadField = {
+  field: 'nextFreeSlots',
+  type: () => objectType(slotSchema),
+  many: 'If the slot is taken: the next three free slots of the same length. Empty otherwise.',
+  read: ({ refusal, state, data }) => {
+    const { start, end } = data as Slot;
+    return refusal?.code.startsWith('SLOT_') ? nextFreeSlots(state as SharedAssetState, start, end) : [];
+  },
+};
+
+const returns = [asset];
+const bookingOptions = { returns: [asset, booking] };
+const requestOptions = {
+  returns: [asset, booking, slots],
+  // `creates` also passes the stream. `newBookingId` must not get it: its second parameter is the number in a series.
+  creates: ['bookingId', (command: CommandId) => newBookingId(command)],
+} as const;
+
+/** All mutations of a shared asset, from the first proposal to its retirement. */
+export const assetMutations = [
+  // If the input names no cluster, the asset is for the association's first one.
+  mutation(withOptionalCluster(RegisterAsset), {
+    returns,
+    creates: ['assetId', idOfStream],
+    handle: withFirstCluster(RegisterAsset),
+  }),
+  mutation(ChangeAccessRules, { returns }),
+  mutation(NameCustodians, { returns }),
+  mutation(RecordAcquisition, { returns }),
+  mutation(CommissionAsset, { returns }),
+  mutation(RetireAsset, { returns }),
+  mutation(SetTariff, { returns, creates: ['tariffId', newTariffId] }),
+  mutation(DeclareHireBaseline, { returns, creates: ['baselineId', newBaselineId] }),
+
+  mutation(IssueShare, { returns }),
+  mutation(TransferShare, { returns }),
+  mutation(RecordAssetCost, { returns, creates: ['costId', newCostId] }),
+  mutation(VoidAssetCost, { returns }),
+
+  mutation(RequestBooking, requestOptions),
+  mutation(ConfirmBooking, bookingOptions),
+  mutation(ReleaseBooking, bookingOptions),
+  // A new booking replaces the one that is changed.
+  mutation(ChangeBooking, { ...bookingOptions, creates: requestOptions.creates }),
+  mutation(RequestRecurringBooking, { returns, creates: ['seriesId', newSeriesId] }),
+
+  mutation(RecordHandOver, bookingOptions),
+  mutation(RecordReturn, bookingOptions),
+  mutation(CorrectUse, bookingOptions),
+  mutation(ExcuseBooking, bookingOptions),
+  mutation(BillBooking, bookingOptions),
+  mutation(RecordMeterReading, { returns, creates: ['readingId', newReadingId] }),
+  mutation(CorrectMeterReading, { returns }),
+  mutation(ReportDamage, { returns, creates: ['damageId', newDamageId] }),
+
+  mutation(ReportDowntime, { returns: [asset, displaced] }),
+  mutation(EndDowntime, { returns }),
+  mutation(SetMaintenancePlan, { returns }),
+  mutation(ScheduleMaintenance, { returns: [asset, displaced], creates: ['maintenanceId', newMaintenanceId] }),
+  mutation(CancelMaintenance, { returns }),
+  mutation(CompleteMaintenance, { returns }),
+
+  mutation(ScheduleRun, { returns, creates: ['runId', newRunId] }),
+  mutation(JoinRun, { returns }),
+  mutation(LeaveRun, { returns }),
+  mutation(CancelRun, { returns }),
+  mutation(CompleteRun, { returns }),
+  mutation(CorrectRunCost, { returns }),
+];

@@ -1,0 +1,156 @@
+import {
+  assetFileShape,
+  assetShape,
+  directory,
+  facts,
+  runShape,
+  sharedAssets,
+  type AssetDocument,
+  type AssetDetails,
+  type AssetStatement,
+  type CostDocument,
+  type DowntimeDocument,
+  type MaintenanceDocument,
+  type ReadingDocument,
+  type RunDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { filterAsync } from '../../core/queries/filter-async';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import { notFound } from '../../core/http/fault';
+import type { PageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { defineQuery } from '../../core/queries/queries';
+import { visiblePart } from '../../core/queries/visibility';
+import type { Viewer } from '../../core/queries/viewer';
+import type { SharedAssetsArgs, SpanArgs } from './asset.arguments';
+import { periodIn, wholeMonths } from './period';
+import { managesAsset, visibilityOf, type AssetVisibility } from './visibility';
+
+export interface OfAsset {
+  readonly id: string;
+}
+
+/** Queries wait until this read model includes what the client wrote before. */
+const waitsFor = [sharedAssets.name];
+/** A part of an asset is visible to people who act for its enterprise, so mandates must be up to date too. */
+const readsMandates = [sharedAssets.name, directory.name];
+
+/**
+ * Assets as the viewer may see them. Only people who manage an asset or keep the accounts see its meter readings, since
+ * these would reveal how much somebody used.
+ */
+const shownAssets = (viewer: Viewer, assets: readonly AssetDocument[]): Promise<AssetDocument[]> =>
+  Promise.all(assets.map(async (asset) => visiblePart({ all: await managesAsset(viewer, asset) }, assetShape, asset)));
+
+/** Returns the assets with these ids, without those that do not exist. */
+export const assetsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  shownAssets(viewer, await models.sharedAssets.assetsById(viewer.association, ids));
+
+/** Returns the newest first. */
+export const sharedAssetList = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: SharedAssetsArgs, models): Promise<Connection<AssetDocument>> => {
+    const { clusterId, kind, phases } = args;
+    const only = { ...(clusterId && { clusterId }), ...(kind && { kind }), ...(phases?.length && { phases }) };
+    const page = await models.sharedAssets.assets(viewer.association, pageRequest(args), only);
+    return connectionOf({ ...page, entries: await shownAssets(viewer, page.entries) });
+  },
+});
+
+/**
+ * What is on file about an asset beyond its `AssetDocument`: tariffs, prices to compare with, shareholders and damage.
+ * @throws Fault NOT_FOUND
+ */
+export const assetFile = defineQuery({
+  waitsFor: readsMandates,
+  answer: async (viewer, { id }: OfAsset, models): Promise<AssetDetails> => {
+    const [visibility, file] = await Promise.all([
+      assetVisibility(viewer, id, models),
+      models.sharedAssets.file(viewer.association, id),
+    ]);
+    return visiblePart(visibility, assetFileShape, file!);
+  },
+});
+
+/** The longest period of a statement, a little more than a year. */
+const maxDays = 400;
+
+/** Null for viewers who may not see totals over all members. @throws Fault BAD_USER_INPUT for the period */
+export const assetStatement = defineQuery({
+  waitsFor: [...readsMandates, facts.name],
+  answer: async (viewer, { id, ...asked }: OfAsset & SpanArgs, models): Promise<AssetStatement | null> => {
+    const requestedPeriod = periodIn(asked, maxDays);
+    const { all, totals } = await assetVisibility(viewer, id, models);
+    if (!totals) return null;
+    const { timeZone } = await knownAsset(viewer, id, models);
+    // Totals of short periods could reveal a single use, so only people who may see each use can ask for them.
+    const period = all ? requestedPeriod : wholeMonths(requestedPeriod, timeZone, models.clock.now());
+    const timeOfLastEvent = await models.indicators.time(viewer.association);
+    return (await models.sharedAssets.statement(viewer.association, id, period, timeOfLastEvent)) ?? null;
+  },
+});
+
+/** Returns the latest first; null for viewers who neither manage the asset nor keep the accounts. */
+export const meterReadings = defineQuery({
+  waitsFor: readsMandates,
+  answer: async (viewer, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<ReadingDocument> | null> => {
+    const { all } = await assetVisibility(viewer, id, models);
+    return all ? connectionOf(await models.sharedAssets.readings(viewer.association, id, pageRequest(args))) : null;
+  },
+});
+
+/** The readings with these ids that the viewer may see. */
+export async function readingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
+  const found = await models.sharedAssets.readingsById(viewer.association, ids);
+  return filterAsync(found, async ({ assetId }) => (await assetVisibility(viewer, assetId, models)).all);
+}
+
+/** For viewers who may see totals over all members; null for others. */
+export const assetCosts = defineQuery({
+  waitsFor: readsMandates,
+  answer: async (viewer, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<CostDocument> | null> => {
+    const { totals } = await assetVisibility(viewer, id, models);
+    return totals ? connectionOf(await models.sharedAssets.costs(viewer.association, id, pageRequest(args))) : null;
+  },
+});
+
+/** Returns the latest planned first. */
+export const assetRuns = defineQuery({
+  waitsFor: readsMandates,
+  answer: async (viewer, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<RunDocument>> => {
+    const visibility = await assetVisibility(viewer, id, models);
+    const page = await models.sharedAssets.blocks(viewer.association, id, 'RUN', pageRequest(args));
+    return connectionOf(page, (run) => visiblePart(visibility, runShape, run));
+  },
+});
+
+/** Returns the latest first. */
+export const assetDowntimes = defineQuery({
+  waitsFor,
+  answer: async ({ association }, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<DowntimeDocument>> =>
+    connectionOf(await models.sharedAssets.blocks(association, id, 'DOWNTIME', pageRequest(args))),
+});
+
+/** Returns the latest planned first. */
+export const assetMaintenance = defineQuery({
+  waitsFor,
+  answer: async (
+    { association },
+    { id, ...args }: OfAsset & PageArgs,
+    models,
+  ): Promise<Connection<MaintenanceDocument>> =>
+    connectionOf(await models.sharedAssets.blocks(association, id, 'MAINTENANCE', pageRequest(args))),
+});
+
+/** The asset, read once in a request. @throws Fault NOT_FOUND */
+export async function knownAsset(viewer: Viewer, id: string, models: ReadModels): Promise<AssetDocument> {
+  const { association } = viewer;
+  const asset = await viewer.once(knownAsset, id, () => models.sharedAssets.asset(association, id));
+  if (!asset) throw notFound('shared asset');
+  return asset;
+}
+
+/** What the viewer may see of others in the asset. @throws Fault NOT_FOUND */
+export const assetVisibility = (viewer: Viewer, id: string, models: ReadModels): Promise<AssetVisibility> =>
+  viewer.once(assetVisibility, id, async () => visibilityOf(viewer, await knownAsset(viewer, id, models), models));

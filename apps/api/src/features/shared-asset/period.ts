@@ -1,0 +1,38 @@
+// Checks the periods that queries ask for.
+import type { Period } from '@jointly/indicators';
+import { localTime, type Slot } from '@jointly/domain';
+import { days, type Instant } from '@jointly/kernel';
+import { Fault } from '../../core/http/fault';
+
+/** The period from `start` until before `end`, with a maximum number of days. @throws Fault BAD_USER_INPUT */
+export function periodIn({ start: from, end: until }: Slot, maxDays: number): Period {
+  if (from >= until) throw new Fault('BAD_USER_INPUT', 'end must be after start.', 200, { field: 'end' });
+  if (Date.parse(until) - Date.parse(from) > days(maxDays))
+    throw new Fault(
+      'BAD_USER_INPUT',
+      `start and end may be ${maxDays} days apart at most. Ask for less at once.`,
+      200,
+      { field: 'end' },
+    );
+  return { from, until };
+}
+
+/**
+ * Accepts only whole months that are over. This is for viewers who may see totals, but not what each member did. They
+ * could find out a single use by comparing two periods of any length. @throws Fault BAD_USER_INPUT
+ */
+export function wholeMonths(period: Period, timeZone: string, now: Instant): Period {
+  const { from, until } = period;
+  if (until <= now && [from, until].every((at) => isMonthsBegin(at, timeZone))) return period;
+  throw new Fault(
+    'BAD_USER_INPUT',
+    `You may ask for whole months that are over, by the clock of ${timeZone}: start and end are the first moments of months.`,
+    200,
+    { field: 'start' },
+  );
+}
+
+function isMonthsBegin(at: Instant, timeZone: string): boolean {
+  const local = localTime(at, timeZone);
+  return local.day === 1 && local.equals(local.startOfDay());
+}

@@ -1,0 +1,108 @@
+import { Type } from '@sinclair/typebox';
+import { sumOf, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { visibleParts, seesTotalOf, visiblePart } from '../../core/queries/visibility';
+import type { Viewer } from '../../core/queries/viewer';
+import { visibilityOf } from './visibility';
+
+const own = 'enterprise_own' as EnterpriseId;
+const other = 'enterprise_other' as EnterpriseId;
+const custodian = 'person_custodian' as PersonId;
+
+interface Looks {
+  readonly person?: PersonId;
+  readonly seesMembers?: boolean;
+  readonly seesTotals?: boolean;
+  /** Whether they have a seat on the board of the consortium that the asset belongs to. */
+  readonly isOnBoard?: boolean;
+  readonly disclosure?: 'OPEN' | 'BANDED';
+  readonly shares?: number;
+  readonly owner?: object;
+}
+
+/** What somebody sees of an asset who acts for one of the enterprises that use it. */
+const visibility = ({
+  person = 'person_member' as PersonId,
+  shares = 0,
+  owner = { kind: 'ASSOCIATION' },
+  disclosure = 'BANDED',
+  isOnBoard = false,
+  ...looks
+}: Looks) =>
+  visibilityOf(
+    {
+      person,
+      ownEnterprises: () => Promise.resolve([own]),
+      withRightsIn: () => Promise.resolve({ seesMembers: false, seesTotals: isOnBoard, ...looks }),
+      within: () => Promise.resolve({ seesTotals: false, ...looks }),
+    } as unknown as Viewer,
+    {
+      id: 'asset',
+      custodianIds: [custodian],
+      disclosure,
+      owner: owner as never,
+      shareCapital: { shares: 10, capPercent: 100, issued: 10 },
+    },
+    {
+      directory: {} as never,
+      sharedAssets: {
+        file: () => Promise.resolve({ shares: shares > 0 ? [{ enterpriseId: own, shares }] : [] }),
+      } as never,
+    },
+  );
+
+describe('what is seen of others on a shared asset', () => {
+  it.each<[string, Looks, { all: boolean; names: boolean; totals: boolean }]>([
+    ['a member sees that time is taken', {}, { all: false, names: false, totals: false }],
+    ['a member under open disclosure sees by whom', { disclosure: 'OPEN' }, { all: false, names: true, totals: true }],
+    ['who holds a role sees totals', { seesTotals: true }, { all: false, names: false, totals: true }],
+    [
+      'who is on the board of its consortium sees totals',
+      { isOnBoard: true },
+      { all: false, names: false, totals: true },
+    ],
+    ['who owns a share of it sees totals', { shares: 2 }, { all: false, names: false, totals: true }],
+    [
+      'who owns it sees totals',
+      { owner: { kind: 'ENTERPRISE', enterpriseId: own } },
+      { all: false, names: false, totals: true },
+    ],
+    [
+      'who owns another than this one does not',
+      { owner: { kind: 'ENTERPRISE', enterpriseId: other } },
+      { all: false, names: false, totals: false },
+    ],
+    ['a custodian sees all', { person: custodian }, { all: true, names: true, totals: true }],
+    ['who steers or keeps the books sees all', { seesMembers: true }, { all: true, names: true, totals: true }],
+  ])('%s', async (_, looks, expected) => {
+    expect(await visibility(looks)).toEqual({ ...expected, own: [own] });
+  });
+
+  it('is everybody’s parts for some, and their own for others', async () => {
+    const parts = [{ enterpriseId: own }, { enterpriseId: other }];
+    expect(visibleParts(parts, await visibility({}))).toEqual([{ enterpriseId: own }]);
+    expect(visibleParts(parts, await visibility({ disclosure: 'OPEN' }))).toEqual([{ enterpriseId: own }]);
+    expect(visibleParts(parts, await visibility({ person: custodian }))).toEqual(parts);
+  });
+
+  it('is a total where it tells no other’s part: of three, two of them not one’s own', async () => {
+    const parts = (...enterprises: string[]) => enterprises.map((id) => ({ enterpriseId: id as EnterpriseId }));
+    const told = async (looks: Looks, ...enterprises: string[]) =>
+      seesTotalOf(parts(...enterprises), await visibility(looks));
+    expect(await told({}, own, other)).toBe(false);
+    expect(await told({}, other, 'enterprise_third')).toBe(false);
+    expect(await told({}, own, other, 'enterprise_third')).toBe(true);
+    expect(await told({}, own, own, other)).toBe(false);
+    expect(await told({ disclosure: 'OPEN' }, own, other)).toBe(true);
+  });
+
+  it('is no total while its parts can change: one before and one after would tell by how much', () => {
+    const fields = {
+      joined: sumOf({ parts: 'parts', once: 'enough' }, Type.Integer(), 'All.'),
+      enough: Type.Boolean(),
+    };
+    const parts = [own, other, 'enterprise_third'].map((enterpriseId) => ({ enterpriseId }));
+    const shown = (enough: boolean | null) =>
+      visiblePart({ own: [own] }, Type.Object(fields), { joined: 3, enough, parts });
+    expect([null, true].map((enough) => shown(enough).joined)).toEqual([null, 3]);
+  });
+});

@@ -1,0 +1,55 @@
+// Decides what a viewer may see of an asset's use.
+import type { EnterpriseId } from '@jointly/kernel';
+import type { AssetDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { visibleParts, type Visibility } from '../../core/queries/visibility';
+import type { Viewer } from '../../core/queries/viewer';
+
+/**
+ * Everybody sees that a time is taken. Only people who manage the asset or keep the accounts, and people who act for
+ * the enterprise, see whose booking it is, its purpose and its cost. If the asset's disclosure is open, everybody sees
+ * the names. Owners, also of a share, see the totals.
+ */
+export interface AssetVisibility extends Required<Visibility> {
+  /** Whether the viewer sees whose booking takes the time. */
+  readonly names: boolean;
+  /** The enterprises that the viewer acts for. */
+  readonly own: readonly EnterpriseId[];
+}
+
+/** Whether the viewer manages the asset or keeps the accounts. They may then see all bookings, bills and readings. */
+export const managesAsset = async (
+  viewer: Viewer,
+  asset: Pick<AssetDocument, 'id' | 'custodianIds'>,
+): Promise<boolean> => asset.custodianIds.includes(viewer.person) || (await viewer.withRightsIn(asset.id)).seesMembers;
+
+type Seen = Pick<AssetDocument, 'id' | 'custodianIds' | 'owner' | 'shareCapital' | 'disclosure'>;
+type Models = Pick<ReadModels, 'directory' | 'sharedAssets'>;
+
+export async function visibilityOf(viewer: Viewer, asset: Seen, models: Models): Promise<AssetVisibility> {
+  const all = await managesAsset(viewer, asset);
+  const isOpenToMembers = asset.disclosure === 'OPEN';
+  const own = await viewer.ownEnterprises(models.directory);
+  // Roles in the association count here, except those that are limited to other joint actions. For an asset of a
+  // consortium, offices in the consortium count as well, such as a seat on its board.
+  const rights = [await viewer.within(asset.id), await viewer.withRightsIn(asset.id)];
+  const totals = all || isOpenToMembers || rights.some(({ seesTotals }) => seesTotals);
+  return {
+    all,
+    names: all || isOpenToMembers,
+    totals: totals || (await ownsSome(own, viewer, asset, models)),
+    own,
+  };
+}
+
+async function ownsSome(
+  own: readonly EnterpriseId[],
+  { association }: Viewer,
+  { id, owner, shareCapital }: Seen,
+  { sharedAssets }: Models,
+): Promise<boolean> {
+  if (owner.enterpriseId !== undefined && own.includes(owner.enterpriseId)) return true;
+  if (!shareCapital?.issued || own.length === 0) return false;
+  const details = await sharedAssets.file(association, id);
+  return visibleParts(details?.shares ?? [], { own }).length > 0;
+}

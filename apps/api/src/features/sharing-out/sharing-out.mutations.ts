@@ -1,0 +1,21 @@
+import { AgreeOnSharing, newDistributionId, ProposeDistribution } from '@jointly/domain';
+import { distributionShape } from '@jointly/read-models';
+import { mutation } from '../../core/commands/mutation';
+import { objectType } from '../../core/graphql/output';
+import type { PayloadField } from '../../core/graphql/payload';
+import { latestDistribution } from './sharing-out.queries';
+
+const distribution: PayloadField = {
+  field: 'distribution',
+  type: () => objectType(distributionShape),
+  // `id` is that of the joint action.
+  read: ({ id }, ask) => ask(latestDistribution, { id }),
+};
+
+const returns = [distribution];
+
+/** Mutations on how the surplus of a joint action is shared. */
+export const sharingOutMutations = [
+  mutation(AgreeOnSharing, { returns }),
+  mutation(ProposeDistribution, { returns, creates: ['distributionId', newDistributionId] }),
+];

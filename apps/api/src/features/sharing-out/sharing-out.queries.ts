@@ -1,0 +1,38 @@
+import {
+  directory,
+  distributions,
+  distributionShape,
+  sharedAssets,
+  type DistributionDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { defineQuery } from '../../core/queries/queries';
+import { visiblePart } from '../../core/queries/visibility';
+import type { Viewer } from '../../core/queries/viewer';
+import { assetVisibility } from '../shared-asset/asset.queries';
+
+interface OfAction {
+  /** The joint action that earned the surplus. */
+  readonly id: string;
+}
+
+const waitsFor = [distributions.name, sharedAssets.name, directory.name];
+
+/** The distributions as the viewer may see them, by their rights in the joint action. */
+async function visibleTo(viewer: Viewer, { id }: OfAction, models: ReadModels): Promise<DistributionDocument[]> {
+  const found = await models.distributions.of(viewer.association, id);
+  if (found.length === 0) return [];
+  // Only shared assets have a surplus that is shared in this way.
+  const visibility = await assetVisibility(viewer, id, models);
+  return found.map((distribution) => visiblePart(visibility, distributionShape, distribution));
+}
+
+/** Returns the latest last. */
+export const distributionsOf = defineQuery({ waitsFor, answer: visibleTo });
+
+/** Null if none was ever proposed. */
+export const latestDistribution = defineQuery({
+  waitsFor,
+  answer: async (viewer, of: OfAction, models): Promise<DistributionDocument | null> =>
+    (await visibleTo(viewer, of, models)).at(-1) ?? null,
+});

@@ -1,0 +1,14 @@
+import { awardedOffer, demandPool, areBidsSealed, landedPrice, type Purchase } from '@jointly/domain';
+
+/**
+ * The result as a supplier sees it, with the winning price per unit if the invitation promised to publish it. "OVER"
+ * means that the purchase ended without a winner.
+ */
+export function resultFor({ purchase, supplierId }: { readonly purchase: Purchase; readonly supplierId: string }) {
+  const { tender, status } = purchase;
+  if (areBidsSealed(tender)) return { result: status === 'UNDERWAY' ? 'SEALED' : 'OVER' };
+  const winner = awardedOffer(purchase);
+  if (!winner) return { result: status === 'UNDERWAY' ? 'OPENED' : 'OVER' };
+  const winningPrice = purchase.tender?.tellsPrice && landedPrice(winner, purchase, demandPool(purchase).quantity);
+  return { result: winner.supplierId === supplierId ? 'WON' : 'LOST', ...(winningPrice && { winningPrice }) };
+}

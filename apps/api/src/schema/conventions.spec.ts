@@ -1,0 +1,127 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  buildSchema,
+  getNamedType,
+  isInputObjectType,
+  isInterfaceType,
+  isListType,
+  isNonNullType,
+  isObjectType,
+  isRequiredInputField,
+  type GraphQLField,
+  type GraphQLObjectType,
+  type GraphQLType,
+} from 'graphql';
+import { linkOf } from '../core/graphql/links';
+
+const schema = buildSchema(readFileSync(join(__dirname, '../../../../schema.graphql'), 'utf8'));
+const types = Object.values(schema.getTypeMap()).filter(({ name }) => !name.startsWith('__'));
+const objects = types.filter(isObjectType);
+const payloads = objects.filter(({ name }) => name.endsWith('Payload'));
+const things = objects.filter(({ name }) => !/(Payload|Connection|Edge)$|^(Query|Mutation)$/.test(name));
+
+const fieldsWhere = (
+  of: readonly GraphQLObjectType[],
+  is: (field: GraphQLField<unknown, unknown>, type: GraphQLObjectType) => boolean,
+): string[] =>
+  of.flatMap((type) =>
+    Object.values(type.getFields())
+      .filter((field) => is(field, type))
+      .map(({ name }) => `${type.name}.${name}`),
+  );
+
+const named = ({ type }: GraphQLField<unknown, unknown>): string => getNamedType(type).name;
+const isA = (type: GraphQLObjectType, name: string): boolean => type.getInterfaces().some((one) => one.name === name);
+
+/** What fields of all types, and their arguments, have in common. */
+interface Named {
+  readonly name: string;
+  readonly type: GraphQLType;
+  readonly args?: readonly Named[];
+}
+
+describe('the conventions of the API', () => {
+  it('every payload says what was written, what was refused and what waits for whom', () => {
+    expect(payloads.filter((type) => !isA(type, 'MutationPayload')).map(({ name }) => name)).toEqual([]);
+  });
+
+  it('a client is left with a thing, not with its id', () => {
+    // Which line of an invoice, which reading of a meter, which sharing of costs, what took an asset away: names within one thing.
+    const within =
+      /\.(id|lineId|readingId|allocationId|causeId|invoiceId|offerId|reportId|creditsId|insteadOf|undoes|reserve)$/;
+    const bare = fieldsWhere(things, (field) => named(field) === 'ID');
+    expect(bare.filter((field) => !within.test(field))).toEqual([]);
+  });
+
+  it('an input names a part alone, never the joint action that it belongs to', () => {
+    const actions = schema.getPossibleTypes(schema.getType('JointAction') as never).map(({ name }) => name);
+    const whole = new Set<string>([
+      ...actions,
+      'Enterprise',
+      'Supplier',
+      'Person',
+      'Cluster',
+      'Network',
+      'QualityMark',
+    ]);
+    const wrong = types.filter(isInputObjectType).filter((input) => {
+      const needed = Object.values(input.getFields()).filter((field) => isRequiredInputField(field));
+      const named = needed.filter(({ name }) => name.endsWith('Id')).map(({ name }) => linkOf(name)?.type ?? 'part');
+      return named.some((type) => actions.includes(type)) && !named.every((type) => whole.has(type));
+    });
+    expect(wrong.map(({ name }) => name)).toEqual([]);
+  });
+
+  it('whatever a document refers to is found again by its id, and so is every joint action', () => {
+    const nodes = schema.getPossibleTypes(schema.getType('Node') as never).map(({ name }) => name);
+    const actions = schema.getPossibleTypes(schema.getType('JointAction') as never).map(({ name }) => name);
+    expect(nodes).toEqual(expect.arrayContaining([...actions, 'Booking', 'Enterprise', 'Proposal']));
+    for (const type of objects.filter((one) => isA(one, 'Node')))
+      expect(String(type.getFields()['id']!.type)).toBe('ID!');
+  });
+
+  it('a moment ends in At, and a span has start and end', () => {
+    const fields = types
+      .filter((type) => isObjectType(type) || isInputObjectType(type))
+      .flatMap((type) => Object.values<Named>(type.getFields()).map((field) => [type.name, field] as const));
+    const asked = fields.flatMap(([type, { name, args = [] }]) => args.map((arg) => [`${type}.${name}`, arg] as const));
+    const moments = [...fields, ...asked].filter(([, { type }]) =>
+      /^(DateTime|LocalTime)$/.test(getNamedType(type).name),
+    );
+    expect(moments.length).toBeGreaterThan(100);
+    const telling = /^(at|asOf|start|end)$|At$/;
+    expect(moments.filter(([, { name }]) => !telling.test(name)).map(([type, { name }]) => `${type}.${name}`)).toEqual(
+      [],
+    );
+  });
+
+  it('whatever can be paged through is a connection, and takes first and after', () => {
+    const asked = [...objects].flatMap((type) => Object.values(type.getFields()));
+    for (const { name, args, type } of asked) {
+      const isPaged = args.some((arg) => arg.name === 'after');
+      expect([name, isPaged]).toEqual([name, getNamedType(type).name.endsWith('Connection')]);
+    }
+  });
+
+  it('no list has holes, and no field of an input is a number that could be inexact', () => {
+    const holed = fieldsWhere(objects, ({ type }) => {
+      const list = isNonNullType(type) ? type.ofType : type;
+      return isListType(list) && !isNonNullType(list.ofType);
+    });
+    expect(holed).toEqual([]);
+    // What a rule says may be a sentence.
+    const inputs = types.filter(isInputObjectType).filter(({ name }) => !name.endsWith('RuleInput'));
+    const fields = inputs.flatMap((type) => Object.values(type.getFields()));
+    const figures = fields.filter(({ name }) => /^(amount|value)$/.test(name) && !/Money|Quantity/.test(name));
+    expect(new Set(figures.map(({ type }) => getNamedType(type).name))).not.toContain('String');
+  });
+
+  it('what is common to several types is said by an interface that describes every field', () => {
+    const interfaces = types.filter(isInterfaceType);
+    expect(interfaces.map(({ name }) => name).sort()).toEqual(['JointAction', 'MutationPayload', 'Node', 'Party']);
+    for (const type of interfaces)
+      for (const { name, description } of Object.values(type.getFields()))
+        expect([type.name, name, Boolean(description)]).toEqual([type.name, name, true]);
+  });
+});

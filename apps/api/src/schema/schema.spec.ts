@@ -1,0 +1,98 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import {
+  buildSchema,
+  isInputObjectType,
+  isObjectType,
+  isEnumType,
+  type GraphQLNamedType,
+  type GraphQLObjectType,
+} from 'graphql';
+import { allCommands } from '@jointly/domain';
+import { operationsPage } from './operations-page';
+
+const committed = (): string => readFileSync(resolve(__dirname, '../../../../schema.graphql'), 'utf8');
+
+describe('schema.graphql', () => {
+  // In a process of its own, since other specs declare GraphQL types as well.
+  const print = `require('./dist/apps/api/src/schema/schema.js').schemaText().then((text) => process.stdout.write(text))`;
+  const actual = execFileSync(process.execPath, ['-e', print], { encoding: 'utf8', maxBuffer: 10_000_000 });
+
+  it('is what the code says; `npm run generated` writes it', () => {
+    expect(actual).toBe(committed());
+  });
+
+  it('is listed in docs/graphql.md, with who may do what', () => {
+    const page = readFileSync(resolve(__dirname, '../../../../docs/graphql.md'), 'utf8');
+    expect(page.slice(page.indexOf('## Operations\n'))).toBe(operationsPage(actual));
+  });
+
+  it('has a row for each operation in docs/permissions.md; `npm run permissions` tries them all and writes it', () => {
+    const page = readFileSync(resolve(__dirname, '../../../../docs/permissions.md'), 'utf8');
+    const { Query, Mutation } = buildSchema(actual).getTypeMap() as Record<string, GraphQLObjectType>;
+    const operations = [Query!, Mutation!].flatMap((type) => Object.keys(type.getFields()));
+    expect(operations.filter((name) => !page.includes(`| \`${name}\` `))).toEqual([]);
+  });
+
+  const described = (type: GraphQLNamedType): [string, string | null | undefined][] => {
+    const members =
+      isObjectType(type) || isInputObjectType(type)
+        ? Object.values(type.getFields())
+        : isEnumType(type)
+          ? type.getValues()
+          : [];
+    const args = isObjectType(type)
+      ? Object.values(type.getFields()).flatMap(({ name, args }) =>
+          args.map((arg): [string, string | null | undefined] => [`${name}(${arg.name})`, arg.description]),
+        )
+      : [];
+    return [
+      [type.name, type.description],
+      ...members.map((member): [string, string | null | undefined] => [
+        `${type.name}.${member.name}`,
+        member.description,
+      ]),
+      ...args,
+    ];
+  };
+
+  it('describes everything that a client can see', () => {
+    const ours = Object.values(buildSchema(actual).getTypeMap()).filter(
+      ({ name }) => !/^(__|Query$|Mutation$|String$|Int$|ID$|Boolean$|Float$)/.test(name),
+    );
+    expect(ours.flatMap(described).filter(([, text]) => !text)).toEqual([]);
+  });
+
+  it('has no floating-point number: amounts and quantities are exact', () => {
+    expect(actual).not.toMatch(/\bFloat\b/);
+  });
+
+  it('offers no mutation whose command nobody would decide', () => {
+    const decided = new Set(allCommands.map(({ type }) => type));
+    const offered = Object.keys(buildSchema(actual).getMutationType()!.getFields());
+    const capital = (name: string) => name.charAt(0).toUpperCase() + name.slice(1);
+    const ofMany = (name: string) => decided.has(capital(name).replace(/s$/, ''));
+    expect(offered.filter((name) => name !== 'decide' && !decided.has(capital(name)) && !ofMany(name))).toEqual([]);
+  });
+
+  it('gives every mutation one input with a key, and a payload of its own', () => {
+    const schema = buildSchema(actual);
+    for (const { name, args, type } of Object.values(schema.getMutationType()!.getFields())) {
+      const capital = name.charAt(0).toUpperCase() + name.slice(1);
+      expect([name, args.map((arg) => `${arg.name}: ${String(arg.type)}`), String(type)]).toEqual([
+        name,
+        [`input: ${capital}Input!`],
+        `${capital}Payload!`,
+      ]);
+      expect(actual).toMatch(new RegExp(`input ${capital}Input \\{[^}]*idempotencyKey: String!`));
+    }
+  });
+
+  it('lets nobody date back who was a member, or what a member said: past figures would change', () => {
+    const datedBack = [...actual.matchAll(/^input (\w+)Input \{[^}]*\n {2}occurredAt:/gm)].map(([, name]) => name);
+    const afterwards = allCommands.filter(({ mayBeRecordedLater }) => mayBeRecordedLater);
+    expect(datedBack.sort()).toEqual(afterwards.map(({ type }) => type).sort());
+    expect(afterwards.filter(({ onBehalfOf, type }) => onBehalfOf || /Member|Mandate|Role/.test(type))).toEqual([]);
+  });
+});

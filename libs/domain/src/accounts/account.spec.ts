@@ -1,0 +1,276 @@
+import { days, later, systemActor, type Instant, type PersonId } from '@jointly/kernel';
+import { accountStream } from '../framework/streams';
+import {
+  cda,
+  coordinator,
+  delegateAppointed,
+  delegateOf,
+  idIn,
+  inspector,
+  memberId,
+  PurchaseStory,
+  testAssociation,
+  secondTreasurer,
+  supplierId,
+  treasurer,
+} from '../testing';
+import { ConfirmItem, EnterPayment, PostObligation, RejectItem } from '.';
+import { creditOf } from './balances';
+
+const member = memberId(1);
+const party = { kind: 'MEMBER' as const, id: member };
+const action = { kind: 'fair', id: 'fair_1' };
+
+/** The first member owes 9,000.00, the second and third twice and three times as much. */
+const charged = () => new PurchaseStory().charge();
+
+const chargeOf = (story: PurchaseStory): string => story.account(member).items.first()!.itemId;
+
+const owed = (story: PurchaseStory, id: string = member): number => story.owes(id);
+
+/** Something else that the member owes, or is owed. */
+function posts(story: PurchaseStory, itemId: string, minor: number, dueIn = 30): void {
+  const item = { party, itemId, action, amount: story.money(minor), dueAt: later(story.world.now, days(dueIn)) };
+  story.does(PostObligation, item, systemActor);
+}
+
+describe('what a member owes', () => {
+  it('follows from the allocation, due by the association’s rule', () => {
+    const story = charged();
+    expect(story.events.length).toBeGreaterThan(0);
+    expect(story.openOn(member)).toEqual({ [chargeOf(story)]: 9_000_00 });
+    expect(story.account(member).items.first()).toMatchObject({
+      dues: [{ dueAt: '2026-02-04T08:00:00.000Z' }],
+      observed: { graceDays: 30 },
+    });
+  });
+
+  it('is posted once, however often it is asked for, and by the system alone', () => {
+    const story = charged();
+    const again = { party, itemId: chargeOf(story), action, amount: story.money(5) };
+    expect(story.tries(PostObligation, again, systemActor)).toEqual({ refusal: undefined, events: [] });
+    expect(story.tries(PostObligation, again, treasurer).refusal?.code).toBe('NOT_PERMITTED');
+  });
+
+  it('lapses when its grace period ends, and stays owed; what is paid never lapses', () => {
+    const story = charged();
+    story.pay(memberId(2), 18_000_00);
+    story.wait(60);
+    for (const id of [member, memberId(2)]) story.world.tick(accountStream(testAssociation, id));
+    const lapses = story.world.log.filter(({ type }) => type === 'ObligationLapsed');
+    expect(lapses).toMatchObject([{ data: { party, outstanding: { minor: 9_000_00 } } }]);
+    expect(owed(story)).toBe(9_000_00);
+  });
+
+  it('is corrected in part or whole, the oldest first, and what was paid for it goes to the next', () => {
+    const story = charged();
+    story.pay(member, 9_000_00);
+    posts(story, 'later', 500_00);
+    const correction = { party, itemId: 'note', action: { kind: 'bulkPurchase', id: story.id } };
+    story.does(PostObligation, { ...correction, amount: story.money(-800_00), corrects: true }, systemActor);
+    expect([owed(story), creditOf(story.account(member))]).toEqual([-300_00, 300_00]);
+    story.does(PostObligation, { ...correction, itemId: 'back', undoes: 'note' }, systemActor);
+    expect(story.openOn(member)).toEqual({ later: 500_00 });
+  });
+});
+
+describe('a payment', () => {
+  it('settles nothing until another person confirmed it', () => {
+    const story = charged();
+    const itemId = idIn(story.enter(member, 9_000_00), 'itemId');
+    const confirms = (actor: PersonId) => story.tries(ConfirmItem, { party, itemId }, actor);
+    expect([confirms(treasurer).refusal?.code, owed(story)]).toEqual(['SAME_PERSON', 9_000_00]);
+    expect([confirms(secondTreasurer).refusal, owed(story)]).toEqual([undefined, 0]);
+    expect(confirms(coordinator).refusal?.code).toBe('ALREADY_DECIDED');
+  });
+
+  it.each([secondTreasurer, treasurer])(
+    'is rejected by %s, another person or who entered it, and then settles nothing',
+    (actor) => {
+      const story = charged();
+      const itemId = idIn(story.enter(member, 9_000_00), 'itemId');
+      const rejecting = { party, itemId, reason: 'Not on the bank’s statement.' };
+      story.does(RejectItem, rejecting, actor);
+      expect(story.tries(ConfirmItem, { party, itemId }, secondTreasurer).refusal?.code).toBe('ALREADY_DECIDED');
+      expect(owed(story)).toBe(9_000_00);
+    },
+  );
+
+  it('in full is told to the purchase, and so is that it bounced', () => {
+    const story = charged();
+    const settled = () => story.purchase.charges.count((charge) => charge.settled);
+    story.pay(member, 4_000_00);
+    expect(settled()).toBe(0);
+    const itemId = idIn(story.pay(member, 5_000_00), 'itemId');
+    expect(settled()).toBe(1);
+    story.reverse(member, itemId);
+    expect(settled()).toBe(0);
+  });
+
+  it('beyond what is owed is credit, and pays what is owed next', () => {
+    const story = charged();
+    story.pay(member, 9_500_00);
+    story.invoice([{ kind: 'FEE', minor: 900_00 }], 'F-1');
+    expect([creditOf(story.account(member)), owed(story)]).toEqual([200_00, -200_00]);
+    expect(story.purchase.charges.count(({ settled }) => settled)).toBe(2);
+  });
+
+  it('goes to what it is meant for, else to what is due first', () => {
+    const story = charged();
+    posts(story, 'fee', 300_00, 60);
+    story.pay(member, 100_00, { obligationId: 'fee' });
+    story.pay(member, 100_00);
+    expect(story.openOn(member)).toEqual({ [chargeOf(story)]: 8_900_00, fee: 200_00 });
+  });
+
+  it.each<[string, PersonId, string]>([
+    ['a cluster development agent', cda, 'NOT_PERMITTED'],
+    ['an inspector', inspector, 'NOT_PERMITTED'],
+    ['the member itself', delegateOf(member), 'NOT_PERMITTED'],
+  ])('is not entered by %s', (_who, actor, code) => {
+    const story = charged();
+    const payment = { party, direction: 'IN' as const, amount: story.money(100) };
+    const made = { paidAt: story.world.now, reference: 'Cash' };
+    expect(story.tries(EnterPayment, { ...payment, ...made }, actor).refusal?.code).toBe(code);
+  });
+
+  it('is not entered by a cluster development agent, whatever else the person is', () => {
+    const story = charged();
+    story.grant(cda, 'COORDINATOR');
+    const payment = { party, direction: 'IN' as const, amount: story.money(100) };
+    const made = { paidAt: story.world.now, reference: 'Cash' };
+    expect(story.tries(EnterPayment, { ...payment, ...made }, cda).refusal?.code).toBe('CDA_IS_IMPARTIAL');
+  });
+
+  it('is not entered by a treasurer who acts for that very enterprise, nor after giving the mandate up', () => {
+    const story = charged();
+    const mandate = { enterpriseId: member, mandateId: `mandate_${treasurer}` };
+    story.world.tell('enterprise-reop.enterprise_1' as never, delegateAppointed(treasurer, { enterpriseId: member }));
+    expect(story.enter(member, 100).refusal?.code).toBe('OWN_PAYMENT');
+    story.world.tell('enterprise-reop.enterprise_1' as never, { type: 'MandateEnded', data: mandate });
+    expect(story.enter(member, 100).refusal?.code).toBe('OWN_PAYMENT');
+  });
+
+  it.each<[string, object, string]>([
+    ['of nothing', { amount: { minor: 0, currency: 'ETB' } }, 'AMOUNT_NOT_POSITIVE'],
+    ['of less than nothing', { amount: { minor: -5, currency: 'ETB' } }, 'AMOUNT_NOT_POSITIVE'],
+    ['of more than there is', { amount: { minor: 1e14 + 1, currency: 'ETB' } }, 'AMOUNT_TOO_LARGE'],
+    ['in another currency', { amount: { minor: 5, currency: 'USD' } }, 'WRONG_CURRENCY'],
+    ['that is yet to be made', { paidAt: '2027-01-02T00:00:00.000Z' as Instant }, 'OCCURRED_IN_THE_FUTURE'],
+    ['for what is not there', { obligationId: 'charge_none' }, 'NOT_FOUND'],
+    ['by an unknown party', { party: { kind: 'MEMBER', id: 'enterprise_none' } }, 'NOT_FOUND'],
+    ['out of credit that is not there', { direction: 'OUT' }, 'ABOVE_CREDIT'],
+  ])('%s is refused', (_what, change, code) => {
+    const story = charged();
+    const payment = { party, direction: 'IN' as const, amount: story.money(100), paidAt: story.world.now };
+    expect(story.tries(EnterPayment, { ...payment, reference: 'Cash', ...change }, treasurer).refusal?.code).toBe(code);
+  });
+});
+
+describe('money that goes back', () => {
+  const out = { direction: 'OUT' as const };
+
+  it('is a member’s credit, paid out once, by one who orders and another who approves it', () => {
+    const story = charged();
+    story.pay(member, 9_010_00);
+    const ordered = story.enter(member, 10_00, out);
+    expect(story.enter(member, 1, out).refusal?.code).toBe('ABOVE_CREDIT');
+    posts(story, 'next', 50_00);
+    expect(story.openOn(member)).toMatchObject({ next: 50_00 });
+    expect(story.confirm(ordered).refusal).toBeUndefined();
+    expect(story.openOn(member)).toEqual({ next: 50_00 });
+  });
+
+  it('that was ordered and is not approved after all pays what came to be owed meanwhile', () => {
+    const story = charged();
+    story.pay(member, 9_010_00);
+    const ordered = story.enter(member, 10_00, out);
+    posts(story, 'next', 50_00);
+    story.reject(ordered);
+    expect(story.openOn(member)).toEqual({ next: 40_00 });
+  });
+
+  it('is not paid out where the credit has gone since it was ordered', () => {
+    const story = charged();
+    const paid = idIn(story.pay(member, 9_010_00), 'itemId');
+    const ordered = story.enter(member, 10_00, out);
+    story.reverse(member, paid);
+    expect(story.confirm(ordered).refusal?.code).toBe('ABOVE_CREDIT');
+  });
+
+  it('was paid by a cheque that bounced: what it had settled is owed from its old due date, the refund from today', () => {
+    const story = charged();
+    const paid = idIn(story.pay(member, 10_000_00), 'itemId');
+    const refund = idIn(story.pay(member, 1_000_00, out), 'itemId');
+    const due = story.account(member).items.first()!.dues[0]!.dueAt;
+    const today = story.wait(3).world.now;
+    const { events } = story.reverse(member, paid);
+    expect(story.openOn(member)).toEqual({ [chargeOf(story)]: 9_000_00, [refund]: 1_000_00 });
+    expect(events.at(-1)!.data.standing).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ itemId: chargeOf(story), dueAt: due }),
+        { itemId: refund, open: 1_000_00, dueAt: today },
+      ]),
+    );
+  });
+
+  it('goes to a supplier in the same way, and never too much unless it is an advance', () => {
+    const story = charged();
+    expect(story.enter(supplierId, 54_000_01).refusal?.code).toBe('ABOVE_CREDIT');
+    story.pay(supplierId, 54_000_00);
+    expect([story.balance('bank'), owed(story, supplierId)]).toEqual([-54_000_00, 0]);
+    story.pay(supplierId, 500_00, { advanceFor: { kind: 'bulkPurchase', id: story.id } });
+    expect(owed(story, supplierId)).toBe(500_00);
+  });
+});
+
+describe('what was confirmed wrongly', () => {
+  it('is taken back once, and the reversal too', () => {
+    const story = charged();
+    const paid = idIn(story.pay(member, 9_000_00), 'itemId');
+    const reversal = idIn(story.reverse(member, paid), 'itemId');
+    expect([owed(story), story.entersReversal(member, paid).refusal?.code]).toEqual([9_000_00, 'ALREADY_REVERSED']);
+    story.reverse(member, reversal);
+    expect(owed(story)).toBe(0);
+    expect(story.entersReversal(member, 'item_none').refusal?.code).toBe('NOT_FOUND');
+  });
+
+  it('is corrected in its joint action where it follows from one', () => {
+    const story = charged();
+    expect(story.entersReversal(member, chargeOf(story)).refusal?.code).toBe('CORRECTED_ELSEWHERE');
+  });
+
+  it.each([
+    ['later', 50],
+    ['earlier', 0],
+  ])('by the association itself gives whoever had paid the due date that it names, also a %s one', (_, after) => {
+    const story = charged();
+    const paid = idIn(story.pay(member, 9_000_00), 'itemId');
+    const dueAt = later(story.wait(after).world.now, days(10));
+    expect(story.reverse(member, paid, dueAt).events.at(-1)!.data.standing).toContainEqual(
+      expect.objectContaining({ itemId: chargeOf(story), dueAt }),
+    );
+  });
+});
+
+describe('what will not be paid any more', () => {
+  it('is written off once it is overdue, by two people, and is the association’s loss', () => {
+    const story = charged();
+    expect(story.entersWriteOff(member, chargeOf(story)).refusal?.code).toBe('NOT_OVERDUE');
+    story.wait(40).pay(member, 2_000_00);
+    story.writeOff(member, chargeOf(story));
+    expect([owed(story), story.balance('loss')]).toEqual([0, 7_000_00]);
+    expect(story.entersWriteOff(member, chargeOf(story)).refusal?.code).toBe('NOTHING_OPEN');
+    expect(story.purchase.charges.count(({ settled }) => settled)).toBe(1);
+  });
+
+  it('revives by a late payment that names it, and falls with the debt', () => {
+    const story = charged();
+    story.wait(40).writeOff(member, chargeOf(story));
+    story.pay(member, 4_000_00, { obligationId: chargeOf(story) });
+    expect([owed(story), story.balance('loss')]).toEqual([0, 5_000_00]);
+    const correction = { party, itemId: 'note', action: { kind: 'bulkPurchase', id: story.id } };
+    story.does(PostObligation, { ...correction, amount: story.money(-5_000_00), corrects: true }, systemActor);
+    expect([owed(story), story.balance('loss')]).toEqual([0, 0]);
+  });
+});

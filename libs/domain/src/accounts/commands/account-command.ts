@@ -1,0 +1,139 @@
+// What all commands on accounts by people have in common: who may give them, and for which party.
+import { type Static, type TObject, type TProperties } from '@sinclair/typebox';
+import {
+  defineCommand,
+  named,
+  described,
+  streamId,
+  enumSchema,
+  type AssociationId,
+  type Command,
+  type Decision,
+  type StreamState,
+  type Policy,
+  type StreamId,
+} from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
+import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
+import type { AssociationState } from '../../parties/association/state';
+import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
+import type { SupplierState } from '../../parties/supplier/state';
+import { refusal, noSuch } from '../../framework/refusals';
+import { idSchema, objectSchema } from '../../framework/schemas';
+import type { SharingOutState } from '../../kinds/sharing-out/state';
+import {
+  accountStream,
+  associationStream,
+  enterpriseStream,
+  associationBook,
+  sharingOutStream,
+  supplierStream,
+} from '../../framework/streams';
+import type { AccountEvent, Action, Party } from '../events';
+import type { AccountState, Whose } from '../state';
+
+/** The party that pays or is paid. */
+export type PartyLookups = AssociationLookups & {
+  readonly party: StreamState<EnterpriseState | SupplierState | AssociationState>;
+  /** The joint action for which the payment is an advance, or the consortium that pays it as a loan. */
+  readonly advanced?: StreamState<{ readonly status: string }>;
+  /** All income and costs of that joint action. */
+  readonly pool?: StreamState<SharingOutState>;
+};
+
+const payingPartySchema = enumSchema('PayingParty', 'Whose account it is.', {
+  MEMBER: 'A member enterprise.',
+  SUPPLIER: 'A supplier.',
+  BOOK: 'The association itself, for items that concern no known party, such as rent, or a payment whose payer is not known yet.',
+});
+
+export const paidPartySchema = named(
+  'Party',
+  'A party that pays the association or is paid by it.',
+  objectSchema({
+    kind: described(payingPartySchema, 'The kind of party.'),
+    id: described(idSchema, 'The enterprise’s or the supplier’s id; for the association’s own account, "association".'),
+  }),
+);
+
+const ofParty = { party: described(paidPartySchema, 'The party whose account it is on.'), ...bookField };
+type OfParty = Static<TObject<typeof ofParty>>;
+
+/** The party and the book, as events of an account contain them. */
+export function whoseIn(data: Pick<OfParty, 'party'>): Whose {
+  const book = bookOfCommand(data);
+  return { party: data.party, ...(book !== associationBook && { book }) };
+}
+
+/** The stream of each kind of party. */
+const partyStreams: Readonly<Record<Party['kind'], (association: AssociationId, id: string) => StreamId>> = {
+  MEMBER: enterpriseStream,
+  SUPPLIER: supplierStream,
+  BOOK: associationStream,
+};
+
+interface Advancing extends OfParty {
+  readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
+}
+
+const withParty = ({ association, data }: Pick<Command<Advancing>, 'association' | 'data'>) => ({
+  ...withAssociation({ association, data }),
+  party: partyStreams[data.party.kind](association, data.party.id),
+  ...(data.advanceFor && {
+    advanced: streamId(data.advanceFor.kind, association, data.advanceFor.id),
+    pool: sharingOutStream(association, data.advanceFor.id),
+  }),
+});
+
+const partyExists: Policy<OfParty, unknown, PartyLookups> = ({ data }, _state, { party }) => {
+  const requested = data.party;
+  // The association itself can be a party of a consortium's book, since it holds what founders paid before the
+  // registration.
+  const isOtherBook =
+    requested.kind === 'BOOK' && requested.id !== bookOfCommand(data) && requested.id !== associationBook;
+  if (party.state.status === 'ERASED') return refusal('PARTY_ERASED');
+  const isKnown = !isOtherBook && party.state.status !== 'ABSENT';
+  return isKnown ? undefined : noSuch('member or supplier', 'party');
+};
+
+/** A person who acts or ever acted for an enterprise may not handle its payments, whatever roles they have. */
+const isNotOwnAccount: Policy<OfParty, unknown, PartyLookups> = ({ actor }, _state, { party }) =>
+  'mandates' in party.state && everMandated(party.state, actor) ? refusal('OWN_PAYMENT') : undefined;
+
+/** A rule about the account. */
+export type AccountRule<Data> = Policy<Data & OfParty, AccountState, PartyLookups>;
+
+interface Definition<Fields extends TProperties> {
+  readonly type: string;
+  readonly description: string;
+  readonly fields: Fields;
+  readonly rules: readonly AccountRule<Static<TObject<Fields>>>[];
+  readonly decide: (
+    command: Command<Static<TObject<Fields>> & OfParty>,
+    state: AccountState,
+    known: PartyLookups,
+  ) => Decision<AccountEvent>;
+}
+
+export const mayKeepBooks = [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent];
+
+/**
+ * Defines a command on an account: for treasurers and coordinators, never for a cluster development agent, and never
+ * for a person's own enterprise.
+ */
+export const accountCommand = <Fields extends TProperties>({
+  type,
+  description,
+  fields,
+  rules,
+  decide,
+}: Definition<Fields>) =>
+  defineCommand<Static<TObject<Fields>> & OfParty, AccountState, PartyLookups, AccountEvent>({
+    type,
+    description,
+    stream: ({ association, data }): StreamId => accountStream(association, data.party.id, bookOfCommand(data)),
+    lookups: withParty,
+    input: objectSchema({ ...ofParty, ...(fields as TProperties) }),
+    policies: [...mayKeepBooks, partyExists, isNotOwnAccount, ...rules],
+    decide,
+  });

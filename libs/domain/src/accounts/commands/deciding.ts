@@ -1,0 +1,95 @@
+// A second person confirms or rejects an entry on an account. Only then does it count.
+import { accept, optional, described } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { requireExisting } from '../../framework/existing';
+import { decisionRefusal } from '../../parts/another-person';
+import { refusal, noSuch } from '../../framework/refusals';
+import { idSchema, reasonSchema } from '../../framework/schemas';
+import { postingOf, rejectionEffectsOf } from '../matching';
+import type { AccountEvent, Action } from '../events';
+import { withPosting, type AccountState, type Entered, type NewItem } from '../state';
+import { coverRefusal, jointActionSchema, reversalRefusal } from './entering';
+import { repaymentsOf } from './loan';
+import { accountCommand, type AccountRule } from './account-command';
+
+interface OnItem {
+  readonly itemId: string;
+}
+
+const entryIn = (state: AccountState, id: string): Entered => getOrThrow(requireExisting(state).entered, id);
+
+const isUndecided: AccountRule<OnItem> = ({ data: { itemId } }, state) => {
+  if (state.status === 'OPEN' && state.entered.has(itemId)) return undefined;
+  if (state.status === 'OPEN' && state.items.has(itemId)) return refusal('ALREADY_DECIDED', { status: 'confirmed' });
+  if (state.status === 'OPEN' && state.rejected.has(itemId)) return refusal('ALREADY_DECIDED', { status: 'rejected' });
+  return notFound;
+};
+
+const notFound = noSuch('item', 'itemId');
+
+const isEnteredByAnother: AccountRule<OnItem> = ({ data: { itemId }, actor }, state) =>
+  decisionRefusal(actor, { by: entryIn(state, itemId).enteredBy }, notFound);
+
+interface Confirming extends OnItem {
+  readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
+}
+
+/** Something that was possible when it was entered may no longer be possible. */
+const isStillPossible: AccountRule<Confirming> = ({ data: { itemId, party, advanceFor } }, state, known) => {
+  const { kind, amount, action, undoes, payer, meantFor = '' } = entryIn(state, itemId);
+  if (undoes !== undefined) return reversalRefusal(state, undoes);
+  if (kind === 'WRITE_OFF' && requireExisting(state).items.get(meantFor)?.disputed) return refusal('ITEM_DISPUTED');
+  const isPaidOut = kind === 'PAYMENT' && amount.minor >= 0;
+  if (!isPaidOut) return undefined;
+  // `known.owner` is the consortium in whose book the account is, if any. What it may spend on a joint action includes
+  // its advances to other parties. They are looked up by `advanceFor`, so this must name the joint action of the entry.
+  if (known.owner && action?.id !== advanceFor?.id) return noSuch('advance', 'advanceFor');
+  // The entry itself reserves a part of the party's credit. Without it, this part can cover the payment.
+  const account = requireExisting(state);
+  const withoutEntry = { ...account, entered: account.entered.delete(itemId) };
+  return coverRefusal(withoutEntry, { amount, party, payer, action }, known);
+};
+
+const itemId = described(idSchema, 'The entry.');
+
+export const ConfirmItem = accountCommand({
+  type: 'ConfirmItem',
+  description:
+    'Another person confirms an entry on an account: a payment, a write-off, a transfer or a reversal. From then on it counts.',
+  fields: {
+    itemId,
+    advanceFor: optional(
+      jointActionSchema,
+      'The joint action that it is an advance for. If a consortium pays it, advances to others for that joint action count too.',
+    ),
+  },
+  rules: [isUndecided, isEnteredByAnother, isStillPossible],
+  decide: ({ now, data }, state, { association }) => {
+    const entry = entryIn(state, data.itemId);
+    const { enteredBy: _, instalments: __, meantFor, ...item } = entry;
+    let account = requireExisting(state);
+    /** @param settles the item that is settled before others */
+    const post = (posted: NewItem, settles?: string): AccountEvent => {
+      const posting = postingOf(account, posted, now, settles);
+      account = withPosting(account, posting);
+      return { type: 'ItemPosted', data: posting };
+    };
+    const payment = post(item, meantFor);
+    // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
+    // the member does not owe the loan twice. For other payments there are no such items.
+    const [settlement, ...instalments] = repaymentsOf(entry, account.whose, association.state, now);
+    const settled = settlement ? [post(settlement, entry.itemId)] : [];
+    return accept(payment, ...settled, ...instalments.map((part) => post(part)));
+  },
+});
+
+export const RejectItem = accountCommand({
+  type: 'RejectItem',
+  description: 'Another person, or the person who made the entry, rejects an entry on an account.',
+  fields: { itemId, reason: described(reasonSchema, 'Why the entry is wrong.') },
+  rules: [isUndecided],
+  decide: ({ now, data }, state) => {
+    const effects = rejectionEffectsOf(requireExisting(state), data.itemId, now);
+    return accept({ type: 'ItemRejected', data: { ...data, partyId: data.party.id, ...effects } });
+  },
+});

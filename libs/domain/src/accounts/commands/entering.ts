@@ -1,0 +1,255 @@
+// Officers enter payments, write-offs and reversals. Each has an effect once a second person confirms it.
+import {
+  accept,
+  money,
+  moneySchema,
+  named,
+  newIdOf,
+  optional,
+  described,
+  subtractMoney,
+  enumSchema,
+  type Money,
+  type Refusal,
+} from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { evidenceSchema } from '../../parts/evidence';
+import { requireExisting } from '../../framework/existing';
+import { bookOfCommand } from '../../framework/lookups';
+import { spendingRefusal } from '../../parts/spending';
+import type { AssociationState } from '../../parties/association/state';
+import { refusal, noSuch } from '../../framework/refusals';
+import { idSchema, instantSchema, nameSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import { bookOf } from '../../framework/streams';
+import type { Action, Party } from '../events';
+import { reversalOf } from '../matching';
+import { advancedFor, freeCredit } from '../balances';
+import { dueOf, reversibleAmount, type AccountState, type Item } from '../state';
+import { hasTermsOfLoan, loanFields } from './loan';
+import { accountCommand, paidPartySchema, whoseIn, type AccountRule, type PartyLookups } from './account-command';
+
+/** The id of the item that this command enters. */
+export const newItemId = newIdOf('item');
+
+export const paymentDirectionSchema = enumSchema('PaymentDirection', 'The direction of the money.', {
+  IN: 'To the association: a member pays what it owes, or a supplier refunds.',
+  OUT: 'From the association: it pays a supplier, or a member’s credit.',
+});
+
+/** Where a book keeps its money. */
+const tillSchema = enumSchema('Till', 'Where money is kept.', {
+  BANK: 'In the bank.',
+  CASH: 'In the cash box.',
+  MOBILE: 'In a mobile money account.',
+  TAX: 'Nowhere. The amount was withheld and is owed to the tax office.',
+});
+
+/** The kind of joint action that an advance is for. Events name a kind by the category of its stream. */
+const advancedKindSchema = {
+  ...idSchema,
+  pattern: '^(bulkPurchase|sharedAsset|jointSale|campaign|consortium)$',
+  must: 'be bulkPurchase, sharedAsset, jointSale, campaign or consortium',
+};
+
+export const jointActionSchema = named(
+  'JointActionReference',
+  'A joint action, by its kind and its id.',
+  objectSchema({
+    kind: described(advancedKindSchema, 'Its kind: bulkPurchase, sharedAsset, jointSale, campaign or consortium.'),
+    id: described(idSchema, 'Its id.'),
+  }),
+);
+
+/** In minor units. It keeps the sums of an account exact. */
+const largestAmount = 1e14;
+
+export function amountRefusal(association: AssociationState, amount: Money): Refusal | undefined {
+  const { currency } = requireExisting(association);
+  if (amount.currency !== currency) return refusal('WRONG_CURRENCY', { currency });
+  if (amount.minor <= 0) return refusal('AMOUNT_NOT_POSITIVE');
+  return amount.minor <= largestAmount ? undefined : refusal('AMOUNT_TOO_LARGE');
+}
+
+const isValidAmount: AccountRule<{ readonly amount: Money }> = ({ data }, _state, { association }) =>
+  amountRefusal(association.state, data.amount);
+
+const isPaidAlready: AccountRule<{ readonly paidAt: string }> = ({ data, now }) =>
+  data.paidAt <= now ? undefined : refusal('OCCURRED_IN_THE_FUTURE', { field: 'paidAt' });
+
+interface Paying {
+  readonly direction: 'IN' | 'OUT';
+  readonly amount: Money;
+  readonly obligationId?: string;
+  readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
+  readonly payer?: Party;
+}
+
+const isMeantForAnObligation: AccountRule<Paying> = ({ data: { obligationId, direction, payer } }, state) => {
+  const notFound = noSuch('obligation', 'obligationId');
+  // Somebody else can pay only for a certain obligation.
+  if (obligationId === undefined) return payer && direction === 'IN' ? notFound : undefined;
+  const { kind, undoes, minor = 0 } = itemIn(state, obligationId) ?? {};
+  // Above zero, the party owes the amount. Below zero, the association owes it.
+  const owedDirection = minor > 0 ? 'IN' : 'OUT';
+  // A party can also owe a payment that it received: of a bill that was voided, or because its own payment bounced.
+  const isDebt = kind === 'OBLIGATION' || (kind === 'PAYMENT' && minor > 0);
+  const isOwed = isDebt && undoes === undefined && direction === owedDirection;
+  return isOwed ? undefined : notFound;
+};
+
+/**
+ * An advance becomes free when its joint action ends, in the book of that joint action. In another book, or without a
+ * joint action, it would never become free.
+ */
+const isForActionInSameBook: AccountRule<Paying> = ({ data }, _state, { advanced }) =>
+  advanced && (advanced.state.status === 'ABSENT' || bookOf(data.advanceFor!.id) !== bookOfCommand(data))
+    ? noSuch('joint action in this book', 'advanceFor')
+    : undefined;
+
+const itemIn = (state: AccountState, id: string): Item | undefined =>
+  state.status === 'OPEN' ? state.items.get(id) : undefined;
+
+/** Money that came in is always accepted. */
+const isCovered: AccountRule<Paying> = ({ data: { direction, advanceFor, ...paid } }, state, known) =>
+  direction === 'IN' ? undefined : coverRefusal(state, { ...paid, action: advanceFor }, known);
+
+interface PaidOut {
+  readonly amount: Money;
+  readonly party: Party;
+  readonly payer?: Party | undefined;
+  /** The joint action of the advance. */
+  readonly action?: Pick<Action, 'kind' | 'id'> | undefined;
+}
+
+/**
+ * The refusal for a payment to a party that is neither owed to it nor allowed as an advance or as a cost of the book
+ * itself.
+ */
+export function coverRefusal(state: AccountState, { amount, party, payer, action }: PaidOut, known: PartyLookups) {
+  if (action) {
+    const total = money(advancedFor(state, action) + advancedToOthers(known, party) + amount.minor, amount.currency);
+    // Only consortia have a limit for this.
+    return spendingRefusal(known, { on: action.id, total });
+  }
+  const credit = money(state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer)) : 0, amount.currency);
+  if (amount.minor <= credit.minor) return undefined;
+  return party.kind === 'BOOK'
+    ? spendingRefusal(known, { total: subtractMoney(amount, credit) })
+    : refusal('ABOVE_CREDIT', { credit });
+}
+
+/**
+ * Advances to other parties for the same joint action. `pool` has the totals that each party paid for it (`takings`).
+ * `minor` is below zero if the association paid the party.
+ */
+function advancedToOthers({ pool }: PartyLookups, { id }: Party): number {
+  if (pool?.state.status !== 'OPEN') return 0;
+  const others = pool.state.takings.filter(({ of, party, minor }) => of === 'advance' && party.id !== id && minor < 0);
+  return others.reduce((sum, { minor }) => sum - minor, 0);
+}
+
+export const EnterPayment = accountCommand({
+  type: 'EnterPayment',
+  description:
+    'A treasurer or coordinator enters a payment that was received, or orders a payment. It counts once another person confirms it.',
+  fields: {
+    direction: paymentDirectionSchema,
+    amount: described(moneySchema, 'The amount.'),
+    through: optional(tillSchema, 'The account of the money. Absent for the bank.'),
+    paidAt: described(instantSchema, 'When the payment was made or ordered.'),
+    reference: described(nameSchema, 'The payment’s reference, as on the bank statement.'),
+    evidence: optional(evidenceSchema, 'The bank statement or receipt.'),
+    obligationId: optional(idSchema, 'The item that it pays. Absent for the item that is due first.'),
+    payer: optional(
+      paidPartySchema,
+      'Who pays for the party, such as its guarantor. Requires `obligationId`, which then counts as paid but not as kept. The payer gets back what is not needed.',
+    ),
+    advanceFor: optional(
+      jointActionSchema,
+      'The joint action that this is a deposit or an advance for. It pays nothing else until the party’s part of that joint action is settled. A consortium, if it lends this amount to the party.',
+    ),
+    ...loanFields,
+  },
+  rules: [isValidAmount, isPaidAlready, isForActionInSameBook, isMeantForAnObligation, hasTermsOfLoan, isCovered],
+  decide: ({ id, data }) => {
+    const { direction, amount, through = 'BANK', obligationId: meantFor, advanceFor: action, ...payment } = data;
+    // An item is below zero if it is in the party's favour.
+    const minor = direction === 'IN' ? -amount.minor : amount.minor;
+    const entered = {
+      ...payment,
+      ...whoseIn(data),
+      partyId: payment.party.id,
+      itemId: newItemId(id),
+      kind: 'PAYMENT' as const,
+      amount: money(minor, amount.currency),
+      ...(through !== 'BANK' && { against: through.toLowerCase() }),
+      ...(meantFor !== undefined && { meantFor }),
+      // A `bound` payment is reserved for its joint action.
+      ...(action && { action, bound: true as const }),
+    };
+    return accept({ type: 'ItemEntered', data: entered });
+  },
+});
+
+interface OnItem {
+  readonly itemId: string;
+}
+
+const isOverdue: AccountRule<OnItem> = ({ data, now }, state) => {
+  const item = itemIn(state, data.itemId);
+  if (!item || item.undoes !== undefined || item.kind === 'WRITE_OFF') return noSuch('item', 'itemId');
+  if (item.open === 0) return refusal('NOTHING_OPEN');
+  if (item.disputed) return refusal('ITEM_DISPUTED');
+  const due = dueOf(requireExisting(state).items, item);
+  return due === undefined || due <= now ? undefined : refusal('NOT_OVERDUE', { due: due.slice(0, 10) });
+};
+
+export const WriteOff = accountCommand({
+  type: 'WriteOff',
+  description:
+    'A treasurer or coordinator writes off the open amount of an item that is due. Once another person confirms it, the item counts as settled but not as kept. If it was for the use of a member’s own asset, the owner is still owed its part: write that off on the owner’s account too, unless the association bears it.',
+  fields: {
+    itemId: described(idSchema, 'The debt, or the lost advance, to write off.'),
+    reason: described(reasonSchema, 'Why it will not be paid.'),
+  },
+  rules: [isOverdue],
+  decide: ({ id, data: { itemId: meantFor, reason } }, state) => {
+    const { whose, items, currency } = requireExisting(state);
+    const { minor, open, action, bound, kind } = getOrThrow(items, meantFor);
+    const amount = money(-Math.sign(minor) * open, currency);
+    const item = { itemId: newItemId(id), kind: 'WRITE_OFF' as const, amount, meantFor, reason };
+    // A lost advance becomes a cost of its joint action. Other losses are the book's.
+    const isAdvance = kind === 'PAYMENT' && action;
+    const copied = { ...(action && { action }), ...(isAdvance && { against: 'cost' }), ...(bound && { bound }) };
+    return accept({ type: 'ItemEntered', data: { ...whose, partyId: whose.party.id, ...item, ...copied } });
+  },
+});
+
+/** An item that a joint action posted can be corrected only through the joint action, so that both always agree. */
+const canBeReversed: AccountRule<OnItem> = ({ data }, state) => {
+  const item = itemIn(state, data.itemId);
+  if (!item) return noSuch('item', 'itemId');
+  return item.kind === 'OBLIGATION' ? refusal('CORRECTED_ELSEWHERE') : reversalRefusal(state, data.itemId);
+};
+
+export const reversalRefusal = (state: AccountState, id: string) =>
+  reversibleAmount(requireExisting(state).items, id) === 0 ? refusal('ALREADY_REVERSED') : undefined;
+
+export const ReverseItem = accountCommand({
+  type: 'ReverseItem',
+  description:
+    'A treasurer or coordinator reverses a confirmed payment or write-off, for example because the payment bounced or was somebody else’s. Once another person confirms it, what it had settled is open again.',
+  fields: {
+    itemId: described(idSchema, 'The item to reverse. A reversal can be reversed too.'),
+    reason: described(reasonSchema, 'What happened.'),
+    dueAt: optional(
+      instantSchema,
+      'The new due date of what is open again, if the association made the mistake. Absent for the old due dates.',
+    ),
+  },
+  rules: [canBeReversed],
+  decide: ({ id, data: { itemId: undoes, ...rest } }, state) => {
+    const item = reversalOf(requireExisting(state), newItemId(id), undoes);
+    return accept({ type: 'ItemEntered', data: { ...rest, partyId: rest.party.id, ...item } });
+  },
+});

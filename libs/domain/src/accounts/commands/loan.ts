@@ -1,0 +1,74 @@
+// A consortium lends money to a member, who pays it back in parts.
+import { Type } from '@sinclair/typebox';
+import { allocate, Decimal, inputRefusal, money, optional, type Instant } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import type { AssociationState } from '../../parties/association/state';
+import { refusal } from '../../framework/refusals';
+import { instantSchema } from '../../framework/schemas';
+import { calendarLater } from '../../parts/time-zone';
+import type { Action } from '../events';
+import { loanSettlementId } from '../matching';
+import type { Entered, NewItem, Whose } from '../state';
+import type { AccountRule } from './account-command';
+import { newDebt } from './posting';
+
+export const loanFields = {
+  dueAt: optional(instantSchema, 'When the last part of a loan is due. Only for a loan, which `advanceFor` describes.'),
+  instalments: optional(
+    Type.Integer({ minimum: 1, maximum: 120 }),
+    'The number of monthly parts in which a loan is paid back. Absent for one.',
+  ),
+};
+
+const one = new Decimal(1);
+
+interface Lending {
+  readonly direction: 'IN' | 'OUT';
+  readonly advanceFor?: Pick<Action, 'kind'>;
+  readonly dueAt?: Instant;
+  readonly instalments?: number;
+}
+
+/** The due dates of the parts of a loan: one a month, and the last one at `dueAt`. */
+const duesOf = ({ dueAt, instalments = 1 }: Pick<Lending, 'dueAt' | 'instalments'>, timeZone: string): Instant[] =>
+  Array.from({ length: instalments }, (_, place) =>
+    calendarLater(dueAt!, { months: place + 1 - instalments }, timeZone),
+  );
+
+/** A loan goes to a member and says when it is paid back. Other payments don't. */
+export const hasTermsOfLoan: AccountRule<Lending> = ({ now, data }, _state, { association }) => {
+  // A payment whose `advanceFor` is a consortium is a loan from this consortium.
+  const isLoan = data.advanceFor?.kind === 'consortium';
+  if (isLoan !== (data.dueAt !== undefined))
+    return inputRefusal('dueAt', 'must be given for a loan, and for nothing else');
+  if (isLoan && (data.direction === 'IN' || data.party.kind !== 'MEMBER'))
+    return inputRefusal('advanceFor', 'can name a consortium only if it pays a loan to a member');
+  const isLate = isLoan && duesOf(data, requireExisting(association.state).timeZone)[0]! <= now;
+  return isLate ? refusal('DEADLINE_PASSED', { field: 'dueAt' }) : undefined;
+};
+
+/**
+ * What follows from paying out a loan. The first item settles the payment, so that the member owes only the parts. If
+ * the payment is reversed, this item settles the parts instead.
+ */
+export function repaymentsOf(
+  { itemId: loan, amount, action, bound, dueAt: last, ...terms }: Entered,
+  { party }: Whose,
+  association: AssociationState,
+  now: Instant,
+): NewItem[] {
+  // `bound` marks advances. Of these, only a loan has a due date.
+  if (!action || !bound || !last) return [];
+  const { rules, timeZone } = requireExisting(association);
+  const instalment = (itemId: string, minor: number, dueAt = now): NewItem =>
+    newDebt({ party, itemId, action, dueAt }, money(minor, amount.currency), now, rules);
+  const dues = duesOf({ ...terms, dueAt: last }, timeZone).map((dueAt, place) => ({
+    id: `${loan}_${place + 1}`,
+    weight: one,
+    dueAt,
+  }));
+  // The parts add up exactly to the loan. The last argument determines which parts get the odd cents.
+  const parts = allocate(amount, dues, { action: action.id, line: loan });
+  const owing = dues.map(({ id, dueAt }) => instalment(id, parts.get(id)!.minor, dueAt));
+  return [instalment(loanSettlementId(loan), -amount.minor), ...owing.filter(({ amount: part }) => part.minor > 0)];
+}

@@ -1,0 +1,68 @@
+// Officers move money within a book, such as from the bank to the cash box.
+import { accept, defineCommand, moneySchema, described, enumSchema, type Policy } from '@jointly/kernel';
+import type { AssociationLookups } from '../../authority';
+import { bookField, withAssociation } from '../../framework/lookups';
+import { refusal } from '../../framework/refusals';
+import { reasonSchema, objectSchema } from '../../framework/schemas';
+import { ownAccountStream, associationBook } from '../../framework/streams';
+import type { AccountEvent } from '../events';
+import type { AccountState } from '../state';
+import { amountRefusal, newItemId } from './entering';
+import { mayKeepBooks } from './account-command';
+
+const ownAccountSchema = enumSchema('OwnAccount', 'An account of the book itself.', {
+  BANK: 'The money in the bank.',
+  CASH: 'The money in the cash box.',
+  MOBILE: 'The money in a mobile money account.',
+  TAX: 'What is owed to the tax office or refunded by it.',
+  RESERVE:
+    'The free reserve, which can cover costs. A transfer from RESERVE to BANK enters money that the books do not contain yet, and increases both. A transfer from BANK to RESERVE reduces both.',
+  LOSS: 'The book’s own losses. Below zero, its own gains.',
+});
+
+const transfer = objectSchema({
+  amount: described(moneySchema, 'The amount.'),
+  from: described(
+    ownAccountSchema,
+    'The account that the money is taken from. RESERVE or LOSS for an opening balance.',
+  ),
+  to: described(ownAccountSchema, 'The account that the money goes to.'),
+  reason: described(reasonSchema, 'What it is for.'),
+  ...bookField,
+});
+type Transfer = (typeof transfer)['static'];
+type Rule = Policy<Transfer, AccountState, AssociationLookups>;
+
+const isValidAmount: Rule = ({ data }, _state, { association }) => amountRefusal(association.state, data.amount);
+
+const isToAnotherAccount: Rule = ({ data: { from, to } }) => (from === to ? refusal('SAME_ACCOUNT') : undefined);
+
+/** These accounts hold no money. */
+const isEquity = (account: Transfer['to']): boolean => account === 'LOSS' || account === 'RESERVE';
+
+/**
+ * A transfer from any other account to RESERVE or LOSS takes money out of the books. A consortium can't do that: its
+ * members decide on spending, so it has to enter a payment. `owner` is the consortium that the book belongs to, if
+ * there is one.
+ */
+const keepsMoneyOfConsortium: Rule = ({ data: { from, to } }, _state, { owner }) =>
+  owner && isEquity(to) && !isEquity(from) ? refusal('ENTER_PAYMENT') : undefined;
+
+export const EnterTransfer = defineCommand<Transfer, AccountState, AssociationLookups, AccountEvent>({
+  type: 'EnterTransfer',
+  description:
+    'A treasurer or coordinator moves money within the books, for example from the bank to the cash box, or enters an opening balance. It counts once another person confirms it.',
+  stream: ({ association, data: { book = associationBook } }) => ownAccountStream(association, book),
+  lookups: withAssociation,
+  input: transfer,
+  policies: [...mayKeepBooks, isValidAmount, isToAnotherAccount, keepsMoneyOfConsortium],
+  decide: ({ id, data: { from, to, ...entered } }) => {
+    const { book: partyId = associationBook } = entered;
+    const moved = { against: from.toLowerCase(), to: to.toLowerCase() };
+    const whose = { party: { kind: 'BOOK' as const, id: partyId }, partyId };
+    return accept({
+      type: 'ItemEntered',
+      data: { ...entered, ...whose, itemId: newItemId(id), kind: 'TRANSFER', ...moved },
+    });
+  },
+});

@@ -1,0 +1,234 @@
+// The events of an account. Amounts have the view of the book: above zero, the party owes it.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  defineEvent,
+  moneySchema,
+  optional,
+  personal,
+  described,
+  type EventOf,
+  type RecordedEvent,
+} from '@jointly/kernel';
+import { evidenceAbout } from '../parts/evidence';
+import { idSchema, instantSchema, nameSchema, oneOfSchema, reasonSchema, objectSchema } from '../framework/schemas';
+
+/**
+ * The party of an account. A book also has an account under its own name, for amounts that belong to no known party.
+ */
+export const partySchema = objectSchema({ kind: oneOfSchema(['MEMBER', 'SUPPLIER', 'BOOK']), id: idSchema });
+export type Party = Static<typeof partySchema>;
+
+/**
+ * The joint action that an item comes from. `kind` is the category of its stream. `part` is the id of something within
+ * it, such as a booking or a production run.
+ */
+export const actionSchema = objectSchema({ kind: idSchema, id: idSchema, part: optional(idSchema) });
+export type Action = Static<typeof actionSchema>;
+
+export const wholeActionSchema = objectSchema({ kind: idSchema, id: idSchema });
+
+const idPattern = '[A-Za-z0-9_-]{1,80}';
+const ofBook = `bank|cash|mobile|tax|loss|reserve(:${idPattern})?`;
+const ofActions = 'action|use|income|cost|capital|grant|asset|surplus';
+
+/**
+ * The other account that an item changes. For the whole book: its money in the bank, in cash or on a phone, taxes,
+ * losses, its free reserve, and named reserves that nobody can withdraw. For one joint action: `action`, for costs
+ * that members share and for what they are charged for them; what members pay for `use`; other `income`; `cost`s;
+ * `capital` and `grant`s; an `asset` that it bought and keeps; and the `surplus` that was shared.
+ */
+export const ledgerAccountSchema = Type.String({ pattern: `^(${ofBook}|${ofActions})$` });
+
+/**
+ * One side of a double entry, debits positive. Its account is one of the book, of a party (`party:<id>`), or of a joint
+ * action (such as `cost:<kind>:<id>`).
+ */
+export const entryLineSchema = objectSchema({
+  account: Type.String({ pattern: `^(${ofBook}|party:${idPattern}|(${ofActions}):${idPattern}:${idPattern})$` }),
+  minor: Type.Integer(),
+});
+export type EntryLine = Static<typeof entryLineSchema>;
+
+const itemKindSchema = oneOfSchema(['OBLIGATION', 'PAYMENT', 'WRITE_OFF', 'TRANSFER']);
+export type ItemKind = Static<typeof itemKindSchema>;
+
+/**
+ * A change of the amount for which two items are matched: one that the party owes or received, and one in its favour.
+ */
+export const matchChangeSchema = objectSchema({
+  debit: idSchema,
+  credit: idSchema,
+  by: described(idSchema, 'The item whose posting made the match.'),
+  minor: Type.Integer(),
+});
+export type MatchChange = Static<typeof matchChangeSchema>;
+
+/** The status of an item after the event. */
+export const standingSchema = objectSchema({
+  itemId: idSchema,
+  action: optional(actionSchema),
+  open: Type.Integer({ minimum: 0 }),
+  lost: optional(Type.Integer({ minimum: 1 }), 'The part that was written off. It is not open and was never paid.'),
+  dueAt: optional(instantSchema),
+});
+export type Standing = Static<typeof standingSchema>;
+
+/**
+ * What a total counts. A `cost` counts as soon as the book owes it, and as `spent` only once it is paid or written off,
+ * for which two people are needed. An `advance` or a deposit is kept for the joint action.
+ */
+const takingKindSchema = oneOfSchema(['use', 'income', 'cost', 'spent', 'capital', 'advance']);
+export type TakingKind = Static<typeof takingKindSchema>;
+
+/** What a party has paid for a joint action so far, of one kind. Negative if it received money or is owed it. */
+export const takingSchema = objectSchema({
+  action: wholeActionSchema,
+  of: takingKindSchema,
+  amount: moneySchema,
+});
+export type Taking = Static<typeof takingSchema>;
+
+/** The party and the book of the account. */
+const ofAccount = {
+  party: partySchema,
+  book: optional(idSchema, 'The book, by its owner’s id. Absent for the association’s own.'),
+};
+
+/** The fields that every item has from the moment when somebody enters it. */
+const item = {
+  ...ofAccount,
+  itemId: idSchema,
+  kind: itemKindSchema,
+  undoes: optional(idSchema, 'The item that this one reverses.'),
+  amount: described(
+    moneySchema,
+    'Above zero if the party owes or received it, below zero if it is in the party’s favour.',
+  ),
+  against: optional(
+    ledgerAccountSchema,
+    'The opposite account. Absent for payments through the bank, and for what a joint action costs its members.',
+  ),
+  to: optional(
+    ledgerAccountSchema,
+    'For a transfer within the book: the account that receives the amount, in place of a party.',
+  ),
+  action: optional(actionSchema),
+  guaranteed: optional(
+    Type.Literal(true),
+    'A guarantor settled it for the party. The party’s commitment counts as broken.',
+  ),
+  document: optional(nameSchema, 'The invoice’s number, which a supplier uses only once.'),
+  bound: optional(
+    Type.Literal(true),
+    'The item is a deposit or an advance. Until the party’s part of the joint action is settled, it is matched only with items of that joint action.',
+  ),
+  payer: optional(partySchema, 'Who paid for the party, such as a guarantor. The payer keeps what is not needed.'),
+  paidAt: optional(instantSchema, 'When the payment was made.'),
+  dueAt: optional(instantSchema, 'When a debt is due. For a reversal: the new due date of what is open again.'),
+};
+
+/** Changes on the account beside the item itself. */
+const effects = {
+  matches: described(
+    Type.Array(matchChangeSchema, { maxItems: 1000 }),
+    'How much of each debit a credit now settles; negative if less than before. An item and its reversal settle each other and are not listed.',
+  ),
+  standing: described(Type.Array(standingSchema, { maxItems: 1000 }), 'The items whose open amounts may have changed.'),
+  takings: optional(Type.Array(takingSchema, { maxItems: 1000 }), 'The joint actions whose money changed.'),
+};
+
+export const ItemEntered = defineEvent(
+  'ItemEntered',
+  'Somebody entered a payment, a write-off, a transfer or a reversal. It has no effect until another person confirms it.',
+  {
+    ...item,
+    partyId: described(idSchema, 'The party’s id again, as the subject of the encrypted fields below.'),
+    meantFor: optional(idSchema, 'The item that it pays first.'),
+    instalments: optional(Type.Integer({ minimum: 1 }), 'The number of monthly parts in which a loan is paid back.'),
+    reference: optional(
+      personal(nameSchema, 'partyId'),
+      'The reference on the bank statement, which often names the payer.',
+    ),
+    reason: optional(personal(reasonSchema, 'partyId')),
+    evidence: optional(evidenceAbout('partyId')),
+  },
+);
+
+export const ItemPosted = defineEvent(
+  'ItemPosted',
+  'A debt, a payment, a write-off, a transfer or a reversal was posted to an account, with everything that it changed there.',
+  {
+    ...item,
+    /**
+     * For an amount that a member owes: the values with which it counts for the member's reliability, fixed at this
+     * time.
+     */
+    observed: optional(
+      objectSchema({
+        graceDays: Type.Integer({ minimum: 0 }),
+        /** A payment of this value or more has the weight 1. */
+        reference: moneySchema,
+      }),
+    ),
+    ...effects,
+    /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */
+    lines: described(
+      Type.Array(entryLineSchema, { maxItems: 4 }),
+      'A double entry: debits are above zero, and the sum is zero. An account’s balance is the sum of its lines. Empty if nothing of the item is left.',
+    ),
+  },
+);
+
+export const ItemRejected = defineEvent(
+  'ItemRejected',
+  'An entry was rejected by a second person or by the person who had made it. Credit that it had reserved is free again.',
+  {
+    ...ofAccount,
+    partyId: idSchema,
+    itemId: idSchema,
+    reason: personal(reasonSchema, 'partyId'),
+    ...effects,
+  },
+);
+
+/** A party then owes the rest of what it received in advance, and can use the rest of what it paid for any debt. */
+export const AdvancesFreed = defineEvent(
+  'AdvancesFreed',
+  'A party’s part of a joint action was settled. What is left of its advances and deposits is now a debt, or free credit.',
+  { ...ofAccount, action: actionSchema, ...effects },
+);
+
+export const ObligationLapsed = defineEvent(
+  'ObligationLapsed',
+  'The grace period of a member’s debt ended before it was fully paid. The rest is still owed.',
+  { ...ofAccount, itemId: idSchema, action: actionSchema, outstanding: moneySchema },
+);
+
+export const ItemDisputed = defineEvent(
+  'ItemDisputed',
+  'An item on an account was disputed. It is then never overdue, and only a payment that names it settles it. Without `disputeId`, the dispute ended.',
+  { ...ofAccount, itemId: idSchema, disputeId: optional(idSchema), ...effects },
+);
+
+export const ReductionReplaced = defineEvent(
+  'ReductionReplaced',
+  'A later decision on a dispute replaced a reduction that was not in force, because its bill was voided or credited. The reduction is not repeated on a later bill.',
+  { ...ofAccount, itemId: idSchema },
+);
+
+export const accountEvents = [
+  ItemEntered,
+  ItemPosted,
+  ItemRejected,
+  AdvancesFreed,
+  ObligationLapsed,
+  ItemDisputed,
+  ReductionReplaced,
+] as const;
+
+export type AccountEvent = EventOf<typeof accountEvents>;
+
+/** An account's event as the log stores it. */
+export type RecordedAccountEvent<Type extends AccountEvent['type']> = RecordedEvent<
+  Extract<AccountEvent, { type: Type }>
+>;

@@ -1,0 +1,14 @@
+// What `catalogue.ts` needs to know about accounts: the aggregate, its events, the facts for the indicators, and
+// what a second person decides on (proposals).
+import { defineKind } from '../framework/kind';
+import { account } from './aggregate';
+import { accountEvents } from './events';
+import { accountFacts } from './facts';
+import { accountProposals } from './proposals';
+
+export const accountKind = defineKind({
+  aggregates: [account],
+  events: accountEvents,
+  facts: accountFacts,
+  proposals: accountProposals,
+});

@@ -1,0 +1,60 @@
+import type { AccountEvent } from './events';
+import type { EnterpriseId } from '@jointly/kernel';
+import { absoluteAmount, termsOf, type Proposal, type ProposalsOf } from '../framework/proposals';
+
+type Entry = Extract<AccountEvent, { readonly type: 'ItemEntered' }>['data'];
+
+/**
+ * The accounts of a transfer, as `enterTransfer` names them. The reversal of a transfer moves the money back. Transfers
+ * of joint actions also change accounts that have no such name, so theirs are left out.
+ */
+function accountsOf({ amount, against, to, action }: Entry): { readonly from?: string; readonly to?: string } {
+  if (against === undefined || to === undefined || action) return {};
+  const [from, target] = amount.minor > 0 ? [against, to] : [to, against];
+  return { from: from.toUpperCase(), to: target.toUpperCase() };
+}
+
+/**
+ * All entries on an account are proposals of the kind `PAYMENT`. The terms show which of them are write-offs, transfers
+ * or reversals, which payments go out, and between which accounts money is moved. A payment without terms comes in.
+ */
+function termsOfEntry(entry: Entry): NonNullable<Proposal['terms']> {
+  const { kind, undoes, amount } = entry;
+  if (undoes !== undefined) return termsOf({ kind: 'REVERSAL', ...accountsOf(entry) });
+  if (kind !== 'PAYMENT') return termsOf({ kind, ...accountsOf(entry) });
+  // The amount of a payment is positive if the party receives it, and negative if the party pays it.
+  return amount.minor > 0 ? termsOf({ direction: 'OUT' }) : [];
+}
+
+/** What a second person decides on in an account. */
+export const accountProposals: ProposalsOf<AccountEvent> = {
+  opened: {
+    ItemEntered: (entry) => {
+      const { party, book, itemId: id, amount, paidAt, kind, action } = entry;
+      return {
+        id,
+        kind: 'PAYMENT',
+        amount: absoluteAmount(amount),
+        ...(paidAt && { paidAt }),
+        terms: termsOfEntry(entry),
+        ...(party.kind === 'SUPPLIER' && { supplierId: party.id }),
+        ...(party.kind === 'MEMBER' && { enterpriseId: party.id as EnterpriseId }),
+        approve: 'ConfirmItem',
+        reject: 'RejectItem',
+        data: {
+          party: { ...party },
+          // The consortium in whose book the account is. Absent for the association's own book.
+          ...(book !== undefined && { book }),
+          itemId: id,
+          ...(kind === 'PAYMENT' && action && { advanceFor: { ...action } }),
+        },
+      };
+    },
+  },
+  approved: {
+    ItemPosted: 'itemId',
+  },
+  rejected: {
+    ItemRejected: 'itemId',
+  },
+};

@@ -1,0 +1,87 @@
+// All kinds of joint action post to accounts, and learn about payments, by these functions. Posting the same item again
+// changes nothing.
+import { money, type RecordedEvent, type Instant, type Money } from '@jointly/kernel';
+import type { RecordedAccountEvent, Action, Party, Standing } from '../events';
+import { bookOf, associationBook } from '../../framework/streams';
+import type { Reaction } from './process-manager';
+
+export const memberParty = (id: string): Party => ({ kind: 'MEMBER', id });
+export const supplierParty = (id: string): Party => ({ kind: 'SUPPLIER', id });
+
+export const ownAccount = (book = associationBook): Party => ({ kind: 'BOOK', id: book });
+
+/** The party to whom a cost of a joint action is owed: a supplier, or the book's own account if none is named. */
+export const creditor = ({ id }: Action, supplierId?: string): Party =>
+  supplierId === undefined ? ownAccount(bookOf(id)) : supplierParty(supplierId);
+
+interface Owed {
+  readonly itemId: string;
+  readonly action: Action;
+  /** Absent for the book that the joint action belongs to. */
+  readonly book?: string;
+  readonly amount: Money;
+  /** The opposite ledger account, such as `income` or `cost`; absent for costs that members share. */
+  readonly against?: string;
+  /** Absent if it is due at once. */
+  readonly dueAt?: Instant | undefined;
+  /** An earlier item. If the amount corrects it downwards, this is taken off that item first. */
+  readonly undoes?: string | undefined;
+  /** Set if a guarantor pays for the party. */
+  readonly guaranteed?: true;
+  /** The number of the document behind it. */
+  readonly document?: string;
+  /** Set if the amount is a change of what was owed. A negative amount reduces the oldest open items first. */
+  readonly corrects?: true;
+}
+
+/**
+ * Posts an amount that the party owes for an action, or is owed if the amount is negative. Nothing is posted for zero.
+ */
+export const postDebt = (party: Party, { dueAt, undoes, ...item }: Owed): Reaction[] => {
+  const optionalFields = { ...(dueAt !== undefined && { dueAt }), ...(undoes !== undefined && { undoes }) };
+  return item.amount.minor === 0 ? [] : [reactionWith('PostObligation', party, { ...item, ...optionalFields })];
+};
+
+const reactionWith = (type: string, party: Party, item: Pick<Owed, 'action'>): Reaction => ({
+  type,
+  data: { party, ...item },
+});
+
+/** Posts an amount that the party is owed. */
+export const postCredit = (party: Party, { amount, ...item }: Owed): Reaction[] =>
+  postDebt(party, { ...item, amount: money(-amount.minor, amount.currency) });
+
+/** Cancels the item that it `undoes`, or the part of it above the amount that it `leaves`. */
+export const postCancellation = (
+  party: Party,
+  item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes'> & { readonly leaves?: Money },
+): Reaction[] => [reactionWith('PostObligation', party, item)];
+
+interface Transfer extends Pick<Owed, 'itemId' | 'action' | 'amount'> {
+  readonly against: string;
+  readonly to: string;
+}
+
+/**
+ * Credits the ledger account `against` and debits the account `to`, in the book of the joint action. So a reserve in
+ * `against` grows, and one in `to` shrinks. A negative amount does the opposite.
+ */
+export const postTransfer = (item: Transfer): Reaction[] =>
+  item.amount.minor === 0 ? [] : [reactionWith('PostTransfer', ownAccount(bookOf(item.action.id)), item)];
+
+/**
+ * The items of joint actions, or of one kind, that an account's event settled or opened again. The event lists them as
+ * `standing`, with their open amounts. A new item that is open is left out, since the joint action itself posted it.
+ */
+export const itemsWithNewStatus = (
+  { type, data }: RecordedEvent,
+  kind?: string,
+): readonly (Standing & { readonly party: Party; readonly action: Action })[] => {
+  const { party, itemId, standing = [] } = data as unknown as Partial<RecordedAccountEvent<'ItemPosted'>['data']>;
+  const newItemId = type === 'ItemPosted' ? itemId : undefined;
+  return standing.flatMap(({ action, ...item }) =>
+    action && (kind ?? action.kind) === action.kind && (item.open === 0 || item.itemId !== newItemId)
+      ? [{ ...item, action, party: party! }]
+      : [],
+  );
+};

@@ -1,0 +1,194 @@
+import {
+  days,
+  later,
+  type Command,
+  type DomainEvent,
+  type StreamState,
+  type Policy,
+  type PersonId,
+} from '@jointly/kernel';
+import { association } from '../parties/association/commands';
+import { enterprise } from '../parties/enterprise/commands';
+import { supplier } from '../parties/supplier/commands';
+import { associationStream, enterpriseStream, supplierStream } from '../framework/streams';
+import {
+  anHourLater,
+  coordinator,
+  delegateAppointed,
+  enterpriseRegistered,
+  happened,
+  hawi,
+  memberPress,
+  morning,
+  paper,
+  press,
+  testAssociation,
+  associationWith,
+  roleGranted,
+  stranger,
+  supplierRegistered,
+} from '../testing';
+import {
+  ConsentWithoutGround,
+  consentOf,
+  isNotClusterAgent,
+  requiresMandate,
+  requiresMembership,
+  requiresRole,
+  supplierIsActive,
+  type AssociationLookups,
+  type EnterpriseLookups,
+  type SupplierLookups,
+  type OnBehalf,
+} from '.';
+
+type Parties = AssociationLookups & EnterpriseLookups & SupplierLookups;
+
+const streams = {
+  association: associationStream(testAssociation),
+  enterprise: enterpriseStream(testAssociation, press),
+  supplier: supplierStream(testAssociation, 'supplier_adama'),
+};
+
+/** The parties as these events make them. */
+function parties(events: { [Name in keyof typeof streams]?: readonly DomainEvent[] }): Parties {
+  const fold = <State>(
+    name: keyof typeof streams,
+    aggregate: { initial: State; evolve(state: State, event: never): State },
+  ): StreamState<State> => {
+    const history = (events[name] ?? []).map((event, revision) => happened(streams[name], revision, event));
+    const state = history.reduce((before, event) => aggregate.evolve(before, event as never), aggregate.initial);
+    return { stream: streams[name], revision: history.length - 1, state };
+  };
+  return {
+    association: fold('association', association),
+    enterprise: fold('enterprise', enterprise),
+    supplier: fold('supplier', supplier),
+  };
+}
+
+const asking = (actor: PersonId, data: OnBehalf = {}, now = anHourLater) => ({ actor, now, data }) as Command<OnBehalf>;
+
+const answer = (policy: Policy<OnBehalf, unknown, Parties>, command: Command<OnBehalf>, known: Parties) =>
+  policy(command, undefined, known)?.code;
+
+const delegated = parties({ association: associationWith(), enterprise: memberPress(delegateAppointed(hawi)) });
+
+describe('a mandate to commit', () => {
+  const commit = requiresMandate('COMMIT');
+
+  it('lets its delegate act', () => {
+    expect(answer(commit, asking(hawi), delegated)).toBeUndefined();
+    expect(consentOf(asking(hawi), delegated, 'COMMIT')).toEqual({ how: 'DELEGATE', mandateId: `mandate_${hawi}` });
+  });
+
+  it('lets nobody else act', () => {
+    expect(answer(commit, asking(stranger), delegated)).toBe('NO_MANDATE');
+    expect(answer(commit, asking(stranger, { evidence: paper }), delegated)).toBe('NO_MANDATE');
+  });
+
+  it('holds for its scopes', () => {
+    expect(answer(requiresMandate('VOTE'), asking(hawi), delegated)).toBe('NO_MANDATE');
+  });
+
+  it('holds from its first moment until before its last', () => {
+    const [start, end] = [later(morning, days(1)), later(morning, days(2))];
+    const enterprise = memberPress(delegateAppointed(hawi, { start, end }));
+    const known = parties({ association: associationWith(), enterprise });
+    const at = (now: typeof start) => answer(commit, asking(hawi, {}, now), known);
+    expect([at(later(start, -1)), at(start), at(later(end, -1)), at(end)]).toEqual([
+      'NO_MANDATE',
+      undefined,
+      undefined,
+      'NO_MANDATE',
+    ]);
+  });
+
+  it('is not needed by a coordinator who records the enterprise’s signed paper', () => {
+    expect(answer(commit, asking(coordinator), delegated)).toBe('EVIDENCE_NEEDED');
+    expect(answer(commit, asking(coordinator, { evidence: paper }), delegated)).toBeUndefined();
+    expect(consentOf(asking(coordinator, { evidence: paper }), delegated, 'COMMIT')).toEqual({
+      how: 'RECORDED_ON_BEHALF',
+      evidence: paper,
+    });
+  });
+
+  it('is of no use to a cluster development agent', () => {
+    const known = { ...delegated, ...pick(parties({ association: associationWith(roleGranted(hawi, 'CDA')) })) };
+    expect(answer(commit, asking(hawi), known)).toBe('CDA_IS_IMPARTIAL');
+  });
+
+  it('is not made up for by a paper that a cluster development agent brings, coordinator or not', () => {
+    const both = associationWith(roleGranted(hawi, 'COORDINATOR'), roleGranted(hawi, 'CDA'));
+    const known = parties({ association: both, enterprise: memberPress() });
+    expect(answer(commit, asking(hawi, { evidence: paper }), known)).toBe('CDA_IS_IMPARTIAL');
+  });
+
+  it('that was taken back gives nothing', () => {
+    const ended = { type: 'MandateEnded', data: { enterpriseId: press, mandateId: `mandate_${hawi}` } };
+    const known = parties({ association: associationWith(), enterprise: memberPress(delegateAppointed(hawi), ended) });
+    expect(answer(commit, asking(hawi), known)).toBe('NO_MANDATE');
+  });
+
+  it('needs the association and the enterprise to be there', () => {
+    expect(answer(commit, asking(hawi), parties({}))).toBe('NOT_FOUND');
+    expect(answer(commit, asking(hawi), parties({ association: associationWith() }))).toBe('NOT_FOUND');
+  });
+
+  it('is of no use for an enterprise that was erased', () => {
+    const erased = { type: 'EntryErased', data: { subjectId: press, reason: 'OBJECTION' } };
+    const known = parties({ association: associationWith(), enterprise: memberPress(delegateAppointed(hawi), erased) });
+    expect(answer(commit, asking(hawi), known)).toBe('ENTERPRISE_ERASED');
+    expect(answer(requiresMembership, asking(hawi), known)).toBe('ENTERPRISE_ERASED');
+  });
+
+  it('or a paper has to be there before consent is recorded', () => {
+    expect(() => consentOf(asking(stranger), delegated, 'COMMIT')).toThrow(ConsentWithoutGround);
+  });
+});
+
+const pick = ({ association }: Parties): AssociationLookups => ({ association });
+
+describe('what a decision may ask of the parties', () => {
+  it('a role among several, held by the actor', () => {
+    const known = parties({ association: associationWith(roleGranted(hawi, 'INSPECTOR')) });
+    const inspect = requiresRole('INSPECTOR', 'COORDINATOR');
+    expect([hawi, coordinator, stranger].map((actor) => answer(inspect, asking(actor), known))).toEqual([
+      undefined,
+      undefined,
+      'NOT_PERMITTED',
+    ]);
+  });
+
+  it('that the actor is no broker', () => {
+    const known = parties({ association: associationWith(roleGranted(hawi, 'CDA')) });
+    expect(answer(isNotClusterAgent, asking(hawi), known)).toBe('CDA_IS_IMPARTIAL');
+    expect(answer(isNotClusterAgent, asking(stranger), known)).toBeUndefined();
+  });
+
+  it('that the enterprise is a member today', () => {
+    const ended = { type: 'MembershipEnded', data: { enterpriseId: press, reason: 'Moved away.' } };
+    const of = (...enterprise: readonly DomainEvent[]) =>
+      answer(requiresMembership, asking(hawi), parties({ enterprise }));
+    expect([of(), of(enterpriseRegistered()), of(...memberPress()), of(...memberPress(ended))]).toEqual([
+      'NOT_FOUND',
+      'NOT_A_MEMBER',
+      undefined,
+      'NOT_A_MEMBER',
+    ]);
+  });
+
+  it('that the supplier is active', () => {
+    const registered = supplierRegistered('supplier_adama');
+    const gone = { type: 'SupplierDeactivated', data: { supplierId: 'supplier_adama' } };
+    const of = (...events: readonly DomainEvent[]) =>
+      answer(supplierIsActive, asking(hawi), parties({ supplier: events }));
+    const erased = { type: 'EntryErased', data: { subjectId: 'supplier_adama', reason: 'OBJECTION' } };
+    expect([of(), of(registered), of(registered, gone), of(registered, gone, erased)]).toEqual([
+      'NOT_FOUND',
+      undefined,
+      'SUPPLIER_INACTIVE',
+      'SUPPLIER_INACTIVE',
+    ]);
+  });
+});

@@ -1,0 +1,66 @@
+// One person alone could enter people, papers and firms that don't exist. So a second person confirms whatever binds a
+// member, and each person who is to check coordinators. Two people must have confirmed this second person too.
+import type { Command, EnterpriseId, PersonId, Policy } from '@jointly/kernel';
+import { holdsRole, type Place, type Role } from '../parties/association/roles';
+import type { AssociationState } from '../parties/association/state';
+import { actsFor, type EnterpriseState } from '../parties/enterprise/state';
+import { refusal } from '../framework/refusals';
+import {
+  hasThisLogin,
+  type AssociationLookups,
+  type MemberLookups,
+  type PersonLookups,
+  type PolicyOn,
+} from './parties';
+import { placeOf, type ActorAndTime } from './roles';
+
+/** All roles except those that only allow reading. */
+export const offices: readonly Role[] = [
+  'COORDINATOR',
+  'TREASURER',
+  'INSPECTOR',
+  'VERIFIER',
+  'MEDIATOR',
+  'AWARD_COMMITTEE',
+  'COMMISSION',
+  'CDA',
+];
+
+/**
+ * Whether the person has one of these roles. A role that is limited to a cluster or a joint action counts only if
+ * `place` includes it.
+ */
+export const holdsOffice = (association: AssociationState, { actor, now }: ActorAndTime, place?: Place): boolean =>
+  association.status === 'ACTIVE' && holdsRole(association.grants, actor, offices, now, place);
+
+/** The actor must have one of these roles. */
+export const requiresOffice: PolicyOn<AssociationLookups> = (command, state, { association }) =>
+  holdsOffice(association.state, command, placeOf(state, command.data))
+    ? undefined
+    : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association' });
+
+/**
+ * The refusal if the person who confirms somebody names another login than the recorded one. Two people have already
+ * checked the login of somebody who has a role.
+ */
+export const loginRefusal = (
+  association: AssociationState,
+  command: Command<{ readonly personId: PersonId; readonly identity: string }>,
+  known: PersonLookups,
+) =>
+  holdsOffice(association, { actor: command.data.personId, now: command.now })
+    ? undefined
+    : hasThisLogin(command, undefined, known);
+
+/** The refusal for a person who may not confirm what a coordinator recorded about the enterprise. */
+export const confirmingRefusal = (association: AssociationState, enterprise: EnterpriseState, by: ActorAndTime) =>
+  holdsOffice(association, by) || actsFor(enterprise, by.actor, by.now)
+    ? undefined
+    : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or by the enterprise’s own delegate' });
+
+/** The actor must be allowed to confirm what a coordinator recorded about the enterprise. */
+export const mayConfirmRecorded: Policy<{ readonly enterpriseId: EnterpriseId }, unknown, MemberLookups> = (
+  command,
+  _state,
+  { association, enterprise },
+) => confirmingRefusal(association.state, enterprise.state, command);

@@ -1,0 +1,91 @@
+// Who may decide for a member: a delegate, or a coordinator who has the decision on paper.
+import { NamedError, type Command, type Decimal, type Policy } from '@jointly/kernel';
+import { holdsRole, type Role } from '../parties/association/roles';
+import { actsFor, mandateFor, type MandateScope } from '../parties/enterprise/state';
+import type { Consent, Evidence } from '../parts/evidence';
+import { requireExisting } from '../framework/existing';
+import { refusal, noSuch } from '../framework/refusals';
+import { enterpriseRefusal, type EnterpriseLookups, type MemberLookups } from './parties';
+import { isClusterAgent, placeOf, roleRefusal } from './roles';
+import { consentIn, type UnconfirmedCommand } from './unconfirmed-commands';
+
+/** The input of a command that may be recorded on an enterprise's behalf. */
+export interface OnBehalf {
+  readonly evidence?: Evidence;
+  /**
+   * Set if the actor confirms this command, which somebody else recorded from a signed paper. No client can set it,
+   * since it is not part of any command's input.
+   */
+  readonly confirmed?: UnconfirmedCommand;
+}
+
+/**
+ * Checks that the actor may act for the enterprise: as its delegate with a valid mandate of that scope, as a
+ * coordinator who records it on the enterprise's behalf with evidence, or as the person who confirms such a record. A
+ * cluster development agent, who is impartial, may never act for a member.
+ */
+export const requiresMandate =
+  (scope: MandateScope): Policy<OnBehalf, unknown, MemberLookups> =>
+  (command, state, { association, enterprise }) => {
+    if (association.state.status === 'ABSENT') return noSuch('association');
+    const refused = enterpriseRefusal(enterprise.state);
+    if (refused) return refused;
+    const { actor, now, data } = command;
+    const mandateOrConfirmation = data.confirmed ?? mandateFor(requireExisting(enterprise.state), actor, scope, now);
+    const isCoordinator = holdsRole(association.state.grants, actor, ['COORDINATOR'], now, placeOf(state, data));
+    if (!mandateOrConfirmation && !isCoordinator) return noMandate(scope);
+    if (isClusterAgent(association.state, command)) return refusal('CDA_IS_IMPARTIAL');
+    return mandateOrConfirmation || data.evidence ? undefined : refusal('EVIDENCE_NEEDED');
+  };
+
+/**
+ * Checks that a person with one of these roles, who does not act for the enterprise, records something about it with
+ * evidence, such as a weight or a loss. Another person may confirm such a record.
+ */
+export const witnessedBy =
+  (...roles: readonly Role[]): Policy<OnBehalf, unknown, MemberLookups> =>
+  (command, state, { association, enterprise }) => {
+    const { actor, now, data } = command;
+    // The confirming command has checked this person: see `mayConfirmRecorded`.
+    if (data.confirmed) return undefined;
+    const place = placeOf(state, data);
+    const refused =
+      roleRefusal(association.state, command, roles, undefined, place) ?? enterpriseRefusal(enterprise.state);
+    if (refused) return refused;
+    if (actsFor(enterprise.state, actor, now)) return refusal('OWN_MATTER');
+    return data.evidence ? undefined : refusal('EVIDENCE_NEEDED');
+  };
+
+/** A leader who acts for many members may commit each of them only up to an amount; `worth` is in minor units. */
+export const isWithinMandate =
+  <Data, Action>(scope: MandateScope, worth: (data: Data, action: Action) => Decimal) =>
+  (action: Action, { actor, now, data }: Command<Data>, { enterprise }: MemberLookups) => {
+    const most = mandateFor(requireExisting(enterprise.state), actor, scope, now)?.most;
+    return most && worth(data, action).gt(most.minor) ? refusal('ABOVE_MANDATE', { most }) : undefined;
+  };
+
+const noMandate = (scope: MandateScope) => refusal('NO_MANDATE', { scope: scope.toLowerCase() });
+
+/** A decision tried to record a consent that its rules had not checked. */
+export class ConsentWithoutGround extends NamedError {
+  constructor() {
+    super('Consent was to be recorded without a mandate and without evidence.');
+  }
+}
+
+/**
+ * How the consent that `requiresMandate` accepted was given. A delegate needs no paper.
+ * @throws ConsentWithoutGround when the rule was not checked first
+ */
+export function consentOf(
+  command: Pick<Command<OnBehalf>, 'actor' | 'now' | 'data'>,
+  { enterprise }: EnterpriseLookups,
+  scope: MandateScope,
+): Consent {
+  const { evidence, confirmed } = command.data;
+  if (confirmed) return consentIn(confirmed);
+  const mandate = mandateFor(requireExisting(enterprise.state), command.actor, scope, command.now);
+  if (mandate) return { how: 'DELEGATE', mandateId: mandate.mandateId };
+  if (!evidence) throw new ConsentWithoutGround();
+  return { how: 'RECORDED_ON_BEHALF', evidence };
+}

@@ -1,0 +1,79 @@
+import { money, type DomainEvent, type PersonId } from '@jointly/kernel';
+import { OpenCampaign, ProposeCampaignBudget } from '../kinds/campaign/budget';
+import { ChangeRules } from '../parties/association/commands';
+import { GrantRole } from '../parties/association/officers';
+import { CreateCluster } from '../programme/commands';
+import { RecordClusterStudy } from '../programme/planning';
+import {
+  clusterCreated,
+  coordinator,
+  founded,
+  given,
+  hawi,
+  oilCluster,
+  personRegistered,
+  associationWith,
+  roleGranted,
+  stranger,
+} from '../testing';
+
+const evidence = { uri: 'file:study.pdf', sha256: 'a'.repeat(64) };
+const study = { strengths: ['Old trade'], weaknesses: [], opportunities: [], threats: [], hindrances: [], evidence };
+const weavers = 'cluster_weavers';
+const weaving: DomainEvent = { ...clusterCreated, data: { ...clusterCreated.data, clusterId: weavers } };
+
+describe('a role that is limited to a cluster', () => {
+  const limits = { clusterIds: [oilCluster] };
+  const agent = { association: associationWith(roleGranted(hawi, 'CDA', limits)) };
+
+  it('gives its rights there and nowhere else', () => {
+    const by = { actor: hawi };
+    given(clusterCreated)
+      .known(agent)
+      .when(RecordClusterStudy, { clusterId: oilCluster, ...study }, by)
+      .then({ type: 'ClusterStudied', data: { clusterId: oilCluster, ...study } });
+    given(weaving)
+      .known(agent)
+      .when(RecordClusterStudy, { clusterId: weavers, ...study }, by)
+      .refuses('NOT_PERMITTED');
+  });
+
+  it('lets a coordinator open and steer joint actions there, and change nothing of the association', () => {
+    const association = [founded(), roleGranted(coordinator, 'COORDINATOR'), roleGranted(hawi, 'COORDINATOR', limits)];
+    const by = { actor: hawi };
+    const fair = { title: 'Fair', purpose: 'To find buyers', salesRule: 'Ordered there' };
+    const opens = (clusterId: string) =>
+      given()
+        .known({ association, cluster: [clusterCreated] })
+        .when(OpenCampaign, { ...fair, clusterId }, by);
+    const opened = opens(oilCluster);
+    const campaignId = opened.events[0]!.data['campaignId'] as string;
+    const lines = [{ name: 'Stand', amount: money(5_000, 'ETB') }];
+    const budget = { campaignId, lines, assetIds: [], evidence };
+    expect(
+      given(...opened.events)
+        .known({ association })
+        .when(ProposeCampaignBudget, budget, by).refusal,
+    ).toBeUndefined();
+    opens(weavers).refuses('NOT_PERMITTED');
+    given(...association)
+      .when(ChangeRules, { awardApprovals: 2 }, by)
+      .refuses('NOT_PERMITTED');
+    const town = { name: 'Town', sector: 'Cloth', territory: 'Adama', stage: 'PRE_CLUSTER' } as const;
+    given().known({ association }).when(CreateCluster, town, by).refuses('NOT_PERMITTED');
+  });
+
+  it('is only for coordinators and agents, and one coordinator stays without limits', () => {
+    const grants = (personId: PersonId, role: 'COORDINATOR' | 'TREASURER' | 'CDA') =>
+      given(founded(), roleGranted(coordinator, 'COORDINATOR'), roleGranted(hawi, 'CDA', limits))
+        .known({ person: [personRegistered(personId)] })
+        .when(GrantRole, { personId, role, ...limits });
+    grants(stranger, 'CDA').then({
+      type: 'RoleGranted',
+      data: { personId: stranger, role: 'CDA', ...limits, awaitsConfirmation: true },
+    });
+    grants(stranger, 'TREASURER').refuses('SCOPE_NOT_ALLOWED');
+    grants(coordinator, 'COORDINATOR').refuses('LAST_COORDINATOR');
+    grants(hawi, 'COORDINATOR').refuses('CDA_IS_IMPARTIAL');
+  });
+});

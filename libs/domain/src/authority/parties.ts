@@ -1,0 +1,88 @@
+// Rules that the people and firms of a command exist and are active, and the streams that such rules look up.
+import { described, type StreamState, type Policy, type Refusal } from '@jointly/kernel';
+import type { AccountState } from '../accounts/state';
+import type { ConsortiumState } from '../kinds/consortium/state/consortium';
+import type { AssociationState } from '../parties/association/state';
+import type { ClusterState } from '../programme/state';
+import { isMember, type EnterpriseState } from '../parties/enterprise/state';
+import type { PersonState } from '../parties/person/state';
+import { refusal, noSuch } from '../framework/refusals';
+import { keyedHashSchema } from '../framework/schemas';
+import type { SupplierState } from '../parties/supplier/state';
+
+/** The account of the party that the command is about. */
+export type AccountLookups = { readonly account: StreamState<AccountState> };
+/** `owner` is the consortium that owns the book. It is absent for the association's own book. */
+export type AssociationLookups = {
+  readonly association: StreamState<AssociationState>;
+  readonly owner?: StreamState<ConsortiumState>;
+};
+export type ClusterLookups = { readonly cluster: StreamState<ClusterState> };
+export type EnterpriseLookups = { readonly enterprise: StreamState<EnterpriseState> };
+/** What is needed to check who may act for an enterprise. */
+export type MemberLookups = AssociationLookups & EnterpriseLookups;
+export type PersonLookups = { readonly person: StreamState<PersonState> };
+export type SupplierLookups = { readonly supplier: StreamState<SupplierState> };
+
+/** A rule that does not depend on the command's data or on its own stream. */
+export type PolicyOn<Lookups> = Policy<unknown, unknown, Lookups>;
+
+/** The refusal for an enterprise that does not exist or was erased. */
+export function enterpriseRefusal({ status }: EnterpriseState): Refusal | undefined {
+  switch (status) {
+    case 'ABSENT':
+      return noSuch('enterprise', 'enterpriseId');
+    case 'ERASED':
+      return refusal('ENTERPRISE_ERASED');
+    case 'REGISTERED':
+      return undefined;
+  }
+}
+
+export const clusterExists: PolicyOn<ClusterLookups> = (_command, _state, { cluster }) =>
+  cluster.state.status === 'ABSENT' ? noSuch('cluster', 'clusterId') : undefined;
+
+/** The owner of the book, if it is a consortium, can act from its registration until its members decide to end it. */
+export const bookOwnerCanAct: PolicyOn<AssociationLookups> = (_command, _state, { owner }) => {
+  if (owner?.state.status === 'DISSOLVING' || owner?.state.status === 'DISSOLVED') return refusal('CONSORTIUM_OVER');
+  return !owner || (owner.state.status === 'FOUNDED' && owner.state.enterpriseId !== undefined)
+    ? undefined
+    : noSuch('registered consortium', 'book');
+};
+
+/** The enterprise must be a member now. */
+export const requiresMembership: PolicyOn<EnterpriseLookups> = (_command, _state, { enterprise }) =>
+  enterpriseRefusal(enterprise.state) ?? (isMember(enterprise.state) ? undefined : refusal('NOT_A_MEMBER'));
+
+/** The person must be registered here and not erased. */
+export const personIsKnown: PolicyOn<PersonLookups> = (_command, _state, { person }) =>
+  person.state.status === 'REGISTERED' ? undefined : noSuch('person', 'personId');
+
+/** The login of the person who is confirmed. */
+export const loginHashField = described(
+  keyedHashSchema,
+  'The keyed hash of the person’s login, as the person gave it.',
+);
+
+/**
+ * A person who confirms somebody must know how they sign in. Otherwise the person who entered them could sign in
+ * instead of them. For a person without a login, any login is accepted.
+ */
+export const hasThisLogin: Policy<{ readonly identity: string }, unknown, PersonLookups> = (
+  { data },
+  _state,
+  { person },
+) => ((person.state.login?.identity ?? data.identity) === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE'));
+
+/** The supplier must be registered and active. */
+export const supplierIsActive: PolicyOn<SupplierLookups> = (_command, _state, { supplier }) => {
+  switch (supplier.state.status) {
+    case 'ACTIVE':
+      return undefined;
+    case 'ABSENT':
+      return noSuch('supplier', 'supplierId');
+    case 'INACTIVE':
+    case 'ERASED':
+      return refusal('SUPPLIER_INACTIVE');
+  }
+};

@@ -1,0 +1,128 @@
+// Rules about the roles of the association's officers, and about the offices of consortia that replace them.
+import { systemActor, type Command, type StreamState, type PersonId, type Refusal } from '@jointly/kernel';
+import type { Office } from '../kinds/consortium/events/words';
+import { doesWorkOf, holdsRole, type Place, type Role } from '../parties/association/roles';
+import type { AssociationState } from '../parties/association/state';
+import type { PlatformState } from '../parties/platform/state';
+import { refusal, noSuch } from '../framework/refusals';
+import type { AssociationLookups, PolicyOn } from './parties';
+
+export type PlatformLookups = { readonly platform: StreamState<PlatformState> };
+
+/** The sender and the time of a command. Roles begin and end, so both are needed to check one. */
+export type ActorAndTime = Pick<Command, 'actor' | 'now'>;
+
+/**
+ * The refusal for a person who has none of the roles. Commands on the association's own stream use it directly, and all
+ * others use `requiresRole`.
+ * @param others people without these roles who may do it too, as the message names them
+ */
+export function roleRefusal(
+  association: AssociationState,
+  { actor, now }: ActorAndTime,
+  roles: readonly Role[],
+  others?: string,
+  place?: Place,
+): Refusal | undefined {
+  if (association.status === 'ABSENT') return noSuch('association');
+  // While nobody holds a role that checks the work of others, coordinators and treasurers do its work for each other.
+  if (doesWorkOf(association.grants, actor, roles, now, place)) return undefined;
+  const wanted = roles.map((role) => role.toLowerCase().replaceAll('_', ' ')).join(' or ');
+  return refusal('NOT_PERMITTED', { who: `${others ? `${others} or ` : ''}somebody with the role ${wanted}` });
+}
+
+/**
+ * The offices of a consortium that replace roles of the association in the consortium's book. All other roles apply to
+ * both.
+ */
+const officesByRole: Readonly<Partial<Record<Role, readonly Office[]>>> = {
+  COORDINATOR: ['CHAIR', 'MANAGER'],
+  TREASURER: ['TREASURER'],
+  AWARD_COMMITTEE: ['BOARD'],
+};
+
+/** The states of the association and, in the book of a consortium, of the consortium. */
+type Governance = { readonly [Name in keyof AssociationLookups]: Pick<NonNullable<AssociationLookups[Name]>, 'state'> };
+
+/** The person's office in the consortium that owns the book. */
+export const officeIn = (owner: Governance['owner'], person: PersonId): Office | undefined =>
+  owner && 'officers' in owner.state ? owner.state.officers.get(person)?.office : undefined;
+
+/** Whether the person has one of the roles or, in the book of a consortium, the office that replaces it. */
+export function hasRoleOrOffice(
+  { association, owner }: Governance,
+  { actor, now }: ActorAndTime,
+  roles: readonly Role[],
+  place?: Place,
+): boolean {
+  const state = association.state;
+  const office = officeIn(owner, actor);
+  // After the end of a consortium, the association's officers help to close its accounts, since the last members may
+  // not handle payments to their own firm.
+  const hasOfficers = owner && owner.state.status !== 'DISSOLVED';
+  const applicableRoles = hasOfficers ? roles.filter((role) => !officesByRole[role]) : roles;
+  const hasRole = state.status === 'ACTIVE' && doesWorkOf(state.grants, actor, applicableRoles, now, place);
+  return hasRole || (office !== undefined && roles.some((role) => officesByRole[role]?.includes(office)));
+}
+
+interface Located {
+  readonly status?: string;
+  readonly action?: { readonly id: string };
+  readonly [id: `${string}Id`]: string | undefined;
+}
+
+/**
+ * The joint action and the cluster that something belongs to, by its state. What does not exist yet belongs where the
+ * command that creates it says.
+ */
+export function placeOf(state: unknown, data: unknown): Place {
+  const { status, clusterId, purchaseId, assetId, saleId, campaignId, consortiumId, action } = (state ?? {}) as Located;
+  if (status !== 'ABSENT')
+    return [clusterId, purchaseId, assetId, saleId, campaignId, consortiumId, action?.id].flatMap((id) => id ?? []);
+  // For a form that is not filled in yet, the rules get data that throws an error when a missing field is read. The
+  // copy returns undefined instead, so that the rule goes on.
+  const input = { ...(data as Located) };
+  return [input.clusterId, input.actionId].flatMap((id) => id ?? []);
+}
+
+/** The actor must have one of the roles now, and the role must reach what the command is about. */
+export const requiresRole =
+  (...roles: readonly Role[]): PolicyOn<AssociationLookups> =>
+  (command, state, known) => {
+    const place = placeOf(state, command.data);
+    if (!known.owner) return roleRefusal(known.association.state, command, roles, undefined, place);
+    return hasRoleOrOffice(known, command, roles, place)
+      ? undefined
+      : refusal('NOT_PERMITTED', { who: 'an officer of the consortium' });
+  };
+
+export const isClusterAgent = (association: AssociationState, { actor, now }: ActorAndTime): boolean =>
+  association.status === 'ACTIVE' && holdsRole(association.grants, actor, ['CDA'], now, 'ANYWHERE');
+
+/** The actor must not be a cluster development agent, who has to be impartial. */
+export const isNotClusterAgent: PolicyOn<AssociationLookups> = (command, _state, { association }) =>
+  isClusterAgent(association.state, command) ? refusal('CDA_IS_IMPARTIAL') : undefined;
+
+/**
+ * The actor must be an operator, who runs the installation, or the installation itself, which enters the first
+ * operator.
+ */
+export const operatorRefusal = (platform: PlatformState, { actor }: Pick<Command, 'actor'>): Refusal | undefined =>
+  actor === systemActor || platform.operators.includes(actor)
+    ? undefined
+    : refusal('NOT_PERMITTED', { who: 'an operator of the installation' });
+
+export const requiresOperator: PolicyOn<PlatformLookups> = (command, _state, { platform }) =>
+  operatorRefusal(platform.state, command);
+
+/**
+ * A coordinator enters people. Before the association is founded, an operator does this. Operators have no rights in
+ * the association later.
+ * @param others as for `roleRefusal`
+ */
+export const administersPeople =
+  (others?: string): PolicyOn<AssociationLookups & PlatformLookups> =>
+  (command, _state, { association, platform }) =>
+    association.state.status === 'ABSENT'
+      ? operatorRefusal(platform.state, command)
+      : roleRefusal(association.state, command, ['COORDINATOR'], others);

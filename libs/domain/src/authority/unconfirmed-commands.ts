@@ -1,0 +1,160 @@
+// Commands of members that were recorded from signed papers. Names of events and stored fields call such a command a
+// "word". It waits in the stream of its joint action until another person has confirmed it, and is decided only then.
+// Until then it is not binding and has no effect on anything else.
+import { Type } from '@sinclair/typebox';
+import type { Map } from 'immutable';
+import {
+  defineEvent,
+  newIdOf,
+  personal,
+  type Command,
+  type CommandId,
+  type DomainEvent,
+  type EnterpriseId,
+  type EventOf,
+  type RecordedEvent,
+  type JsonObject,
+  type PersonId,
+} from '@jointly/kernel';
+import { evidenceAbout, type Consent } from '../parts/evidence';
+import { refusal } from '../framework/refusals';
+import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
+
+export const WordRecorded = defineEvent(
+  'WordRecorded',
+  'A coordinator recorded from a signed paper that a member commits itself, or that it withdraws a commitment. It takes effect once another person has confirmed it.',
+  {
+    wordId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    /** The name of the command that was recorded, such as MakeCommitment. */
+    command: Type.String({ pattern: '^[A-Z][A-Za-z]{1,79}$' }),
+    /** The input of that command without free text, which may name a person. */
+    said: Type.Unsafe<JsonObject>(Type.Object({}, { additionalProperties: true })),
+    evidence: evidenceAbout('enterpriseId'),
+  },
+);
+
+export const WordTurnedDown = defineEvent(
+  'WordTurnedDown',
+  'Another person rejected what was recorded from a signed paper, a later answer replaced it, or nobody confirmed it in time. It never took effect.',
+  {
+    wordId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    reason: personal(reasonSchema, 'enterpriseId'),
+  },
+);
+
+export const wordEvents = [WordRecorded, WordTurnedDown];
+export type WordEvent = EventOf<typeof wordEvents>;
+
+/** The id of the record that this command creates. */
+export const newWordId = newIdOf('word');
+
+/** Makes the event that records a command from a signed paper. `said` is the command's data, with the enterprise. */
+export const wordRecordedEvent = (
+  { id, type }: Pick<Command, 'id' | 'type'>,
+  said: JsonObject,
+  evidence: EventOf<typeof WordRecorded>['data']['evidence'],
+): EventOf<typeof WordRecorded> => ({
+  type: 'WordRecorded',
+  data: { wordId: newWordId(id), enterpriseId: said['enterpriseId'] as EnterpriseId, command: type, said, evidence },
+});
+
+/** A member's command from a signed paper that nobody has confirmed yet. */
+export interface UnconfirmedCommand {
+  readonly wordId: string;
+  readonly enterpriseId: EnterpriseId;
+  /** The name of the command. */
+  readonly command: string;
+  /** Its input without free text, which may name a person. */
+  readonly said: JsonObject;
+  readonly recordedBy: PersonId;
+}
+
+/** The unconfirmed commands, by id. */
+export type UnconfirmedCommands = Map<string, UnconfirmedCommand>;
+
+interface HasUnconfirmedCommands {
+  readonly words: UnconfirmedCommands;
+}
+
+/**
+ * Rejects what was recorded from the member's signed papers and is not confirmed yet, except the record that is being
+ * confirmed now.
+ */
+export const replacedWordEvents = (
+  action: unknown,
+  enterprise: EnterpriseId,
+  confirmedNow: string | undefined,
+): WordEvent[] =>
+  [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
+    .filter(({ enterpriseId, wordId }) => enterpriseId === enterprise && wordId !== confirmedNow)
+    .map(turnedDown('Replaced by a later answer.'));
+
+const turnedDown =
+  (reason: string) =>
+  ({ enterpriseId, wordId }: UnconfirmedCommand): WordEvent => ({
+    type: 'WordTurnedDown',
+    data: { wordId, enterpriseId, reason },
+  });
+
+/** Rejects all that is not confirmed yet, when it is too late to confirm it. */
+export const lapsedWordEvents = ({ words }: HasUnconfirmedCommands): WordEvent[] =>
+  [...words.values()].map(turnedDown('Nobody confirmed it in time.'));
+
+/** Whether the member takes back what binds it, and does not commit itself. */
+export const isWithdrawal = ({ command }: UnconfirmedCommand): boolean => command.startsWith('Withdraw');
+
+/** How a member agreed to a command that was recorded from its signed paper. */
+export const consentIn = ({ wordId, recordedBy }: Pick<UnconfirmedCommand, 'wordId' | 'recordedBy'>): Consent => ({
+  how: 'CONFIRMED_ON_BEHALF',
+  wordId,
+  recordedBy,
+});
+
+/** A member that withdrew in time must not stay bound because nobody has confirmed its signed paper yet. */
+export const noWithdrawalWaits = ({ words }: HasUnconfirmedCommands) =>
+  words.some(isWithdrawal) ? refusal('WITHDRAWAL_WAITS') : undefined;
+
+/**
+ * Whether a command only recorded something that waits for confirmation, so that what it would create does not exist
+ * yet.
+ */
+export const isOnlyUnconfirmed = (state: unknown, command: CommandId): boolean =>
+  (state as Partial<HasUnconfirmedCommands>).words?.has(newWordId(command)) ?? false;
+
+type Folds = {
+  readonly [Type in WordEvent['type']]: (
+    words: UnconfirmedCommands,
+    event: RecordedEvent<never>,
+  ) => UnconfirmedCommands;
+};
+
+const folds: Folds = {
+  WordRecorded: (words, { data, metadata }: RecordedEvent<EventOf<typeof WordRecorded>>) => {
+    const { wordId, enterpriseId, command, said } = data;
+    return words.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor });
+  },
+  WordTurnedDown: (words, { data }: RecordedEvent<EventOf<typeof WordTurnedDown>>) => words.delete(data.wordId),
+};
+
+/** Whether an event is only about confirmation, and changes nothing that people look at. */
+export const isAboutConfirmation = ({ type }: DomainEvent): boolean => type in folds;
+
+/** Extends the fold of a joint action by the commands that wait for confirmation. */
+export const withUnconfirmedCommands =
+  <State, Action extends State & HasUnconfirmedCommands, E extends DomainEvent>(
+    fold: (state: State, event: RecordedEvent<E>) => Action,
+  ) =>
+  (state: State, event: RecordedEvent<E>): Action => {
+    const isConfirmationEvent = isAboutConfirmation(event);
+    const action = isConfirmationEvent ? (state as unknown as Action) : fold(state, event);
+    const words = isConfirmationEvent
+      ? folds[event.type as WordEvent['type']](action.words, event as never)
+      : withoutConfirmed(action.words, event.data['consent'] as Consent | undefined);
+    return words === action.words ? action : { ...action, words };
+  };
+
+/** Removes a command that was confirmed and has taken effect. */
+const withoutConfirmed = (words: UnconfirmedCommands, consent: Consent | undefined): UnconfirmedCommands =>
+  consent?.how === 'CONFIRMED_ON_BEHALF' ? words.delete(consent.wordId) : words;

@@ -1,0 +1,101 @@
+// Everything that this library declares, in one list for each kind of declaration. `kinds` are the kinds of joint
+// actions.
+import {
+  commandRefusals,
+  type AnyAggregate,
+  type AnyCommandDefinition,
+  type EventDefinition,
+  type RefusalTable,
+} from '@jointly/kernel';
+import { wordEvents } from '../authority/unconfirmed-commands';
+import { association } from '../parties/association/commands';
+import { associationEvents } from '../parties/association/state';
+import { auditPermit } from '../parties/audit-permit/commands';
+import { auditPermitEvents } from '../parties/audit-permit/state';
+import { cluster } from '../programme';
+import { clusterEvents } from '../programme/state';
+import { enterprise } from '../parties/enterprise/commands';
+import { enterpriseEvents } from '../parties/enterprise/state';
+import { identity, loginProcess } from '../parties/identity/commands';
+import { identityEvents } from '../parties/identity/state';
+import { legalIdentity } from '../parties/legal-identity/commands';
+import { legalIdentityEvents } from '../parties/legal-identity/state';
+import { messages } from '../parties/messages/commands';
+import { messageEvents } from '../parties/messages/state';
+import { network } from '../parties/network/commands';
+import { networkMandatesProcess } from '../parties/network/mandates';
+import { networkEvents } from '../parties/network/state';
+import { entryEvents, TitleCorrected } from '../parties/entry/events';
+import { person } from '../parties/person/commands';
+import { personEvents } from '../parties/person/state';
+import { platformAggregate } from '../parties/platform/commands';
+import { platformEvents } from '../parties/platform/state';
+import { PoolProgressTold } from '../parts/progress';
+import { kinds } from './kinds';
+import { partyProposals } from '../parties/proposals';
+import { signInProposals } from '../parties/sign-in/proposals';
+import { mergeProposals } from '../framework/proposals';
+import { commonRefusals } from '../framework/refusals';
+import { signIn } from '../parties/sign-in/commands';
+import { signInEvents } from '../parties/sign-in/state';
+import { supplier } from '../parties/supplier/commands';
+import { supplierEvents } from '../parties/supplier/state';
+
+/** All event types. Each `EventRegistry` is made from them. */
+export const allEvents: readonly EventDefinition[] = [
+  ...platformEvents,
+  ...associationEvents,
+  ...clusterEvents,
+  ...enterpriseEvents,
+  ...networkEvents,
+  ...personEvents,
+  // Names and contacts that were corrected or erased.
+  ...entryEvents,
+  TitleCorrected,
+  ...identityEvents,
+  ...signInEvents,
+  ...messageEvents,
+  ...legalIdentityEvents,
+  ...supplierEvents,
+  // Members' commands that were recorded from signed papers.
+  ...wordEvents,
+  ...auditPermitEvents,
+  PoolProgressTold,
+  ...kinds.flatMap(({ events }) => events),
+];
+
+/** All aggregates. The category of a stream finds its aggregate here, with the fold, the commands and the deadlines. */
+export const allAggregates: readonly AnyAggregate[] = [
+  platformAggregate,
+  association,
+  cluster,
+  enterprise,
+  network,
+  person,
+  identity,
+  signIn,
+  messages,
+  legalIdentity,
+  supplier,
+  auditPermit,
+  ...kinds.flatMap(({ aggregates }) => aggregates),
+];
+
+/** All rules by which an event of one stream leads to commands on others. */
+export const allProcesses = [...kinds.flatMap(({ process = [] }) => process), networkMandatesProcess, loginProcess];
+
+/** What a second person decides on: the events that open it, the commands that decide, the events that end it. */
+export const allProposals = mergeProposals([
+  ...kinds.flatMap(({ proposals }) => proposals ?? []),
+  partyProposals,
+  signInProposals,
+]);
+
+export const allCommands: readonly AnyCommandDefinition[] = allAggregates.flatMap(({ commands }) => commands);
+
+/** All refusals, grouped by subject. */
+export const allRefusals: Readonly<Record<string, RefusalTable>> = {
+  'Any mutation': commandRefusals,
+  'Parties, accounts, and what all kinds have in common': commonRefusals,
+  ...Object.fromEntries(kinds.flatMap(({ refusals }) => (refusals ? [refusals] : []))),
+};

@@ -1,0 +1,48 @@
+import { allEvents } from './catalogue';
+import { describeEvent, eventSentences } from './event-sentences';
+import { PurchaseStory } from '../testing';
+
+const fieldsOf = (type: string): string[] =>
+  Object.keys((allEvents.find((event) => event.type === type)!.schema as { properties?: object }).properties ?? {});
+
+describe('an event as a sentence', () => {
+  it.each(Object.entries(eventSentences))('%s names only what the event has', (type, sentence) => {
+    const named = [...sentence.matchAll(/\{(\w+)\}/g)].map(([, field]) => field!);
+    expect(fieldsOf(type)).toEqual(expect.arrayContaining(named));
+  });
+
+  it('says who did it and for whom', () => {
+    const { events } = new PurchaseStory().commit();
+    const committed = events.find(({ type }) => type === 'CommitmentMade')!;
+    const names: Record<string, string> = {
+      [committed.metadata.actor]: 'Frehiwot',
+      [committed.metadata.onBehalfOf!]: 'Fana Oil',
+    };
+    expect(describeEvent(committed, (id) => names[id] ?? id)).toBe(
+      'Fana Oil committed to 100 kg, for 1000 ETB each at most; Frehiwot for it.',
+    );
+  });
+
+  it('says until when something is owed, and what it corrects', () => {
+    const amount = { minor: -487_73, currency: 'ETB' };
+    const posted = { type: 'ItemPosted', data: { kind: 'OBLIGATION', amount, undoes: 'charge_1' }, metadata: {} };
+    expect(describeEvent(posted as never, String)).toMatch(
+      /^-487\.73 ETB were booked as obligation, to correct charge_1;/,
+    );
+  });
+
+  it('says codes in words', () => {
+    const says = (type: string, data: object) =>
+      describeEvent(
+        { type, data: { enterpriseId: 'Fana Oil', ...data }, metadata: { actor: 'system' } } as never,
+        String,
+      );
+    expect(says('InvitationDeclined', { reason: 'COST' })).toBe('Fana Oil declined: cost.');
+    expect(says('MarkLicenceDecided', { decision: 'GRANT' })).toBe('On the licence of Fana Oil it was decided: grant.');
+  });
+
+  it('is the type’s own description where there is no other', () => {
+    const closed = { type: 'CommitmentsClosed', data: {}, metadata: { actor: 'system' } } as never;
+    expect(describeEvent(closed, String)).toBe('The commitment deadline passed.');
+  });
+});

@@ -1,0 +1,57 @@
+import { inputRefusals, LogRestored, type DomainEvent, type RecordedEvent } from '@jointly/kernel';
+import { allAggregates, allCommands, allEvents } from './catalogue';
+import { factsOf, factTable, UntranslatedEvent } from './facts';
+import { evolveEnterprise, noEnterprise, type EnterpriseEvent } from '../parties/enterprise/state';
+import { enterpriseStream } from '../framework/streams';
+import { enterpriseRegistered, happened, memberAdmitted, press, testAssociation } from '../testing';
+
+const stream = enterpriseStream(testAssociation, press);
+
+describe('facts', () => {
+  it('are spoken of by every event type, if only to say that it carries none', () => {
+    const types = [LogRestored, ...allEvents].map(({ type }) => type);
+    expect(Object.keys(factTable).sort()).toEqual(types.sort());
+  });
+
+  it('tell who is a member from when on', () => {
+    const membership = { fact: 'membership', enterprise: press, action: { kind: 'enterprise', id: press } };
+    const ended = { type: 'MembershipEnded', data: { enterpriseId: press, reason: 'Moved away.' } };
+    const told = (kind: string, event: DomainEvent) => {
+      const { type, data } = enterpriseRegistered();
+      const registered = happened(stream, 0, { type, data: { ...data, kind } }) as RecordedEvent<EnterpriseEvent>;
+      const [before, next] = [evolveEnterprise(noEnterprise, registered), happened(stream, 1, event)];
+      return factsOf(before, next, evolveEnterprise(before, next as RecordedEvent<EnterpriseEvent>));
+    };
+    expect(told('FIRM', memberAdmitted())).toEqual([{ ...membership, active: true }]);
+    expect(told('FIRM', ended)).toEqual([{ ...membership, active: false }]);
+    // It counts through its own members.
+    expect(told('CONSORTIUM', memberAdmitted())).toEqual([]);
+    expect(factsOf(noEnterprise, happened(stream, 0, enterpriseRegistered()), undefined)).toEqual([]);
+  });
+
+  it('of an unknown event are a fault', () => {
+    expect(() => factsOf(undefined, happened(stream, 0, { type: 'Rumour', data: {} }), undefined)).toThrow(
+      UntranslatedEvent,
+    );
+  });
+});
+
+describe('the catalogue', () => {
+  it('has one aggregate per stream category', () => {
+    const categories = allAggregates.map(({ category }) => category);
+    expect(new Set(categories).size).toBe(categories.length);
+  });
+
+  it.each(allCommands.map(({ type, input }) => [type, input] as const))(
+    '%s takes nothing that it does not name',
+    (_type, input) => {
+      expect(inputRefusals(input, { absurd: 'x'.repeat(100_000) })).toContainEqual(
+        expect.objectContaining({ code: 'INVALID_INPUT', field: 'absurd' }),
+      );
+    },
+  );
+
+  it('describes every event in a sentence', () => {
+    for (const { description } of allEvents) expect(description).toMatch(/^[A-Z].*\.$/);
+  });
+});

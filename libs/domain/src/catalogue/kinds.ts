@@ -1,0 +1,28 @@
+import { bulkPurchaseKind } from '../kinds/bulk-purchase/kind';
+import { sharedAssetKind } from '../kinds/shared-asset/kind';
+import { consortiumKind, rulePackKind } from '../kinds/consortium/kind';
+import { jointSaleKind } from '../kinds/joint-sale/kind';
+import { qualityMarkKind } from '../kinds/quality-mark/kind';
+import { campaignKind } from '../kinds/campaign/kind';
+import { fundingKind } from '../kinds/funding/kind';
+import { sharingOutKind } from '../kinds/sharing-out/kind';
+import { disputeKind } from '../kinds/dispute/kind';
+import { accountKind } from '../accounts/kind';
+
+/**
+ * Every kind of joint action, and what several kinds share, such as accounts. All lists of kinds are made from this
+ * one.
+ */
+export const kinds = [
+  bulkPurchaseKind,
+  sharedAssetKind,
+  consortiumKind,
+  rulePackKind,
+  jointSaleKind,
+  qualityMarkKind,
+  campaignKind,
+  fundingKind,
+  sharingOutKind,
+  disputeKind,
+  accountKind,
+];

@@ -1,0 +1,26 @@
+import type { AnyAggregate, DomainEvent, EventDefinition, NewFact, RefusalTable } from '@jointly/kernel';
+import type { FactTable } from './fact-table';
+import type { AnyProposals, ProposalsOf } from './proposals';
+import type { defineProcessManager } from '../accounts/settlement/process-manager';
+
+/**
+ * Everything that the catalogue needs to know about a kind of joint action, or about something that several kinds
+ * share. Each kind is listed once, in `kinds.ts`.
+ */
+export interface Kind {
+  /** Its title in the list of refusals, and its own refusals. */
+  readonly refusals?: readonly [title: string, RefusalTable];
+  readonly aggregates: readonly AnyAggregate[];
+  readonly events: readonly EventDefinition[];
+  /** The facts that follow from each event type. The indicators are computed from them. */
+  readonly facts: Readonly<Record<string, (before: never, event: never, after: never) => readonly NewFact[]>>;
+  /** What a second person decides on. */
+  readonly proposals?: AnyProposals;
+  /** The commands on other streams that follow from its events. */
+  readonly process?: ReturnType<typeof defineProcessManager>;
+}
+
+/** Declares a kind. It does not compile if an event type of its aggregate has no translation into facts. */
+export const defineKind = <State, E extends DomainEvent>(
+  its: Omit<Kind, 'facts' | 'proposals'> & { readonly facts: FactTable<State, E>; readonly proposals?: ProposalsOf<E> },
+): Kind => its;

@@ -1,0 +1,157 @@
+// Decisions that need a second person. What binds others, or moves their money, is proposed by one person and approved
+// by another. Each kind of joint action declares its proposals beside its events, in `proposals.ts`: the event that
+// opens one, the commands that decide on it, and the events that end it. The list of proposals, the `decide` mutation
+// and the audit are made from these declarations.
+import {
+  money,
+  enumSchema,
+  formatMoney,
+  type DomainEvent,
+  type EnterpriseId,
+  type RecordedEvent,
+  type Instant,
+  type JsonObject,
+  type JsonValue,
+  type Money,
+  type PersonId,
+  type Quantity,
+} from '@jointly/kernel';
+import type { UnitPrice } from '../parts/price';
+
+export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
+  AWARD: 'The award of an offer in a purchase, or a contract with a buyer in a sale.',
+  BASELINE: 'A baseline, against which savings are measured.',
+  BOOKING: 'An enterprise’s request for an asset.',
+  BUDGET: 'A campaign’s budget.',
+  CONTACT: 'A new telephone number or e-mail address of a person.',
+  DISPUTE: 'The outcome of a dispute.',
+  GAIN: 'The gain of a joint sale over selling alone, or what a member sold because of a campaign.',
+  INVOICE:
+    'An invoice that differs from the agreement, a large cost of an asset, a cost above a campaign’s budget, or a joint run that cost far more than estimated.',
+  LOGIN: 'The correction of a login.',
+  MANDATE: 'A delegate of an enterprise, appointed by a signed paper.',
+  MARK: 'Whether a licence for a quality mark is given, suspended, restored or revoked.',
+  NETWORK: 'The enterprises of a network, or its elected leader, by signed lists.',
+  PAYMENT: 'A payment that was entered or ordered, a write-off, or the reversal of one.',
+  PAYMENT_ACCOUNT: 'The account that members pay to.',
+  ROLE: 'A role that a coordinator gave.',
+  RULES: 'Rules of the association that remove a control.',
+  SIGN_IN: 'A sheet of one-time codes for people to sign in with.',
+  STAGE: 'Another stage of a cluster, with evidence.',
+  SURPLUS: 'The distribution of a surplus.',
+  TENDER: 'An invitation of suppliers to sealed bids.',
+  VOTE_COUNT: 'The votes that tellers counted at a meeting.',
+  WORD: 'What a signed paper says: an enterprise’s commitment, delivery or loss, or a supplier’s bid.',
+});
+
+/** What waits for a second person, and the commands with which that person decides. */
+export interface Proposal {
+  readonly id: string;
+  readonly kind: keyof (typeof proposalKindSchema)['words'];
+  /** The amount that it is about; null if there is none. */
+  readonly amount: Money | null;
+  /** The type of the command that approves it. */
+  readonly approve: string;
+  /** The type of the command that rejects it; absent if it can't be rejected. */
+  readonly reject?: string;
+  /** The input of both commands, except the reason. */
+  readonly data: JsonObject;
+  /** Further terms, for the person who decides. */
+  readonly terms?: { field: string; value: string }[];
+  /** The person who proposed it; absent if that person recorded the event. */
+  readonly proposedById?: PersonId;
+  readonly paidAt?: Instant;
+  readonly subjectId?: string;
+  readonly purchaseId?: string;
+  readonly assetId?: string;
+  readonly consortiumId?: string;
+  readonly saleId?: string;
+  readonly markId?: string;
+  readonly campaignId?: string;
+  readonly networkId?: string;
+  readonly enterpriseId?: EnterpriseId;
+  readonly supplierId?: string;
+  readonly personId?: PersonId;
+}
+
+/** An approval after which more people have to approve. */
+export interface PartlyApproved {
+  /** The id of the proposal. */
+  readonly partly: string;
+}
+
+/** The ids of the proposals that an event decides on or ends. */
+export type Ended = string | readonly string[] | undefined;
+
+/** A value for each type of event: the name of the field that contains it, or a function that returns it. */
+export type ByEvent<E extends DomainEvent, Answer> = {
+  readonly [Type in E['type']]?:
+    | (keyof Extract<E, { type: Type }>['data'] & string)
+    | ((data: Extract<E, { type: Type }>['data'], event: RecordedEvent<Extract<E, { type: Type }>>) => Answer);
+};
+
+/** The value for an event; undefined if the table does not list its type. */
+export function lookUp<E extends DomainEvent, Answer>(
+  table: ByEvent<E, Answer>,
+  event: RecordedEvent<E>,
+): Answer | undefined {
+  // TypeScript can't relate the entry to the event for all types at once.
+  const entry = table[event.type as E['type']] as string | ((data: unknown, event: unknown) => Answer) | undefined;
+  return typeof entry === 'string' ? (event.data as Record<string, Answer>)[entry] : entry?.(event.data, event);
+}
+
+/** The proposals of one kind of joint action. */
+export interface ProposalsOf<E extends DomainEvent> {
+  /** The events that open a proposal. */
+  readonly opened: ByEvent<E, Proposal | undefined>;
+  /** The events by which a second person approves one. */
+  readonly approved: ByEvent<E, Ended | PartlyApproved>;
+  readonly rejected?: ByEvent<E, Ended>;
+  /** The events that end one without a decision. */
+  readonly lapsed?: ByEvent<E, Ended>;
+  /**
+   * The events that end a joint action, with its id. They also end all its open proposals, except invoices, which are
+   * owed anyway.
+   */
+  readonly calledOff?: ByEvent<E, string>;
+  /**
+   * Pairs of steps that need two people but no proposal. Both events have this field, which names what they are about.
+   */
+  readonly byTwoPeople?: readonly (readonly [first: E['type'], second: E['type'], field: string])[];
+}
+
+/** The proposals of any kind. */
+export type AnyProposals = { readonly [Part in keyof ProposalsOf<never>]?: object };
+
+/** Combines the tables of several kinds. */
+export function mergeProposals(all: readonly AnyProposals[]): Required<ProposalsOf<DomainEvent>> {
+  const tables = all as readonly Partial<ProposalsOf<DomainEvent>>[];
+  const table = <Part extends 'opened' | 'approved' | 'rejected' | 'lapsed' | 'calledOff'>(part: Part) =>
+    Object.assign({}, ...tables.map((one) => one[part])) as Required<ProposalsOf<DomainEvent>>[Part];
+  return {
+    opened: table('opened'),
+    approved: table('approved'),
+    rejected: table('rejected'),
+    lapsed: table('lapsed'),
+    calledOff: table('calledOff'),
+    byTwoPeople: tables.flatMap(({ byTwoPeople = [] }) => byTwoPeople),
+  };
+}
+
+export const absoluteAmount = ({ minor, currency }: Money): Money => money(Math.abs(minor), currency);
+
+/** Terms of a proposal as people read them. */
+export const termsOf = (fields: { readonly [field: string]: JsonValue | undefined }) =>
+  Object.entries(fields).flatMap(([field, value]) => (value === undefined ? [] : [{ field, value: textOf(value) }]));
+
+/** A value as people read it: "500 kg", "1250.00 ETB", "COMMIT, VOTE". */
+function textOf(value: JsonValue): string {
+  if (Array.isArray(value)) return value.map(textOf).join(', ');
+  if (typeof value !== 'object' || value === null) return String(value);
+  const { unit, currency, minor, amount, ...others } = value as Partial<Quantity & Money & UnitPrice>;
+  if (unit !== undefined) return `${others.value} ${unit}`;
+  if (currency !== undefined) return `${amount ?? formatMoney({ minor: minor!, currency })} ${currency}`;
+  return Object.values(value as JsonObject)
+    .map((one) => textOf(one))
+    .join(': ');
+}

@@ -1,0 +1,104 @@
+// Decides whether a purchase goes ahead: it is confirmed, which orders the goods, or it fails.
+import { accept, optional, quantityOf } from '@jointly/kernel';
+import {
+  bookOwnerCanAct,
+  isNotClusterAgent,
+  noWithdrawalWaits,
+  requiresRole,
+  type AssociationLookups,
+} from '../../../authority';
+import type { BulkPurchaseEvent } from '../events';
+import { outlookOf, type FailureReason, type Outlook } from '../rules/outlook';
+import { awardedOffer } from '../rules/pool';
+import { toMoney } from '../rules/bounds';
+import { answersUntil, unpaidMembers } from '../rules/prepayment';
+import { landedTotal, unitPriceAt } from '../rules/pricing';
+import { refusal } from '../refusals';
+import { spendingRefusal } from '../../../parts/spending';
+import { nameSchema } from '../../../framework/schemas';
+import type { PurchaseRule } from '../rules/purchase';
+import { maxMembersPerAppend, contractEvents, appendCount } from '../rules/sharing';
+import type { Purchase } from '../state/purchase';
+import { purchaseCommand } from './purchase-command';
+
+export const isUndecided: PurchaseRule<unknown> = ({ confirmation }) =>
+  confirmation ? refusal('ALREADY_CONFIRMED') : undefined;
+
+/** `outlookOf` calculates who would stay committed at the price that is reached, and why the purchase could fail. */
+const canGoAhead: PurchaseRule<unknown> = (purchase) => {
+  const { failure } = outlookOf(purchase);
+  switch (failure) {
+    case 'THRESHOLD_NOT_MET': {
+      const { minimumQuantity: quantity, minimumMembers: members } = purchase.terms;
+      return refusal(failure, { quantity, members });
+    }
+    case 'DIRECT_AWARD_LIMIT_EXCEEDED':
+      return refusal(failure, { limit: purchase.award!.limit! });
+    case 'NO_AWARD':
+    case 'MINIMUM_ORDER_NOT_REACHED':
+      return refusal(failure);
+    case undefined:
+      return undefined;
+  }
+};
+
+/** `bound` leaves out members whose maximum is below the price. They will buy nothing, so they need not prepay. */
+const everybodyHasPrepaid: PurchaseRule<unknown> = (purchase) => {
+  const { bound } = outlookOf(purchase);
+  const members = unpaidMembers(purchase).filter((member) => bound.has(member)).length;
+  return members === 0 ? undefined : refusal('PREPAYMENT_MISSING', { members });
+};
+
+/**
+ * Members that did not prepay may have been left out. If this raised the price above the maximum of others, these have
+ * some days to answer.
+ */
+const everybodyKnowsThePrice: PurchaseRule<unknown> = (purchase, { now }) => {
+  const until = answersUntil(purchase);
+  return until !== undefined && now < until ? refusal('PRICE_HAS_RISEN', { day: until.slice(0, 10) }) : undefined;
+};
+
+/** In the book of a consortium, its members limit what may be spent. An association has no such limit. */
+const isApprovedByOwner: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, known) =>
+  spendingRefusal(known, { on: purchase.purchaseId, total: orderOf(purchase, outlookOf(purchase)).landedCost });
+
+/** Closes the commitments before their deadline, at the price of the tier that they reach. */
+export const ConfirmPurchase = purchaseCommand({
+  type: 'ConfirmPurchase',
+  description: 'A coordinator confirms a purchase whose threshold is met. This orders the goods.',
+  fields: { reference: optional(nameSchema, 'The number of the order.') },
+  allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, isNotClusterAgent],
+  rules: [isUndecided, noWithdrawalWaits, everybodyHasPrepaid, everybodyKnowsThePrice, canGoAhead, isApprovedByOwner],
+  decide: ({ data }, purchase) => {
+    const outlook = outlookOf(purchase);
+    const memberEvents = contractEvents(purchase, outlook);
+    // An append has a limited size. If there are more events about members, `ContinuePurchase` records them in further
+    // appends; `parts` is their number.
+    return accept<BulkPurchaseEvent>(
+      { type: 'PurchaseConfirmed', data: { ...data, ...orderOf(purchase, outlook), parts: appendCount(memberEvents) } },
+      ...memberEvents.slice(0, maxMembersPerAppend()),
+    );
+  },
+});
+
+function orderOf(purchase: Purchase, { pool, released }: Outlook) {
+  const offer = awardedOffer(purchase)!;
+  return {
+    offerId: offer.offerId,
+    supplierId: offer.supplierId,
+    quantity: quantityOf(pool.quantity, purchase.item.unit),
+    members: pool.members,
+    released: released.size,
+    unitPrice: unitPriceAt(offer.tiers, pool.quantity)!,
+    landedCost: toMoney(landedTotal(offer, purchase, pool.quantity), purchase),
+  };
+}
+
+/** The events of a purchase that failed at its deadline. Before the deadline, a coordinator can cancel it. */
+export const purchaseFailedEvent = (
+  { purchaseId, committedQuantity, commitments }: Purchase,
+  reason: FailureReason | 'NOT_CONFIRMED_IN_TIME',
+) => ({
+  type: 'PurchaseFailed' as const,
+  data: { purchaseId, reason, committedQuantity, committedMembers: commitments.size },
+});

@@ -1,0 +1,33 @@
+// Officers with an interest in a supplier do not take part in the award.
+import { accept, described, recordAs } from '@jointly/kernel';
+import { requiresRole } from '../../../authority';
+import { decisionRefusal } from '../../../parts/another-person';
+import { noSuch } from '../../../framework/refusals';
+import { personIdSchema, reasonSchema } from '../../../framework/schemas';
+import type { PurchaseRule } from '../rules/purchase';
+import { purchaseCommand } from './purchase-command';
+
+const officersWhoChoose = requiresRole('COORDINATOR', 'AWARD_COMMITTEE', 'CDA');
+
+export const StateConflictOfInterest = purchaseCommand({
+  type: 'StateConflictOfInterest',
+  description:
+    'An officer states a personal interest in a supplier, such as a relative who owns it. From then on, this person can neither record nor choose offers in this purchase.',
+  fields: { reason: described(reasonSchema, 'What the interest is.') },
+  allowed: [officersWhoChoose],
+  decide: ({ actor, data }) => accept({ type: 'ConflictOfInterestStated', data: { ...data, personId: actor } }),
+});
+
+const isStatedByAnother: PurchaseRule<{ readonly personId: string }> = ({ conflicts }, { actor, data }) => {
+  const person = conflicts.find((one) => one === data.personId);
+  return decisionRefusal(actor, person && { by: person }, noSuch('conflict of interest', 'personId'));
+};
+
+export const EndConflictOfInterest = purchaseCommand({
+  type: 'EndConflictOfInterest',
+  description: 'Another officer finds that a stated interest does not exist, or not any more.',
+  fields: { personId: personIdSchema, reason: described(reasonSchema, 'Why.') },
+  allowed: [officersWhoChoose],
+  rules: [isStatedByAnother],
+  decide: recordAs('ConflictOfInterestEnded'),
+});

@@ -1,0 +1,19 @@
+// Defines commands on a purchase, for officers (`purchaseCommand`) and for members.
+import { noSuch } from '../../../framework/refusals';
+import { commandsOn } from '../../../framework/commands-on';
+import { bulkPurchaseStream } from '../../../framework/streams';
+import type { BulkPurchaseEvent } from '../events';
+import { isUnderway } from '../rules/purchase';
+import type { Purchase } from '../state/purchase';
+
+export const { command: purchaseCommand, memberCommand: memberPurchaseCommand } = commandsOn<
+  Purchase,
+  BulkPurchaseEvent,
+  'purchaseId'
+>({
+  id: 'purchaseId',
+  idDescription: 'The purchase.',
+  stream: bulkPurchaseStream,
+  notFound: noSuch('purchase', 'purchaseId'),
+  isUnderway,
+});

@@ -1,0 +1,74 @@
+import { days, later, type Deadline, type EnterpriseId } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import { progressDeadline, progressDeadlines, progressPublished } from '../../parts/progress';
+import { purchaseFailedEvent } from './commands/confirmation';
+import { demandClosedEvent } from './commands/demand';
+import type { BulkPurchaseEvent } from './events';
+import { outlookOf } from './rules/outlook';
+import { expectedPool } from './rules/pool';
+import { restDueDates, prepaymentReturnEvents } from './rules/prepayment';
+import type { BulkPurchaseState, Purchase } from './state/purchase';
+
+const demandDeadline = 'demand';
+const commitmentDeadline = 'commitments';
+const confirmationDeadline = 'confirmation';
+const offerPrefix = 'offer:';
+/** After the end of a purchase, a member gets back what it paid before the order and no bill used. */
+const refundPrefix = 'rest:';
+
+/** The deadlines that will change a purchase without a command. */
+export function purchaseDeadlines(state: BulkPurchaseState): readonly Deadline[] {
+  if (state.status === 'CLOSED')
+    return restDueDates(state).map(([member, due]) => ({ name: `${refundPrefix}${member}`, due }));
+  if (state.status !== 'UNDERWAY' || state.confirmation) return [];
+  // `thresholdMet` is set when commitments close. Until then, the members' view of how full the pool is gets updated.
+  return [
+    ...demandDeadlines(state),
+    ...(state.thresholdMet === undefined ? progressDeadlines(state) : []),
+    ...commitmentDeadlines(state),
+    ...offerDeadlines(state),
+  ];
+}
+
+const demandDeadlines = ({ demandClosed: closed, terms }: Purchase): Deadline[] =>
+  closed ? [] : [{ name: demandDeadline, due: terms.demandClosesAt }];
+
+/** First commitments close. If the purchase can go ahead, some days follow in which it must be confirmed. */
+const commitmentDeadlines = ({ thresholdMet, terms }: Purchase): Deadline[] =>
+  thresholdMet !== undefined
+    ? [{ name: confirmationDeadline, due: later(terms.commitmentsCloseAt, days(terms.confirmationDays)) }]
+    : [{ name: commitmentDeadline, due: terms.commitmentsCloseAt }];
+
+/** An offer with an approved award is accepted and no longer expires. */
+const offerDeadlines = ({ offers, award }: Purchase): Deadline[] =>
+  award?.approvalsOutstanding === 0
+    ? []
+    : [...offers.values()]
+        .filter(({ expired }) => !expired)
+        .map(({ offerId, expiresAt }) => ({ name: `${offerPrefix}${offerId}`, due: expiresAt }));
+
+export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: Deadline): readonly BulkPurchaseEvent[] {
+  const purchase = requireExisting(state);
+  if (name === demandDeadline) return [demandClosedEvent(purchase, 'DEADLINE')];
+  // `openedIn`, the id of the opening event, is secret to members. It shifts the published steps a little, so that
+  // members can't calculate how much others take.
+  if (name === progressDeadline)
+    return [progressPublished(expectedPool(purchase).quantity, purchase.terms.minimumQuantity, purchase.openedIn)];
+  if (name === commitmentDeadline) return closeCommitments(purchase);
+  if (name === confirmationDeadline) return [purchaseFailedEvent(purchase, 'NOT_CONFIRMED_IN_TIME')];
+  // The ids of the refunds on the members' accounts follow from the purchase and the deadline.
+  if (name.startsWith(refundPrefix))
+    return prepaymentReturnEvents(purchase, `${purchase.purchaseId} ${due}`, [
+      name.slice(refundPrefix.length) as EnterpriseId,
+    ]);
+  const offerId = name.slice(offerPrefix.length);
+  return [{ type: 'OfferExpired', data: { purchaseId: purchase.purchaseId, offerId } }];
+}
+
+/** A purchase that can't go ahead fails at this deadline. */
+function closeCommitments(purchase: Purchase): readonly BulkPurchaseEvent[] {
+  const { failure } = outlookOf(purchase);
+  const thresholdMet = failure === undefined;
+  const closed = { type: 'CommitmentsClosed' as const, data: { purchaseId: purchase.purchaseId, thresholdMet } };
+  return thresholdMet ? [closed] : [closed, purchaseFailedEvent(purchase, failure)];
+}

@@ -1,0 +1,137 @@
+import { Type } from '@sinclair/typebox';
+import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { consentSchema } from '../../../parts/evidence';
+import { unitPriceSchema } from '../../../parts/price';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  oneOfSchema,
+  reasonSchema,
+} from '../../../framework/schemas';
+import { frozenBaselineSchema, partsSchema, termsVersionSchema } from './schemas';
+
+/** The fields of a commitment, in the command, the event and the member's part of the purchase. */
+export const commitmentFields = {
+  quantity: described(quantitySchema, 'The quantity that it will buy.'),
+  maximumLandedUnitPrice: described(
+    unitPriceSchema,
+    'The maximum that it will pay per unit, with all costs. If the price is higher, the member is released from its commitment.',
+  ),
+  termsVersion: described(termsVersionSchema, 'The version of the terms it consents to.'),
+};
+
+export const CommitmentMade = defineEvent(
+  'CommitmentMade',
+  'A member committed to a quantity, up to a maximum landed price per unit.',
+  {
+    purchaseId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    ...commitmentFields,
+    consent: consentSchema,
+    /** What the member would pay alone for this quantity, by each verified baseline. */
+    baselines: Type.Array(frozenBaselineSchema, { maxItems: 10 }),
+    /** The most that the member would pay with all costs, as things were when it committed. */
+    estimatedCost: moneySchema,
+  },
+);
+
+export const CommitmentWithdrawn = defineEvent(
+  'CommitmentWithdrawn',
+  'A member withdrew its commitment before the deadline. This has no effect on its reliability.',
+  {
+    purchaseId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    reason: personal(reasonSchema, 'enterpriseId'),
+    consent: consentSchema,
+  },
+);
+
+export const CommitmentsClosed = defineEvent(
+  'CommitmentsClosed',
+  'The commitment deadline passed. Members can no longer commit or withdraw.',
+  { purchaseId: idSchema, thresholdMet: Type.Boolean() },
+);
+
+export const CommitmentReleased = defineEvent(
+  'CommitmentReleased',
+  'A member was released from its commitment: the landed price exceeded its maximum, or it had not paid what was asked before the order.',
+  {
+    purchaseId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    maximumLandedUnitPrice: unitPriceSchema,
+    reason: oneOfSchema(['ABOVE_MAXIMUM_PRICE', 'NOT_PREPAID']),
+  },
+);
+
+export const PrepaymentChanged = defineEvent(
+  'PrepaymentChanged',
+  'What a member has to pay before the goods are ordered was changed. If less is asked than the member paid, it is owed the difference.',
+  {
+    purchaseId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    itemId: idSchema,
+    /** The change: above zero if the member has to pay more, below zero if less. */
+    amount: moneySchema,
+    dueAt: optional(instantSchema),
+    /** Set if money has to be returned to further members, which the next decision does. */
+    goesOn: optional(Type.Literal(true)),
+  },
+);
+
+export const PurchaseConfirmed = defineEvent(
+  'PurchaseConfirmed',
+  'The threshold was met and the goods were ordered, at the price tier that the commitments reach. For each commitment, a MemberShareConfirmed or CommitmentReleased follows.',
+  {
+    purchaseId: idSchema,
+    offerId: idSchema,
+    supplierId: idSchema,
+    /** The number of the order. */
+    reference: optional(nameSchema),
+    quantity: quantitySchema,
+    /** The numbers of members that are committed and released. */
+    members: Type.Integer({ minimum: 1 }),
+    released: Type.Integer({ minimum: 0 }),
+    /** The number of appends in which the members' events are written. */
+    parts: partsSchema,
+    unitPrice: unitPriceSchema,
+    /** Goods and charges together. */
+    landedCost: moneySchema,
+  },
+);
+
+export const MemberShareConfirmed = defineEvent(
+  'MemberShareConfirmed',
+  'A member’s part of the confirmed purchase, with its landed cost. The costs of all members add up to that of the purchase.',
+  {
+    purchaseId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    quantity: quantitySchema,
+    cost: moneySchema,
+  },
+);
+
+export const PurchaseFailed = defineEvent('PurchaseFailed', 'The purchase failed and binds nobody.', {
+  purchaseId: idSchema,
+  reason: oneOfSchema([
+    'THRESHOLD_NOT_MET',
+    'NO_AWARD',
+    'MINIMUM_ORDER_NOT_REACHED',
+    'DIRECT_AWARD_LIMIT_EXCEEDED',
+    'NOT_CONFIRMED_IN_TIME',
+  ]),
+  committedQuantity: quantitySchema,
+  committedMembers: Type.Integer({ minimum: 0 }),
+});
+
+export const commitmentEvents = [
+  CommitmentMade,
+  CommitmentWithdrawn,
+  CommitmentsClosed,
+  CommitmentReleased,
+  PrepaymentChanged,
+  PurchaseConfirmed,
+  MemberShareConfirmed,
+  PurchaseFailed,
+] as const;

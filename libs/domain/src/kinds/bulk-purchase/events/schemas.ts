@@ -1,0 +1,255 @@
+// Schemas that the commands and events of purchases share.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  moneySchema,
+  named,
+  memberTotal,
+  optional,
+  quantitySchema,
+  quantityValueSchema,
+  described,
+  enumSchema,
+} from '@jointly/kernel';
+import { unitPriceSchema } from '../../../parts/price';
+import { enterpriseIdSchema, idSchema, instantSchema, nameSchema, objectSchema } from '../../../framework/schemas';
+
+/** Every invoice line has one. */
+export const costKindSchema = enumSchema('CostKind', 'What a cost is for.', {
+  GOODS: 'The goods themselves.',
+  FREIGHT: 'Transport.',
+  DUTY: 'Customs duty.',
+  INSURANCE: 'Insurance.',
+  FEE: 'A fee of the association or of an agent.',
+  OTHER: 'Anything else.',
+});
+export type CostKind = Static<typeof costKindSchema>;
+
+/** UNIFORM_PRICE and PROPORTIONAL give the same amounts, since both share by the accepted quantity. */
+export const allocationMethodSchema = enumSchema(
+  'AllocationMethod',
+  'How one kind of cost is shared among the members.',
+  {
+    UNIFORM_PRICE: 'One price per accepted unit.',
+    PROPORTIONAL: 'In proportion to the accepted quantity.',
+    EQUAL: 'The same amount for every member that receives goods.',
+  },
+);
+export type AllocationMethod = Static<typeof allocationMethodSchema>;
+
+export const allocationTermsSchema = named(
+  'AllocationTerms',
+  'How each kind of cost is shared. There is a rule for every possible invoice line.',
+  objectSchema({
+    GOODS: described(allocationMethodSchema, 'How the cost of the goods is shared.'),
+    FREIGHT: described(allocationMethodSchema, 'How the cost of transport is shared.'),
+    DUTY: described(allocationMethodSchema, 'How customs duty is shared.'),
+    INSURANCE: described(allocationMethodSchema, 'How the cost of insurance is shared.'),
+    FEE: described(allocationMethodSchema, 'How fees are shared.'),
+    OTHER: described(allocationMethodSchema, 'How any other cost is shared.'),
+  }),
+);
+export type AllocationTerms = Static<typeof allocationTermsSchema>;
+
+/** The rule is fixed before anything is ordered. */
+export const shortageRuleSchema = enumSchema('ShortageRule', 'How a shortage is shared.', {
+  PRO_RATA: 'In proportion to what was committed.',
+});
+
+export const surplusRuleSchema = enumSchema('SurplusRule', 'Who takes accepted goods beyond the commitments.', {
+  TO_ASSOCIATION: 'The association, which also bears their cost.',
+});
+
+/** Who owes money to whom follows from this. */
+export const buyerOfRecordSchema = enumSchema('BuyerOfRecord', 'Who is the buyer in law.', {
+  ASSOCIATION_AS_PRINCIPAL: 'The association buys the goods and resells them.',
+  ASSOCIATION_AS_AGENT: 'The association buys in the members’ name.',
+});
+
+/** A fraction of the ordered quantity. */
+const toleranceSchema = Type.String({
+  title: 'Decimal',
+  pattern: '^(0|0\\.\\d{0,3}[1-9])$',
+  must: 'be a share below 1 with 4 decimals at most, such as "0.05"',
+});
+
+const prepaymentTermsSchema = named(
+  'PrepaymentTerms',
+  'Money that members pay before the goods are ordered.',
+  objectSchema({
+    share: described(
+      Type.String({
+        title: 'Decimal',
+        pattern: '^(1|0\\.\\d{0,3}[1-9])$',
+        must: 'be a share up to 1 with 4 decimals at most, such as "0.5"',
+      }),
+      'The part of its estimated cost that a member pays: "0.5" is half of it, "1" is all of it.',
+    ),
+    dueAt: described(
+      instantSchema,
+      'Until when members pay it. After that, members that have not paid can be left out.',
+    ),
+  }),
+);
+
+/** A change makes a new version, and members have to agree again. */
+export const termsSchema = named(
+  'Terms',
+  'What members consent to.',
+  objectSchema({
+    minimumQuantity: described(quantitySchema, 'The committed quantity from which the purchase goes ahead.'),
+    packSize: optional(
+      quantityValueSchema,
+      'The quantity in one package, such as "25" for bags of 25 kg. Members can then take whole packages only.',
+    ),
+    minimumMembers: described(
+      Type.Integer({ minimum: 1, maximum: 10_000 }),
+      'The number of committed members from which the purchase goes ahead.',
+    ),
+    demandClosesAt: described(instantSchema, 'When the demand closes.'),
+    commitmentsCloseAt: described(instantSchema, 'When commitments close.'),
+    confirmationDays: described(
+      Type.Integer({ minimum: 1, maximum: 365, default: 14 }),
+      'The number of days after `commitmentsCloseAt` in which the purchase has to be confirmed. Otherwise it fails, so that members are not bound without end.',
+    ),
+    deliveryTolerance: described(
+      toleranceSchema,
+      'How much may be delivered beyond the order, as a share of it: "0.05" is 5 %.',
+    ),
+    prepayment: optional(
+      prepaymentTermsSchema,
+      'What members pay before the goods are ordered. Absent if they pay only for what they received.',
+    ),
+    shortageRule: shortageRuleSchema,
+    surplusRule: { ...surplusRuleSchema, default: 'TO_ASSOCIATION' },
+    allocation: described(allocationTermsSchema, 'How costs are shared.'),
+    buyerOfRecord: buyerOfRecordSchema,
+  }),
+);
+export type Terms = Static<typeof termsSchema>;
+
+export const termsVersionSchema = Type.Integer({ minimum: 1 });
+
+/** From `from` units on, every unit of the order costs `unitPrice`, not only those above `from`. */
+export const tierSchema = named(
+  'Tier',
+  'One tier of a price list. Its price applies to the whole quantity bought.',
+  objectSchema({
+    from: described(quantityValueSchema, 'The quantity from which the price applies.'),
+    unitPrice: described(unitPriceSchema, 'The price of every unit from that quantity on.'),
+  }),
+);
+export type Tier = Static<typeof tierSchema>;
+export const scheduleSchema = Type.Array(tierSchema, { minItems: 1, maxItems: 30 });
+
+export const offerChargeSchema = named(
+  'OfferCharge',
+  'A charge for the whole order, in addition to the goods.',
+  objectSchema({ kind: described(costKindSchema, 'What it is for.'), amount: described(moneySchema, 'The amount.') }),
+);
+export type OfferCharge = Static<typeof offerChargeSchema>;
+
+export const paymentTimeSchema = enumSchema('PaymentTime', 'When a supplier wants its money.', {
+  BEFORE_LOADING: 'Before it loads the goods.',
+  ON_DELIVERY: 'When the goods arrive.',
+  IN_30_DAYS: 'Within 30 days after the delivery.',
+  IN_60_DAYS: 'Within 60 days after the delivery.',
+});
+
+/** `baselineClass` says how reliable each basis is. */
+export const baselineBasisSchema = enumSchema('BaselineBasis', 'What a saving is measured against.', {
+  STANDALONE: 'What a member would pay alone for its own quantity, by an independent quote or price list.',
+  LAST_PAID: 'What each member paid last.',
+  WEIGHTED_AVG: 'What each member paid on average over a year, weighted by quantity.',
+  BENCHMARK: 'A price list of a third party.',
+  BUDGET: 'A budgeted price. It is never used in headline figures.',
+});
+export type BaselineBasis = Static<typeof baselineBasisSchema>;
+
+/** The prices of a baseline with the basis LAST_PAID or WEIGHTED_AVG. */
+export const memberPriceSchema = named(
+  'MemberPrice',
+  'What one member paid.',
+  objectSchema({
+    enterpriseId: described(enterpriseIdSchema, 'The member.'),
+    unitPrice: described(unitPriceSchema, 'The price per unit.'),
+  }),
+);
+export type MemberPrice = Static<typeof memberPriceSchema>;
+
+/** The price of a baseline for one member, fixed when the member commits. */
+export const frozenBaselineSchema = objectSchema({
+  baselineId: idSchema,
+  /** At the quantity it committed to: what every saving is measured against. */
+  unitPrice: unitPriceSchema,
+  /** At the quantity it demanded when demand closed. */
+  atDemand: unitPriceSchema,
+});
+export type FrozenBaseline = Static<typeof frozenBaselineSchema>;
+
+export const declineReasonSchema = enumSchema('DeclineReason', 'Why an invitation was declined.', {
+  COST: 'It costs too much.',
+  COORDINATION: 'It takes too much coordination.',
+  TRUST: 'The others, or the association, are not trusted enough.',
+  CULTURE: 'It is not how the enterprise works.',
+  ENFORCEMENT: 'Nobody would enforce the agreement.',
+  OTHER: 'Another reason.',
+});
+
+/**
+ * An event such as `CostsAllocated` is followed by an event for each member. A store accepts only a limited size at
+ * once, so all of them may need several appends. This is the number of appends.
+ */
+export const partsSchema = Type.Integer({ minimum: 1 });
+
+export const rejectionReasonSchema = enumSchema('RejectionReason', 'Why goods were rejected.', {
+  DAMAGED: 'They were damaged.',
+  WRONG_SPECIFICATION: 'They were not what was ordered.',
+  QUALITY: 'Their quality was too low.',
+  SHORT_WEIGHT: 'They weighed less than stated.',
+  OTHER: 'Another reason.',
+});
+
+const line = {
+  kind: described(costKindSchema, 'What it is for.'),
+  description: optional(nameSchema, 'As written on the invoice.'),
+  amount: described(moneySchema, 'The amount without tax.'),
+  taxRate: optional(
+    Type.String({
+      title: 'Decimal',
+      pattern: '^0(\\.\\d{1,6})?$',
+      must: 'be a share below 1 with 6 decimals at most, such as "0.15"',
+    }),
+    'The rate of tax on it: "0.15" is 15 %. Absent for none.',
+  ),
+};
+/** A line without an id, as commands contain it. A recorded line has one. */
+export const newInvoiceLineSchema = named('InvoiceLine', 'One line of an invoice.', objectSchema(line));
+/** Tax of a recorded line, where the invoice rounds it otherwise than line by line. */
+export const lineTax = optional(
+  moneySchema,
+  'The tax of the line, if the invoice rounds it differently from the rate.',
+);
+export const invoiceLineSchema = objectSchema({ lineId: idSchema, ...line, tax: lineTax });
+export type InvoiceLine = Static<typeof invoiceLineSchema>;
+
+const allocationDriverSchema = enumSchema('AllocationDriver', 'What a cost is shared by.', {
+  ACCEPTED_QUANTITY: 'The quantity that each member receives.',
+  MEMBER: 'Each member counts the same.',
+});
+
+export const allocatedLineSchema = named(
+  'AllocatedLine',
+  'How one line of an invoice was shared with one member.',
+  objectSchema({
+    invoiceId: described(idSchema, 'The invoice.'),
+    lineId: described(idSchema, 'Its line.'),
+    kind: described(costKindSchema, 'What it is for.'),
+    method: described(allocationMethodSchema, 'How the terms share it.'),
+    driver: described(allocationDriverSchema, 'The measure by which it is shared.'),
+    weight: described(quantityValueSchema, 'The member’s measure.'),
+    totalWeight: memberTotal(quantityValueSchema, 'The sum of all members’ measures.'),
+    lineAmount: memberTotal(moneySchema, 'The whole line.'),
+    amount: described(moneySchema, 'The member’s part, exact to the currency’s smallest unit.'),
+  }),
+);
+export type AllocatedLine = Static<typeof allocatedLineSchema>;

@@ -1,0 +1,252 @@
+// Events from the delivery to the last payment of a purchase.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { evidenceAbout } from '../../../parts/evidence';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  oneOfSchema,
+  personIdSchema,
+  reasonSchema,
+} from '../../../framework/schemas';
+import { allocatedLineSchema, invoiceLineSchema, partsSchema, rejectionReasonSchema } from './schemas';
+
+/** The part of an invoice's total that is tax which the association gets back. Nobody bears it. */
+const recovered = optional(moneySchema);
+
+/** The fields of an inspection, in the command, the event and the purchase. */
+export const inspectionFields = {
+  accepted: described(quantitySchema, 'The accepted quantity.'),
+  rejected: described(quantitySchema, 'The rejected quantity.'),
+  rejectionReason: optional(rejectionReasonSchema, 'Why goods are rejected. Required if any are.'),
+};
+
+export const DeliveryRecorded = defineEvent(
+  'DeliveryRecorded',
+  'Goods arrived, all or a part of them. A delivery that was complete is open again.',
+  {
+    purchaseId: idSchema,
+    deliveryId: idSchema,
+    quantity: quantitySchema,
+    reference: optional(nameSchema),
+    collection: optional(nameSchema, 'Where and when members collect it.'),
+    supplierId: idSchema,
+    evidence: optional(evidenceAbout('supplierId')),
+  },
+);
+
+export const DeliveryInspected = defineEvent(
+  'DeliveryInspected',
+  'An inspector who did not record the delivery accepted and rejected quantities of it.',
+  {
+    purchaseId: idSchema,
+    deliveryId: idSchema,
+    supplierId: idSchema,
+    ...inspectionFields,
+    remark: optional(personal(reasonSchema, 'supplierId')),
+  },
+);
+
+export const InspectionWithdrawn = defineEvent(
+  'InspectionWithdrawn',
+  'An inspection was taken back. The goods have to be inspected again.',
+  {
+    purchaseId: idSchema,
+    deliveryId: idSchema,
+    supplierId: idSchema,
+    reason: personal(reasonSchema, 'supplierId'),
+  },
+);
+
+export const DeliveryCompleted = defineEvent(
+  'DeliveryCompleted',
+  'The delivery is complete, and the accepted goods are shared among the members by the shortage rule. A MemberDeliveryShared follows for each member.',
+  {
+    purchaseId: idSchema,
+    by: oneOfSchema(['LAST_INSPECTION', 'COORDINATOR']),
+    accepted: quantitySchema,
+    /** The accepted quantity above all commitments, which is taken by the surplus rule. */
+    surplus: quantitySchema,
+    members: Type.Integer({ minimum: 1 }),
+    parts: partsSchema,
+  },
+);
+
+export const MemberDeliveryShared = defineEvent(
+  'MemberDeliveryShared',
+  'What a member receives of the accepted goods: never more than it committed to.',
+  { purchaseId: idSchema, enterpriseId: enterpriseIdSchema, quantity: quantitySchema },
+);
+
+export const InvoiceRecorded = defineEvent(
+  'InvoiceRecorded',
+  'A supplier’s invoice was recorded, with the kind of cost of each line.',
+  {
+    purchaseId: idSchema,
+    invoiceId: idSchema,
+    /** For a credit note: the invoice that it reduces. Its amounts are negative. */
+    credits: optional(idSchema),
+    /**
+     * Set if another person has to approve the invoice before it is owed: it exceeds the accepted goods at the agreed
+     * price, or comes from another supplier.
+     */
+    awaitsApproval: optional(Type.Literal(true)),
+    supplierId: idSchema,
+    number: nameSchema,
+    lines: Type.Array(invoiceLineSchema, { minItems: 1, maxItems: 50 }),
+    total: moneySchema,
+    recovered,
+    dueAt: instantSchema,
+    evidence: evidenceAbout('supplierId'),
+  },
+);
+
+export const InvoiceApproved = defineEvent(
+  'InvoiceApproved',
+  'A second person approved an invoice that does not match the agreement. It is owed.',
+  {
+    purchaseId: idSchema,
+    invoiceId: idSchema,
+    supplierId: idSchema,
+    number: nameSchema,
+    total: moneySchema,
+    recovered,
+    dueAt: instantSchema,
+    reason: optional(personal(reasonSchema, 'supplierId')),
+  },
+);
+
+export const InvoiceQuestioned = defineEvent(
+  'InvoiceQuestioned',
+  'Less was accepted than an earlier invoice charges for. The invoice is shared once another person has approved it or a credit note covers the difference.',
+  {
+    purchaseId: idSchema,
+    invoiceId: idSchema,
+    supplierId: idSchema,
+    total: moneySchema,
+    recordedBy: personIdSchema,
+  },
+);
+
+export const InvoiceVoided = defineEvent(
+  'InvoiceVoided',
+  'A wrong invoice or credit note was voided. It is not owed, and the next allocation takes back what was shared of it.',
+  {
+    purchaseId: idSchema,
+    invoiceId: idSchema,
+    supplierId: idSchema,
+    total: moneySchema,
+    recovered,
+    /** Set if nobody had approved the invoice, so that it was not owed yet. */
+    awaitsApproval: optional(Type.Literal(true)),
+    reason: personal(reasonSchema, 'supplierId'),
+  },
+);
+
+export const CostsAllocated = defineEvent(
+  'CostsAllocated',
+  'Invoices were shared among the members, exact to the currency’s smallest unit. A MemberCostAllocated follows for each member.',
+  {
+    purchaseId: idSchema,
+    allocationId: idSchema,
+    /** Invoices that were voided after they were shared are reversed. */
+    invoiceIds: Type.Array(idSchema, { minItems: 1, maxItems: 50 }),
+    /** The allocation that this one reverses, if it is about one voided invoice. */
+    undoes: optional(idSchema),
+    total: moneySchema,
+    /** Zero if nothing was accepted. */
+    members: Type.Integer({ minimum: 0 }),
+    /** Costs above members' maximum prices, and the cost of the surplus. Members do not pay them. */
+    borneByAssociation: moneySchema,
+    /** The part that the association's reserve pays. The rest is a loss. */
+    fromReserve: optional(moneySchema),
+    /** The rate of tax that is added to members' charges, and its total. */
+    taxRate: optional(Type.String()),
+    tax: optional(moneySchema),
+    /** The part of the total that is the association's fee, which goes to its reserve. */
+    fee: optional(moneySchema),
+    dueAt: instantSchema,
+    parts: partsSchema,
+  },
+);
+
+export const MemberCostAllocated = defineEvent(
+  'MemberCostAllocated',
+  'A member’s part of shared invoices, line by line, and what the member is charged.',
+  {
+    purchaseId: idSchema,
+    allocationId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    chargeId: idSchema,
+    /** An earlier charge, or the correction of one, that is reversed first. */
+    undoes: optional(idSchema),
+    /** The number of the invoice. Absent if several were shared together. */
+    document: optional(nameSchema),
+    acceptedQuantity: quantitySchema,
+    lines: Type.Array(allocatedLineSchema, { minItems: 1, maxItems: 500 }),
+    /** The change of the amount above the member's maximum price, which the association pays. */
+    relief: moneySchema,
+    /** The change of the member's total charge for the purchase: the sum of the lines minus the relief. */
+    amount: moneySchema,
+    /** Tax that is added to the amount. */
+    tax: optional(moneySchema),
+    /** The part that was asked for before the order. It is not charged again. */
+    prepaid: optional(moneySchema),
+    dueAt: instantSchema,
+  },
+);
+
+export const SettlementRecorded = defineEvent(
+  'SettlementRecorded',
+  'A member’s charge or a supplier’s invoice was paid in full, or is open again.',
+  {
+    purchaseId: idSchema,
+    itemId: idSchema,
+    /** Present if a member's charge was settled. */
+    enterpriseId: optional(enterpriseIdSchema),
+    settled: Type.Boolean(),
+  },
+);
+
+export const BulkPurchaseClosed = defineEvent(
+  'BulkPurchaseClosed',
+  'Every invoice was shared and paid, and so was every member’s charge. The purchase is over.',
+  { purchaseId: idSchema },
+);
+
+export const BulkPurchaseReopened = defineEvent(
+  'BulkPurchaseReopened',
+  'A closed purchase was reopened because a payment bounced, or goods or an invoice arrived late.',
+  { purchaseId: idSchema },
+);
+
+export const BulkPurchaseCancelled = defineEvent(
+  'BulkPurchaseCancelled',
+  'A coordinator cancelled the purchase before any goods were accepted. It binds nobody.',
+  {
+    purchaseId: idSchema,
+    /** The supplier whose order is cancelled. */
+    supplierId: optional(idSchema),
+    reason: reasonSchema,
+  },
+);
+
+export const settlementEvents = [
+  DeliveryRecorded,
+  DeliveryInspected,
+  InspectionWithdrawn,
+  DeliveryCompleted,
+  MemberDeliveryShared,
+  InvoiceRecorded,
+  InvoiceApproved,
+  InvoiceQuestioned,
+  InvoiceVoided,
+  CostsAllocated,
+  MemberCostAllocated,
+  SettlementRecorded,
+  BulkPurchaseClosed,
+  BulkPurchaseReopened,
+  BulkPurchaseCancelled,
+] as const;

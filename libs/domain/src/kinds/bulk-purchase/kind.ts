@@ -1,0 +1,17 @@
+// All that the rest of the system needs to know about bulk purchases.
+import { defineKind } from '../../framework/kind';
+import { bulkPurchase } from './aggregate';
+import { bulkPurchaseEvents } from './events';
+import { bulkPurchaseFacts } from './facts';
+import { purchaseProposals } from './proposals';
+import { purchaseRefusals } from './refusals';
+import { settlementProcess } from './settlement';
+
+export const bulkPurchaseKind = defineKind({
+  refusals: ['Bulk purchases', purchaseRefusals],
+  aggregates: [bulkPurchase],
+  events: bulkPurchaseEvents,
+  facts: bulkPurchaseFacts,
+  proposals: purchaseProposals,
+  process: settlementProcess,
+});

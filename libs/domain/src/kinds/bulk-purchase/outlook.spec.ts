@@ -1,0 +1,108 @@
+import fc from 'fast-check';
+import { quantityToDecimal } from '@jointly/kernel';
+import { amountRoundedDown } from '../../parts/price';
+import { delegateOf, PurchaseStory } from '../../testing';
+import { ConfirmPurchase, WithdrawFromPurchase } from './commands';
+import { orderPrices } from './rules/order-prices';
+import { outlookOf } from './rules/outlook';
+import { awardedOffer, committedPool } from './rules/pool';
+import { highestShare, poolCost, sumQuantities } from './rules/pricing';
+
+const purchases = fc.record({
+  wants: fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 7 }),
+  maxima: fc.array(fc.integer({ min: 80, max: 110 }), { minLength: 7, maxLength: 7 }),
+  freight: fc.integer({ min: 0, max: 1_000_00 }),
+  fee: fc.integer({ min: 0, max: 100_00 }),
+  withdrawn: fc.array(fc.boolean(), { minLength: 7, maxLength: 7 }),
+});
+type Told = typeof purchases extends fc.Arbitrary<infer T> ? T : never;
+
+function committed({ wants, maxima, freight, fee, withdrawn }: Told): PurchaseStory {
+  const charges = [
+    { kind: 'FREIGHT' as const, minor: freight },
+    { kind: 'FEE' as const, minor: fee },
+  ].flatMap(({ kind, minor }) => (minor > 0 ? [{ kind, amount: { minor, currency: 'ETB' } }] : []));
+  const story = new PurchaseStory({ members: wants.length, charges });
+  story.commit(wants.map(String), maxima.map(String));
+  for (const [index, enterpriseId] of story.members.entries())
+    if (withdrawn[index]) story.does(WithdrawFromPurchase, { enterpriseId, reason: 'Less.' }, delegateOf(enterpriseId));
+  return story;
+}
+
+it('the outlook is bad where a withdrawal leaves the rest at a tier that costs more than was awarded', () => {
+  const price = (amount: string) => ({ amount, currency: 'ETB' });
+  const tiers = [
+    { from: '1', unitPrice: price('100') },
+    { from: '600', unitPrice: price('80') },
+  ];
+  const rules = { directAwardLimit: { minor: 50_000_00, currency: 'ETB' }, awardApprovals: 2 };
+  const story = new PurchaseStory({ members: 4, tiers, rules }).commit(['300', '190', '110', '20']);
+  expect(outlookOf(story.purchase).failure).toBeUndefined();
+  const enterpriseId = story.members[2]!;
+  story.does(WithdrawFromPurchase, { enterpriseId, reason: 'Less.' }, delegateOf(enterpriseId));
+  expect(story.tries(ConfirmPurchase, {}).refusal?.code).toBe('DIRECT_AWARD_LIMIT_EXCEEDED');
+});
+
+describe('The prices that members have to agree to', () => {
+  const charges = [{ kind: 'FREIGHT' as const, amount: { minor: 600_00, currency: 'ETB' } }];
+  const held = ({ purchase }: PurchaseStory) => orderPrices(purchase).map(({ holdsBack }) => holdsBack);
+
+  it('let the purchase go ahead at its threshold, though more was asked for', () => {
+    const story = new PurchaseStory({ charges }).award(['200', '200', '200']);
+    const prices = orderPrices(story.purchase);
+    expect(prices.map(({ unitPrice }) => unitPrice.amount)).toEqual(['97', '97', '97']);
+    for (const { enterpriseId, unitPrice } of prices.slice(0, 2))
+      story.commitmentOf(enterpriseId, '150', unitPrice.amount);
+    expect(outlookOf(story.purchase).failure).toBeUndefined();
+    expect(held(story)).toEqual([false, false, false]);
+  });
+
+  it('name who agreed to less, if enough is ordered and the purchase still can’t go ahead', () => {
+    const story = new PurchaseStory({ charges }).award(['200', '200', '200']);
+    story.commitmentOf(story.members[0]!, '150', '91');
+    expect(held(story)).toEqual([false, false, false]);
+    story.commitmentOf(story.members[1]!, '150', '97');
+    expect(held(story)).toEqual([true, false, false]);
+  });
+});
+
+describe('the outlook, whatever was committed and withdrawn', () => {
+  it('binds nobody above the own maximum price', () => {
+    fc.assert(
+      fc.property(purchases, (told) => {
+        const { purchase } = committed(told);
+        const { bound, pool } = outlookOf(purchase);
+        for (const { quantity, maximumLandedUnitPrice } of bound.values()) {
+          const cost = poolCost(awardedOffer(purchase)!, purchase, pool.quantity);
+          const most = amountRoundedDown(maximumLandedUnitPrice, quantity);
+          expect(highestShare(cost, pool, quantityToDecimal(quantity)).lte(most)).toBe(true);
+        }
+      }),
+      { numRuns: 100 },
+    );
+  });
+
+  it('has everybody either bound or released, and a threshold met by the bound alone', () => {
+    fc.assert(
+      fc.property(purchases, (told) => {
+        const { purchase } = committed(told);
+        const { bound, released, pool, failure } = outlookOf(purchase);
+        expect([...bound.keys(), ...released.keys()].sort()).toEqual([...purchase.commitments.keys()].sort());
+        const enough = bound.size >= 2 && pool.quantity.gte(300);
+        expect(failure).toBe(enough ? undefined : 'THRESHOLD_NOT_MET');
+      }),
+      { numRuns: 100 },
+    );
+  });
+
+  it('looks at a running sum of commitments that is always their sum', () => {
+    fc.assert(
+      fc.property(purchases, (told) => {
+        const { purchase } = committed(told);
+        const sum = sumQuantities([...purchase.commitments.values()].map(({ quantity }) => quantity));
+        expect(committedPool(purchase).quantity.eq(sum)).toBe(true);
+      }),
+      { numRuns: 50 },
+    );
+  });
+});

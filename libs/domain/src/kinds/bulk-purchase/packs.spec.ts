@@ -1,0 +1,83 @@
+import { Decimal, type JsonObject } from '@jointly/kernel';
+import { coordinator, delegateOf, memberId, paper, PurchaseStory } from '../../testing';
+import * as commands from './commands';
+import { quote, quoteRefusal } from './rules/quote';
+
+const inBags = () => new PurchaseStory({ terms: { packSize: '25' }, wants: ['50', '25', '225'] });
+const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+
+describe('a purchase of goods in bags of 25 kg', () => {
+  const asks = (change: JsonObject, actor = delegateOf(first)) => {
+    const story = inBags().invite();
+    const demand = { enterpriseId: first, quantity: story.kg(50), termsVersion: 1, ...change };
+    return story.tries(commands.RegisterDemand, demand, actor).refusal;
+  };
+
+  it.each([
+    ['105', '100', '125'],
+    ['10', '25', '50'],
+    ['124.999', '100', '125'],
+  ])('refuses a demand of %s kg and names %s and %s', (value, less, more) => {
+    const params = { pack: '25 kg', less: `${less} kg`, more: `${more} kg` };
+    const refusal = asks({ quantity: { value, unit: 'kg' } });
+    expect(refusal).toMatchObject({ code: 'NOT_WHOLE_PACKS', field: 'quantity' });
+    expect(refusal!.message).toBe(
+      `The goods come in packages of ${params.pack}. Take ${params.less} or ${params.more}.`,
+    );
+  });
+
+  it('refuses the same from a signed list, and as a flexible maximum', () => {
+    const quantity = { value: '30', unit: 'kg' };
+    expect(asks({ quantity, evidence: paper }, coordinator)?.code).toBe('NOT_WHOLE_PACKS');
+    expect(asks({ flexibleMaximum: { value: '60', unit: 'kg' } })?.field).toBe('flexibleMaximum');
+    expect(asks({ quantity: { value: '75', unit: 'kg' } })).toBeUndefined();
+  });
+
+  it('refuses a commitment and a price for a part of a bag, and orders whole bags', () => {
+    const story = inBags().award();
+    const commitment = {
+      enterpriseId: first,
+      quantity: story.kg(60),
+      maximumLandedUnitPrice: story.price('200'),
+      termsVersion: 1,
+    };
+    expect(story.tries(commands.MakeCommitment, commitment, delegateOf(first)).refusal?.code).toBe('NOT_WHOLE_PACKS');
+    expect(quoteRefusal(story.purchase, story.kg(60))?.code).toBe('NOT_WHOLE_PACKS');
+    expect(story.order().purchase.confirmation!.quantity).toEqual(story.kg(300));
+  });
+
+  it('tells the price of one bag more, and what is missing in whole bags', () => {
+    const story = new PurchaseStory({ terms: { packSize: '25' }, wants: ['50', '50', '50'] }).award();
+    story.commitmentOf(first, '50');
+    const { oneUnitMore, threshold } = quote(story.purchase, first, story.kg(50), { banded: false })!;
+    expect(oneUnitMore.total).toEqual(story.money(75 * 9_500));
+    expect(threshold.quantityGap).toEqual(story.kg(250));
+  });
+
+  it.each([
+    ['250', ['50', '25', '175']],
+    ['275', ['50', '25', '200']],
+    ['290', ['50', '25', '215']],
+    ['10', ['0', '0', '10']],
+  ])('shares %s kg of 300 kg in whole bags', (came, expected) => {
+    const story = inBags().order().deliver(came);
+    story.does(commands.DeclareDeliveryComplete, {});
+    const shares = [first, second, third].map((id) => story.purchase.accepted!.get(id)!.value);
+    expect(shares).toEqual(expected);
+    expect(Decimal.sum(...shares).toFixed()).toBe(came);
+  });
+
+  it('can begin with new terms, under which members ask again', () => {
+    const story = new PurchaseStory().demand(['110', '200']);
+    const terms = { ...story.terms, packSize: '25' };
+    story.does(commands.ChangeTerms, { termsVersion: 1, terms });
+    const renewed = { enterpriseId: first, quantity: story.kg(110), termsVersion: 2 };
+    expect(story.tries(commands.RegisterDemand, renewed, delegateOf(first)).refusal?.code).toBe('NOT_WHOLE_PACKS');
+  });
+
+  it('needs a size that the item can have', () => {
+    const opening = (packSize: string) => () => new PurchaseStory({ terms: { packSize } }).open();
+    expect(opening('0')).toThrow('QUANTITY_NOT_POSITIVE');
+    expect(opening('0.0001')).toThrow('QUANTITY_TOO_FINE');
+  });
+});

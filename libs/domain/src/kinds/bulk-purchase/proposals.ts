@@ -1,0 +1,99 @@
+import type { BulkPurchaseEvent } from './events';
+import { termsOf, type Proposal, type ProposalsOf } from '../../framework/proposals';
+
+type InvoiceData = Pick<
+  Extract<BulkPurchaseEvent, { type: 'InvoiceApproved' }>['data'],
+  'purchaseId' | 'invoiceId' | 'supplierId' | 'total'
+>;
+const invoiceProposal = ({ purchaseId, invoiceId, supplierId, total: amount }: InvoiceData): Proposal => ({
+  id: invoiceId,
+  kind: 'INVOICE',
+  purchaseId,
+  supplierId,
+  amount,
+  data: { purchaseId, invoiceId },
+  approve: 'ApproveInvoice',
+  reject: 'VoidInvoice',
+});
+
+/**
+ * What a second person decides on in a purchase: the award of an offer, the invitation of suppliers, bids on paper,
+ * baselines and invoices. `opened` turns an event into the proposal that it opens. The other tables list the events
+ * that end a proposal, each with the field that holds the proposal's id. The list of proposals, the `decide` mutation
+ * and the audit are made from this table.
+ */
+export const purchaseProposals: ProposalsOf<BulkPurchaseEvent> = {
+  opened: {
+    AwardProposed: ({ purchaseId, offerId: id, estimatedValue: amount }) => ({
+      id,
+      kind: 'AWARD',
+      purchaseId,
+      amount,
+      data: { purchaseId, offerId: id },
+      approve: 'ApproveAward',
+      reject: 'RejectAward',
+    }),
+    SuppliersInvited: ({ purchaseId, tenderId: id }) => ({
+      id,
+      kind: 'TENDER',
+      purchaseId,
+      amount: null,
+      approve: 'ApproveInvitation',
+      reject: 'WithdrawInvitation',
+      data: { purchaseId },
+    }),
+    PaperBidEntered: ({ purchaseId, offerId: id, supplierId, tiers, charges, expiresAt }) => ({
+      id,
+      // The kind of everything that somebody entered from a signed paper.
+      kind: 'WORD',
+      purchaseId,
+      supplierId,
+      amount: null,
+      terms: termsOf({ tiers, charges, expiresAt }),
+      approve: 'ConfirmPaperBid',
+      reject: 'RejectPaperBid',
+      data: { purchaseId, offerId: id },
+    }),
+    BaselineDeclared: ({ purchaseId, baselineId: id }) => ({
+      id,
+      kind: 'BASELINE',
+      purchaseId,
+      amount: null,
+      approve: 'VerifyBaseline',
+      reject: 'RejectBaseline',
+      data: { purchaseId, baselineId: id },
+    }),
+    InvoiceRecorded: (invoice) => invoice.awaitsApproval && invoiceProposal(invoice),
+    // Less was accepted than the invoice charges for, so another person is asked. The person who recorded the invoice
+    // counts as the proposer, and can't approve it.
+    InvoiceQuestioned: ({ recordedBy: proposedById, ...invoice }) => ({ ...invoiceProposal(invoice), proposedById }),
+  },
+  approved: {
+    // A large award needs several approvals.
+    AwardApproved: ({ offerId, approvalsOutstanding }) => (approvalsOutstanding === 0 ? offerId : { partly: offerId }),
+    InvitationApproved: 'tenderId',
+    PaperBidConfirmed: 'offerId',
+    BaselineVerified: 'baselineId',
+    InvoiceApproved: 'invoiceId',
+  },
+  rejected: {
+    AwardRejected: 'offerId',
+    InvitationWithdrawn: 'tenderId',
+    PaperBidRejected: 'offerId',
+    BaselineRejected: 'baselineId',
+    InvoiceVoided: 'invoiceId',
+  },
+  lapsed: {
+    OfferExpired: 'offerId',
+    // An invoice that was questioned needs no approval any more once it is shared.
+    CostsAllocated: 'invoiceIds',
+  },
+  // These events end the purchase's open proposals. The read model of proposals keeps invoices open, since they are
+  // owed anyway.
+  calledOff: {
+    PurchaseFailed: 'purchaseId',
+    BulkPurchaseCancelled: 'purchaseId',
+  },
+  // Two people are needed here without a proposal: another one inspects what the first recorded.
+  byTwoPeople: [['DeliveryRecorded', 'DeliveryInspected', 'deliveryId']],
+};

@@ -1,0 +1,155 @@
+import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
+import { commonRefusals } from '../../framework/refusals';
+
+/**
+ * Refusals about bulk purchases. After the sentence come the input field, if it is about one, and the remedy, if it is
+ * not the usual one.
+ */
+export const purchaseRefusals = {
+  PURCHASE_IS_OVER: 'This purchase is {status}, so nothing more can be done in it.',
+  SHARES_ARE_BEING_TOLD: ['The members’ shares are still being recorded. Try again in a moment.', 'WAIT'],
+  STALE_TERMS: [
+    'The terms have changed; the current version is {version}. Read them and send this version.',
+    'termsVersion',
+    'REFRESH',
+  ],
+  GOODS_BY_HEAD: [
+    'The cost of goods is shared by quantity. Choose UNIFORM_PRICE or PROPORTIONAL for GOODS.',
+    'terms.allocation.GOODS',
+  ],
+  TOO_MANY_INVITED: [
+    'A purchase can have {most} members at most. Open another purchase for the others.',
+    'enterpriseIds',
+  ],
+  NOT_INVITED: ['The enterprise is not invited to this purchase. Ask a coordinator.', 'enterpriseId', 'ASK_SOMEBODY'],
+
+  DEMAND_CLOSED: ['The demand is closed. The member can commit to a quantity once the award is approved.', 'WAIT'],
+  DEMAND_STILL_OPEN: 'Offers are for the pooled demand. Close the demand first.',
+  DEMAND_STANDS: [
+    'The enterprise takes part already. It can change or withdraw its demand while demand is open, decline once an offer is awarded, and withdraw its commitment until the deadline.',
+    'enterpriseId',
+    'REFRESH',
+  ],
+  NO_DEMAND: 'There is no demand under the current terms. A member can register or renew one while demand is open.',
+  NOT_WHOLE_PACKS: 'The goods come in packages of {pack}. Take {less} or {more}.',
+  MAXIMUM_BELOW_QUANTITY: ['The flexible maximum can’t be smaller than the quantity.', 'flexibleMaximum'],
+
+  NAMED_TWICE: 'An enterprise is listed twice. Give one price for each enterprise.',
+  BASIS_TAKEN: [
+    'A baseline with the basis {basis} is verified already. Use that one, or ask a verifier to reject it first.',
+    'baselineId',
+    'REFRESH',
+  ],
+  BASELINES_ARE_FIXED: 'Baselines can’t change any more, because an offer has been recorded.',
+  NO_BASELINE: [
+    'No baseline is verified yet. Ask a verifier to verify one before you record an offer.',
+    'ASK_SOMEBODY',
+  ],
+  BASELINE_TOO_OLD: [
+    'For the basis {basis}, the price may be at most {days} days older than the purchase. Get a newer price, or declare it as BENCHMARK.',
+    'quotedAt',
+  ],
+  TIERS_NOT_ASCENDING: 'Each tier has to start at a larger quantity than the one before. Sort the tiers.',
+  GOODS_ARE_NO_CHARGE: 'The price of the goods belongs into the tiers, not into the charges.',
+
+  SEALED_BIDS_NEEDED: ['Purchases above {limit} need sealed bids here. Invite suppliers to bid.', 'supplierId'],
+  BIDS_ARE_SEALED: ['Suppliers’ bids are sealed until {until}. After that, two people open them together.', 'WAIT'],
+  PAPER_BID_WAITS: [
+    'What was entered from a bid on paper waits for another person. Ask somebody to compare it with the paper.',
+    'ASK_SOMEBODY',
+  ],
+  BIDS_CLOSED: 'The deadline for bids has passed.',
+  BID_IS_LATE: 'The deadline has passed. It is on record that you tried later, and this does not count.',
+  BIDS_WERE_OPENED:
+    'The bids were opened, so a new offer could undercut them. Award one of them, or wait until they expire.',
+  OFFER_VOID: [
+    'The terms have changed since this offer was made. Ask the supplier for a new offer.',
+    'offerId',
+    'ASK_SOMEBODY',
+  ],
+  NOT_THE_BEST_OFFER: [
+    'Another offer costs less, with freight and all charges. Choose that one, or say why you choose this one.',
+    'reason',
+  ],
+  CONFLICT_OF_INTEREST: [
+    'You stated a personal interest in a supplier, so you have no part in this choice. Ask another officer.',
+    'ASK_SOMEBODY',
+  ],
+  ALREADY_AWARDED: 'An offer has been awarded already. No second one can be awarded, and the terms can’t change.',
+  MEMBERS_ARE_COMMITTED:
+    'Members are committed under these terms, so the terms can’t change. Award another offer, or cancel the purchase and open a new one.',
+  ALREADY_APPROVED: [
+    'This is approved already, by you or by everybody needed. If an approval is missing, another person has to give it.',
+    'ASK_SOMEBODY',
+  ],
+  NOT_AWARDED: ['No award is approved, and none waits for a decision. Wait until an award is proposed.', 'WAIT'],
+
+  NOT_COMMITTED: ['The enterprise has no commitment in this purchase.', 'enterpriseId', 'REFRESH'],
+  COMMITMENTS_CLOSED: 'Commitments are closed. Nobody can join, commit or withdraw any more.',
+  PREPAYMENT_OUT_OF_TIME: [
+    'Members have to pay after commitments close, and more than {days} days before the last day of the order. Choose another day, or allow more days for the order.',
+    'terms.prepayment.dueAt',
+  ],
+  PREPAYMENT_MISSING: [
+    'Number of members that have not paid yet what was asked before the order: {members}. Record their payments or, after the last day to pay, leave these members out.',
+    'WAIT',
+  ],
+  STILL_TIME_TO_PREPAY: ['Members can pay until {day}. Wait until then.', 'WAIT'],
+  EVERYBODY_PREPAID: 'Every member has paid what was asked before the order. Nobody has to be left out.',
+  PRICE_HAS_RISEN: [
+    'Members were left out, and the price now exceeds the maximum of others. Wait for their answers until {day}.',
+    'WAIT',
+  ],
+  NO_AWARD: ['There is no approved award yet, so the purchase can’t be confirmed.', 'WAIT'],
+  THRESHOLD_NOT_MET: ['The commitments have not reached {quantity} and {members} members yet.', 'WAIT'],
+  MINIMUM_ORDER_NOT_REACHED: ['The commitments have not reached the supplier’s minimum order.', 'WAIT'],
+  DIRECT_AWARD_LIMIT_EXCEEDED:
+    'The total is above {limit}, the limit for an award with one approval. Either members commit to less, or you cancel the purchase and have a new one awarded with more approvals.',
+  ALREADY_CONFIRMED: 'This purchase is confirmed already.',
+
+  GOODS_ACCEPTED:
+    'The purchase can’t be cancelled, because goods are accepted or invoiced. If the inspection or the invoice is wrong, take back the inspection and void the invoice first.',
+  NOT_ORDERED: 'Nothing has been ordered yet. Confirm the purchase first.',
+  ABOVE_TOLERANCE: ['This delivery would exceed the order and its tolerance. Check the quantity.', 'quantity'],
+  ALREADY_INSPECTED: [
+    'This delivery is inspected already. An inspector can take the inspection back.',
+    'deliveryId',
+    'REFRESH',
+  ],
+  NOT_INSPECTED: ['This delivery is not inspected yet. Inspect it first.', 'deliveryId', 'REFRESH'],
+  REASON_NEEDED: ['Say why goods were rejected.', 'rejectionReason'],
+  UNINSPECTED_DELIVERY: ['A delivery is not inspected yet. Ask an inspector to inspect it first.', 'ASK_SOMEBODY'],
+  DELIVERY_COMPLETE: 'The delivery is complete already. If more goods arrive, record them.',
+  DELIVERY_INCOMPLETE: 'The delivery is not complete. Complete it before you share costs.',
+
+  INVOICE_RECORDED: ['An invoice of this supplier with this number is recorded already.', 'number', 'REFRESH'],
+  WRONG_TOTAL: [
+    'The lines add up to {sum} with tax, and the total can differ from that only by rounding. Check the lines and the total.',
+    'total',
+  ],
+  INVOICE_VOIDED: ['This invoice was voided. Record the corrected one.', 'invoiceId', 'REFRESH'],
+  NOTHING_TO_ALLOCATE: 'No cost is left to decide on: every invoice is shared or waits for approval.',
+  RESERVE_SHORT: [
+    'This needs {excess}, but the association’s free reserve is {reserve}. If the association has more money that its books do not contain yet, enter it as a transfer from RESERVE to BANK. Otherwise, accept the rest as the association’s loss.',
+    'asLoss',
+  ],
+  TOO_MANY_LINES: [
+    'With this number of members, an invoice can have {most} lines at most. Combine some lines.',
+    'lines',
+  ],
+  ABOVE_CONTRACT: [
+    'The invoices exceed the price of the accepted goods at the awarded price. Record a credit note, void an invoice, or ask a second person to approve it.',
+    'purchaseId',
+  ],
+  NOT_AWARDED_GOODS: [
+    'Only the awarded supplier can invoice goods. Other suppliers can invoice freight, duty and other charges.',
+    'lines',
+  ],
+  ABOVE_INVOICE: [
+    'The credit note is larger than the rest of the invoice. Void the invoice, or enter a smaller amount.',
+    'lines',
+  ],
+  CREDITED: ['There is a credit note for this invoice. Void the credit note first.', 'invoiceId', 'REFRESH'],
+} as const satisfies RefusalTable;
+
+export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...purchaseRefusals });

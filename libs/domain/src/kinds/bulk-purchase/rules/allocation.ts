@@ -1,0 +1,167 @@
+// Shares invoices among the members, by the methods in the terms of the purchase.
+import {
+  addMoney,
+  allocate,
+  Decimal,
+  money,
+  quantityOf,
+  quantityToDecimal,
+  subtractMoney,
+  sumMoney,
+  type EnterpriseId,
+  type Money,
+  type Quantity,
+} from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { amountRoundedDown } from '../../../parts/price';
+import { toMoney } from './bounds';
+import { sortedById } from './pricing';
+import { costOf, taxOn } from './tax';
+import { associationBook } from '../../../framework/streams';
+import type { AllocatedLine, AllocationMethod } from '../events/schemas';
+import type { Invoice, Purchase } from '../state/purchase';
+
+export interface MemberAllocation {
+  readonly enterpriseId: EnterpriseId;
+  readonly acceptedQuantity: Quantity;
+  readonly lines: AllocatedLine[];
+  /** The amount above the member's maximum price, which it does not pay. */
+  readonly relief: Money;
+  readonly amount: Money;
+  /** Tax that is added, if there is a rate. */
+  readonly tax?: Money;
+}
+
+/** The members' amounts and the association's part add up exactly to the invoices' total plus the association's fee. */
+export interface Allocation {
+  readonly invoiceIds: string[];
+  readonly total: Money;
+  readonly fee: Money;
+  readonly members: readonly MemberAllocation[];
+  /**
+   * Costs that the terms assign to nobody: what exceeds members' maximum prices, or everything if nothing was accepted.
+   */
+  readonly excess: Money;
+  /** The excess and the cost of the surplus. */
+  readonly borneByAssociation: Money;
+}
+
+/** Invoices that are not shared yet, and voided invoices whose costs were not reversed yet. */
+export const unallocatedInvoices = ({ invoices }: Purchase): string[] => [
+  ...invoices
+    .filter(({ allocationId, voided }) => (voided ? allocationId !== undefined : allocationId === undefined))
+    .keys(),
+];
+
+/** The change of the tax on a member's total charge. The total is rounded once, however often costs were shared. */
+function taxAdded({ memberCosts }: Purchase, { enterpriseId, amount }: MemberAllocation, rate: string): Money {
+  const before = memberCosts.get(enterpriseId);
+  if (!before) return taxOn(amount, rate);
+  return subtractMoney(taxOn(addMoney(before.charged, amount), rate), before.tax);
+}
+
+/** Each member's part of these invoices, or of all invoices that are not shared yet. */
+export function allocationOf(
+  purchase: Purchase,
+  chosen: readonly string[] = unallocatedInvoices(purchase),
+  taxRate?: string,
+): Allocation {
+  const { currency } = purchase;
+  const lines = new Map<EnterpriseId, AllocatedLine[]>();
+  for (const invoiceId of chosen)
+    for (const [id, line] of invoiceLines(purchase, invoiceId)) {
+      const own = lines.get(id) ?? [];
+      own.push(line);
+      lines.set(id, own);
+    }
+  const members = sortedById(lines).map(([id, own]) => {
+    const member = memberAllocation(purchase, id, own);
+    return taxRate === undefined ? member : { ...member, tax: taxAdded(purchase, member, taxRate) };
+  });
+  const sum = (amounts: Money[]): Money => sumMoney(amounts, currency);
+  const shared = chosen.flatMap((id) => linesToShare(purchase, id).lines);
+  const total = sum(shared.map(({ lineAmount }) => lineAmount));
+  const fee = sum(shared.flatMap(({ lineId, lineAmount }) => (lineId === feeLine ? [lineAmount] : [])));
+  const charged = sum(members.map(({ amount }) => amount));
+  const excess = members.length > 0 ? sum(members.map(({ relief }) => relief)) : total;
+  return { invoiceIds: [...chosen], total, fee, members, excess, borneByAssociation: subtractMoney(total, charged) };
+}
+
+const feeLine = 'fee';
+
+/** Shares the lines of an invoice and the association's fee. Members that received nothing pay nothing. */
+function linesToShare(purchase: Purchase, invoiceId: string) {
+  const invoice = getOrThrow(purchase.invoices, invoiceId);
+  // An invoice that was shared already is reversed by the same quantities, whatever was accepted since.
+  const { accepted, surplus } = invoice.sharedBy ?? purchase;
+  const takers = sortedById(accepted?.filter(({ value }) => value !== '0') ?? []);
+  const lines = invoice.lines.map((line) => {
+    const { lineId, kind } = line;
+    return { lineId, kind, lineAmount: signed(invoice, costOf(invoice, line)) };
+  });
+  const cost = sumMoney(
+    lines.map(({ lineAmount }) => lineAmount),
+    purchase.currency,
+  );
+  // The fee is a fraction of the cost, rounded like a tax.
+  const fee = taxOn(cost, purchase.fee);
+  // An invoice of the association itself already is its fee.
+  const hasNoFee = fee.minor === 0 || takers.length === 0 || invoice.supplierId === associationBook;
+  const feeLines = hasNoFee ? [] : [{ lineId: feeLine, kind: 'FEE' as const, lineAmount: fee }];
+  return { takers, surplus, lines: [...lines, ...feeLines] };
+}
+
+/** The part of each member in each line of an invoice. */
+function* invoiceLines(purchase: Purchase, invoiceId: string): Generator<[EnterpriseId, AllocatedLine]> {
+  const { purchaseId: action, terms } = purchase;
+  const { takers, surplus, lines } = linesToShare(purchase, invoiceId);
+  for (const { lineId, kind, lineAmount } of takers.length > 0 ? lines : []) {
+    const method = terms.allocation[kind];
+    const weights = new Map<string, Decimal>(takers.map(([id, quantity]) => [id, weightBy(method, quantity)]));
+    // The surplus is what was accepted beyond the commitments. The association takes it, and bears its part of the
+    // costs that go by quantity. It does not count as a member.
+    if (surplus && method !== 'EQUAL') weights.set(theAssociation, quantityToDecimal(surplus));
+    // The parts add up exactly. The purchase and the line determine who gets the odd cents.
+    const shares = allocate(
+      lineAmount,
+      [...weights].map(([id, weight]) => ({ id, weight })),
+      { action, line: `${invoiceId}/${lineId}` },
+    );
+    const driver = method === 'EQUAL' ? ('MEMBER' as const) : ('ACCEPTED_QUANTITY' as const);
+    const totalWeight = asText(Decimal.sum(0, ...weights.values()));
+    const shared = { invoiceId, lineId, kind, method, driver, totalWeight, lineAmount };
+    for (const [id] of takers) yield [id, { ...shared, weight: asText(weights.get(id)!), amount: shares.get(id)! }];
+  }
+}
+
+/** A voided invoice is reversed exactly as it was shared. */
+const signed = ({ voided }: Invoice, { minor, currency }: Money): Money => money(voided ? -minor : minor, currency);
+
+const theAssociation = 'association';
+
+/** The weight of a member in this method. */
+const weightBy = (method: AllocationMethod, quantity: Quantity): Decimal =>
+  method === 'EQUAL' ? new Decimal(1) : quantityToDecimal(quantity);
+
+/** The number alone, so the unit is left empty. */
+const asText = (weight: Decimal): string => quantityOf(weight, '').value;
+
+/**
+ * Over all allocations, no member pays more than its maximum price times the quantity that it received. The total is
+ * calculated again each time, and what was charged before is deducted.
+ */
+function memberAllocation(purchase: Purchase, enterpriseId: EnterpriseId, lines: AllocatedLine[]): MemberAllocation {
+  const { currency, commitments, memberCosts, accepted, item } = purchase;
+  const acceptedQuantity = accepted?.get(enterpriseId) ?? { value: '0', unit: item.unit };
+  const cost = sumMoney(
+    lines.map(({ amount }) => amount),
+    currency,
+  );
+  const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, acceptedQuantity);
+  const before = memberCosts.get(enterpriseId);
+  const totalCost = addMoney(before?.cost ?? money(0, currency), cost);
+  // The smaller amount is taken before it becomes a number, since a maximum price may be extremely high.
+  const charged = toMoney(Decimal.min(maximum.floor(), totalCost.minor), purchase);
+  const amount = subtractMoney(charged, before?.charged ?? money(0, currency));
+  return { enterpriseId, acceptedQuantity, lines, relief: subtractMoney(cost, amount), amount };
+}

@@ -1,0 +1,56 @@
+// What a member would pay alone, by each verified baseline.
+import { quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import type { UnitPrice } from '../../../parts/price';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { unitPriceAt } from './pricing';
+import type { BaselineBasis, FrozenBaseline } from '../events/schemas';
+import type { Baseline, Purchase } from '../state/purchase';
+
+/** HARD: a market price or a price that the member paid. SOFT: a price list or a plan. */
+export const baselineClass: Readonly<Record<BaselineBasis, 'HARD' | 'SOFT'>> = {
+  STANDALONE: 'HARD',
+  LAST_PAID: 'HARD',
+  WEIGHTED_AVG: 'HARD',
+  BENCHMARK: 'SOFT',
+  BUDGET: 'SOFT',
+};
+
+/** The most days between the price and the opening of the purchase. There is no limit for SOFT bases. */
+export const oldestDays: Readonly<Partial<Record<BaselineBasis, number>>> = {
+  STANDALONE: 30,
+  LAST_PAID: 365,
+  WEIGHTED_AVG: 365,
+};
+
+/** Whether the basis has a price for each member instead of one price list. */
+export const isMemberBasis = (basis: BaselineBasis): boolean => basis === 'LAST_PAID' || basis === 'WEIGHTED_AVG';
+
+/**
+ * What the member would pay alone for this quantity, by every verified baseline that has a price for it. The event of
+ * the member's commitment keeps these prices. Nothing reads `atDemand`, the price for the quantity demanded, but the
+ * schema of the stored event requires it.
+ */
+export function frozenBaselines(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): FrozenBaseline[] {
+  const demanded = purchase.demands.get(enterprise)?.quantity ?? quantity;
+  return [...purchase.baselines].flatMap(([baselineId, baseline]) => {
+    const unitPrice = baseline.status === 'VERIFIED' ? priceAlone(baseline, enterprise, quantity) : undefined;
+    if (!unitPrice) return [];
+    return [{ baselineId, unitPrice, atDemand: priceAlone(baseline, enterprise, demanded) ?? unitPrice }];
+  });
+}
+
+/**
+ * The price that the member would pay alone for this quantity. If there are several verified baselines, the first with
+ * a market price or a price that the member paid itself is used, since members know such prices.
+ */
+export function knownPriceAlone(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity) {
+  const baselines = frozenBaselines(purchase, enterprise, quantity);
+  const isHard = ({ baselineId }: FrozenBaseline): boolean =>
+    baselineClass[getOrThrow(purchase.baselines, baselineId).basis] === 'HARD';
+  return (baselines.find(isHard) ?? baselines[0])?.unitPrice;
+}
+
+const priceAlone = (baseline: Baseline, enterprise: EnterpriseId, quantity: Quantity): UnitPrice | undefined =>
+  isMemberBasis(baseline.basis)
+    ? baseline.memberPrices.find(({ enterpriseId }) => enterpriseId === enterprise)?.unitPrice
+    : unitPriceAt(baseline.schedule, quantityToDecimal(quantity));

@@ -1,0 +1,41 @@
+// These limits ensure that every later decision, deadline and translation of events into facts can compute with exact
+// numbers.
+import { Decimal, money, type Money, type Refusal } from '@jointly/kernel';
+import { inMinor } from '../../../parts/amounts';
+import { highestPrice } from './pricing';
+import { refusal } from '../refusals';
+import type { Baseline, Offer, Purchase } from '../state/purchase';
+
+/** The most members of a purchase, since some decisions are about all of them at once. */
+export const mostMembers = 2_000;
+
+/**
+ * The largest total of a purchase in minor units. It is far below the limit of exact numbers, so that sums over
+ * purchases are exact too.
+ */
+const largestAmount = new Decimal(10).pow(14);
+
+/** The refusal if the amount, in minor units, is too large. */
+export const amountRefusal = (amount: Decimal, field: string): Refusal | undefined =>
+  amount.lte(largestAmount) ? undefined : refusal('AMOUNT_TOO_LARGE', { field });
+
+/** The highest total for this quantity, at the highest price of all tiers. */
+export function highestTotal(
+  { tiers, charges }: Pick<Offer, 'tiers' | 'charges'>,
+  { currency }: Purchase,
+  quantity: Decimal,
+) {
+  const goods = inMinor(highestPrice(tiers).times(quantity), currency);
+  return goods.plus(Decimal.sum(0, ...charges.map(({ amount }) => amount.minor)));
+}
+
+/** The highest price that this quantity could cost alone, by any baseline that was not rejected, in minor units. */
+export function highestCostAlone({ baselines, currency }: Purchase, quantity: Decimal): Decimal {
+  const highestIn = ({ schedule, memberPrices }: Baseline) => highestPrice([...schedule, ...memberPrices]);
+  const dearest = Decimal.max(0, ...[...baselines.values()].map(highestIn));
+  return inMinor(dearest.times(quantity), currency);
+}
+
+/** Converts minor units that were checked before. */
+export const toMoney = (minor: Decimal, { currency }: Pick<Purchase, 'currency'>): Money =>
+  money(minor.toNumber(), currency);

@@ -1,0 +1,91 @@
+import { Type, type Static } from '@sinclair/typebox';
+import { Decimal, moneySchema, named, optional, quantityOf, quantitySchema, described } from '@jointly/kernel';
+import { amountAt, pricePerUnit, unitPriceSchema, type UnitPrice } from '../../../parts/price';
+import { idSchema, objectSchema } from '../../../framework/schemas';
+import { knownPriceAlone } from './baseline';
+import { toMoney } from './bounds';
+import { demandPool, openOffers, currentDemands } from './pool';
+import { canBeOrdered, landedPrice, landedTotal } from './pricing';
+import type { Offer, Purchase } from '../state/purchase';
+
+const comparedOffer = named(
+  'ComparedOffer',
+  'The cost of an offer for the quantity that members demand.',
+  objectSchema({
+    offerId: described(idSchema, 'The offer.'),
+    total: described(moneySchema, 'The cost of the goods with freight, all other charges and the association’s fee.'),
+    unitPrice: described(unitPriceSchema, 'The total per unit.'),
+    atHalf: optional(
+      unitPriceSchema,
+      'The total per unit if members took half of the quantity. Null if that can’t be ordered.',
+    ),
+    atDouble: optional(
+      unitPriceSchema,
+      'The total per unit if members took double the quantity. Null if that can’t be ordered.',
+    ),
+    canBeOrdered: described(Type.Boolean(), 'Whether the quantity reaches its minimum order and its first price tier.'),
+  }),
+);
+export type ComparedOffer = Static<typeof comparedOffer>;
+
+export const offerComparisonShape = named(
+  'OfferComparison',
+  'The offers of a purchase by their total cost, beside the cost of buying alone.',
+  objectSchema({
+    quantity: described(quantitySchema, 'The quantity that members demand, for which all costs are calculated.'),
+    offers: described(
+      Type.Array(comparedOffer),
+      'The valid offers, the cheapest first. Offers that can’t be ordered in this quantity come last.',
+    ),
+    alone: optional(
+      moneySchema,
+      'What these members would pay if each bought its quantity alone, by the verified baselines. Null if the price of one of them is not known.',
+    ),
+    aloneUnitPrice: optional(unitPriceSchema, 'That cost per unit.'),
+  }),
+);
+export type OfferComparison = Static<typeof offerComparisonShape>;
+
+/**
+ * Compares the offers by the cost that members bear in the end, since an offer with the lowest price can be the most
+ * expensive one after freight. Undefined while nobody demands anything.
+ */
+export function compareOffers(purchase: Purchase): OfferComparison | undefined {
+  const { quantity } = demandPool(purchase);
+  if (quantity.isZero()) return undefined;
+  const priceAt = (offer: Offer, ordered: Decimal): UnitPrice => landedPrice(offer, purchase, ordered);
+  const cost = (offer: Offer): ComparedOffer => {
+    const [half, double] = [quantity.div(2), quantity.times(2)];
+    return {
+      offerId: offer.offerId,
+      total: toMoney(landedTotal(offer, purchase, quantity), purchase),
+      unitPrice: priceAt(offer, quantity),
+      ...(canBeOrdered(offer, half) && { atHalf: priceAt(offer, half) }),
+      ...(canBeOrdered(offer, double) && { atDouble: priceAt(offer, double) }),
+      canBeOrdered: canBeOrdered(offer, quantity),
+    };
+  };
+  const offers = openOffers(purchase).map(cost).sort(cheapestFirst);
+  return { quantity: quantityOf(quantity, purchase.item.unit), offers, ...costAlone(purchase, quantity) };
+}
+
+/** Whether no other offer costs less, among those that can be ordered in this quantity. */
+export function isBestOffer(purchase: Purchase, offerId: string): boolean {
+  const offers = compareOffers(purchase)?.offers ?? [];
+  const chosenOffer = offers.find((offer) => offer.offerId === offerId);
+  return chosenOffer === undefined || cheapestFirst(offers[0]!, chosenOffer) === 0;
+}
+
+const cheapestFirst = (a: ComparedOffer, b: ComparedOffer): number =>
+  Number(b.canBeOrdered) - Number(a.canBeOrdered) || a.total.minor - b.total.minor;
+
+/** What the members would pay alone. Left out if the price is not known for one of them. */
+function costAlone(purchase: Purchase, totalQuantity: Decimal): Pick<OfferComparison, 'alone' | 'aloneUnitPrice'> {
+  let sum = new Decimal(0);
+  for (const [enterprise, { quantity }] of currentDemands(purchase)) {
+    const price = knownPriceAlone(purchase, enterprise, quantity);
+    if (!price) return {};
+    sum = sum.plus(amountAt(price, quantity).minor);
+  }
+  return { alone: toMoney(sum, purchase), aloneUnitPrice: pricePerUnit(sum, totalQuantity, purchase.currency) };
+}

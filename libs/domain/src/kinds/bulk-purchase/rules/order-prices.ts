@@ -1,0 +1,58 @@
+// The maximum prices that members have to agree to, so that their orders count once the threshold is reached.
+import { Type, type Static } from '@sinclair/typebox';
+import { Decimal, described, named, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
+import { pricePerUnit, unitPriceSchema } from '../../../parts/price';
+import { idSchema, objectSchema } from '../../../framework/schemas';
+import { aboveMaximum, outlookOf } from './outlook';
+import { awardedOffer, committedPool, isBanded, quotedPool, smallestPool } from './pool';
+import { highestShare, poolCost } from './pricing';
+import type { Purchase } from '../state/purchase';
+
+export const orderPriceShape = named(
+  'OrderPrice',
+  'The price to which a member has to agree, so that its order counts as soon as the threshold is reached.',
+  objectSchema({
+    enterpriseId: described(Type.Unsafe<EnterpriseId>(idSchema), 'The member.'),
+    unitPrice: described(
+      unitPriceSchema,
+      'The price per unit with all costs, for what the member ordered or, before that, asked for.',
+    ),
+    holdsBack: described(
+      Type.Boolean(),
+      'Whether enough is ordered, but the purchase can’t go ahead, and this member’s own maximum price is too low.',
+    ),
+  }),
+);
+export type OrderPrice = Static<typeof orderPriceShape>;
+
+/** One price for each invited member. Empty as long as no offer is awarded. */
+export function orderPrices(purchase: Purchase): OrderPrice[] {
+  const offer = awardedOffer(purchase);
+  if (!offer) return [];
+  const { terms, invitations, commitments, demands, currency } = purchase;
+  const threshold = quantityToDecimal(terms.minimumQuantity);
+  const tooLow = maximaTooLow(purchase);
+  return [...invitations.keys()].map((enterpriseId) => {
+    const known = (commitments.get(enterpriseId) ?? demands.get(enterpriseId))?.quantity;
+    // Whoever has named no quantity is taken to buy an equal part of the threshold.
+    const taken = known ? quantityToDecimal(known) : threshold.div(terms.minimumMembers);
+    const pools = [smallestPool(purchase, taken), quotedPool(purchase, enterpriseId, taken, isBanded(purchase))];
+    const share = Decimal.max(
+      ...pools.map((pool) => highestShare(poolCost(offer, purchase, pool.quantity), pool, taken)),
+    );
+    return { enterpriseId, unitPrice: pricePerUnit(share, taken, currency), holdsBack: tooLow.has(enterpriseId) };
+  });
+}
+
+/**
+ * The members whose maximum is below the present price, if all orders together reach the threshold and the purchase
+ * still can't go ahead. Without these members, the price rises for the others.
+ */
+function maximaTooLow(purchase: Purchase): ReadonlyMap<EnterpriseId, unknown> {
+  const { quantity, members } = committedPool(purchase);
+  const { minimumQuantity, minimumMembers } = purchase.terms;
+  const isEnough = members >= minimumMembers && quantity.gte(minimumQuantity.value);
+  return isEnough && outlookOf(purchase).failure === 'THRESHOLD_NOT_MET'
+    ? new Map(aboveMaximum(purchase, awardedOffer(purchase), new Map(purchase.commitments)))
+    : new Map();
+}

@@ -1,0 +1,75 @@
+// Calculates which members would stay committed at the price that the commitments reach.
+import { quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
+import { amountRoundedDown } from '../../../parts/price';
+import { canBeOrdered, highestShare, landedTotal, poolCost, sumQuantities, type Pool } from './pricing';
+import { awardedOffer } from './pool';
+import type { Commitment, Offer, Purchase } from '../state/purchase';
+
+export type FailureReason =
+  | 'NO_AWARD'
+  | 'THRESHOLD_NOT_MET'
+  | 'MINIMUM_ORDER_NOT_REACHED'
+  | 'DIRECT_AWARD_LIMIT_EXCEEDED';
+
+/** What would happen to the purchase if it were decided now. */
+export interface Outlook {
+  /** The members that would be committed. The price exceeds the maximum of none of them. */
+  readonly bound: ReadonlyMap<EnterpriseId, Commitment>;
+  /** The members whose maximum price is below the price with all costs. */
+  readonly released: ReadonlyMap<EnterpriseId, Commitment>;
+  readonly pool: Pool;
+  /** Why the purchase could not go ahead. */
+  readonly failure?: FailureReason;
+}
+
+/**
+ * A price is too high for a member if its share, rounded up, exceeds its maximum price times the quantity, rounded
+ * down. So the result does not depend on who gets an odd cent. The calculation starts with all members and releases
+ * those for whom the price is too high. This may move the pool to a more expensive tier, so it is repeated until the
+ * price suits all who remain.
+ */
+export function outlookOf(purchase: Purchase): Outlook {
+  const offer = awardedOffer(purchase);
+  const bound = new Map(purchase.commitments);
+  const released = new Map<EnterpriseId, Commitment>();
+  for (let above = aboveMaximum(purchase, offer, bound); above.length > 0; above = aboveMaximum(purchase, offer, bound))
+    for (const [id, commitment] of above) {
+      bound.delete(id);
+      released.set(id, commitment);
+    }
+  const pool = poolOf(bound);
+  const failure = failureOf(purchase, offer, pool);
+  return { bound, released, pool, ...(failure && { failure }) };
+}
+
+/** The members whose maximum is below the price that the commitments `bound` reach together. */
+export function aboveMaximum(
+  purchase: Purchase,
+  offer: Offer | undefined,
+  bound: ReadonlyMap<EnterpriseId, Commitment>,
+): [EnterpriseId, Commitment][] {
+  if (!offer) return [];
+  const pool = poolOf(bound);
+  // The costs that are shared by quantity, and those that are shared equally.
+  const cost = poolCost(offer, purchase, pool.quantity);
+  return [...bound].filter(([, { quantity, maximumLandedUnitPrice }]) =>
+    highestShare(cost, pool, quantityToDecimal(quantity)).gt(amountRoundedDown(maximumLandedUnitPrice, quantity)),
+  );
+}
+
+const poolOf = (bound: ReadonlyMap<EnterpriseId, Commitment>): Pool => ({
+  quantity: sumQuantities([...bound.values()].map(({ quantity }) => quantity)),
+  members: bound.size,
+});
+
+function failureOf(purchase: Purchase, offer: Offer | undefined, pool: Pool): FailureReason | undefined {
+  const { terms, award } = purchase;
+  if (!offer || !award) return 'NO_AWARD';
+  if (pool.members < terms.minimumMembers || pool.quantity.lt(terms.minimumQuantity.value)) return 'THRESHOLD_NOT_MET';
+  if (!canBeOrdered(offer, pool.quantity)) return 'MINIMUM_ORDER_NOT_REACHED';
+  // Set if the award needed only one approval because it was small. The purchase may not exceed it.
+  const { limit } = award;
+  return limit && landedTotal(offer, purchase, pool.quantity).gt(limit.minor)
+    ? 'DIRECT_AWARD_LIMIT_EXCEEDED'
+    : undefined;
+}

@@ -1,0 +1,95 @@
+import { Decimal, moneyToDecimal, quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import { inMinor } from '../../../parts/amounts';
+import { roundedPart } from './tax';
+import { pricePerUnit, priceTimes, type UnitPrice } from '../../../parts/price';
+import type { Tier } from '../events/schemas';
+import type { Offer, Purchase } from '../state/purchase';
+
+/** A joint quantity and the number of members that buy it. */
+export interface Pool {
+  readonly quantity: Decimal;
+  readonly members: number;
+}
+
+/**
+ * The cost of a pool in whole minor units: the part that is shared by quantity, and the part that is shared equally.
+ */
+export interface PoolCost {
+  readonly byQuantity: Decimal;
+  readonly byHead: Decimal;
+}
+
+/**
+ * The price of the highest tier that the quantity reaches; it applies to every unit. Undefined below the first tier.
+ */
+export const unitPriceAt = (tiers: readonly Tier[], quantity: Decimal): UnitPrice | undefined =>
+  tiers.findLast(({ from }) => quantity.gte(from))?.unitPrice;
+
+/** Whether the quantity reaches the first tier of an offer and its minimum order. */
+export const canBeOrdered = ({ tiers, minimumOrder }: Offer, quantity: Decimal): boolean =>
+  quantity.gte(minimumOrder?.value ?? 0) && unitPriceAt(tiers, quantity) !== undefined;
+
+/** The first tier that the quantity does not reach. */
+export const nextTier = (tiers: readonly Tier[], quantity: Decimal): Tier | undefined =>
+  tiers.find(({ from }) => quantity.lt(from));
+
+/** The highest price of all tiers, in major units. No quantity costs more. */
+export const highestPrice = (tiers: readonly Pick<Tier, 'unitPrice'>[]): Decimal =>
+  Decimal.max(0, ...tiers.map(({ unitPrice }) => unitPrice.amount));
+
+/** A purchase below the first tier is never confirmed, so an estimate uses the price of the first tier. */
+const estimatedUnitPrice = (tiers: readonly Tier[], quantity: Decimal): UnitPrice =>
+  unitPriceAt(tiers, quantity) ?? tiers[0]!.unitPrice;
+
+/** In whole minor units, and at least one, since nobody can be paid less than the smallest coin. */
+const payable = (minor: Decimal): Decimal => (minor.lt(1) ? minor.ceil() : minor.round());
+
+type Priced = Pick<Offer, 'tiers' | 'charges'>;
+
+/**
+ * The cost of goods at the pool's tier, rounded once, with all charges of the offer and the association's fee, shared
+ * by the methods in the terms.
+ */
+export function poolCost(offer: Priced, { terms, currency, fee: rate }: Purchase, quantity: Decimal): PoolCost {
+  const goods = payable(inMinor(priceTimes(estimatedUnitPrice(offer.tiers, quantity), quantity), currency));
+  const isByHead = ({ kind }: Offer['charges'][number]): boolean => terms.allocation[kind] === 'EQUAL';
+  const sum = (charges: Offer['charges']): Decimal =>
+    Decimal.sum(0, ...charges.map(({ amount }) => inMinor(moneyToDecimal(amount), currency)));
+  const byQuantity = goods.plus(sum(offer.charges.filter((charge) => !isByHead(charge))));
+  const byHead = sum(offer.charges.filter(isByHead));
+  const fee = roundedPart(byQuantity.plus(byHead), rate);
+  return terms.allocation.FEE === 'EQUAL'
+    ? { byQuantity, byHead: byHead.plus(fee) }
+    : { byQuantity: byQuantity.plus(fee), byHead };
+}
+
+/** The cost of the whole pool with all charges, in minor units. */
+export const landedTotal = (offer: Priced, purchase: Purchase, quantity: Decimal): Decimal => {
+  const { byQuantity, byHead } = poolCost(offer, purchase, quantity);
+  return byQuantity.plus(byHead);
+};
+
+/** The cost per unit with all charges, if the pool has this quantity. */
+export const landedPrice = (offer: Priced, purchase: Purchase, quantity: Decimal): UnitPrice =>
+  pricePerUnit(landedTotal(offer, purchase, quantity), quantity, purchase.currency);
+
+/**
+ * The most that a member with the quantity `taken` can have to pay. Exact shares are rounded up or down by one minor
+ * unit, and none exceeds this amount. Members are shown it, and their maximum prices are compared with it.
+ */
+export const highestShare = ({ byQuantity, byHead }: PoolCost, pool: Pool, taken: Decimal): Decimal =>
+  byQuantity.times(taken).div(pool.quantity).ceil().plus(byHead.div(pool.members).ceil());
+
+export const sumQuantities = (quantities: Iterable<Quantity>): Decimal => {
+  let sum = new Decimal(0);
+  for (const quantity of quantities) sum = sum.plus(quantityToDecimal(quantity));
+  return sum;
+};
+
+/**
+ * Sorted by id. The events about members may need several appends, and each one continues where the last one ended. So
+ * their order must always be the same.
+ */
+export const sortedById = <Value>(
+  entries: Iterable<readonly [EnterpriseId, Value]>,
+): (readonly [EnterpriseId, Value])[] => [...entries].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));

@@ -1,0 +1,99 @@
+// Rules that several commands on purchases have in common.
+import { quantityToDecimal, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
+import { demandPool } from './pool';
+import { isAskedAgain } from './prepayment';
+import type { ActionRule } from '../../../framework/commands-on';
+import { quantityRefusal } from '../../../parts/item';
+import type { UnitPrice } from '../../../parts/price';
+import { refusal } from '../refusals';
+import type { Tier } from '../events/schemas';
+import type { Purchase } from '../state/purchase';
+
+/** A rule about the purchase itself. */
+export type PurchaseRule<Data, Lookups = unknown> = ActionRule<Purchase, Data, Lookups>;
+
+export const isUnderway: PurchaseRule<unknown> = ({ status }) =>
+  status === 'UNDERWAY' ? undefined : refusal('PURCHASE_IS_OVER', { status: status.toLowerCase() });
+
+export const hasDemand: PurchaseRule<unknown> = (purchase) =>
+  demandPool(purchase).members > 0 ? undefined : refusal('NO_DEMAND');
+
+export const demandIsOpen: PurchaseRule<unknown> = ({ demandClosed }) =>
+  demandClosed ? refusal('DEMAND_CLOSED') : undefined;
+
+export const isInvited: PurchaseRule<{ readonly enterpriseId: EnterpriseId }> = ({ invitations }, { data }) =>
+  invitations.has(data.enterpriseId) ? undefined : refusal('NOT_INVITED');
+
+/** An officer with a personal interest in a supplier has no part in the choice. */
+export const hasNoConflict: PurchaseRule<unknown> = ({ conflicts }, { actor }) =>
+  conflicts.includes(actor) ? refusal('CONFLICT_OF_INTEREST') : undefined;
+
+/** The command must name the current version of the terms. */
+export const isAboutTermsInForce: PurchaseRule<{ readonly termsVersion: number }> = ({ termsVersion }, { data }) =>
+  data.termsVersion === termsVersion ? undefined : refusal('STALE_TERMS', { version: termsVersion });
+
+/**
+ * A decision about all members is recorded member by member. Commands that depend on it must wait until this is
+ * complete.
+ */
+export const everyMemberIsRecorded: PurchaseRule<unknown> = ({ sharing }) =>
+  sharing ? refusal('SHARES_ARE_BEING_TOLD') : undefined;
+
+export const isOrdered: PurchaseRule<unknown> = ({ confirmation }) =>
+  confirmation ? undefined : refusal('NOT_ORDERED');
+
+/** Goods may arrive after everything is paid, but not for a cancelled purchase. */
+export const isNotCalledOff: PurchaseRule<unknown> = (purchase, command, known) =>
+  purchase.status === 'CLOSED' ? undefined : isUnderway(purchase, command, known);
+
+/**
+ * Members can commit from the approval of the award until the confirmation or the deadline. After that, members that
+ * did not prepay may be left out (`leftOutAt`), and the price may rise. Only a member whose maximum it then exceeds can
+ * commit again.
+ */
+export const commitmentsAreOpen: PurchaseRule<{ readonly enterpriseId: EnterpriseId }> = (purchase, command) => {
+  const { award, thresholdMet, leftOutAt } = purchase;
+  if (award?.approvalsOutstanding !== 0) return refusal('NOT_AWARDED');
+  if (thresholdMet === undefined) return undefined;
+  return leftOutAt !== undefined && isAskedAgain(purchase, command.data.enterpriseId)
+    ? undefined
+    : refusal('COMMITMENTS_CLOSED');
+};
+
+/** The refusal for a price or an amount in another currency. */
+export function currencyRefusal(
+  { currency }: Pick<Purchase, 'currency'>,
+  amount: UnitPrice | Money | undefined,
+  field: string,
+): Refusal | undefined {
+  if (!amount || amount.currency === currency) return undefined;
+  return refusal('WRONG_CURRENCY', { currency, field });
+}
+
+export function positiveAmountRefusal(
+  purchase: Pick<Purchase, 'currency'>,
+  amount: Money,
+  field: string,
+): Refusal | undefined {
+  if (amount.minor <= 0) return refusal('AMOUNT_NOT_POSITIVE', { field });
+  return currencyRefusal(purchase, amount, field);
+}
+
+/**
+ * The refusal for a price list whose quantities do not increase, or whose prices have another currency or too many
+ * decimals.
+ */
+export function scheduleRefusal(purchase: Purchase, tiers: readonly Tier[], field: string): Refusal | undefined {
+  for (const [index, { from, unitPrice }] of tiers.entries()) {
+    const at = `${field}.${index}`;
+    const before = tiers[index - 1];
+    const quantity = { value: from, unit: purchase.item.unit };
+    // The first price may apply from zero on.
+    const unfit =
+      quantityRefusal(purchase, quantity, `${at}.from`, { zero: true }) ??
+      currencyRefusal(purchase, unitPrice, `${at}.unitPrice`);
+    if (unfit) return unfit;
+    if (before && quantityToDecimal(quantity).lte(before.from)) return refusal('TIERS_NOT_ASCENDING', { field: at });
+  }
+  return undefined;
+}

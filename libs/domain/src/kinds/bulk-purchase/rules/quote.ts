@@ -1,0 +1,191 @@
+// Answers a member's question what it would pay for a quantity, with all costs.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  Decimal,
+  money,
+  moneySchema,
+  named,
+  memberTotal,
+  optional,
+  quantityOf,
+  quantitySchema,
+  quantityToDecimal,
+  described,
+  enumSchema,
+  type EnterpriseId,
+  type Quantity,
+  type Refusal,
+} from '@jointly/kernel';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { amountAt, pricePerUnit, unitPriceSchema } from '../../../parts/price';
+import { idSchema, objectSchema } from '../../../framework/schemas';
+import { knownPriceAlone } from './baseline';
+import { amountRefusal, highestCostAlone, highestTotal, toMoney } from './bounds';
+import { inWholePacks, smallestStep, memberQuantityRefusal } from './packs';
+import { committedPool, openOffers, quotedPool, smallestPool } from './pool';
+import { highestShare, landedTotal, nextTier, poolCost, type Pool } from './pricing';
+import type { Offer, Purchase } from '../state/purchase';
+
+const landedPriceFields = {
+  unitPrice: described(
+    unitPriceSchema,
+    'The price per unit, rounded up to two more decimals than the currency has. A member that takes it as its maximum is not released while the pool stays the same.',
+  ),
+  total: described(moneySchema, 'The maximum price of the whole quantity.'),
+};
+const landedPrice = named('LandedPrice', 'A price that includes all costs.', objectSchema(landedPriceFields));
+type LandedPrice = Static<typeof landedPrice>;
+
+const nextTierPrice = named(
+  'NextTierPrice',
+  'What it would cost if the pool reached the next tier.',
+  objectSchema({
+    ...landedPriceFields,
+    from: described(quantitySchema, 'The pool from which the tier applies.'),
+    gap: memberTotal(quantitySchema, 'The quantity that the pool lacks to reach it.'),
+  }),
+);
+
+const thresholdGap = named(
+  'ThresholdGap',
+  'What is missing for the purchase to go ahead.',
+  objectSchema({
+    met: described(Type.Boolean(), 'Nothing is missing.'),
+    quantityGap: described(quantitySchema, 'This quantity.'),
+    membersGap: described(Type.Integer(), 'This number of members.'),
+  }),
+);
+
+const quoteBasis = enumSchema('QuoteBasis', 'The pool for which a price is calculated.', {
+  EXPECTED: 'All commitments, and the demand of members that have not committed yet.',
+  BAND: 'The published step of how full the pool is, if the pool itself is not shown.',
+  THRESHOLD: 'The threshold, until the published step is above it.',
+});
+
+/** The answer to "what will I pay?". It includes goods, freight and all other charges. */
+export const quoteShape = named(
+  'Quote',
+  'What a member would pay, with all costs.',
+  objectSchema({
+    offerId: described(idSchema, 'The offer that it is calculated from.'),
+    awarded: described(Type.Boolean(), 'Whether the offer is awarded. Otherwise it is the cheapest valid offer.'),
+    quantity: described(quantitySchema, 'The quantity that was asked about.'),
+    basis: described(quoteBasis, 'The pool for which the prices are calculated.'),
+    present: described(landedPrice, 'The price for that pool, this quantity included.'),
+    highest: described(
+      landedPrice,
+      'The price if the purchase just reaches its threshold, or the present price if that is higher. A member that takes it as its maximum price is not released if the others order less than expected.',
+    ),
+    atNextTier: optional(nextTierPrice, 'The same quantity at the next tier. Null at the highest.'),
+    alone: optional(
+      landedPrice,
+      'What the same quantity costs alone, by the verified baseline. Null if there is none.',
+    ),
+    saving: optional(
+      moneySchema,
+      'The least that the member saves with that pool. Negative if buying alone costs less.',
+    ),
+    oneUnitMore: described(
+      landedPrice,
+      'The price if it takes one unit more, or one package if the goods come in packages. At the edge of a tier, this can cost less.',
+    ),
+    threshold: memberTotal(thresholdGap, 'Of commitments alone.'),
+  }),
+);
+
+export interface Quote extends Static<typeof quoteShape> {
+  /** The quantity of the pool for which the prices are calculated. */
+  readonly pool: Quantity;
+}
+
+/**
+ * What `quantity` would cost the enterprise now, instead of its earlier demand or commitment. The pool includes all
+ * commitments, and the demands of members that have not committed yet. `banded` is set if members may not see each
+ * other's quantities. Undefined while there is no valid offer. Call `quoteRefusal` first.
+ */
+export function quote(
+  purchase: Purchase,
+  enterprise: EnterpriseId,
+  quantity: Quantity,
+  { banded }: { readonly banded: boolean },
+): Quote | undefined {
+  const quantityTaken = quantityToDecimal(quantity);
+  const pool = quotedPool(purchase, enterprise, quantityTaken, banded);
+  const largerQuantity = quantityTaken.plus(smallestStep(purchase));
+  const largerPool = quotedPool(purchase, enterprise, largerQuantity, banded);
+  const offer = offerFor(purchase, pool);
+  if (!offer) return undefined;
+  const landed = (inPool: Pool, taken: Decimal): LandedPrice => priceAt(purchase, offer, inPool, taken);
+  const present = landed(pool, quantityTaken);
+  const atThreshold = landed(smallestPool(purchase, quantityTaken), quantityTaken);
+  return {
+    offerId: offer.offerId,
+    awarded: purchase.award?.offerId === offer.offerId,
+    quantity,
+    pool: quantityOf(pool.quantity, quantity.unit),
+    basis: pool.basis,
+    present,
+    // Where a fee is shared equally, large orders of others raise it.
+    highest: present.total.minor > atThreshold.total.minor ? present : atThreshold,
+    ...comparedWithAlone(purchase, enterprise, quantity, present),
+    ...atNextTier(purchase, offer, pool, (reached) => landed(reached, quantityTaken)),
+    oneUnitMore: landed(largerPool, largerQuantity),
+    threshold: thresholdOf(purchase),
+  };
+}
+
+/** The refusal for an invalid quantity, or one that is too large for the purchase. */
+export function quoteRefusal(purchase: Purchase, quantity: Quantity): Refusal | undefined {
+  const quantityTaken = quantityToDecimal(quantity);
+  return (
+    memberQuantityRefusal(purchase, quantity, 'quantity') ??
+    amountRefusal(highestCostAlone(purchase, quantityTaken), 'quantity') ??
+    firstRefusalIn(offersInForce(purchase), (offer) => {
+      const dearest = highestTotal(offer, purchase, quantityTaken.plus(smallestStep(purchase)));
+      return amountRefusal(dearest, 'quantity');
+    })
+  );
+}
+
+const offersInForce = (purchase: Purchase): Offer[] => {
+  const awarded = purchase.award && purchase.offers.get(purchase.award.offerId);
+  return awarded ? [awarded] : openOffers(purchase);
+};
+
+/** The awarded offer, or the one with the lowest cost for this pool. */
+const offerFor = (purchase: Purchase, { quantity }: Pool): Offer | undefined =>
+  offersInForce(purchase).reduce<Offer | undefined>(
+    (best, offer) =>
+      best && landedTotal(best, purchase, quantity).lte(landedTotal(offer, purchase, quantity)) ? best : offer,
+    undefined,
+  );
+
+function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, landed: (reached: Pool) => LandedPrice) {
+  const { unit } = purchase.item;
+  const tier = nextTier(offer.tiers, pool.quantity);
+  if (!tier) return {};
+  const quantity = new Decimal(tier.from);
+  const gap = quantityOf(inWholePacks(purchase, quantity.minus(pool.quantity)), unit);
+  return { atNextTier: { ...landed({ ...pool, quantity }), from: quantityOf(quantity, unit), gap } };
+}
+
+function comparedWithAlone(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity, together: LandedPrice) {
+  const unitPrice = knownPriceAlone(purchase, enterprise, quantity);
+  if (!unitPrice) return {};
+  const total = amountAt(unitPrice, quantity);
+  return { alone: { unitPrice, total }, saving: money(total.minor - together.total.minor, total.currency) };
+}
+
+function priceAt(purchase: Purchase, offer: Offer, pool: Pool, taken: Decimal): LandedPrice {
+  const cost = highestShare(poolCost(offer, purchase, pool.quantity), pool, taken);
+  return { unitPrice: pricePerUnit(cost, taken, purchase.currency), total: toMoney(cost, purchase) };
+}
+
+function thresholdOf(purchase: Purchase): Quote['threshold'] {
+  const { quantity, members } = committedPool(purchase);
+  const { minimumQuantity, minimumMembers } = purchase.terms;
+  const missing = inWholePacks(purchase, Decimal.max(0, quantityToDecimal(minimumQuantity).minus(quantity)));
+  const membersGap = Math.max(0, minimumMembers - members);
+  const quantityGap = quantityOf(missing, minimumQuantity.unit);
+  return { met: missing.isZero() && membersGap === 0, quantityGap, membersGap };
+}

@@ -1,0 +1,109 @@
+// Decides which invoices can be shared now, and makes the events that share them.
+import { days, later, money, sumMoney, type Instant } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import type { AssociationRules } from '../../../parties/association/rules';
+import type { BulkPurchaseEvent } from '../events';
+import type { Purchase } from '../state/purchase';
+import { allocationOf, unallocatedInvoices } from './allocation';
+import { isAboveContract } from './contract';
+import { allocationEvents, maxMembersPerAppend, countLines, appendCount } from './sharing';
+import { outputTax } from './tax';
+
+/** The most lines times members in one decision, so that later commands do not wait long. */
+const mostShares = 15_000;
+
+/** The most lines of an invoice, and of all invoices that are shared in one decision. */
+export const mostLines = ({ commitments }: Purchase): number =>
+  Math.max(1, Math.floor(mostShares / Math.max(1, commitments.size)));
+
+/** The invoices to share in one decision. Those that await the approval of another person are left out. */
+export function approvedInvoices(purchase: Purchase): string[] {
+  const most = mostLines(purchase);
+  const toShare = unallocatedInvoices(purchase).filter((id) => {
+    const { voided, approval } = getOrThrow(purchase.invoices, id);
+    return voided || approval !== 'AWAITED';
+  });
+  // Takes the first invoices that together have no more lines than one decision may have.
+  return toShare.filter((_, index) => countLines(purchase, toShare.slice(0, index + 1)) <= most);
+}
+
+/**
+ * Whether the invoices can be shared without asking another person. Approved and voided invoices and credit notes
+ * always can. The others can if the supplier invoiced no more than the agreed price of the accepted goods.
+ */
+export const isAsAgreed = (purchase: Purchase, invoiceIds: readonly string[], tolerance: string): boolean =>
+  invoiceIds
+    .map((id) => getOrThrow(purchase.invoices, id))
+    .every(({ voided, approval, total }) => voided || approval === 'GIVEN' || total.minor < 0) ||
+  !isAboveContract(purchase, tolerance);
+
+/**
+ * The invoices that are shared automatically: they match the goods, and no member pays more than its maximum, except
+ * for the rounding of each line.
+ */
+export function automaticallySharedInvoices(purchase: Purchase, { invoiceTolerance }: AssociationRules): string[] {
+  const invoiceIds = approvedInvoices(purchase);
+  const { accepted, wasClosed, status, invoices } = purchase;
+  // No goods will follow, so members get back what voided invoices cost them.
+  if (!accepted && status === 'CANCELLED') return invoiceIds.filter((id) => getOrThrow(invoices, id).voided);
+  if (!accepted || invoiceIds.length === 0 || !isAsAgreed(purchase, invoiceIds, invoiceTolerance)) return [];
+  // Each line may be rounded up by one minor unit for each member.
+  const rounding = countLines(purchase, invoiceIds) * accepted.size;
+  // After the purchase was closed, members pay at most their maximum price. The association bears the rest.
+  return wasClosed || allocationOf(purchase, invoiceIds).excess.minor <= rounding ? invoiceIds : [];
+}
+
+/** If less was accepted than had been invoiced, another person is asked once how to proceed. */
+export function invoiceQuestionEvents(purchase: Purchase, { invoiceTolerance }: AssociationRules): BulkPurchaseEvent[] {
+  const toShare = approvedInvoices(purchase);
+  if (!purchase.accepted || isAsAgreed(purchase, toShare, invoiceTolerance)) return [];
+  return toShare.flatMap((invoiceId) => {
+    const { supplierId, total, recordedBy, approval, voided } = getOrThrow(purchase.invoices, invoiceId);
+    const data = { purchaseId: purchase.purchaseId, invoiceId, supplierId, total, recordedBy };
+    return approval || voided || total.minor < 0 ? [] : [{ type: 'InvoiceQuestioned', data }];
+  });
+}
+
+interface Allocating extends Pick<AssociationRules, 'paymentDueDays' | 'salesTax'> {
+  readonly allocationId: string;
+  readonly now: Instant;
+  /** The amount that the association's reserve may pay, in minor units. The rest is a loss. */
+  readonly reserve?: number;
+}
+
+/** Shares these invoices among the members, exact to the minor unit. */
+export function costAllocationEvents(
+  purchase: Purchase,
+  chosen: readonly string[],
+  { allocationId, now, paymentDueDays, reserve = 0, ...rules }: Allocating,
+): BulkPurchaseEvent[] {
+  const { purchaseId, currency } = purchase;
+  const taxRate = outputTax(purchase, rules);
+  const dueAt = later(now, days(paymentDueDays));
+  const { invoiceIds, total, fee, borneByAssociation, members: shares } = allocationOf(purchase, chosen, taxRate);
+  // The amount is negative if costs are reversed. The reserve then gets back no more than it has paid.
+  const fromReserve = Math.max(Math.min(borneByAssociation.minor, reserve), -purchase.fromReserve);
+  const tax = sumMoney(
+    shares.flatMap((share) => share.tax ?? []),
+    currency,
+  );
+  // An invoice that was shared already is here because it was voided. If it is the only one, the event names the
+  // allocation that is reversed.
+  const reversedId = invoiceIds.length === 1 ? getOrThrow(purchase.invoices, invoiceIds[0]!).allocationId : undefined;
+  const undoes = reversedId !== undefined && { undoes: reversedId };
+  const taxed = taxRate !== undefined && { taxRate };
+  const borne = {
+    borneByAssociation,
+    ...(fromReserve !== 0 && { fromReserve: money(fromReserve, currency) }),
+    ...(taxed && { ...taxed, tax }),
+    ...(fee.minor !== 0 && { fee }),
+  };
+  const memberEvents = allocationEvents(purchase, allocationId, { invoiceIds, dueAt, ...undoes, ...taxed }, shares);
+  const size = maxMembersPerAppend(countLines(purchase, invoiceIds));
+  // Events that do not fit in this append are recorded by `ContinuePurchase`. `parts` is the number of appends.
+  const summary = { invoiceIds, ...undoes, total, members: memberEvents.length, ...borne, dueAt };
+  return [
+    { type: 'CostsAllocated', data: { purchaseId, allocationId, ...summary, parts: appendCount(memberEvents, size) } },
+    ...memberEvents.slice(0, size),
+  ];
+}

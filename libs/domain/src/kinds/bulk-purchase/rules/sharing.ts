@@ -1,0 +1,150 @@
+// A decision about all members leaves one event for each of them, which may take several appends.
+import {
+  addMoney,
+  allocate,
+  Decimal,
+  money,
+  partId,
+  quantityOf,
+  quantityToDecimal,
+  type EnterpriseId,
+  type Quantity,
+} from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { allocationOf, type MemberAllocation } from './allocation';
+import type { BulkPurchaseEvent } from '../events';
+import { outlookOf, type Outlook } from './outlook';
+import { sharedByWeight } from './packs';
+import { awardedOffer } from './pool';
+import { sortedById, poolCost, sumQuantities } from './pricing';
+import type { CostAllocation, Purchase, Sharing } from '../state/purchase';
+
+/**
+ * The events of a decision about members. There is one event for each member, so that a member can be shown its own
+ * without the others'.
+ */
+export type MemberEvents = readonly BulkPurchaseEvent[];
+
+/**
+ * The number of members' events in one append, given the number of lines in each. A store accepts 900 KiB at once; an
+ * event needs about 1 KiB, and each line less than a third of that. This must never change, since a sharing that is in
+ * progress continues by it.
+ */
+export const maxMembersPerAppend = (lines = 0): number => Math.max(1, Math.floor(1500 / (lines + 4)));
+
+/** The number of appends for these events. */
+export const appendCount = (events: MemberEvents, size = maxMembersPerAppend()): number =>
+  Math.max(1, Math.ceil(events.length / size));
+
+/**
+ * The next events of a sharing in progress. They depend only on data that can't change meanwhile, so they are the same
+ * whenever they are computed.
+ */
+export function nextMemberEvents(purchase: Purchase, { of, told: recorded }: Sharing): MemberEvents {
+  const { events, size } = memberEventsOf(purchase, of);
+  return events.slice(recorded, recorded + size);
+}
+
+/** All events of a decision about members, and how many of them fit in one append. */
+function memberEventsOf(purchase: Purchase, of: Sharing['of']): { events: MemberEvents; size: number } {
+  if (of === 'CONTRACT') return { events: contractEvents(purchase, outlookOf(purchase)), size: maxMembersPerAppend() };
+  if (of === 'DELIVERY') return { events: deliveryEvents(purchase, acceptedIn(purchase)), size: maxMembersPerAppend() };
+  const allocation = getOrThrow(purchase.allocations, of.allocationId);
+  return {
+    events: allocationEvents(purchase, of.allocationId, allocation),
+    size: maxMembersPerAppend(countLines(purchase, allocation.invoiceIds)),
+  };
+}
+
+/** The events of the confirmation: each committed member with its quantity and cost, and each released member. */
+export function contractEvents(purchase: Purchase, { bound, released }: Outlook): MemberEvents {
+  const { purchaseId } = purchase;
+  const costs = contractedCosts(purchase, new Map([...bound].map(([id, { quantity }]) => [id, quantity])));
+  const confirmedShares = [...bound].map(([enterpriseId, { quantity }]) => {
+    const data = { purchaseId, enterpriseId, quantity, cost: costs.get(enterpriseId)! };
+    return [enterpriseId, { type: 'MemberShareConfirmed' as const, data }] as const;
+  });
+  const releases = [...released].map(([enterpriseId, { maximumLandedUnitPrice }]) => {
+    const data = { purchaseId, enterpriseId, maximumLandedUnitPrice, reason: 'ABOVE_MAXIMUM_PRICE' as const };
+    return [enterpriseId, { type: 'CommitmentReleased' as const, data }] as const;
+  });
+  return sortedById<BulkPurchaseEvent>([...confirmedShares, ...releases]).map(([, event]) => event);
+}
+
+/**
+ * The pool's cost, shared exactly. The purchase and the `line` determine who gets the odd cents. No member's part
+ * exceeds `highestShare`, which was compared with the member's maximum price.
+ */
+function contractedCosts(purchase: Purchase, parts: ReadonlyMap<EnterpriseId, Quantity>) {
+  const { purchaseId: action, currency } = purchase;
+  const cost = poolCost(awardedOffer(purchase)!, purchase, sumQuantities(parts.values()));
+  const share = (minor: Decimal, line: string, weight: (quantity: Quantity) => Decimal) =>
+    allocate(
+      money(minor.toNumber(), currency),
+      [...parts].map(([id, quantity]) => ({ id, weight: weight(quantity) })),
+      { action, line: `contract/${line}` },
+    );
+  const byQuantity = share(cost.byQuantity, 'quantity', quantityToDecimal);
+  const byHead = share(cost.byHead, 'head', () => new Decimal(1));
+  return new Map([...parts.keys()].map((id) => [id, addMoney(byQuantity.get(id)!, byHead.get(id)!)]));
+}
+
+/** The quantity that inspections have accepted so far. */
+export const acceptedIn = ({ deliveries }: Purchase): Decimal =>
+  sumQuantities([...deliveries.values()].flatMap(({ inspection }) => (inspection ? [inspection.accepted] : [])));
+
+/** The part of the accepted quantity for members: at most what they are committed to, which is the ordered quantity. */
+export const quantityForMembers = ({ confirmation }: Purchase, accepted: Decimal): Decimal =>
+  Decimal.min(accepted, confirmation?.quantity.value ?? 0);
+
+/** The shortage rule PRO_RATA: the accepted quantity is shared in proportion to the commitments. */
+export function deliveryEvents(purchase: Purchase, accepted: Decimal): MemberEvents {
+  const { purchaseId, item, confirmation } = purchase;
+  const weights = sortedById(confirmation?.shares ?? []).map(([id, { quantity }]) => ({
+    id,
+    weight: quantityToDecimal(quantity),
+  }));
+  const shares = sharedByWeight(purchase, quantityForMembers(purchase, accepted), weights);
+  return [...shares].map(([id, value]) => ({
+    type: 'MemberDeliveryShared',
+    data: { purchaseId, enterpriseId: id as EnterpriseId, quantity: quantityOf(value, item.unit) },
+  }));
+}
+
+/** The part of the member's charge for which it was asked before the order. */
+function prepaidOf({ prepayments, currency }: Purchase, { enterpriseId, amount, tax }: MemberAllocation) {
+  const minor = Math.min(prepayments.get(enterpriseId, 0), amount.minor + (tax?.minor ?? 0));
+  return minor > 0 ? { prepaid: money(minor, currency) } : {};
+}
+
+/** The number of lines of these invoices. */
+export const countLines = ({ invoices }: Purchase, ids: readonly string[]): number =>
+  ids.reduce((sum, id) => sum + getOrThrow(invoices, id).lines.length, 0);
+
+/**
+ * One event for each member, with its part of these invoices. The ids of charges follow from the allocation and the
+ * member, so a reversal finds the charge that it reverses.
+ */
+export const allocationEvents = (
+  purchase: Purchase,
+  allocationId: string,
+  { invoiceIds, dueAt, undoes, taxRate }: CostAllocation,
+  members = allocationOf(purchase, invoiceIds, taxRate).members,
+): MemberEvents => {
+  const document = invoiceIds.length === 1 && { document: getOrThrow(purchase.invoices, invoiceIds[0]!).number };
+  return members.map((member) => {
+    const chargeIn = (allocation: string): string => partId('charge', allocation, member.enterpriseId);
+    const charge = { chargeId: chargeIn(allocationId), ...(undoes !== undefined && { undoes: chargeIn(undoes) }) };
+    const prepaid = prepaidOf(purchase, member);
+    const data = {
+      purchaseId: purchase.purchaseId,
+      allocationId,
+      ...charge,
+      ...document,
+      ...member,
+      ...prepaid,
+      dueAt,
+    };
+    return { type: 'MemberCostAllocated', data };
+  });
+};

@@ -1,0 +1,61 @@
+// Says how a supplier kept its orders, from what happened in purchases.
+import { Type, type Static } from '@sinclair/typebox';
+import { days, Decimal, later, named, optional, quantityToDecimal, described } from '@jointly/kernel';
+import { objectSchema, shareSchema } from '../../../framework/schemas';
+import type { Purchase } from '../state/purchase';
+import { isAboveContract } from './contract';
+import { awardedOffer } from './pool';
+import { acceptedIn } from './sharing';
+
+const unlessFew = 'Null while too few orders are known.';
+
+export const supplierRecordShape = named(
+  'SupplierRecord',
+  'How a supplier kept its orders: the last 100 purchases whose delivery is complete count.',
+  objectSchema({
+    orders: described(Type.Integer(), 'The number of its orders among them.'),
+    onTime: optional(shareSchema, `The share of orders that arrived within the promised days. ${unlessFew}`),
+    accepted: optional(shareSchema, `The average share of the ordered quantity that was accepted. ${unlessFew}`),
+    priceHeld: optional(shareSchema, `The share of orders that were not invoiced above the agreed price. ${unlessFew}`),
+  }),
+);
+export type SupplierRecord = Static<typeof supplierRecordShape>;
+
+/** Suppliers round their invoices. */
+const rounding = '0.001';
+
+// Each of these returns one value from 0 to 1, or none if the purchase says nothing about it.
+const onTime = (purchase: Purchase): number[] => {
+  const { deliveryDays } = awardedOffer(purchase)!;
+  if (deliveryDays === undefined) return [];
+  const end = later(purchase.confirmation!.orderedAt, days(deliveryDays));
+  return [Number(purchase.deliveries.every(({ arrivedAt }) => arrivedAt <= end))];
+};
+
+const accepted = (purchase: Purchase): number[] => {
+  const ordered = quantityToDecimal(purchase.confirmation!.quantity);
+  return [Decimal.min(1, acceptedIn(purchase).div(ordered)).toNumber()];
+};
+
+const priceHeld = (purchase: Purchase): number[] => {
+  const { supplierId } = purchase.confirmation!;
+  const isInvoiced = purchase.invoices.some((invoice) => !invoice.voided && invoice.supplierId === supplierId);
+  return isInvoiced ? [Number(!isAboveContract(purchase, rounding))] : [];
+};
+
+/** @param orders purchases whose delivery is complete @param least the fewest observations that say something */
+export function supplierRecord(orders: readonly Purchase[], least: number): SupplierRecord {
+  const average = (name: string, observed: readonly number[]) =>
+    observed.length >= least && {
+      [name]: Decimal.sum(...observed)
+        .div(observed.length)
+        .toDecimalPlaces(2)
+        .toFixed(),
+    };
+  return {
+    orders: orders.length,
+    ...average('onTime', orders.flatMap(onTime)),
+    ...average('accepted', orders.flatMap(accepted)),
+    ...average('priceHeld', orders.flatMap(priceHeld)),
+  };
+}

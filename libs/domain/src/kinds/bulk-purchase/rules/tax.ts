@@ -1,0 +1,55 @@
+// Sales tax on invoices and on members' charges.
+import { addMoney, Decimal, money, sumMoney, type Currency, type Money } from '@jointly/kernel';
+import type { AssociationRules } from '../../../parties/association/rules';
+import type { InvoiceLine } from '../events/schemas';
+import type { Invoice, Purchase } from '../state/purchase';
+
+/** In whole minor units, rounded half up. */
+export const roundedPart = (minor: Decimal | number, rate = '0'): Decimal =>
+  new Decimal(minor).times(rate).toDecimalPlaces(0, Decimal.ROUND_HALF_UP);
+
+export const taxOn = ({ minor, currency }: Money, rate?: string): Money =>
+  money(roundedPart(minor, rate).toNumber(), currency);
+
+type Line = Pick<InvoiceLine, 'amount' | 'taxRate' | 'tax'>;
+
+/** The amount with its tax. */
+const grossOf = ({ amount, taxRate, tax = taxOn(amount, taxRate) }: Line): Money => addMoney(amount, tax);
+
+export const grossOfAll = (lines: readonly Line[], currency: Currency): Money => sumMoney(lines.map(grossOf), currency);
+
+const isTaxed = ({ taxRate }: Line): boolean => taxRate !== undefined;
+
+/** How many minor units an invoice’s total may differ from its lines: suppliers round tax by line or by invoice. */
+export const roundingOf = (lines: readonly Line[]): number => lines.filter(isTaxed).length;
+
+/**
+ * The lines, with the tax changed by a minor unit on as many as needed, so that they add up to the invoice’s own total.
+ */
+export function withTotal<L extends Line>(lines: readonly L[], total: Money): L[] {
+  let difference = total.minor - grossOfAll(lines, total.currency).minor;
+  return lines.map((line) => {
+    const step = isTaxed(line) ? Math.sign(difference) : 0;
+    if (step === 0) return line;
+    difference -= step;
+    return { ...line, tax: addMoney(taxOn(line.amount, line.taxRate), money(step, total.currency)) };
+  });
+}
+
+/** The total without tax, which is compared with offers and accepted goods. */
+export const netOfAll = (lines: readonly Line[], currency: Currency): Money =>
+  sumMoney(
+    lines.map(({ amount }) => amount),
+    currency,
+  );
+
+/** The part of a line that members share. Tax that the association gets back is left out. */
+export const costOf = ({ recovered }: Pick<Invoice, 'recovered'>, line: Line): Money =>
+  recovered ? line.amount : grossOf(line);
+
+/**
+ * The rate of tax that is added to members' charges. Undefined if the association buys in the members' names, or is not
+ * registered for tax.
+ */
+export const outputTax = ({ terms }: Purchase, { salesTax = '0' }: Pick<AssociationRules, 'salesTax'>) =>
+  terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' && Number(salesTax) > 0 ? salesTax : undefined;

@@ -1,0 +1,140 @@
+import { addMoney, money, subtractMoney, type Money } from '@jointly/kernel';
+import { associationBook } from '../../framework/streams';
+import type { AccountEvent, Action } from '../../accounts/events';
+import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
+import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import {
+  postCredit,
+  memberParty,
+  itemsWithNewStatus,
+  postDebt,
+  supplierParty,
+  postCancellation,
+  postTransfer,
+} from '../../accounts/settlement/postings';
+
+/**
+ * Connects purchases with accounts, as a table of reactions without state: invoices are owed to suppliers, and shared
+ * costs by members. The purchase learns which items were settled or opened again, and continues by itself as far as it
+ * can.
+ */
+export const settlementProcess = defineProcessManager<BulkPurchaseEvent | AccountEvent>(
+  'settlement',
+  {
+    InvoiceRecorded: ({ data }) => {
+      const { credits: undoes, awaitsApproval } = data;
+      return awaitsApproval ? [] : [...invoicePosted(data, undoes), ...continuePurchase(data)];
+    },
+    InvoiceApproved: ({ data }) => [...invoicePosted(data), ...continuePurchase(data)],
+    InvoiceVoided: ({ data }) => {
+      const { purchaseId, supplierId, invoiceId: undoes, awaitsApproval } = data;
+      const cancellation = { itemId: `${undoes}_void`, action: purchase(purchaseId), undoes };
+      const posted = awaitsApproval
+        ? []
+        : [...postCancellation(supplierParty(supplierId), cancellation), ...withinBook(data, -1)];
+      return [...posted, ...continuePurchase(data)];
+    },
+    // `goesOn` is set if more members get money back than fit in one append.
+    PrepaymentChanged: ({ data }) => {
+      const { purchaseId, enterpriseId, itemId, amount, dueAt, goesOn } = data;
+      const change = { itemId, action: purchase(purchaseId), amount, dueAt, corrects: true as const };
+      return [...postDebt(memberParty(enterpriseId), change), ...(goesOn ? continuePurchase({ purchaseId }) : [])];
+    },
+    PurchaseConfirmed: ({ data }) => continuePurchase(data),
+    PurchaseFailed: ({ data: { purchaseId } }) => continuePurchase({ purchaseId }),
+    BulkPurchaseCancelled: ({ data: { purchaseId } }) => continuePurchase({ purchaseId }),
+    BulkPurchaseClosed: ({ data }) => continuePurchase(data),
+    DeliveryCompleted: ({ data }) => continuePurchase(data),
+    CostsAllocated: ({ data }) => {
+      const { purchaseId, allocationId, borneByAssociation: borne, fromReserve, tax, fee } = data;
+      const lost = fromReserve ? subtractMoney(borne, fromReserve) : borne;
+      // Takes the amount from the account `against` and adds it to the account `to`, debits positive.
+      const transfer = (name: string, amount: Money | undefined, against: string, to: string): Reaction[] =>
+        amount
+          ? postTransfer({ itemId: `${allocationId}_${name}`, action: purchase(purchaseId), amount, against, to })
+          : [];
+      return [
+        ...transfer('excess', fromReserve, 'action', 'reserve'),
+        ...transfer('loss', lost, 'action', 'loss'),
+        ...transfer('tax', tax, 'tax', 'action'),
+        ...transfer('fee', fee, 'reserve', 'action'),
+        ...continuePurchase(data),
+      ];
+    },
+    MemberCostAllocated: ({ data }) => {
+      const { purchaseId, enterpriseId, chargeId: itemId, amount: net, tax, prepaid, dueAt, undoes, document } = data;
+      const gross = tax ? addMoney(net, tax) : net;
+      const amount = prepaid ? subtractMoney(gross, prepaid) : gross;
+      const invoice = document !== undefined && { document };
+      const charge = {
+        itemId,
+        action: purchase(purchaseId),
+        amount,
+        dueAt,
+        undoes,
+        ...invoice,
+        corrects: true as const,
+      };
+      return postDebt(memberParty(enterpriseId), charge);
+    },
+  },
+  // An account's event may settle invoices or charges of a purchase, or open them again.
+  (event) =>
+    itemsWithNewStatus(event, kind).map(({ action, itemId, open }) => ({
+      type: 'RecordSettlement',
+      data: { purchaseId: action.id, itemId, settled: open === 0 },
+    })),
+);
+
+const kind = 'bulkPurchase';
+const purchase = (id: string): Action => ({ kind, id });
+
+/** A credit note is posted as the opposite of an invoice. */
+const invoicePosted = (invoice: Invoiced, undoes?: string): Reaction[] => {
+  const { purchaseId, supplierId, invoiceId: itemId, number: document, total: amount, dueAt } = invoice;
+  const owed = { itemId, action: purchase(purchaseId), amount, dueAt, undoes, document };
+  return [
+    ...(supplierId === associationBook ? [] : postCredit(supplierParty(supplierId), owed)),
+    ...withinBook(invoice),
+  ];
+};
+
+/**
+ * Transfers within the book. An invoice that names the association itself as the supplier is for its fee, which goes to
+ * its reserve. Refundable tax is no cost of the members. The `sign` is -1 to reverse the transfers of a voided invoice.
+ */
+function withinBook(
+  {
+    purchaseId,
+    supplierId,
+    invoiceId: id,
+    total,
+    recovered,
+  }: Invoiced | RecordedBulkPurchaseEvent<'InvoiceVoided'>['data'],
+  sign: 1 | -1 = 1,
+): Reaction[] {
+  const suffix = sign > 0 ? '' : '_void';
+  const signed = ({ minor, currency }: Money) => ({
+    action: purchase(purchaseId),
+    amount: money(sign * minor, currency),
+  });
+  const fee = { itemId: `${id}_fee${suffix}`, ...signed(total), against: 'reserve', to: 'action' };
+  const refund = recovered && { itemId: `${id}_tax${suffix}`, ...signed(recovered), against: 'action', to: 'tax' };
+  return [...(supplierId === associationBook ? postTransfer(fee) : []), ...(refund ? postTransfer(refund) : [])];
+}
+
+type Invoiced =
+  | RecordedBulkPurchaseEvent<'InvoiceApproved'>['data']
+  | RecordedBulkPurchaseEvent<'InvoiceRecorded'>['data'];
+
+/**
+ * The members' events of a decision are recorded in `parts`, the first one with the decision itself. Each command
+ * records the next part, and the last command continues the purchase.
+ */
+const continuePurchase = ({
+  purchaseId,
+  parts = 1,
+}: {
+  readonly purchaseId: string;
+  readonly parts?: number;
+}): Reaction[] => Array.from({ length: parts }, () => ({ type: 'ContinuePurchase', data: { purchaseId } }));

@@ -1,0 +1,68 @@
+// How baselines, offers and awards change the state of a purchase.
+import type { EventOf } from '@jointly/kernel';
+import { updateOrThrow } from '../../../../framework/get-or-throw';
+import type { FoldTable } from '../../../../framework/fold-table';
+import type { awardEvents } from '../../events';
+import { inPurchaseCurrency } from '../exchange';
+import { withBidOnRecord } from '../../tender/state';
+import type { BulkPurchaseState, Offer, Purchase } from '../purchase';
+
+type Recorded = EventOf<typeof awardEvents> & { readonly type: 'OfferRecorded' };
+
+function withOffer(
+  purchase: Purchase,
+  { purchaseId: _, evidence: _evidence, paper: _paper, ...offer }: Recorded['data'],
+  status: Pick<Offer, 'expired' | 'enteredBy'>,
+): Purchase {
+  const offers = purchase.offers.set(offer.offerId, { ...inPurchaseCurrency(offer, purchase), ...status });
+  return { ...purchase, offers };
+}
+
+const withExpired = (purchase: Purchase, { offerId }: { readonly offerId: string }, expired: boolean): Purchase => ({
+  ...purchase,
+  offers: updateOrThrow(purchase.offers, offerId, { expired, enteredBy: undefined }),
+});
+
+export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents>> = {
+  BaselineDeclared: (purchase, { data, metadata }) => {
+    const { baselineId, basis, schedule = [], memberPrices = [] } = data;
+    const baseline = { basis, schedule, memberPrices, declaredBy: metadata.actor, status: 'DECLARED' as const };
+    return { ...purchase, baselines: purchase.baselines.set(baselineId, baseline) };
+  },
+  BaselineVerified: (purchase, { data }) => ({
+    ...purchase,
+    baselines: updateOrThrow(purchase.baselines, data.baselineId, { status: 'VERIFIED' }),
+  }),
+  BaselineRejected: (purchase, { data }) => ({ ...purchase, baselines: purchase.baselines.delete(data.baselineId) }),
+  // Bids count as sealed until each invited supplier's bid, or the lack of one, is in the log.
+  OfferRecorded: (purchase, { data }) =>
+    withBidOnRecord(data.supplierId)(withOffer(purchase, data, { expired: false })),
+  // An offer that is `expired` can't be chosen. A bid on paper can be once another person has confirmed it.
+  PaperBidEntered: (purchase, { data, metadata }) =>
+    withOffer(purchase, data, { expired: true, enteredBy: metadata.actor }),
+  PaperBidConfirmed: (purchase, { data }) => withExpired(purchase, data, false),
+  PaperBidRejected: (purchase, { data }) => withExpired(purchase, data, true),
+  OfferExpired: (purchase, { data }) => withExpired(purchase, data, true),
+  AwardProposed: (purchase, { data, metadata }) => {
+    const { offerId, approvalsNeeded: approvalsOutstanding, limit } = data;
+    const award = { offerId, proposedBy: metadata.actor, approvedBy: [], approvalsOutstanding };
+    return { ...purchase, award: { ...award, ...(limit && { limit }) } };
+  },
+  AwardApproved: (purchase, { data: { approvalsOutstanding }, metadata }) => {
+    if (!purchase.award) return purchase;
+    const approvedBy = [...purchase.award.approvedBy, metadata.actor];
+    return { ...purchase, award: { ...purchase.award, approvedBy, approvalsOutstanding } };
+  },
+  // The state is the same as before the proposal.
+  AwardRejected: ({ award: _, ...purchase }) => purchase,
+  // The supplier will not deliver as offered, so its offer can't be chosen again.
+  AwardWithdrawn: ({ award: _, ...purchase }, { data }) => withExpired(purchase, data, true),
+  ConflictOfInterestStated: (purchase, { data: { personId } }) => ({
+    ...purchase,
+    conflicts: [...purchase.conflicts, personId],
+  }),
+  ConflictOfInterestEnded: (purchase, { data: { personId } }) => ({
+    ...purchase,
+    conflicts: purchase.conflicts.filter((one) => one !== personId),
+  }),
+};

@@ -1,0 +1,71 @@
+// How commitments change the state of a purchase.
+import { Map } from 'immutable';
+import { quantityOf, quantityToDecimal, type EnterpriseId, type EventOf, type Quantity } from '@jointly/kernel';
+import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
+import type { FoldTable } from '../../../../framework/fold-table';
+import type { commitmentEvents } from '../../events';
+import type { BulkPurchaseState, Purchase, Share } from '../purchase';
+import { withResponse } from './demand';
+import { withoutOnePending, withPendingEvents } from './sharing';
+
+export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commitmentEvents>> = {
+  CommitmentMade: (purchase, { data, eventId }) => {
+    const { enterpriseId, quantity, maximumLandedUnitPrice, baselines, estimatedCost } = data;
+    const commitment = { quantity, maximumLandedUnitPrice, baselines, estimatedCost, madeBy: eventId };
+    const joined = withResponse(withoutCommitment(purchase, enterpriseId), enterpriseId, 'JOINED');
+    return {
+      ...joined,
+      commitments: joined.commitments.set(enterpriseId, commitment),
+      committedQuantity: plus(joined.committedQuantity, quantity),
+    };
+  },
+  CommitmentWithdrawn: (purchase, { data }) => withoutCommitment(purchase, data.enterpriseId),
+  CommitmentsClosed: (purchase, { data: { thresholdMet } }) => ({ ...purchase, thresholdMet }),
+  // `leftOutAt` is when members that did not prepay were last left out. The price may rise then, and other members can
+  // answer whether they accept it.
+  CommitmentReleased: (purchase, { data: { enterpriseId, reason }, occurredAt }) =>
+    reason === 'NOT_PREPAID'
+      ? { ...withoutCommitment(purchase, enterpriseId), leftOutAt: occurredAt }
+      : // The commitment is kept while events of the confirmation are still to come, since these depend on all
+        // commitments together.
+        withoutOnePending({
+          ...purchase,
+          commitments: updateOrThrow(purchase.commitments, enterpriseId, { released: true }),
+          committedQuantity: minus(purchase.committedQuantity, getOrThrow(purchase.commitments, enterpriseId).quantity),
+        }),
+  PrepaymentChanged: (purchase, { data: { enterpriseId, itemId, amount } }) => ({
+    ...purchase,
+    prepayments: purchase.prepayments.update(enterpriseId, 0, (asked) => asked + amount.minor),
+    // If less is asked than before, the member has nothing to pay for this item.
+    charges: purchase.charges.set(itemId, { enterpriseId, amount, settled: amount.minor <= 0 }),
+  }),
+  PurchaseConfirmed: (purchase, { data: { supplierId, quantity, landedCost, members, released }, occurredAt }) => {
+    const shares = Map<EnterpriseId, Share>();
+    const confirmation = { supplierId, quantity, landedCost, orderedAt: occurredAt, shares };
+    // For each commitment, an event will follow that confirms or releases it.
+    return withPendingEvents({ ...purchase, thresholdMet: true, confirmation }, 'CONTRACT', members + released);
+  },
+  MemberShareConfirmed: (purchase, { data: { enterpriseId, quantity, cost } }) => {
+    const confirmation = purchase.confirmation!;
+    const shares = confirmation.shares.set(enterpriseId, { quantity, cost });
+    return withoutOnePending({ ...purchase, confirmation: { ...confirmation, shares } });
+  },
+  // `thresholdMet` stays as it is if commitments were closed before.
+  PurchaseFailed: (purchase) => ({ thresholdMet: false, ...purchase, status: 'FAILED' }),
+};
+
+function withoutCommitment(purchase: Purchase, enterprise: EnterpriseId): Purchase {
+  const commitment = purchase.commitments.get(enterprise);
+  if (!commitment) return purchase;
+  return {
+    ...purchase,
+    commitments: purchase.commitments.delete(enterprise),
+    committedQuantity: minus(purchase.committedQuantity, commitment.quantity),
+  };
+}
+
+const plus = (a: Quantity, b: Quantity): Quantity =>
+  quantityOf(quantityToDecimal(a).plus(quantityToDecimal(b)), a.unit);
+
+const minus = (a: Quantity, b: Quantity): Quantity =>
+  quantityOf(quantityToDecimal(a).minus(quantityToDecimal(b)), a.unit);

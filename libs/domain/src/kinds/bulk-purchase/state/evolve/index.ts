@@ -1,0 +1,102 @@
+// How each event changes the state of a purchase.
+import { Map } from 'immutable';
+import type { RecordedEvent } from '@jointly/kernel';
+import { withDelegate } from '../../../../authority/delegates';
+import { withUnconfirmedCommands } from '../../../../authority/unconfirmed-commands';
+import { withChangedPart, noProgress } from '../../../../parts/progress';
+import { evolveByType } from '../../../../framework/fold-table';
+import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from '../../events';
+import { tenderFolds } from '../../tender/state';
+import type { BulkPurchaseState, Purchase } from '../purchase';
+import { awardFolds } from './award';
+import { commitmentFolds } from './commitment';
+import { demandFolds } from './demand';
+import { settlementFolds } from './settlement';
+
+export const evolveBulkPurchase = withUnconfirmedCommands(
+  (state: BulkPurchaseState, event: RecordedEvent<BulkPurchaseEvent>): Purchase => {
+    const purchase = withContinuation(withDelegate(folded(state, event), event), event);
+    return eventsThatChangeThePool.has(event.type)
+      ? { ...purchase, progress: withChangedPart(purchase.progress, event) }
+      : purchase;
+  },
+);
+
+/**
+ * Events by which a member changes its own quantity. Members may see how full the pool is only in coarse steps, and a
+ * new step is published only after several members changed theirs. `progress` counts these changes.
+ */
+const eventsThatChangeThePool = new Set<BulkPurchaseEvent['type']>([
+  'DemandRegistered',
+  'DemandRevised',
+  'DemandWithdrawn',
+  'CommitmentMade',
+  'CommitmentWithdrawn',
+]);
+
+const continuingEvents = new Set<BulkPurchaseEvent['type']>([
+  'InvoiceRecorded',
+  'InvoiceApproved',
+  'InvoiceVoided',
+  'PurchaseConfirmed',
+  'DeliveryCompleted',
+  'CostsAllocated',
+]);
+
+/**
+ * Notes the last event after which `settlementProcess` sends `ContinuePurchase`, and the invoices since. That command
+ * needs both to decide the same if it is sent again.
+ */
+function withContinuation(purchase: Purchase, { type, data, recordedAt }: RecordedEvent<BulkPurchaseEvent>): Purchase {
+  if (type === 'InvoiceRecorded' && data.awaitsApproval)
+    return { ...purchase, newerInvoices: [...purchase.newerInvoices, data.invoiceId] };
+  return continuingEvents.has(type) ? { ...purchase, movedAt: recordedAt, newerInvoices: [] } : purchase;
+}
+
+/** How each event type changes a purchase. */
+const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
+  BulkPurchaseOpened: { creates: opened },
+  TermsChanged: (purchase, { data: { terms, termsVersion } }) => ({
+    ...purchase,
+    terms,
+    termsVersion,
+    demandClosed: false,
+    progress: noProgress,
+  }),
+  TitleCorrected: (purchase, { data: { title } }) => ({ ...purchase, title }),
+  PoolProgressTold: (purchase, { data: { progress: told } }) => ({ ...purchase, progress: { ...noProgress, told } }),
+  ...demandFolds,
+  ...tenderFolds,
+  ...awardFolds,
+  ...commitmentFolds,
+  ...settlementFolds,
+});
+
+function opened({ data, occurredAt, recordedAt, eventId }: RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>): Purchase {
+  return {
+    ...data,
+    openedAt: occurredAt,
+    openedIn: eventId,
+    movedAt: recordedAt,
+    newerInvoices: [],
+    status: 'UNDERWAY',
+    invitations: Map(),
+    demands: Map(),
+    delegates: Map(),
+    words: Map(),
+    progress: noProgress,
+    demandClosed: false,
+    baselines: Map(),
+    offers: Map(),
+    conflicts: [],
+    commitments: Map(),
+    committedQuantity: { value: '0', unit: data.item.unit },
+    deliveries: Map(),
+    invoices: Map(),
+    allocations: Map(),
+    memberCosts: Map(),
+    fromReserve: 0,
+    charges: Map(),
+    prepayments: Map(),
+  };
+}

@@ -1,0 +1,136 @@
+// How a purchase changes from the delivery to the last payment. `withPendingEvents` notes how many events about single
+// members will follow, and `withoutOnePending` that one of them was recorded.
+import { Map } from 'immutable';
+import { addMoney, money, type EventOf } from '@jointly/kernel';
+import { associationBook } from '../../../../framework/streams';
+import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
+import type { FoldTable } from '../../../../framework/fold-table';
+import type { RecordedBulkPurchaseEvent, settlementEvents } from '../../events';
+import type { BulkPurchaseState, Invoice, MemberCost, Purchase } from '../purchase';
+import { withoutOnePending, withPendingEvents } from './sharing';
+
+export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
+  DeliveryRecorded: (purchase, { data, metadata, occurredAt: arrivedAt }) => {
+    const delivery = { arrivedAt, quantity: data.quantity, recordedBy: metadata.actor };
+    const { collection } = data;
+    const deliveries = purchase.deliveries.set(data.deliveryId, delivery);
+    return { ...withoutAcceptedGoods(purchase), ...(collection && { collection }), deliveries };
+  },
+  DeliveryInspected: (purchase, { data: { deliveryId, accepted, rejected } }) => ({
+    ...purchase,
+    deliveries: updateOrThrow(purchase.deliveries, deliveryId, { inspection: { accepted, rejected } }),
+  }),
+  InspectionWithdrawn: (purchase, { data: { deliveryId } }) => {
+    const { inspection: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
+    return { ...withoutAcceptedGoods(purchase), deliveries: purchase.deliveries.set(deliveryId, delivery) };
+  },
+  DeliveryCompleted: (purchase, { data: { surplus, members } }) =>
+    withPendingEvents({ ...purchase, accepted: Map(), surplus }, 'DELIVERY', members),
+  MemberDeliveryShared: (purchase, { data: { enterpriseId, quantity } }) =>
+    withoutOnePending({ ...purchase, accepted: (purchase.accepted ?? Map()).set(enterpriseId, quantity) }),
+  InvoiceRecorded: (purchase, { data, metadata }) => {
+    const { invoiceId, supplierId, number, lines, total, recovered, credits, awaitsApproval, dueAt } = data;
+    const invoice: Invoice = {
+      supplierId,
+      number,
+      lines,
+      total,
+      dueAt,
+      recordedBy: metadata.actor,
+      // An amount for the association's own reserve counts as paid when it is recorded.
+      settled: supplierId === associationBook,
+      ...(recovered && { recovered }),
+      ...(credits !== undefined && { credits }),
+      ...(awaitsApproval && { approval: 'AWAITED' }),
+    };
+    return { ...purchase, invoices: purchase.invoices.set(invoiceId, invoice) };
+  },
+  InvoiceApproved: (purchase, { data }) => ({
+    ...purchase,
+    invoices: updateOrThrow(purchase.invoices, data.invoiceId, { approval: 'GIVEN' }),
+  }),
+  InvoiceQuestioned: (purchase, { data }) => ({
+    ...purchase,
+    invoices: updateOrThrow(purchase.invoices, data.invoiceId, { approval: 'ASKED' }),
+  }),
+  InvoiceVoided: (purchase, { data }) => ({
+    ...purchase,
+    invoices: updateOrThrow(purchase.invoices, data.invoiceId, { voided: true }),
+  }),
+  CostsAllocated: (purchase, { data }) => {
+    const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, fromReserve: added } = data;
+    const { accepted, surplus } = purchase;
+    // The quantities by which the invoices are shared. A later reversal uses the same ones.
+    const sharedBy = { ...(accepted && { accepted }), ...(surplus && { surplus }) };
+    const invoices = purchase.invoices.withMutations((all) => {
+      for (const id of invoiceIds) {
+        // A voided invoice is reversed by this event, so members no longer pay for it.
+        const { allocationId: _, ...invoice } = getOrThrow(all, id);
+        all.set(id, invoice.voided ? invoice : { ...invoice, allocationId, sharedBy });
+      }
+    });
+    const taxed = taxRate !== undefined && { taxRate };
+    const allocation = { invoiceIds, dueAt, ...(undoes !== undefined && { undoes }), ...taxed };
+    const fromReserve = purchase.fromReserve + (added?.minor ?? 0);
+    const allocations = purchase.allocations.set(allocationId, allocation);
+    return withPendingEvents({ ...purchase, invoices, allocations, fromReserve }, { allocationId }, members);
+  },
+  MemberCostAllocated: (purchase, { data }) => {
+    const { enterpriseId, chargeId, amount, tax, prepaid } = data;
+    const prepaidMinor = prepaid?.minor ?? 0;
+    const settled = amount.minor + (tax?.minor ?? 0) - prepaidMinor <= 0;
+    return withoutOnePending({
+      ...purchase,
+      memberCosts: purchase.memberCosts.set(enterpriseId, memberCostWith(purchase, data)),
+      charges: purchase.charges.set(chargeId, { enterpriseId, amount, settled }),
+      prepayments: prepaid
+        ? purchase.prepayments.update(enterpriseId, 0, (asked) => asked - prepaidMinor)
+        : purchase.prepayments,
+    });
+  },
+  SettlementRecorded: (purchase, { data }) => withSettlement(purchase, data),
+  BulkPurchaseClosed: (purchase, { occurredAt: closedAt }) => ({
+    ...purchase,
+    status: 'CLOSED',
+    wasClosed: true,
+    closedAt,
+  }),
+  BulkPurchaseReopened: ({ closedAt: _, ...purchase }) => ({ ...purchase, status: 'UNDERWAY' }),
+  BulkPurchaseCancelled: (purchase) => ({ ...purchase, status: 'CANCELLED' }),
+};
+
+/** The members' quantities are unknown while more goods may have to be inspected. */
+export const withoutAcceptedGoods = ({ accepted: _, surplus: __, ...purchase }: Purchase): Purchase => purchase;
+
+/** Notes that an invoice or a member's charge was settled, or is open again. */
+export const withSettlement = (
+  purchase: Purchase,
+  { itemId, enterpriseId, settled }: Omit<RecordedBulkPurchaseEvent<'SettlementRecorded'>['data'], 'purchaseId'>,
+): Purchase =>
+  enterpriseId === undefined
+    ? { ...purchase, invoices: updateOrThrow(purchase.invoices, itemId, { settled }) }
+    : { ...purchase, charges: updateOrThrow(purchase.charges, itemId, { settled }) };
+
+/**
+ * The member's total over all allocations, including this one. `relief` is the part of the cost above the member's
+ * maximum price, which it is not charged.
+ */
+export function memberCostWith(
+  purchase: Purchase,
+  { enterpriseId, amount, tax, relief, lines }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
+): MemberCost {
+  const before = purchase.memberCosts.get(enterpriseId) ?? nothingYet(purchase);
+  return {
+    cost: addMoney(before.cost, addMoney(amount, relief)),
+    charged: addMoney(before.charged, amount),
+    tax: tax ? addMoney(before.tax, tax) : before.tax,
+    includesGoods: before.includesGoods || lines.some(({ kind }) => kind === 'GOODS'),
+  };
+}
+
+const nothingYet = ({ currency }: Purchase): MemberCost => ({
+  cost: money(0, currency),
+  charged: money(0, currency),
+  tax: money(0, currency),
+  includesGoods: false,
+});

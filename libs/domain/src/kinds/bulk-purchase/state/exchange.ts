@@ -1,0 +1,37 @@
+// Converts offers in another currency into the purchase's currency.
+import { Decimal, money, moneyToDecimal, type Currency } from '@jointly/kernel';
+import { inMinor } from '../../../parts/amounts';
+import type { OfferCharge, Tier } from '../events/schemas';
+
+interface Priced {
+  readonly tiers: readonly Tier[];
+  readonly charges: readonly OfferCharge[];
+  readonly exchange?: { readonly rate: string };
+}
+
+/** The currency in which the supplier named its prices. */
+export const quotedIn = ({ tiers, exchange }: Priced, { currency }: { readonly currency: Currency }): Currency =>
+  exchange ? tiers[0]!.unitPrice.currency : currency;
+
+/**
+ * The offer in the purchase's currency, at its recorded rate. Prices are rounded up to 6 decimals. Amounts too large to
+ * be exact become the largest exact one, which the limits of a purchase refuse.
+ */
+export function inPurchaseCurrency<Offer extends Priced>(
+  offer: Offer,
+  purchase: { readonly currency: Currency },
+): Offer {
+  const { currency } = purchase;
+  const { tiers, charges, exchange } = offer;
+  if (!exchange || quotedIn(offer, purchase) === currency) return offer;
+  const price = (amount: string): string =>
+    new Decimal(amount).times(exchange.rate).toDecimalPlaces(6, Decimal.ROUND_UP).toFixed();
+  const most = Number.MAX_SAFE_INTEGER;
+  const minor = (amount: OfferCharge['amount']): number =>
+    Decimal.min(inMinor(moneyToDecimal(amount).times(exchange.rate), currency).round(), most).toNumber();
+  return {
+    ...offer,
+    tiers: tiers.map(({ from, unitPrice }) => ({ from, unitPrice: { amount: price(unitPrice.amount), currency } })),
+    charges: charges.map(({ kind, amount }) => ({ kind, amount: money(minor(amount), currency) })),
+  };
+}

@@ -1,0 +1,237 @@
+import type { Map } from 'immutable';
+import type { Currency, EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
+import type { Delegates } from '../../../authority/delegates';
+import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
+import type { Disclosure } from '../../../parties/association/rules';
+import type { Item } from '../../../parts/item';
+import type { Progress } from '../../../parts/progress';
+import type { UnitPrice } from '../../../parts/price';
+import type { Tender } from '../tender/tender';
+import type {
+  BaselineBasis,
+  FrozenBaseline,
+  InvoiceLine,
+  MemberPrice,
+  OfferCharge,
+  Terms,
+  Tier,
+} from '../events/schemas';
+
+export interface Invitation {
+  readonly response: 'NONE' | 'JOINED' | 'DECLINED';
+}
+
+export interface Demand {
+  readonly quantity: Quantity;
+  readonly flexibleMaximum?: Quantity;
+  readonly maximumUnitPrice?: UnitPrice;
+  readonly termsVersion: number;
+  /** The last event with this demand. */
+  readonly statedBy: EventId;
+}
+
+export interface Baseline {
+  readonly basis: BaselineBasis;
+  readonly schedule: readonly Tier[];
+  readonly memberPrices: readonly MemberPrice[];
+  readonly declaredBy: PersonId;
+  readonly status: 'DECLARED' | 'VERIFIED';
+}
+
+/** All prices are in the purchase's currency, also if the supplier named them in another one. */
+export interface Offer {
+  readonly offerId: string;
+  readonly supplierId: string;
+  readonly tiers: readonly Tier[];
+  readonly charges: readonly OfferCharge[];
+  readonly minimumOrder?: Quantity;
+  readonly deliveryDays?: number;
+  readonly expiresAt: Instant;
+  readonly termsVersion: number;
+  /** When a sealed bid was received. */
+  readonly receivedAt?: Instant;
+  /**
+   * Whether it can't be chosen: it expired, the supplier will not deliver, or it is a bid on paper that nobody
+   * confirmed.
+   */
+  readonly expired: boolean;
+  /** Who entered it from paper, while it waits for another person. */
+  readonly enteredBy?: PersonId | undefined;
+}
+
+export interface Award {
+  readonly offerId: string;
+  /** If one approval is enough: the largest amount that may be bought under this award. */
+  readonly limit?: Money;
+  readonly proposedBy: PersonId;
+  readonly approvedBy: readonly PersonId[];
+  readonly approvalsOutstanding: number;
+}
+
+export interface Commitment {
+  readonly quantity: Quantity;
+  readonly maximumLandedUnitPrice: UnitPrice;
+  readonly baselines: readonly FrozenBaseline[];
+  readonly estimatedCost: Money;
+  /** Set if the price exceeded the member's maximum, so that it is no longer committed. */
+  readonly released?: true;
+  /** The event that made the commitment. */
+  readonly madeBy: EventId;
+}
+
+export interface Share {
+  readonly quantity: Quantity;
+  readonly cost: Money;
+}
+
+/** The order and the members' parts of it. */
+export interface Confirmation {
+  readonly supplierId: string;
+  readonly quantity: Quantity;
+  readonly landedCost: Money;
+  readonly orderedAt: Instant;
+  /** The parts that are recorded so far, see `Sharing`. */
+  readonly shares: Map<EnterpriseId, Share>;
+}
+
+/** The events of one decision about members, which are recorded in several appends. */
+export interface Sharing {
+  /** What is shared: the order, the accepted goods, or the costs of an allocation. */
+  readonly of: 'CONTRACT' | 'DELIVERY' | { readonly allocationId: string };
+  /** The number of events, and how many of them are recorded so far. */
+  readonly all: number;
+  readonly told: number;
+}
+
+export interface Delivery {
+  readonly arrivedAt: Instant;
+  readonly quantity: Quantity;
+  readonly recordedBy: PersonId;
+  readonly inspection?: { readonly accepted: Quantity; readonly rejected: Quantity };
+}
+
+/** Each member's quantity after the delivery is complete. */
+export interface Accepted {
+  /** The quantities that are recorded so far. */
+  readonly accepted?: Map<EnterpriseId, Quantity>;
+  /** The accepted quantity above all commitments. */
+  readonly surplus?: Quantity;
+  /** Where and when members collect the latest delivery. */
+  readonly collection?: string;
+}
+
+export interface Invoice {
+  readonly supplierId: string;
+  readonly number: string;
+  readonly lines: readonly InvoiceLine[];
+  readonly total: Money;
+  /** The part of the total that is tax which the association gets back. */
+  readonly recovered?: Money;
+  readonly dueAt: Instant;
+  readonly recordedBy: PersonId;
+  /** For a credit note: the invoice that it reduces. */
+  readonly credits?: string;
+  /** `ASKED` if less was accepted than had been invoiced; the invoice is owed already. */
+  readonly approval?: 'AWAITED' | 'ASKED' | 'GIVEN';
+  /** Present while members pay for the invoice: it was shared, and was not reversed after being voided. */
+  readonly allocationId?: string;
+  /** The quantities by which it was shared. A reversal uses the same ones, whatever was accepted since. */
+  readonly sharedBy?: Accepted;
+  readonly voided?: true;
+  readonly settled: boolean;
+}
+
+/** The total of all allocations so far for one member. */
+export interface MemberCost {
+  /** The cost before the part above the member's maximum is deducted. */
+  readonly cost: Money;
+  readonly charged: Money;
+  /** Tax that is added to it. */
+  readonly tax: Money;
+  /** Whether it includes goods, and not only freight or fees. */
+  readonly includesGoods: boolean;
+}
+
+export interface Charge {
+  readonly enterpriseId: EnterpriseId;
+  readonly amount: Money;
+  readonly settled: boolean;
+}
+
+export interface CostAllocation {
+  readonly invoiceIds: readonly string[];
+  readonly dueAt: Instant;
+  /** The allocation that this one reverses. */
+  readonly undoes?: string;
+  /** The rate of the tax that is added. */
+  readonly taxRate?: string;
+}
+
+/** The state of a purchase. Its phase is derived by `phaseOf`. */
+export interface Purchase extends Accepted {
+  readonly status: 'UNDERWAY' | 'FAILED' | 'CANCELLED' | 'CLOSED';
+  /** Set once it was closed, even if reopened. The association then bears costs above maximum prices automatically. */
+  readonly wasClosed?: true;
+  /** When it was closed. Absent while it is open. */
+  readonly closedAt?: Instant;
+  /**
+   * The time of the last event after which `ContinuePurchase` follows. That command uses the association's rules at
+   * this time.
+   */
+  readonly movedAt: Instant;
+  /** The invoices that were recorded since that event. They await approval, and `ContinuePurchase` ignores them. */
+  readonly newerInvoices: readonly string[];
+  readonly purchaseId: string;
+  readonly clusterId: string;
+  readonly openedAt: Instant;
+  /** The event that opened the purchase. Its id is secret and shifts `progress`, to hide the exact quantity. */
+  readonly openedIn: EventId;
+  readonly title: string;
+  readonly item: Item;
+  readonly currency: Currency;
+  readonly terms: Terms;
+  readonly termsVersion: number;
+  readonly disclosure: Disclosure;
+  /** The association's fee, as a fraction of the price. */
+  readonly fee?: string;
+  readonly invitations: Map<EnterpriseId, Invitation>;
+  readonly demands: Map<EnterpriseId, Demand>;
+  /** The people who acted for each member. */
+  readonly delegates: Delegates;
+  /** Members' commands that were recorded from signed papers and wait for another person. */
+  readonly words: UnconfirmedCommands;
+  /** The published step of how full the pool is. */
+  readonly progress: Progress;
+  readonly demandClosed: boolean;
+  readonly baselines: Map<string, Baseline>;
+  readonly offers: Map<string, Offer>;
+  readonly award?: Award;
+  /** The latest invitation to sealed bids. */
+  readonly tender?: Tender;
+  /** Officers with a personal interest in a supplier. */
+  readonly conflicts: readonly PersonId[];
+  readonly commitments: Map<EnterpriseId, Commitment>;
+  /** The sum of the current commitments. */
+  readonly committedQuantity: Quantity;
+  /** Present once commitments are closed. */
+  readonly thresholdMet?: boolean;
+  readonly confirmation?: Confirmation;
+  readonly deliveries: Map<string, Delivery>;
+  /** Present while the events of a decision about members are still being recorded. */
+  readonly sharing?: Sharing;
+  readonly invoices: Map<string, Invoice>;
+  readonly allocations: Map<string, CostAllocation>;
+  readonly memberCosts: Map<EnterpriseId, MemberCost>;
+  /** What members have to pay: prepayments before the order, and their parts of the costs. */
+  readonly charges: Map<string, Charge>;
+  /** The prepayments that members were asked for, in minor units, without what was deducted from their charges. */
+  readonly prepayments: Map<EnterpriseId, number>;
+  /** When members that had not paid were last left out. */
+  readonly leftOutAt?: Instant;
+  /** What the association's reserve pays of the costs that were shared so far, in minor units. */
+  readonly fromReserve: number;
+}
+
+export type BulkPurchaseState = { readonly status: 'ABSENT' } | Purchase;
+
+export const noPurchase: BulkPurchaseState = { status: 'ABSENT' };

@@ -1,0 +1,250 @@
+// Sealed bids: suppliers are invited, bid in secret, and two people open all bids together.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  later,
+  newIdOf,
+  optional,
+  partId,
+  described,
+  systemActor,
+  type Instant,
+  type PersonId,
+  type StreamState,
+} from '@jointly/kernel';
+import { requiresRole, type AssociationLookups } from '../../../authority';
+import { evidenceSchema } from '../../../parts/evidence';
+import { withAssociation } from '../../../framework/lookups';
+import { decisionRefusal } from '../../../parts/another-person';
+import type { SupplierState } from '../../../parties/supplier/state';
+import { noSuch } from '../../../framework/refusals';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { idSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
+import { supplierStream } from '../../../framework/streams';
+import { baselineIsVerified, demandIsClosed, nothingAwarded } from '../commands/award';
+import { purchaseCommand } from '../commands/purchase-command';
+import { bidTimes, offerFields, type BulkPurchaseEvent } from '../events';
+import { refusal } from '../refusals';
+import { hasNoConflict, hasDemand, type PurchaseRule } from '../rules/purchase';
+import type { Purchase } from '../state/purchase';
+import { answerFields, invitationFields, mostSuppliers } from './events';
+import { isOpeningAgreed, canBeOpened, areBidsSealed, noOpenedBids, bidsAreNotSealed, tenderNotFound } from './rules';
+import type { Tender } from './tender';
+
+type SuppliersLookups = AssociationLookups & Readonly<Record<`supplier:${string}`, StreamState<SupplierState>>>;
+
+const areActive: PurchaseRule<{ readonly supplierIds: readonly string[] }, SuppliersLookups> = (_, { data }, known) => {
+  const inactive = data.supplierIds.findIndex((id) => known[`supplier:${id}`]!.state.status !== 'ACTIVE');
+  return inactive < 0 ? undefined : refusal('SUPPLIER_INACTIVE', { field: `supplierIds.${inactive}` });
+};
+
+/** Members commit after the award, so bids close before commitments do. */
+const closesInTime: PurchaseRule<{ readonly closesAt: string }> = ({ terms }, { data, now }) => {
+  if (data.closesAt <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
+  return data.closesAt < terms.commitmentsCloseAt
+    ? undefined
+    : refusal('DEADLINES_OUT_OF_ORDER', { field: 'closesAt' });
+};
+
+export const InviteSuppliers = purchaseCommand({
+  type: 'InviteSuppliers',
+  description:
+    'A coordinator invites suppliers to sealed bids. Once another person has approved the invitation, each of the two sends every supplier one half of its link. Nobody can read a bid before two people open all of them.',
+  fields: invitationFields,
+  lookups: ({
+    association,
+    data,
+  }): { readonly [Name in keyof SuppliersLookups]: ReturnType<typeof supplierStream> } => ({
+    ...withAssociation({ association, data }),
+    ...Object.fromEntries(data.supplierIds.map((id) => [`supplier:${id}`, supplierStream(association, id)])),
+  }),
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [
+    hasNoConflict,
+    demandIsClosed,
+    hasDemand,
+    baselineIsVerified,
+    nothingAwarded,
+    bidsAreNotSealed,
+    noOpenedBids,
+    closesInTime,
+    areActive,
+  ],
+  decide: ({ id, data }) => accept({ type: 'SuppliersInvited', data: { tenderId: newIdOf('tender')(id), ...data } }),
+});
+
+const officers = requiresRole('COORDINATOR', 'AWARD_COMMITTEE');
+const canBeApprovedByActor: PurchaseRule<unknown> = ({ tender }, { actor, now }) => {
+  const decided = tender?.approvedById && refusal('ALREADY_APPROVED');
+  const refused = decisionRefusal(actor, tender && { by: tender.preparedBy, decided }, tenderNotFound);
+  return refused ?? (tender!.closesAt <= now ? refusal('DEADLINE_PASSED') : undefined);
+};
+
+const tenderIdOf = ({ tender }: Purchase) => ({ tenderId: tender!.tenderId });
+
+export const ApproveInvitation = purchaseCommand({
+  type: 'ApproveInvitation',
+  description:
+    'Another person approves the invitation of suppliers, and sends each of them the other half of its link.',
+  allowed: [officers],
+  rules: [hasNoConflict, canBeApprovedByActor],
+  decide: ({ data }, purchase) => accept({ type: 'InvitationApproved', data: { ...data, ...tenderIdOf(purchase) } }),
+});
+
+const bidsAreSealed: PurchaseRule<unknown> = ({ tender }) => (areBidsSealed(tender) ? undefined : tenderNotFound);
+
+/** Whether suppliers can bid now. */
+export const takesBids = (tender: Tender | undefined, now: string): boolean =>
+  areBidsSealed(tender) && tender.approvedById !== undefined && now < tender.closesAt;
+
+/** The invited suppliers that still have to be reminded, on the day before the deadline. */
+export const toRemind = (tender: Tender | undefined, now: Instant): string[] =>
+  takesBids(tender, now) && tender!.closesAt <= later(now, days(1))
+    ? tender!.supplierIds.filter((id) => !tender!.reminded.includes(id))
+    : [];
+
+/** The two people who each have one half of every supplier's link: who prepared the invitation, and who approved it. */
+export const linkHolders = ({ preparedBy, approvedById }: Tender): PersonId[] =>
+  approvedById ? [preparedBy, approvedById] : [];
+
+/** Who still has to send the suppliers their half of the links, so that they can bid. */
+export const linksAwaitedFrom = (tender: Tender | undefined, now: Instant): PersonId[] =>
+  takesBids(tender, now) ? linkHolders(tender!).filter((person) => !tender!.linksSentByIds.includes(person)) : [];
+
+export const RecordLinksSent = purchaseCommand({
+  type: 'RecordLinksSent',
+  description: 'An officer sent every invited supplier their half of its link.',
+  allowed: [officers],
+  rules: [
+    ({ tender }, { now, actor }) =>
+      linksAwaitedFrom(tender, now).some((person) => person === actor) ? undefined : tenderNotFound,
+  ],
+  decide: ({ data }, purchase) => accept({ type: 'BidLinksSent', data: { ...data, ...tenderIdOf(purchase) } }),
+});
+
+const officersOrSystem: typeof officers = (command, state, known) =>
+  command.actor === systemActor ? undefined : officers(command, state, known);
+
+export const RemindSuppliers = purchaseCommand({
+  type: 'RemindSuppliers',
+  description: 'An officer reminded the invited suppliers that no message reached, on the day before the deadline.',
+  fields: { supplierIds: optional(invitationFields.supplierIds, 'Absent for all that were not reminded yet.') },
+  allowed: [officersOrSystem],
+  rules: [
+    ({ tender }, { now, data }) => {
+      const notReminded = toRemind(tender, now);
+      const { supplierIds = notReminded } = data;
+      return notReminded.length > 0 && supplierIds.every((id) => notReminded.includes(id)) ? undefined : tenderNotFound;
+    },
+  ],
+  decide: ({ now, data }, purchase) =>
+    accept({
+      type: 'SuppliersReminded',
+      data: { supplierIds: toRemind(purchase.tender, now), ...data, ...tenderIdOf(purchase) },
+    }),
+});
+
+/** An offer has `enteredBy` while another person still has to compare it with the bid on paper. */
+const noPaperWaits: PurchaseRule<unknown> = ({ offers }) =>
+  offers.some(({ enteredBy }) => enteredBy !== undefined) ? refusal('PAPER_BID_WAITS') : undefined;
+
+export const WithdrawInvitation = purchaseCommand({
+  type: 'WithdrawInvitation',
+  description: 'An officer withdraws the invitation of suppliers before the bids are opened. Nobody ever reads them.',
+  fields: { reason: described(reasonSchema, 'Why. Suppliers are not told.') },
+  allowed: [officers],
+  rules: [hasNoConflict, bidsAreSealed, noOpenedBids, noPaperWaits],
+  decide: ({ data }, purchase) => accept({ type: 'InvitationWithdrawn', data: { ...data, ...tenderIdOf(purchase) } }),
+});
+
+export const AnswerBidder = purchaseCommand({
+  type: 'AnswerBidder',
+  description: 'A coordinator answers a supplier’s question before the deadline. All invited suppliers read both.',
+  fields: answerFields,
+  allowed: [requiresRole('COORDINATOR', 'CDA')],
+  rules: [hasNoConflict, ({ tender }, { now }) => (takesBids(tender, now) ? undefined : refusal('BIDS_CLOSED'))],
+  decide: ({ data }, purchase) => accept({ type: 'BidderAnswered', data: { ...data, ...tenderIdOf(purchase) } }),
+});
+
+const isSecondPerson: PurchaseRule<unknown> = ({ tender }, { actor }) =>
+  tender!.openedByIds.length === 1 && tender!.openedByIds[0] === actor ? refusal('SAME_PERSON') : undefined;
+
+/** An opening that was interrupted is continued by sending this again. */
+export const OpenBids = purchaseCommand({
+  type: 'OpenBids',
+  description:
+    'An officer agrees to open the bids after the deadline. When a second person does too, all bids are recorded at once.',
+  allowed: [officers],
+  rules: [hasNoConflict, canBeOpened, isSecondPerson, noPaperWaits],
+  decide: ({ data }, purchase) =>
+    isOpeningAgreed(purchase.tender)
+      ? accept()
+      : accept({ type: 'BidOpeningAgreed', data: { ...data, ...tenderIdOf(purchase) } }),
+});
+
+const ofPaperBid = { offerId: described(idSchema, 'The bid.') };
+
+const isEnteredByAnother: PurchaseRule<{ readonly offerId: string }> = ({ offers }, { actor, data }) => {
+  const enteredBy = offers.get(data.offerId)?.enteredBy;
+  return decisionRefusal(actor, enteredBy && { by: enteredBy }, noSuch('offer', 'offerId'));
+};
+
+const paperBidDecision = { allowed: [officers], rules: [hasNoConflict, isEnteredByAnother] };
+
+const withSupplier = <Data extends { readonly offerId: string }>(data: Data, { offers }: Purchase) => ({
+  ...data,
+  supplierId: getOrThrow(offers, data.offerId).supplierId,
+});
+
+export const ConfirmPaperBid = purchaseCommand({
+  ...paperBidDecision,
+  type: 'ConfirmPaperBid',
+  description: 'Another person confirms what an officer entered from a bid on paper.',
+  fields: ofPaperBid,
+  decide: ({ data }, purchase) => accept({ type: 'PaperBidConfirmed', data: withSupplier(data, purchase) }),
+});
+
+export const RejectPaperBid = purchaseCommand({
+  ...paperBidDecision,
+  type: 'RejectPaperBid',
+  description: 'Another person rejects what was entered from a bid on paper, because the paper says something else.',
+  fields: { ...ofPaperBid, reason: described(reasonSchema, 'What is wrong with it.') },
+  decide: ({ data }, purchase) => accept({ type: 'PaperBidRejected', data: withSupplier(data, purchase) }),
+});
+
+const { supplierId, ...bidFields } = offerFields;
+export const bidSchema = objectSchema({ ...bidFields, paper: optional(evidenceSchema, 'The signed offer.') });
+export type Bid = Static<typeof bidSchema>;
+
+const openedBid = objectSchema({
+  supplierId,
+  bid: optional(bidSchema, 'What it offers. Absent if it did not bid.'),
+  evidence: optional(evidenceSchema, 'The hash of the bid, which the supplier has as its receipt.'),
+  ...bidTimes,
+});
+
+export type OpenedBid = Static<typeof openedBid>;
+/** What a supplier sent last, as it is kept until the opening. */
+export type SentBid = Omit<OpenedBid, 'supplierId'>;
+
+/** Only the opening itself sends this: the API takes no bids from officers. */
+export const RecordBids = purchaseCommand({
+  type: 'RecordBids',
+  description: 'The bids are recorded, after two people agreed to open them.',
+  fields: { bids: Type.Array(openedBid, { maxItems: mostSuppliers }) },
+  allowed: [officers],
+  rules: [bidsAreSealed, ({ tender }) => (isOpeningAgreed(tender) ? undefined : refusal('SAME_PERSON'))],
+  decide: ({ id, data: { purchaseId, bids } }, purchase) =>
+    accept(
+      ...purchase.tender!.supplierIds.map((invitedId): BulkPurchaseEvent => {
+        const { bid, evidence, receivedAt, lateAt } = bids.find((sent) => sent.supplierId === invitedId) ?? {};
+        // `lateAt` is when the supplier tried to change its bid after the deadline, which had no effect.
+        const about = { purchaseId, supplierId: invitedId, ...(lateAt && { lateAt }) };
+        if (!bid || !evidence || !receivedAt)
+          return { type: 'NoBidReceived', data: { ...about, ...tenderIdOf(purchase) } };
+        const offer = { offerId: partId('offer', id, invitedId), ...bid, evidence, receivedAt };
+        return { type: 'OfferRecorded', data: { ...about, ...offer, termsVersion: purchase.termsVersion } };
+      }),
+    ),
+});

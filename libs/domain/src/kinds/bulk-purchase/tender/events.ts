@@ -1,0 +1,93 @@
+// Events about sealed bids, from the invitation of suppliers to the opening.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, optional, described } from '@jointly/kernel';
+import { foreignCurrencySchema } from '../../../parts/exchange';
+import { idSchema, instantSchema, nameSchema, reasonSchema } from '../../../framework/schemas';
+
+export const mostSuppliers = 20;
+
+/** The fields of an invitation to bid, in the command, the event and the purchase. */
+export const invitationFields = {
+  supplierIds: described(
+    Type.Array(idSchema, { minItems: 1, maxItems: mostSuppliers, uniqueItems: true }),
+    `The suppliers that are invited, ${mostSuppliers} at most.`,
+  ),
+  closesAt: described(instantSchema, 'The deadline for bids.'),
+  specification: optional(reasonSchema, 'What exactly is wanted, such as quality and packing.'),
+  delivery: described(nameSchema, 'Where and when to deliver.'),
+  currencies: optional(
+    Type.Array(foreignCurrencySchema, { maxItems: 5 }),
+    'Other currencies in which suppliers may bid, each at a rate that is fixed now.',
+  ),
+  tellsPrice: optional(Type.Boolean(), 'Whether all invited suppliers are told the winning price per unit.'),
+};
+
+export const answerFields = {
+  question: described(reasonSchema, 'The question, without the name of the supplier.'),
+  answer: described(reasonSchema, 'The answer.'),
+};
+
+const tender = { purchaseId: idSchema, tenderId: idSchema };
+
+export const SuppliersInvited = defineEvent(
+  'SuppliersInvited',
+  'A coordinator wants to invite suppliers to sealed bids. Another person has to approve the invitation.',
+  { ...tender, ...invitationFields },
+);
+
+export const InvitationApproved = defineEvent(
+  'InvitationApproved',
+  'Another person approved the invitation. Each of the two sends every supplier one half of its link, and suppliers can bid.',
+  tender,
+);
+
+export const InvitationWithdrawn = defineEvent(
+  'InvitationWithdrawn',
+  'An officer withdrew the invitation before the bids were opened. Nobody ever reads them.',
+  { ...tender, reason: reasonSchema },
+);
+
+export const BidderAnswered = defineEvent(
+  'BidderAnswered',
+  'A supplier’s question was answered for all invited suppliers.',
+  { ...tender, ...answerFields },
+);
+
+export const SuppliersReminded = defineEvent(
+  'SuppliersReminded',
+  'On the day before the deadline, invited suppliers were reminded by a message or by an officer.',
+  { ...tender, supplierIds: invitationFields.supplierIds },
+);
+
+export const BidLinksSent = defineEvent(
+  'BidLinksSent',
+  'An officer sent every invited supplier their half of its link.',
+  tender,
+);
+
+export const BidOpeningAgreed = defineEvent(
+  'BidOpeningAgreed',
+  'After the deadline, an officer agreed to open the bids. The second agreement opens them.',
+  tender,
+);
+
+export const NoBidReceived = defineEvent(
+  'NoBidReceived',
+  'When the bids were opened, this supplier had sealed none. An OfferRecorded stands for every sealed bid.',
+  {
+    ...tender,
+    supplierId: idSchema,
+    lateAt: optional(instantSchema, 'When it tried to bid after the deadline.'),
+  },
+);
+
+export const tenderEvents = [
+  SuppliersInvited,
+  InvitationApproved,
+  InvitationWithdrawn,
+  BidderAnswered,
+  SuppliersReminded,
+  BidOpeningAgreed,
+  NoBidReceived,
+  BidLinksSent,
+] as const;

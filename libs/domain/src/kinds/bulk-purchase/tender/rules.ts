@@ -1,0 +1,60 @@
+import type { AssociationLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { noSuch } from '../../../framework/refusals';
+import { refusal } from '../refusals';
+import { inPurchaseCurrency } from '../state/exchange';
+import { demandPool, openOffers } from '../rules/pool';
+import { landedTotal } from '../rules/pricing';
+import type { PurchaseRule } from '../rules/purchase';
+import type { Offer } from '../state/purchase';
+import type { Tender } from './tender';
+
+/** Whether two people have agreed to open the bids. */
+export const isOpeningAgreed = (tender: Tender | undefined): boolean => (tender?.openedByIds.length ?? 0) > 1;
+
+/** Whether the bids have yet to be opened, or some of them are not on record yet. */
+export const areBidsSealed = (tender: Tender | undefined): tender is Tender =>
+  tender !== undefined && !(isOpeningAgreed(tender) && tender.supplierIds.every((id) => tender.opened.includes(id)));
+
+export const bidsAreNotSealed: PurchaseRule<unknown> = ({ tender }) =>
+  areBidsSealed(tender) ? refusal('BIDS_ARE_SEALED', { until: tender.closesAt }) : undefined;
+
+/**
+ * A supplier who knows an opened bid could undercut it. So no new offer is accepted while such a bid is valid. Only
+ * bids that were sealed have `receivedAt`.
+ */
+export const noOpenedBids: PurchaseRule<unknown> = (purchase) =>
+  openOffers(purchase).some(({ receivedAt }) => receivedAt) ? refusal('BIDS_WERE_OPENED') : undefined;
+
+export const tenderNotFound = noSuch('invitation', 'purchaseId');
+
+export const canBeOpened: PurchaseRule<unknown> = ({ tender }, { now }) => {
+  if (!areBidsSealed(tender) || !tender.approvedById) return tenderNotFound;
+  return tender.closesAt <= now ? undefined : refusal('BIDS_ARE_SEALED', { until: tender.closesAt });
+};
+
+/**
+ * No offer can undercut a bid that is known. While bids are sealed, only bids of invited suppliers on paper are
+ * accepted, and only after the deadline, when their envelopes are opened.
+ */
+export const undercutsNoKnownBid: PurchaseRule<{ readonly supplierId: string }> = (purchase, command, known) => {
+  const { tender } = purchase;
+  if (!areBidsSealed(tender)) return noOpenedBids(purchase, command, known);
+  const isOpeningTime = canBeOpened(purchase, command, known) === undefined;
+  const isOnPaper = isOpeningTime && tender.supplierIds.includes(command.data.supplierId);
+  return isOnPaper ? undefined : bidsAreNotSealed(purchase, command, known);
+};
+
+/**
+ * An offer above the association's limit must be a sealed bid. Once suppliers were invited to bid, this is not checked.
+ */
+export const needsNoSealedBid: PurchaseRule<Pick<Offer, 'tiers' | 'charges'>, AssociationLookups> = (
+  purchase,
+  { data },
+  { association },
+) => {
+  const { sealedBidsAbove: limit } = requireExisting(association.state).rules;
+  if (!limit?.minor || purchase.tender) return undefined;
+  const total = landedTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity);
+  return total.lte(limit.minor) ? undefined : refusal('SEALED_BIDS_NEEDED', { limit });
+};

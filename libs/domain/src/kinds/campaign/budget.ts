@@ -1,0 +1,170 @@
+// Opens campaigns and decides on their budgets. A second person approves each budget.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  newId,
+  newIdOf,
+  described,
+  sumMoney,
+  type StreamState,
+  type Money,
+  recordAs,
+} from '@jointly/kernel';
+import { noSuch } from '../../framework/refusals';
+import {
+  clusterExists,
+  isNotClusterAgent,
+  requiresRole,
+  type AssociationLookups,
+  type ClusterLookups,
+} from '../../authority';
+import { commandsOn, type ActionRule } from '../../framework/commands-on';
+import { evidenceSchema } from '../../parts/evidence';
+import { requireExisting } from '../../framework/existing';
+import { firstRefusalIn } from '../../framework/first-refusal';
+import { withAssociation, withCluster } from '../../framework/lookups';
+import { moneyRefusal } from '../../parts/amounts';
+import { decisionRefusal } from '../../parts/another-person';
+import { idSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import { campaignStream, sharedAssetStream } from '../../framework/streams';
+import { budgetFields, campaignFields, type BudgetLine, type CampaignEvent } from './events';
+import { refusal } from './refusals';
+import type { Campaign, CampaignState } from './state';
+
+export type CampaignRule<Data, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
+
+/** The id of the campaign that this command opens. */
+export const newCampaignId = newIdOf('campaign');
+
+const opening = objectSchema(campaignFields);
+
+export const OpenCampaign = defineCommand<
+  Static<typeof opening>,
+  CampaignState,
+  AssociationLookups & ClusterLookups,
+  CampaignEvent
+>({
+  type: 'OpenCampaign',
+  description: 'A coordinator opens a campaign, such as a fair that members attend together.',
+  stream: ({ association, id }) => campaignStream(association, newCampaignId(id)),
+  lookups: withCluster,
+  input: opening,
+  policies: [requiresRole('COORDINATOR'), clusterExists],
+  // The id is derived from the command, so an existing campaign with this id was opened by this very command.
+  decide: ({ id, data }, { status }, { association }) => {
+    const { currency } = requireExisting(association.state);
+    const campaignId = newCampaignId(id);
+    return status === 'ABSENT' ? accept({ type: 'CampaignOpened', data: { campaignId, currency, ...data } }) : accept();
+  },
+});
+
+export const { command: campaignCommand, memberCommand: memberCampaignCommand } = commandsOn<
+  Campaign,
+  CampaignEvent,
+  'campaignId'
+>({
+  id: 'campaignId',
+  idDescription: 'The campaign.',
+  stream: campaignStream,
+  notFound: noSuch('campaign', 'campaignId'),
+  // Bills may arrive after the end, also for costs without a budget line.
+  isUnderway: () => undefined,
+});
+
+interface Budgeted {
+  readonly lines: readonly BudgetLine[];
+  readonly assetIds: readonly string[];
+}
+type AssetsLookups = AssociationLookups & Readonly<Record<string, StreamState<{ readonly status: string }>>>;
+
+const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) => {
+  if (new Set(lines.map(({ name }) => name)).size < lines.length) return refusal('LINE_TWICE');
+  const amounts = lines.flatMap(({ amount, alone }, place): [string, Money | undefined][] => [
+    [`lines.${place}.amount`, amount],
+    [`lines.${place}.alone`, alone],
+  ]);
+  return firstRefusalIn(amounts, ([field, amount]) => moneyRefusal(campaign, amount, field));
+};
+
+/**
+ * A budget line can't be removed once money was spent on it, and the price that members would pay alone (`alone`) can't
+ * change. Afterwards it could be chosen to give a better result.
+ */
+const keepsWhatWasSpentOn: CampaignRule<Pick<Budgeted, 'lines'>> = (campaign, { data: { lines } }) => {
+  const isKept = ({ name, alone }: BudgetLine): boolean =>
+    lines.some((line) => line.name === name && line.alone?.minor === alone?.minor);
+  const lost = campaign.lines.find((line) => !isKept(line) && campaign.costs.some((cost) => cost.line === line.name));
+  return lost && refusal('LINE_SPENT_ON', { line: lost.name });
+};
+
+const assetsExist: CampaignRule<Budgeted, AssetsLookups> = (_campaign, { data: { assetIds } }, known) => {
+  const place = assetIds.findIndex((id) => known[id]!.state.status === 'ABSENT');
+  return place < 0 ? undefined : noSuch('shared asset', `assetIds.${place}`);
+};
+
+export const ProposeCampaignBudget = campaignCommand<
+  AssetsLookups,
+  typeof budgetFields & { evidence: typeof evidenceSchema }
+>({
+  type: 'ProposeCampaignBudget',
+  description:
+    'A coordinator or treasurer proposes a campaign’s budget. Once another person has approved it, it replaces the previous one.',
+  fields: {
+    ...budgetFields,
+    evidence: described(evidenceSchema, 'Quotes and price lists, including those for what members would pay alone.'),
+  },
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    ...Object.fromEntries(data.assetIds.map((id) => [id, sharedAssetStream(association, id)])),
+  }),
+  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  rules: [hasValidLines, keepsWhatWasSpentOn, assetsExist],
+  decide: ({ id, data }, { currency, proposed }) => {
+    const replaces = proposed && { replaces: proposed.budgetId };
+    const total = sumMoney(
+      data.lines.map(({ amount }) => amount),
+      currency,
+    );
+    return accept({
+      type: 'CampaignBudgetProposed',
+      data: { ...data, ...replaces, budgetId: newId('budget', id), total },
+    });
+  },
+});
+
+const isProposedByAnother: CampaignRule<{ readonly budgetId: string }> = (campaign, { actor, data }) => {
+  const { proposed } = campaign;
+  // With `in`, a delegate can't decide on a proposal by a delegate of the same enterprise.
+  const proposal = proposed?.budgetId === data.budgetId ? { by: proposed.proposedBy, in: campaign } : undefined;
+  return decisionRefusal(actor, proposal, noSuch('budget', 'budgetId'));
+};
+
+const decisionOptions = {
+  fields: { budgetId: described(idSchema, 'The proposal.') },
+  allowed: [requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'), isNotClusterAgent],
+} as const;
+
+export const ApproveCampaignBudget = campaignCommand({
+  ...decisionOptions,
+  type: 'ApproveCampaignBudget',
+  description: 'Another person approves a campaign’s budget, and what members would pay alone.',
+  rules: [
+    isProposedByAnother,
+    (campaign, command, known) =>
+      keepsWhatWasSpentOn(campaign, { ...command, data: { lines: campaign.proposed!.lines } }, known),
+  ],
+  decide: ({ data }, { proposed }) => {
+    const { lines, assetIds } = proposed!;
+    return accept({ type: 'CampaignBudgetApproved', data: { ...data, lines, assetIds } });
+  },
+});
+
+export const RejectCampaignBudget = campaignCommand({
+  type: 'RejectCampaignBudget',
+  description: 'Another person rejects a campaign’s budget. The previous one stays valid.',
+  fields: { ...decisionOptions.fields, reason: described(reasonSchema, 'Why it is rejected.') },
+  allowed: decisionOptions.allowed,
+  rules: [isProposedByAnother],
+  decide: recordAs('CampaignBudgetRejected'),
+});

@@ -1,0 +1,297 @@
+import fc from 'fast-check';
+import { days, later } from '@jointly/kernel';
+import { OpenFunding } from '../funding';
+import {
+  AssetStory,
+  CampaignStory,
+  coordinator,
+  delegateOf,
+  etb,
+  idIn,
+  memberId,
+  municipality,
+  paper,
+  supplierId,
+  treasurer,
+  verifier,
+} from '../../testing';
+import { EndCampaign, ProposeCampaignBudget, spentOn } from '.';
+
+const code = ({ refusal }: { readonly refusal: { readonly code: string } | undefined }) => refusal?.code;
+const [first, second] = [memberId(1), memberId(2)];
+
+/** Three members and a municipality pay for stands at 700 each: members 300 of it. */
+const atTheFair = (more: object = {}) => new CampaignStory().budgets(2_100, 600).raises(300, 1_200, more);
+
+const owed = (story: CampaignStory) => [...story.members, municipality].map((party) => story.owes(party) / 100);
+
+/** Everybody pays, and whoever is owed something gets it. */
+function settled(story: CampaignStory): CampaignStory {
+  for (const party of [...story.members, municipality, supplierId]) {
+    const owes = story.owes(party);
+    if (owes !== 0) story.pay(party, Math.abs(owes), { direction: owes > 0 ? 'IN' : 'OUT' });
+  }
+  return story;
+}
+
+describe('A campaign', () => {
+  it('stays called off when it ends again, which takes the reason again', () => {
+    const story = atTheFair();
+    story.ends('The fair was cancelled.');
+    expect(story.ends().refusal).toMatchObject({ code: 'INVALID_INPUT', field: 'reason' });
+    expect(code(story.ends('The fair was cancelled.'))).toBeUndefined();
+  });
+
+  it('spends by a budget that another person approved; beyond a line a second one agrees to each cost', () => {
+    const story = new CampaignStory();
+    const line = { name: 'Stands', amount: etb(1_000) };
+    expect(code(story.proposes(line, line))).toBe('LINE_TWICE');
+    const proposed = story.proposes(line);
+    expect(code(story.spends(10))).toBe('NOT_FOUND');
+    expect(code(story.approves(proposed, coordinator))).toBe('SAME_PERSON');
+    story.approves(proposed);
+    story.spends(700);
+    const more = story.spends(301);
+    expect([story.owes(supplierId), code(story.agrees(more, treasurer))]).toEqual([-700_00, 'SAME_PERSON']);
+    expect(code(story.ends())).toBe('COSTS_PENDING');
+    story.agrees(more);
+    expect(story.owes(supplierId)).toBe(-1_001_00);
+    story.voids(more);
+    expect([story.owes(supplierId), spentOn(story.campaign, 'Stands')]).toEqual([-700_00, 700_00]);
+    expect(code(story.agrees(more))).toBe('COST_VOIDED');
+  });
+
+  it('names the stands that members book, which are shared assets like any other', () => {
+    const story = new CampaignStory();
+    const stand = new AssetStory({ tariff: null }, story.world);
+    const lines = [{ name: 'Stands', amount: etb(1_000) }];
+    const names = (...assetIds: string[]) =>
+      story.tries(ProposeCampaignBudget, { lines, assetIds, evidence: paper }).refusal;
+    expect(names(stand.id)).toBeUndefined();
+    expect(names(stand.id, 'asset_none')).toMatchObject({ code: 'NOT_FOUND', field: 'assetIds.1' });
+  });
+
+  it('fixes what members would pay alone before anything is spent on it', () => {
+    const story = new CampaignStory().budgets(2_100);
+    const dearer = story.proposes({ name: 'Stands', amount: etb(2_500), alone: etb(1_500) });
+    story.spends(700);
+    expect(code(story.approves(dearer))).toBe('LINE_SPENT_ON');
+    expect(code(story.proposes({ name: 'Posters', amount: etb(10) }))).toBe('LINE_SPENT_ON');
+    expect(code(story.proposes({ name: 'Stands', amount: etb(2_500), alone: etb(900) }))).toBeUndefined();
+  });
+
+  it('saved 200 where a stand alone costs 900, the member pays 300 and the municipality 400', () => {
+    const story = atTheFair();
+    story.spends(2_100);
+    story.ends();
+    expect(story.facts('saving').slice(0, 1)).toMatchObject([
+      { enterprise: first, basis: 'STANDALONE', baselineCost: etb(900), jointCost: etb(700), subsidy: etb(400) },
+    ]);
+    expect(owed(settled(story))).toEqual([0, 0, 0, 0]);
+    expect([story.left, story.balance('bank')]).toEqual([0, 0]);
+  });
+
+  it('has saved nothing to who gave money and had no stand', () => {
+    const story = atTheFair();
+    story.spends(1_400);
+    expect(story.ends(undefined, [memberId(9)]).refusal).toMatchObject({ code: 'NOT_FOUND', field: 'enterpriseIds.0' });
+    story.ends(undefined, [first, second]);
+    const had = { baselineCost: etb(900), jointCost: etb(700), subsidy: etb(400) };
+    expect(story.facts('saving')).toMatchObject([first, second].map((enterprise) => ({ enterprise, ...had })));
+    story.does(EndCampaign, {});
+    expect(story.campaign.ended!.parts.map(({ enterpriseId }) => enterpriseId)).toEqual([first, second]);
+  });
+
+  it.each([
+    ['FIRST', [300, 300, 300, 600]],
+    ['ALIKE', [214.29, 214.29, 214.28, 857.14]],
+    ['NEVER', [100, 100, 100, 1_200]],
+  ])('gives back what is left in the order of its grants: %s', (goesBack, bear) => {
+    const story = atTheFair({ goesBack });
+    story.spends(1_500);
+    story.ends();
+    expect(owed(story).sort()).toEqual(bear.sort());
+    expect(settled(story).left).toBe(0);
+  });
+
+  it('gives everything back where it is called off, and takes no more money', () => {
+    const story = settled(atTheFair());
+    story.does(OpenFunding, { target: etb(50), closesAt: '2026-03-01T00:00:00.000Z' as never });
+    story.grants(20);
+    story.ends('The fair was cancelled.');
+    expect(owed(story)).toEqual([-300, -300, -300, -1_200]);
+    expect(settled(story).balance('bank')).toBe(0);
+    expect(code(story.tries(OpenFunding, { target: etb(50), closesAt: story.world.now }))).toBe('NOTHING_TO_FUND');
+  });
+
+  it('holds nobody to what was paid in advance for it once it is over, also where that is confirmed later', () => {
+    const story = atTheFair();
+    const advanceFor = { kind: 'campaign', id: story.id };
+    story.pay(supplierId, 500_00, { advanceFor });
+    const late = story.enter(first, 700_00, { advanceFor });
+    expect(story.account(supplierId).items.some(({ bound }) => bound === true)).toBe(true);
+    story.ends('The fair was cancelled.');
+    story.confirm(late);
+    for (const party of [first, supplierId])
+      expect(story.account(party).items.some(({ bound }) => bound === true)).toBe(false);
+    expect([story.owes(supplierId), story.owes(first)]).toEqual([500_00, -700_00]);
+  });
+
+  it('is borne by who gave to it where an advance is lost, also after it was called off', () => {
+    const story = settled(atTheFair());
+    const advanceFor = { kind: 'campaign', id: story.id };
+    const paid = idIn(story.pay(supplierId, 300_00, { advanceFor }), 'itemId');
+    story.ends('The fair was cancelled.');
+    story.writeOff(supplierId, paid);
+    story.ends('The fair was cancelled.');
+    expect(owed(story)).toEqual([-200, -200, -200, -1_200]);
+  });
+
+  it('counts anew what came after it was over', () => {
+    const story = settled(atTheFair());
+    const bill = story.spends(1_500);
+    story.ends();
+    settled(story);
+    story.spends(300);
+    story.voids(bill);
+    story.ends();
+    expect(owed(story)).toEqual([-200, -200, -200, -600]);
+    expect(story.facts('saving').slice(-3)).toMatchObject(Array(3).fill({ jointCost: etb(100), subsidy: etb(0) }));
+  });
+
+  it('has a bill that came after it was over recorded on a line of its own', () => {
+    const story = atTheFair();
+    story.ends();
+    const stands = { name: 'Stands', amount: etb(2_100), alone: etb(900) };
+    story.approves(story.proposes(stands, { name: 'Cleaning', amount: etb(90) }));
+    expect(code(story.spends(90, 'Cleaning'))).toBeUndefined();
+    story.ends();
+    expect(owed(story)).toEqual([30, 30, 30, 0]);
+  });
+
+  it('takes no more than was spent, however often it ends, nor from who gave to what was never raised', () => {
+    const story = settled(atTheFair());
+    story.does(OpenFunding, { target: etb(900), closesAt: later(story.world.now, days(9)) });
+    story.grants(400);
+    story.spends(2_100);
+    for (const _ of [1, 2]) {
+      story.ends();
+      expect(owed(story)).toEqual([0, 0, 0, 0]);
+    }
+  });
+
+  it('keeps what a cost takes that accounts have not heard of yet', () => {
+    const story = atTheFair();
+    const cost = { campaignId: story.id, costId: 'cost_late', line: 'Stands', amount: etb(2_100), evidence: paper };
+    story.world.tell(story.stream, { type: 'CampaignCostRecorded', data: cost });
+    story.ends();
+    expect(owed(story)).toEqual([300, 300, 300, 1_200]);
+  });
+
+  it('shows what members sold because of it apart from what they saved, once somebody else found it right', () => {
+    const story = atTheFair();
+    story.sells(1, 5_000);
+    story.grant(delegateOf(first), 'VERIFIER');
+    expect(code(story.verifies(1, 5_000, delegateOf(first)))).toBe('OWN_MATTER');
+    expect(code(story.verifies(1, 4_000, verifier))).toBe('NOT_FOUND');
+    story.verifies(1, 5_000, verifier);
+    const sold = { basis: 'CAMPAIGN_SALES', class: 'SOFT', enterprise: first, jointCost: etb(5_000) };
+    const [reported, verified] = story.facts('saving');
+    expect([reported, verified]).toMatchObject([sold, { ...sold, stage: 'VERIFIED' }]);
+    story.sells(1, 6_000);
+    expect(story.facts('saving').at(-1)).toMatchObject({ stage: 'REALISED', supersedes: verified!.id });
+  });
+});
+
+describe('A grant that is paid late', () => {
+  const paysLate = () => {
+    const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
+    story.bridges(second);
+    return story;
+  };
+
+  it('is advanced by somebody who is owed that back once it is paid, and not where the payment bounced', () => {
+    const story = paysLate();
+    expect(story.owes(second)).toBe(1_500_00);
+    story.pay(second, 1_500_00);
+    const paid = story.pay(municipality, 1_200_00, { direction: 'IN' });
+    expect(story.owes(second)).toBe(-1_200_00);
+    expect(code(story.bridges(first))).toBe('NOT_FOUND');
+    story.reverse(municipality, (paid.events.at(-1)!.data as { itemId: string }).itemId);
+    expect(story.owes(second)).toBe(0);
+    expect(code(story.bridges(first))).toBeUndefined();
+    expect([story.owes(first), story.owes(second)]).toEqual([1_500_00, -1_200_00]);
+  });
+
+  it('puts no member in debt but by its own word', () => {
+    const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
+    for (const another of [coordinator, delegateOf(first)])
+      expect(code(story.bridges(second, another))).toBe('NO_MANDATE');
+    expect(code(story.bridges(second))).toBeUndefined();
+  });
+
+  it('may be advanced by another, or by nobody any more', () => {
+    const story = paysLate();
+    story.bridges(first);
+    expect([story.owes(first), story.owes(second)]).toEqual([1_500_00, 300_00]);
+    story.bridges();
+    expect(story.owes(first)).toBe(300_00);
+    expect(code(story.bridges('supplier_nobody'))).toBe('NOT_FOUND');
+  });
+
+  it('may be withdrawn: what was paid of it goes back, and members bear what is spent as far as they were called', () => {
+    const story = paysLate();
+    story.pay(second, 1_500_00);
+    story.pay(municipality, 500_00, { direction: 'IN' });
+    expect(code(story.withdrawsGrant())).toBeUndefined();
+    expect(owed(story)).toEqual([300, -1_200, 300, -500]);
+    story.spends(1_000);
+    story.ends();
+    expect(owed(story)).toEqual([300, -1_200, 300, -500]);
+  });
+
+  it('can be withdrawn once money that came in for it was taken back, and not before', () => {
+    const story = paysLate();
+    const paid = story.pay(municipality, 1_200_00, { direction: 'IN' });
+    expect(code(story.withdrawsGrant())).toBe('GRANT_SETTLED');
+    story.reverse(municipality, (paid.events.at(-1)!.data as { itemId: string }).itemId);
+    expect(code(story.withdrawsGrant())).toBeUndefined();
+    expect([story.owes(municipality), story.owes(second)]).toEqual([0, 300_00]);
+  });
+
+  it('is the association’s loss where it never comes: who advanced it is owed that, and members get no less', () => {
+    const story = paysLate();
+    story.pay(second, 1_500_00);
+    story.spends(1_800);
+    story.ends();
+    expect(story.owes(municipality)).toBe(900_00);
+    story.world.now = '2026-06-01T00:00:00.000Z' as never;
+    const lost = story.writeOff(municipality, Object.keys(story.openOn(municipality))[0]!);
+    expect([story.owes(second), story.balance('loss')]).toEqual([-1_200_00, 900_00]);
+    expect(code(story.withdrawsGrant())).toBe('GRANT_SETTLED');
+    story.reverse(municipality, idIn(lost, 'itemId'));
+    expect([code(story.withdrawsGrant()), story.owes(municipality), story.owes(second)]).toEqual([
+      undefined,
+      0,
+      -1_200_00,
+    ]);
+  });
+});
+
+it('whatever is spent, all that is left goes back, to the minor unit', () => {
+  const minor = fc.integer({ min: 1, max: 300_000 });
+  const goesBack = fc.constantFrom('FIRST', 'ALIKE');
+  fc.assert(
+    fc.property(minor, minor, minor, minor, goesBack, (pledged, given, more, spent, when) => {
+      const story = new CampaignStory().budgets(10_000).raises(pledged / 100, given / 100, { goesBack: when });
+      settled(story).raises(more / 100, 0);
+      story.spends(spent / 100);
+      story.ends();
+      const raised = 3 * pledged + given;
+      const borne = Math.min(spent, raised + 3 * more);
+      expect(owed(story).reduce((sum, part) => sum + Math.round(part * 100), 0)).toBe(borne - raised);
+      expect(settled(story).left).toBe(spent - borne);
+    }),
+    { numRuns: 30 },
+  );
+});

@@ -1,0 +1,192 @@
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  defineEvent,
+  moneySchema,
+  named,
+  optional,
+  personal,
+  described,
+  type EventOf,
+  type RecordedEvent,
+} from '@jointly/kernel';
+import { consentSchema, evidenceAbout } from '../../parts/evidence';
+import type { TitleEvent } from '../../parties/entry/events';
+import {
+  amountSchema,
+  clusterIdSchema,
+  currencySchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  reasonSchema,
+  objectSchema,
+  textSchema,
+} from '../../framework/schemas';
+
+const ofCampaign = { campaignId: idSchema };
+
+export const campaignFields = {
+  clusterId: described(clusterIdSchema, 'The cluster it is for.'),
+  title: described(nameSchema, 'Its title.'),
+  purpose: described(textSchema(2000), 'The goal.'),
+  salesRule: described(
+    reasonSchema,
+    'The rule for which sales count as a result, such as those agreed at the fair or, within two months, with contacts from it.',
+  ),
+};
+
+export const CampaignOpened = defineEvent(
+  'CampaignOpened',
+  'A coordinator opened a campaign, such as a fair or a town’s brand.',
+  { ...ofCampaign, ...campaignFields, currency: currencySchema },
+);
+
+export const budgetFields = {
+  lines: described(
+    Type.Array(
+      named(
+        'BudgetLine',
+        'A line of a campaign’s budget.',
+        objectSchema({
+          name: described(nameSchema, 'The purpose, such as stands or posters.'),
+          amount: described(amountSchema, 'The amount. Costs above it need a second person’s approval.'),
+          alone: optional(
+            amountSchema,
+            'What each member would pay for the same thing alone, such as a stand of its own. Absent if no member would buy it. It can’t change once something was spent on the line.',
+          ),
+        }),
+      ),
+      { minItems: 1, maxItems: 50 },
+    ),
+    'The lines. Each name can occur only once.',
+  ),
+  assetIds: described(
+    Type.Array(idSchema, { maxItems: 50, uniqueItems: true }),
+    'The shared assets of the campaign, such as the stands at a fair. Members book them like any other asset.',
+  ),
+};
+export type BudgetLine = Static<typeof budgetFields.lines>[number];
+
+const budget = { ...ofCampaign, budgetId: idSchema, ...budgetFields };
+
+export const CampaignBudgetProposed = defineEvent(
+  'CampaignBudgetProposed',
+  'A campaign’s budget was proposed. It takes effect once another person has approved it.',
+  {
+    ...budget,
+    total: amountSchema,
+    /** The earlier proposal that nobody had decided on yet. */
+    replaces: optional(idSchema),
+    /** Its address is sealed with a key of the campaign's own. */
+    evidence: evidenceAbout('campaignId'),
+  },
+);
+
+export const CampaignBudgetApproved = defineEvent(
+  'CampaignBudgetApproved',
+  'Another person approved a campaign’s budget, including what members would pay alone.',
+  budget,
+);
+
+export const CampaignBudgetRejected = defineEvent(
+  'CampaignBudgetRejected',
+  'Another person rejected a campaign’s budget. The previous one stays valid.',
+  { ...ofCampaign, budgetId: idSchema, reason: personal(reasonSchema, 'campaignId') },
+);
+
+export const campaignCostFields = {
+  line: described(nameSchema, 'The line of the budget.'),
+  amount: described(amountSchema, 'The amount.'),
+};
+
+const cost = {
+  ...ofCampaign,
+  costId: idSchema,
+  ...campaignCostFields,
+  supplierId: optional(idSchema),
+  dueAt: optional(instantSchema),
+};
+
+export const CampaignCostRecorded = defineEvent(
+  'CampaignCostRecorded',
+  'A cost of a campaign was recorded. If it exceeds its line, it counts once another person has approved it.',
+  {
+    ...cost,
+    awaitsApproval: optional(Type.Literal(true)),
+    evidence: evidenceAbout('campaignId'),
+  },
+);
+
+export const CampaignCostApproved = defineEvent(
+  'CampaignCostApproved',
+  'Another person approved a cost that exceeds its line. From then on it counts.',
+  cost,
+);
+
+export const CampaignCostVoided = defineEvent('CampaignCostVoided', 'A wrong cost was voided.', {
+  ...cost,
+  reason: personal(reasonSchema, 'campaignId'),
+});
+
+export const CampaignSalesReported = defineEvent(
+  'CampaignSalesReported',
+  'A member reported what it sold because of the campaign. This replaces its earlier report.',
+  {
+    ...ofCampaign,
+    enterpriseId: enterpriseIdSchema,
+    amount: amountSchema,
+    /** The amount that the member reported before. */
+    replaces: optional(amountSchema),
+    consent: consentSchema,
+  },
+);
+
+export const CampaignSalesVerified = defineEvent(
+  'CampaignSalesVerified',
+  'A verifier who does not act for the member confirmed its report.',
+  { ...ofCampaign, enterpriseId: enterpriseIdSchema, amount: amountSchema },
+);
+
+export const CampaignEnded = defineEvent(
+  'CampaignEnded',
+  'A campaign took place or was cancelled, and what is left of the money goes back. A later event of this type corrects the earlier one.',
+  {
+    ...ofCampaign,
+    /** Why it was cancelled; absent if it took place. */
+    reason: optional(personal(reasonSchema, 'campaignId')),
+    spent: amountSchema,
+    /** The fundings that return what was not spent. */
+    fundingIds: Type.Array(idSchema),
+    enterpriseIds: described(
+      Type.Array(enterpriseIdSchema),
+      'The members that had what they would have paid for alone.',
+    ),
+    /**
+     * For each of these members: the price that it would have paid alone, its equal share of the joint cost, and the
+     * part of this share that others paid.
+     */
+    parts: Type.Array(
+      objectSchema({ enterpriseId: enterpriseIdSchema, alone: moneySchema, cost: moneySchema, subsidy: moneySchema }),
+    ),
+  },
+);
+
+export const campaignEvents = [
+  CampaignOpened,
+  CampaignBudgetProposed,
+  CampaignBudgetApproved,
+  CampaignBudgetRejected,
+  CampaignCostRecorded,
+  CampaignCostApproved,
+  CampaignCostVoided,
+  CampaignSalesReported,
+  CampaignSalesVerified,
+  CampaignEnded,
+] as const;
+export type CampaignEvent = EventOf<typeof campaignEvents> | TitleEvent;
+
+/** A campaign's event as the log stores it. */
+export type RecordedCampaignEvent<Type extends CampaignEvent['type']> = RecordedEvent<
+  Extract<CampaignEvent, { type: Type }>
+>;

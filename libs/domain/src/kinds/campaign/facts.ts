@@ -1,0 +1,83 @@
+import {
+  campaignSales,
+  Decimal,
+  money,
+  quantityOf,
+  type EnterpriseId,
+  type EventId,
+  type Money,
+  type NewFact,
+  type SavingStage,
+} from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import { noFacts, type FactTable } from '../../framework/fact-table';
+import type { CampaignEvent } from './events';
+import type { CampaignState } from './state';
+
+/** A saving is measured against the price that a member would pay alone. HARD: this price was quoted independently. */
+const standalone = { basis: 'STANDALONE', class: 'HARD' } as const;
+
+/**
+ * The facts that follow from each event of a campaign. The indicators are computed from facts. How much each member
+ * gives follows from the events of its funding.
+ */
+export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
+  CampaignOpened: noFacts,
+  TitleCorrected: noFacts,
+  CampaignBudgetProposed: noFacts,
+  CampaignBudgetApproved: (_before, { data: { campaignId: id, lines } }) =>
+    lines.some(({ alone }) => alone)
+      ? [{ fact: 'baselineLocked', baseline: id, ...standalone, action: { kind: 'campaign', id } }]
+      : [],
+  CampaignBudgetRejected: noFacts,
+  CampaignCostRecorded: noFacts,
+  CampaignCostApproved: noFacts,
+  CampaignCostVoided: noFacts,
+  CampaignSalesReported: (before, { data: { enterpriseId, amount } }) => {
+    const { campaignId, sales } = requireExisting(before);
+    const { verifiedIn } = sales.get(enterpriseId) ?? {};
+    return [
+      {
+        ...sold(campaignId, enterpriseId, amount, 'REALISED'),
+        ...(verifiedIn && { supersedes: verifiedFactId(verifiedIn) }),
+      },
+    ];
+  },
+  CampaignSalesVerified: (_before, { data: { campaignId, enterpriseId, amount }, eventId }) => [
+    { ...sold(campaignId, enterpriseId, amount, 'VERIFIED'), id: verifiedFactId(eventId) },
+  ],
+  /** This event may correct an earlier one, whose savings are set to zero first, since a member may have none now. */
+  CampaignEnded: (before, { data: { campaignId, spent, parts } }) => {
+    const nothing = money(0, spent.currency);
+    const earlier = requireExisting(before).ended?.parts ?? [];
+    const gone = earlier.map(({ enterpriseId }) => ({ enterpriseId, alone: nothing, cost: nothing, subsidy: nothing }));
+    return [...gone, ...parts].map(({ enterpriseId, alone, cost, subsidy }) => ({
+      ...saving(campaignId, enterpriseId, 'REALISED'),
+      ...standalone,
+      baselineCost: alone,
+      jointCost: cost,
+      subsidy,
+    }));
+  },
+};
+
+const verifiedFactId = (event: EventId): string => `${event}/verified`;
+
+/** Facts about savings need a quantity. Here it is always one part for each member. */
+const saving = (id: string, enterprise: EnterpriseId, stage: SavingStage) => ({
+  ...({ fact: 'saving', stage, enterprise, baseline: id } as const),
+  quantity: quantityOf(new Decimal(1), 'part'),
+  action: { kind: 'campaign', id },
+});
+
+/**
+ * Sales are stated like a saving, with the amount sold in `jointCost`. They are compared with zero, since nobody can
+ * prove what would have been sold without the campaign.
+ */
+const sold = (id: string, enterprise: EnterpriseId, jointCost: Money, stage: SavingStage): NewFact => ({
+  ...saving(id, enterprise, stage),
+  basis: campaignSales,
+  class: 'SOFT',
+  baselineCost: money(0, jointCost.currency),
+  jointCost,
+});

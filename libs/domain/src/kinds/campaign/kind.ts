@@ -1,0 +1,18 @@
+// What `catalogue.ts` needs to know about campaigns: the aggregate, its events and refusals, the facts for the
+// indicators, what a second person decides on (proposals), and the process that posts to accounts.
+import { defineKind } from '../../framework/kind';
+import { campaign } from '.';
+import { campaignEvents } from './events';
+import { campaignFacts } from './facts';
+import { campaignProposals } from './proposals';
+import { campaignRefusals } from './refusals';
+import { campaignSettlementProcess } from './settlement';
+
+export const campaignKind = defineKind({
+  refusals: ['Campaigns', campaignRefusals],
+  aggregates: [campaign],
+  events: campaignEvents,
+  facts: campaignFacts,
+  proposals: campaignProposals,
+  process: campaignSettlementProcess,
+});

@@ -1,0 +1,66 @@
+import type { CampaignEvent } from './events';
+import { partId } from '@jointly/kernel';
+import type { ProposalsOf } from '../../framework/proposals';
+
+type Sales = Pick<
+  Extract<CampaignEvent, { type: 'CampaignSalesVerified' }>['data'],
+  'campaignId' | 'enterpriseId' | 'amount'
+>;
+/**
+ * The id of the proposal to verify what a member reported as its sales. Each reported amount has an id of its own, so
+ * that nobody confirms an amount that they have not seen.
+ */
+export const salesProposalId = ({ campaignId, enterpriseId, amount }: Sales): string =>
+  partId('sales', campaignId, `${enterpriseId} ${amount.minor}`);
+
+/** What a second person decides on in a campaign. */
+export const campaignProposals: ProposalsOf<CampaignEvent> = {
+  opened: {
+    CampaignBudgetProposed: ({ campaignId, budgetId: id, total: amount }) => ({
+      id,
+      kind: 'BUDGET',
+      campaignId,
+      amount,
+      data: { campaignId, budgetId: id },
+      approve: 'ApproveCampaignBudget',
+      reject: 'RejectCampaignBudget',
+    }),
+    CampaignCostRecorded: ({ campaignId, costId: id, amount, supplierId, awaitsApproval }) =>
+      awaitsApproval && {
+        id,
+        kind: 'INVOICE',
+        campaignId,
+        amount,
+        ...(supplierId !== undefined && { supplierId }),
+        approve: 'ApproveCampaignCost',
+        reject: 'VoidCampaignCost',
+        data: { campaignId, costId: id },
+      },
+    // Zero withdraws the report, so there is nothing to verify.
+    CampaignSalesReported: ({ campaignId, enterpriseId, amount }) =>
+      amount.minor === 0
+        ? undefined
+        : {
+            id: salesProposalId({ campaignId, enterpriseId, amount }),
+            kind: 'GAIN',
+            campaignId,
+            enterpriseId,
+            amount,
+            approve: 'VerifyCampaignSales',
+            data: { campaignId, enterpriseId, amount: { ...amount } },
+          },
+  },
+  approved: {
+    CampaignBudgetApproved: 'budgetId',
+    CampaignCostApproved: 'costId',
+    CampaignSalesVerified: salesProposalId,
+  },
+  rejected: {
+    CampaignBudgetRejected: 'budgetId',
+    CampaignCostVoided: 'costId',
+  },
+  lapsed: {
+    CampaignBudgetProposed: 'replaces',
+    CampaignSalesReported: ({ replaces: amount, ...of }) => amount && salesProposalId({ ...of, amount }),
+  },
+};

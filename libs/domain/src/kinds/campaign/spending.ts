@@ -1,0 +1,112 @@
+// Costs of a campaign, and what members sold because of it.
+import { accept, money, newIdOf, described, type EnterpriseId, type Money, recordAs } from '@jointly/kernel';
+import { noSuch } from '../../framework/refusals';
+import { isNotClusterAgent, requiresMembership, requiresRole } from '../../authority';
+import { evidenceSchema } from '../../parts/evidence';
+import { withEnterprise } from '../../framework/lookups';
+import { areValidAmounts } from '../../parts/amounts';
+import { notInOwnMatter } from '../../parts/another-person';
+import { costStands, isForAnotherToApprove, costIdField } from '../../parts/cost';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../parts/creditor';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { amountSchema, enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
+import { memberCampaignCommand, campaignCommand, type CampaignRule } from './budget';
+import { campaignCostFields } from './events';
+import { refusal } from './refusals';
+import { spentOn } from './state';
+
+/** The id of the cost that this command records. */
+export const newCampaignCostId = newIdOf('cost');
+
+const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amount: Money }> = ({ lines }, { data }) => {
+  if (!lines.some(({ name }) => name === data.line)) return noSuch('budget line', 'line');
+  return data.amount.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE');
+};
+
+const mayKeepBooks = [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent] as const;
+
+export const RecordCampaignCost = campaignCommand({
+  type: 'RecordCampaignCost',
+  description:
+    'A treasurer or coordinator records a cost of a campaign. If it exceeds its approved line, it counts once another person has approved it.',
+  fields: { ...campaignCostFields, ...creditorFields, evidence: described(evidenceSchema, 'The invoice or receipt.') },
+  lookups: withCreditor,
+  allowed: [...mayKeepBooks, supplierIsKnown],
+  rules: [namesBudgetLine, areValidAmounts('amount')],
+  decide: (command, campaign, known) => {
+    const { id, data } = command;
+    const { amount } = campaign.lines.find(({ name }) => name === data.line)!;
+    const isBeyond = spentOn(campaign, data.line) + data.amount.minor > amount.minor;
+    const waits = isBeyond && { awaitsApproval: true as const };
+    // `supplierDebt` returns the due date. A cost that is owed to no supplier has none.
+    const { dueAt: _, ...cost } = data;
+    return accept({
+      type: 'CampaignCostRecorded',
+      data: { ...cost, ...supplierDebt(command, known), ...waits, costId: newCampaignCostId(id) },
+    });
+  },
+});
+
+export const ApproveCampaignCost = campaignCommand({
+  type: 'ApproveCampaignCost',
+  description: 'Another person approves a cost that exceeds its line. From then on it counts.',
+  fields: costIdField,
+  allowed: mayKeepBooks,
+  rules: [isForAnotherToApprove],
+  decide: ({ data }, { costs }) => {
+    const { by: _, awaitsApproval: __, voided: ___, ...cost } = getOrThrow(costs, data.costId);
+    return accept({ type: 'CampaignCostApproved', data: { ...data, ...cost } });
+  },
+});
+
+export const VoidCampaignCost = campaignCommand({
+  type: 'VoidCampaignCost',
+  description:
+    'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back.',
+  fields: { ...costIdField, reason: described(reasonSchema, 'What is wrong with it.') },
+  allowed: mayKeepBooks,
+  rules: [costStands],
+  decide: ({ data }, { costs }) => {
+    const { by: _, awaitsApproval: __, voided: ___, ...cost } = getOrThrow(costs, data.costId);
+    return accept({ type: 'CampaignCostVoided', data: { ...data, ...cost } });
+  },
+});
+
+export const ReportCampaignSales = memberCampaignCommand({
+  type: 'ReportCampaignSales',
+  description:
+    'A member reports what it sold because of the campaign, by the campaign’s rule. This replaces its earlier report. A verifier is asked to check it, and it is shown apart from savings.',
+  fields: { amount: described(amountSchema, 'The total so far. Zero withdraws the report.') },
+  mandate: 'COMMIT',
+  allowed: [requiresMembership],
+  rules: [areValidAmounts('amount')],
+  decide: ({ data }, { sales, currency }) => {
+    const { amount } = sales.get(data.enterpriseId) ?? { amount: money(0, currency) };
+    const replaces = amount.minor > 0 && { replaces: amount };
+    return amount.minor === data.amount.minor
+      ? accept()
+      : accept({ type: 'CampaignSalesReported', data: { ...data, ...replaces } });
+  },
+});
+
+const isReported: CampaignRule<{ readonly enterpriseId: EnterpriseId; readonly amount: Money }> = (
+  { sales },
+  { data },
+) => {
+  const reported = sales.get(data.enterpriseId);
+  if (reported?.amount.minor !== data.amount.minor) return noSuch('report', 'enterpriseId');
+  return reported.verifiedIn ? refusal('ALREADY_DECIDED', { status: 'verified', field: 'enterpriseId' }) : undefined;
+};
+
+export const VerifyCampaignSales = campaignCommand({
+  type: 'VerifyCampaignSales',
+  description: 'A verifier who does not act for the member confirms its report, by its orders or invoices.',
+  fields: {
+    enterpriseId: described(enterpriseIdSchema, 'The member.'),
+    amount: described(amountSchema, 'The reported amount.'),
+  },
+  lookups: withEnterprise,
+  allowed: [requiresRole('VERIFIER')],
+  rules: [notInOwnMatter, isReported],
+  decide: recordAs('CampaignSalesVerified'),
+});

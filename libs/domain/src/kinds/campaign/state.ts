@@ -1,0 +1,94 @@
+import { Map } from 'immutable';
+import type { Currency, EnterpriseId, EventId, RecordedEvent, Money, PersonId } from '@jointly/kernel';
+import { withDelegate, type Delegates } from '../../authority/delegates';
+import { evolveByType } from '../../framework/fold-table';
+import type { JudgedCost } from '../../parts/cost';
+import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
+import type { BudgetLine, CampaignEvent, RecordedCampaignEvent } from './events';
+
+type Proposal = RecordedCampaignEvent<'CampaignBudgetProposed'>['data'];
+type Ending = RecordedCampaignEvent<'CampaignEnded'>['data'];
+
+/** A recorded cost, with the person who recorded it, and whether it awaits approval or was voided. */
+export type CampaignCost = Omit<RecordedCampaignEvent<'CampaignCostApproved'>['data'], 'campaignId' | 'costId'> &
+  JudgedCost;
+
+export interface CampaignSales {
+  readonly amount: Money;
+  /** The event by which a verifier confirmed the sales. */
+  readonly verifiedIn?: EventId;
+}
+
+export interface Campaign {
+  readonly status: 'UNDERWAY' | 'ENDED';
+  readonly campaignId: string;
+  readonly clusterId: string;
+  readonly title: string;
+  readonly currency: Currency;
+  /** The budget that waits for another person. */
+  readonly proposed?: Proposal & { readonly proposedBy: PersonId };
+  /** The approved budget lines; empty before the approval. */
+  readonly lines: readonly BudgetLine[];
+  readonly costs: Map<string, CampaignCost>;
+  readonly sales: Map<EnterpriseId, CampaignSales>;
+  readonly ended?: Ending;
+  /** The people who acted for each member. */
+  readonly delegates: Delegates;
+}
+
+export type CampaignState = { readonly status: 'ABSENT' } | Campaign;
+
+/** How each event type changes a campaign. */
+const folded = evolveByType<CampaignState, CampaignEvent>({
+  CampaignOpened: {
+    creates: ({ data: { campaignId, clusterId, title, currency } }) => ({
+      status: 'UNDERWAY',
+      campaignId,
+      clusterId,
+      title,
+      currency,
+      lines: [],
+      costs: Map(),
+      sales: Map(),
+      delegates: Map(),
+    }),
+  },
+  TitleCorrected: (campaign, { data: { title } }) => ({ ...campaign, title }),
+  CampaignBudgetProposed: (campaign, { data, metadata: { actor: proposedBy } }) => ({
+    ...campaign,
+    proposed: { ...data, proposedBy },
+  }),
+  CampaignBudgetApproved: ({ proposed: _, ...campaign }, { data: { lines } }) => ({ ...campaign, lines }),
+  CampaignBudgetRejected: ({ proposed: _, ...campaign }) => campaign,
+  CampaignCostRecorded: (campaign, { data, metadata: { actor: by } }) => {
+    const { campaignId: _, costId, evidence: __, ...cost } = data;
+    return { ...campaign, costs: campaign.costs.set(costId, { ...cost, by }) };
+  },
+  CampaignCostApproved: (campaign, { data: { costId } }) => {
+    const { awaitsApproval: _, ...cost } = getOrThrow(campaign.costs, costId);
+    return { ...campaign, costs: campaign.costs.set(costId, cost) };
+  },
+  CampaignCostVoided: (campaign, { data: { costId } }) => ({
+    ...campaign,
+    costs: updateOrThrow(campaign.costs, costId, { voided: true }),
+  }),
+  CampaignSalesReported: (campaign, { data: { enterpriseId, amount } }) => ({
+    ...campaign,
+    sales: campaign.sales.set(enterpriseId, { amount }),
+  }),
+  CampaignSalesVerified: (campaign, { data: { enterpriseId }, eventId: verifiedIn }) => ({
+    ...campaign,
+    sales: updateOrThrow(campaign.sales, enterpriseId, { verifiedIn }),
+  }),
+  CampaignEnded: (campaign, { data: ended }) => ({ ...campaign, status: 'ENDED', ended }),
+});
+
+export const evolveCampaign = (state: CampaignState, event: RecordedEvent<CampaignEvent>): Campaign =>
+  withDelegate(folded(state, event), event);
+
+/** What was spent on a budget line so far, in minor units. */
+export const spentOn = ({ costs }: Campaign, name: string): number =>
+  costs.reduce((sum, { line, amount, awaitsApproval, voided }) => {
+    const counts = line === name && !awaitsApproval && !voided;
+    return counts ? sum + amount.minor : sum;
+  }, 0);

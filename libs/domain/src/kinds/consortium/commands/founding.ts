@@ -1,0 +1,229 @@
+// From the proposal of a consortium to its registration as a legal person.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  Decimal,
+  defineCommand,
+  newId,
+  optional,
+  described,
+  subtractMoney,
+  sumMoney,
+  type CommandId,
+  type EnterpriseId,
+  type Policy,
+} from '@jointly/kernel';
+import { noSuch } from '../../../framework/refusals';
+import {
+  clusterExists,
+  enterpriseRefusal,
+  isNotClusterAgent,
+  requiresMembership,
+  requiresRole,
+  type AssociationLookups,
+  type ClusterLookups,
+  type EnterpriseLookups,
+} from '../../../authority';
+import { evidenceSchema } from '../../../parts/evidence';
+import { requireExisting } from '../../../framework/existing';
+import { withAssociation, withEnterprise } from '../../../framework/lookups';
+import { foreignCurrencySchema } from '../../../parts/exchange';
+import { enterpriseIdSchema, idSchema, objectSchema } from '../../../framework/schemas';
+import { clusterStream, consortiumStream, rulePackStream } from '../../../framework/streams';
+import { consortiumFields, registeredFields, signedFields, statutesRulesSchema, type ConsortiumEvent } from '../events';
+import { packIn, type PackLookups } from '../packs/packs';
+import { refusal } from '../refusals';
+import { sharesIssuedEvent, officersReelectedEvents } from '../rules/decisions';
+import { founders, fullRefusal, holdingRefusal, sum } from '../rules/members';
+import {
+  amendedRules,
+  amountIn,
+  incompleteRefusal,
+  lawRefusal,
+  neededRule,
+  numberIn,
+  ruleOn,
+  sharePrice,
+} from '../state/statutes';
+import type { ConsortiumState } from '../state/consortium';
+import { memberConsortiumCommand, isNotFounded, consortiumCommand, type ConsortiumRule } from './consortium-command';
+
+const proposal = objectSchema({
+  ...consortiumFields,
+  rulePackId: optional(
+    idSchema,
+    'The law that the statutes follow, as listed in `rulePacks`. Absent if no law applies.',
+  ),
+  rules: described(statutesRulesSchema, 'The founders’ own rules. Where there is none, the law’s rule applies.'),
+});
+type Proposal = Static<typeof proposal>;
+type Lookups = AssociationLookups & ClusterLookups & PackLookups;
+type Rule = Policy<Proposal, ConsortiumState, Lookups>;
+
+/** The id is shorter than others, since everything that belongs to the consortium has it in its own id. */
+export const newConsortiumId = (command: CommandId): string => newId('consortium', command).slice(0, 27);
+
+const packExists: Rule = ({ data: { rulePackId } }, _state, { pack }) =>
+  rulePackId === undefined || packIn(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');
+
+const keepsTheLaw: Rule = ({ data: { rulePackId, rules, exchange } }, _state, { association, pack }) => {
+  const { currency } = requireExisting(association.state);
+  return lawRefusal({ rules, law: packIn(rulePackId, pack)?.rules ?? [], currency, exchange });
+};
+
+const endsInTheFuture: Rule = ({ data, now }) =>
+  data.registrationDueAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'registrationDueAt' });
+
+export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookups, ConsortiumEvent>({
+  type: 'ProposeConsortium',
+  description:
+    'A coordinator proposes to found a consortium, such as an association, a joint company or a guarantee company.',
+  stream: ({ association, id }) => consortiumStream(association, newConsortiumId(id)),
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    cluster: clusterStream(association, data.clusterId),
+    // No rule pack has the id `none`, so its stream is empty.
+    pack: rulePackStream(association, data.rulePackId ?? 'none'),
+  }),
+  input: proposal,
+  policies: [requiresRole('COORDINATOR'), isNotClusterAgent, clusterExists, packExists, keepsTheLaw, endsInTheFuture],
+  decide: ({ id, data: { rulePackId, ...proposed } }, _state, { association, pack }) => {
+    const { currency, rules } = requireExisting(association.state);
+    const law = (packIn(rulePackId, pack)?.rules ?? []).map(({ rule, subject, value, clause }) => ({
+      rule,
+      value,
+      clause,
+      ...(subject && { subject }),
+    }));
+    const terms = { currency, paymentDueDays: rules.paymentDueDays, law };
+    return accept({ type: 'ConsortiumProposed', data: { consortiumId: newConsortiumId(id), ...proposed, ...terms } });
+  },
+});
+
+const { statutesVersion, ...shareFields } = signedFields;
+
+const isCurrentVersion: ConsortiumRule<{ readonly statutesVersion: number }> = ({ version }, { data }) =>
+  data.statutesVersion === version ? undefined : refusal('STALE_STATUTES', { version });
+
+export const DraftStatutes = consortiumCommand({
+  type: 'DraftStatutes',
+  description:
+    'A coordinator records the statutes that the founders agreed on. Members that have signed already have to sign again. After the founding, members decide on the statutes.',
+  fields: {
+    statutesVersion: described(statutesVersion, 'The version that you have read.'),
+    rules: described({ ...statutesRulesSchema, minItems: 0 }, 'The rules that change. All others stay.'),
+    exchange: optional(foreignCurrencySchema, 'The corrected rate of their currency. Absent to keep it.'),
+  },
+  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  rules: [
+    isNotFounded,
+    isCurrentVersion,
+    (consortium, { data }) => lawRefusal({ ...consortium, ...data, rules: amendedRules(consortium.rules, data.rules) }),
+  ],
+  decide: ({ data: { statutesVersion: _, rules, ...changed } }, { version, rules: before }) =>
+    // If nothing changes, the signatures stay valid.
+    rules.length === 0 && !changed.exchange
+      ? accept()
+      : accept({
+          type: 'StatutesChanged',
+          data: { ...changed, version: version + 1, rules: amendedRules(before, rules) },
+        }),
+});
+
+interface Signing {
+  readonly enterpriseId: EnterpriseId;
+}
+
+/** Nobody signs statutes that lack a rule which votes need. */
+const areStatutesComplete: ConsortiumRule<unknown> = (consortium) => incompleteRefusal(consortium);
+
+const hasNotSigned: ConsortiumRule<Signing> = ({ signatures, version }, { data }) =>
+  signatures.get(data.enterpriseId)?.version === version ? refusal('SIGNED_ALREADY') : undefined;
+
+/** Checked only during the founding. Later, the number of members is checked when one is admitted. */
+const hasRoom: ConsortiumRule<Signing> = (consortium) =>
+  consortium.status === 'PROPOSED' ? fullRefusal(consortium, founders(consortium).length + 1) : undefined;
+
+export const SignStatutes = memberConsortiumCommand({
+  type: 'SignStatutes',
+  description:
+    'A member of the association agrees to the statutes and to take shares, as a founder. After the founding, the consortium decides on its admission.',
+  fields: { ...shareFields, statutesVersion },
+  mandate: 'PLEDGE',
+  // If this is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  // A delegate may commit the member only up to the amount in its mandate.
+  worth: ({ shares }, consortium) => new Decimal(sharePrice(consortium).minor).times(shares),
+  allowed: [requiresMembership],
+  rules: [areStatutesComplete, isCurrentVersion, hasNotSigned, hasRoom],
+  decide: ({ data }) => accept({ type: 'StatutesSigned', data }),
+});
+
+const hasEnoughMembers: ConsortiumRule<unknown> = (consortium) => {
+  const fewest = neededRule(consortium, 'FEWEST_MEMBERS');
+  const enough = founders(consortium).length >= numberIn(fewest);
+  return enough ? undefined : refusal('TOO_FEW_MEMBERS', { fewest: fewest.value, clause: fewest.clause });
+};
+
+const hasEnoughCapital: ConsortiumRule<unknown> = (consortium) => {
+  const least = ruleOn(consortium, 'LEAST_CAPITAL');
+  const holdings = founders(consortium).map(([id, { shares }]) => [id, shares] as const);
+  const capital = sharePrice(consortium).minor * sum(holdings.map(([, shares]) => shares));
+  if (least && capital < amountIn(least, consortium).minor)
+    return refusal('CAPITAL_TOO_SMALL', { least: amountIn(least, consortium), clause: least.clause });
+  return holdingRefusal(consortium, holdings);
+};
+
+export const FoundConsortium = consortiumCommand({
+  type: 'FoundConsortium',
+  description:
+    'A coordinator founds the consortium once enough members have signed. Each founder then owes its shares.',
+  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  rules: [isNotFounded, areStatutesComplete, hasEnoughMembers, hasEnoughCapital],
+  decide: ({ id, now, data }, consortium) => {
+    const all = founders(consortium);
+    const founding = { decisionId: newId('founding', id), now };
+    return accept<ConsortiumEvent>(
+      { type: 'ConsortiumFounded', data: { ...data, members: all.length } },
+      ...all.map(([enterpriseId, { shares }]) => sharesIssuedEvent(consortium, enterpriseId, shares, founding)),
+    );
+  },
+});
+
+type RecordLookups = AssociationLookups & EnterpriseLookups;
+
+const isRecordOfConsortium: ConsortiumRule<unknown, RecordLookups> = (
+  _consortium,
+  _command,
+  { enterprise: { state } },
+) =>
+  enterpriseRefusal(state) ??
+  (requireExisting(state).kind === 'CONSORTIUM' ? undefined : refusal('NOT_A_LEGAL_PERSON'));
+
+export const RegisterConsortium = consortiumCommand({
+  type: 'RegisterConsortium',
+  description:
+    'A coordinator records that the consortium was registered as a legal person. Its officers can then act for it as an enterprise, as far as the statutes allow.',
+  fields: {
+    enterpriseId: described(enterpriseIdSchema, 'Its own record as an enterprise of the kind CONSORTIUM.'),
+    ...registeredFields,
+    evidence: described(evidenceSchema, 'The extract of the register.'),
+  },
+  lookups: withEnterprise,
+  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  rules: [
+    ({ status }) => (status === 'FOUNDED' ? undefined : refusal('NOT_FOUNDED')),
+    ({ enterpriseId }) => (enterpriseId === undefined ? undefined : refusal('REGISTERED_ALREADY')),
+    isRecordOfConsortium,
+  ],
+  decide: ({ id, data }, consortium, _known: RecordLookups) => {
+    const { charges, currency } = consortium;
+    const paid = charges.valueSeq().map(({ amount, open }) => subtractMoney(amount, open));
+    const registered = { ...data, held: sumMoney([...paid], currency) };
+    // The elections are repeated, so that officers get a mandate for the consortium's own record as an enterprise.
+    return accept<ConsortiumEvent>(
+      { type: 'ConsortiumRegistered', data: registered },
+      ...officersReelectedEvents({ ...consortium, enterpriseId: data.enterpriseId }, newId('registration', id)),
+    );
+  },
+});

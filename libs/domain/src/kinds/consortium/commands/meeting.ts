@@ -1,0 +1,143 @@
+// Meetings of a consortium's members: calling and cancelling them, and their minutes.
+import { Type } from '@sinclair/typebox';
+import { accept, newIdOf, optional, described, type Instant, recordAs } from '@jointly/kernel';
+import { noSuch } from '../../../framework/refusals';
+import { isNotClusterAgent, type AssociationLookups } from '../../../authority';
+import { evidenceSchema } from '../../../parts/evidence';
+import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { withAssociation } from '../../../framework/lookups';
+import { idSchema } from '../../../framework/schemas';
+import { calendarLater } from '../../../parts/time-zone';
+import { calledFields, motionSchema, type Motion } from '../events';
+import { refusal } from '../refusals';
+import { motionRefusal } from '../rules/motions';
+import { freeSeats } from '../rules/votes';
+import { amendedRules, neededRule, numberIn } from '../state/statutes';
+import type { Consortium } from '../state/consortium';
+import { namedIn, namesExistingThings, type NamedLookups } from './named';
+import { isFounded, consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
+
+export const newMeetingId = newIdOf('meeting');
+
+interface Calling {
+  readonly startsAt: Instant;
+  readonly endsAt: Instant;
+  readonly agenda?: readonly Motion[];
+  readonly secondCallOf?: string;
+}
+
+/** A second call has exactly the items that the first meeting could not decide for lack of a quorum. */
+const agendaOf = ({ meetings }: Consortium, { agenda = [], secondCallOf }: Calling): readonly Motion[] => {
+  const first = secondCallOf === undefined ? undefined : meetings.get(secondCallOf);
+  const itemsWithoutQuorum = first?.items.valueSeq().filter(({ result }) => result?.outcome === 'NO_QUORUM') ?? [];
+  return [...agenda, ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
+};
+
+const isTimely: ConsortiumRule<Calling, AssociationLookups> = (consortium, { data, now }, { association }) => {
+  const notice = neededRule(consortium, 'NOTICE_DAYS');
+  const { timeZone } = requireExisting(association.state);
+  if (data.startsAt < calendarLater(now, { days: numberIn(notice) }, timeZone))
+    return refusal('SHORT_NOTICE', { days: notice.value, clause: notice.clause });
+  return data.endsAt > data.startsAt ? undefined : refusal('DEADLINES_OUT_OF_ORDER', { field: 'endsAt' });
+};
+
+const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
+  const [hasItems, isSecondCall] = [data.agenda !== undefined, data.secondCallOf !== undefined];
+  if (hasItems === isSecondCall) return refusal('NO_AGENDA');
+  if (agendaOf(consortium, data).length === 0) return refusal('NO_SECOND_CALL');
+  // Otherwise the same payment could pass at two meetings.
+  const isCalledAgain = isSecondCall && consortium.meetings.some((one) => one.secondCallOf === data.secondCallOf);
+  return isCalledAgain ? refusal('SECOND_CALL_ALREADY') : undefined;
+};
+
+const canBeDecided: ConsortiumRule<Calling> = (consortium, { data, now }) =>
+  firstRefusalIn(data.agenda ?? [], (motion) => motionRefusal(consortium, motion, now));
+
+/** Refused before the members vote: on a board that is full, no candidate could get a seat. */
+const hasSeats: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] } }) => {
+  if (!agenda.some(({ office }) => office === 'BOARD')) return undefined;
+  const rules = amendedRules(
+    consortium.rules,
+    agenda.flatMap((motion) => motion.rules ?? []),
+  );
+  const amended = { ...consortium, rules };
+  const candidates = new Set(agenda.map(({ personId }) => personId));
+  if (freeSeats(amended, 'BOARD', candidates) > 0) return undefined;
+  const { value: seats, clause } = neededRule(amended, 'BOARD_SEATS');
+  return refusal('BOARD_FULL', { most: seats, clause });
+};
+
+export const CallMeeting = consortiumCommand({
+  type: 'CallMeeting',
+  description:
+    'An officer or a coordinator calls the members to a meeting. Who can vote is fixed when it begins. The system carries out what passes.',
+  fields: {
+    ...calledFields,
+    agenda: optional(
+      Type.Array(motionSchema, { minItems: 1, maxItems: 50 }),
+      'The agenda, in this order. Absent for a second call.',
+    ),
+    secondCallOf: optional(
+      idSchema,
+      'The meeting whose items without a quorum are called a second time. The quorum of a second call applies.',
+    ),
+  },
+  lookups: ({ association, data }) => ({
+    ...namedIn(association, data.agenda ?? []),
+    ...withAssociation({ association, data }),
+  }),
+  allowed: [isNotClusterAgent],
+  rules: [
+    isOfficerOrCoordinator,
+    isFounded,
+    // Pages ask in advance whether somebody may call a meeting. Rules that read a missing required field are then left
+    // out. `hasAnAgenda` reads only optional fields and would refuse, so it is one rule together with `isTimely`.
+    (...calling) => isTimely(...calling) ?? hasAnAgenda(...calling),
+    canBeDecided,
+    hasSeats,
+    namesExistingThings(({ agenda = [] }: Calling) => agenda),
+  ],
+  decide: ({ id, data: { agenda, ...called } }, consortium, _known: NamedLookups) => {
+    const meetingId = newMeetingId(id);
+    const items = agendaOf(consortium, { ...called, ...(agenda && { agenda }) }).map((motion, place) => ({
+      itemId: `${meetingId}_${String(place + 1).padStart(2, '0')}`,
+      motion,
+    }));
+    return accept({ type: 'MeetingCalled', data: { ...called, meetingId, items } });
+  },
+});
+
+interface OnMeeting {
+  readonly meetingId: string;
+}
+
+const hasNotBegun: ConsortiumRule<OnMeeting> = ({ meetings }, { data }) => {
+  const meeting = meetings.get(data.meetingId);
+  if (!meeting) return noSuch('meeting', 'meetingId');
+  return meeting.opened ? refusal('MEETING_BEGAN') : undefined;
+};
+
+const meetingId = described(idSchema, 'The meeting.');
+
+export const CancelMeeting = consortiumCommand({
+  type: 'CancelMeeting',
+  description: 'An officer or a coordinator cancels a meeting before it begins.',
+  fields: { meetingId },
+  allowed: [isNotClusterAgent],
+  rules: [isOfficerOrCoordinator, hasNotBegun],
+  decide: recordAs('MeetingCancelled'),
+});
+
+export const RecordMinutes = consortiumCommand({
+  type: 'RecordMinutes',
+  description: 'An officer or a coordinator adds the signed minutes of a meeting.',
+  fields: { meetingId, evidence: described(evidenceSchema, 'The signed minutes.') },
+  allowed: [isNotClusterAgent],
+  rules: [
+    isOfficerOrCoordinator,
+    ({ meetings }, { data }) => (meetings.get(data.meetingId)?.opened ? undefined : noSuch('meeting', 'meetingId')),
+  ],
+  allowedWhenClosed: true,
+  decide: recordAs('MinutesRecorded'),
+});

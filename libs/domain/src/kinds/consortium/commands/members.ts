@@ -1,0 +1,116 @@
+// Members sell their shares or leave, and the system follows what is paid for shares.
+import { Type } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  later,
+  money,
+  optional,
+  described,
+  subtractMoney,
+  type EnterpriseId,
+  recordAs,
+} from '@jointly/kernel';
+import { isStillTrue, withCausingAccount, type CausingAccountLookups } from '../../../accounts/causing-account';
+import { withAssociation } from '../../../framework/lookups';
+import { amountSchema, enterpriseIdSchema, idSchema } from '../../../framework/schemas';
+import { systemOnly } from '../../../framework/system-only';
+import type { ConsortiumEvent } from '../events';
+import { refusal } from '../refusals';
+import { leverageRefusal } from '../rules/guarantees';
+import { neededRule, numberIn, sharePrice } from '../state/statutes';
+import { memberConsortiumCommand, consortiumCommand, type ConsortiumRule } from './consortium-command';
+
+interface ByEnterprise {
+  readonly enterpriseId: EnterpriseId;
+}
+
+const hasBuyerSigned: ConsortiumRule<ByEnterprise & { readonly buyerId: EnterpriseId }> = ({ signatures }, { data }) =>
+  signatures.get(data.buyerId)?.sellerId === data.enterpriseId ? undefined : refusal('NOT_SOLD_TO');
+
+export const AgreeToShareTransfer = memberConsortiumCommand({
+  type: 'AgreeToShareTransfer',
+  description:
+    'A member agrees to transfer shares to an enterprise that signed for them. The consortium has to consent.',
+  fields: { buyerId: described(enterpriseIdSchema, 'The enterprise that signed for them and named the seller.') },
+  mandate: 'PLEDGE',
+  // If this is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  rules: [hasBuyerSigned],
+  decide: recordAs('ShareTransferAgreed'),
+});
+
+const canLeave: ConsortiumRule<ByEnterprise & { readonly stays?: true }> = (consortium, { data }) => {
+  const { signatures, shares, leaving } = consortium;
+  const { enterpriseId, stays } = data;
+  if (stays) return leaving.has(enterpriseId) ? undefined : refusal('NOT_LEAVING');
+  if (signatures.has(enterpriseId)) return undefined;
+  if (!shares.has(enterpriseId)) return refusal('NOT_A_SHAREHOLDER');
+  if (consortium.enterpriseId === undefined) return refusal('NOT_REGISTERED');
+  // Without the contribution of this member, the consortium may not have enough money for its guarantees. The 0 means
+  // that no guarantee is added.
+  return leaving.has(enterpriseId) ? refusal('LEAVING_ALREADY') : leverageRefusal(consortium, 0, enterpriseId);
+};
+
+export const LeaveConsortium = memberConsortiumCommand({
+  type: 'LeaveConsortium',
+  description:
+    'An enterprise withdraws its signature or, if it holds shares, leaves after the statutes’ notice period. Its shares are then paid back by the last accounts. What it owes stays owed.',
+  fields: { stays: optional(Type.Literal(true), 'Set this to withdraw the notice, so that the member stays.') },
+  mandate: 'PLEDGE',
+  binds: true,
+  rules: [canLeave],
+  decide: ({ now, data: { stays, ...withoutStays } }, consortium) => {
+    if (stays) return accept<ConsortiumEvent>({ type: 'LeaveWithdrawn', data: withoutStays });
+    if (consortium.signatures.has(withoutStays.enterpriseId))
+      return accept({ type: 'SignatureWithdrawn', data: withoutStays });
+    const noticeDays = numberIn(neededRule(consortium, 'EXIT_NOTICE_DAYS'));
+    return accept({ type: 'LeaveAnnounced', data: { ...withoutStays, leavesAt: later(now, days(noticeDays)) } });
+  },
+});
+
+/** Ignores items of the account that are neither shares nor loans. Repeating it changes nothing. */
+export const RecordSharesPaid = consortiumCommand({
+  type: 'RecordSharesPaid',
+  description: 'The system records how much of the price of shares is still open, or that a loan was paid out.',
+  fields: { chargeId: idSchema, open: Type.Integer({ minimum: 0 }) },
+  lookups: withCausingAccount,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: ({ data }, { charges, loans, enterpriseId: company }, known: CausingAccountLookups) => {
+    // The account that caused this command may have changed since. Another command then reports its new status.
+    if (!isStillTrue(known, data.chargeId, { open: data.open })) return accept();
+    const loan = loans.get(data.chargeId);
+    if (loan && data.open === 0) {
+      const { consortiumId, chargeId: loanId } = data;
+      return accept<ConsortiumEvent>({ type: 'LoanReceived', data: { consortiumId, loanId, ...loan } });
+    }
+    const charge = charges.get(data.chargeId);
+    if (!charge || charge.open.minor === data.open) return accept();
+    const { enterpriseId, isHeld } = charge;
+    const openAmount = money(data.open, charge.open.currency);
+    // The association receives the money for shares that were issued before the registration (`isHeld`). Once the
+    // consortium is registered, the association owes it what comes in.
+    const passedOn = { held: { enterpriseId: company!, amount: subtractMoney(charge.open, openAmount) } };
+    return accept({
+      type: 'SharesPaid',
+      data: { ...data, open: openAmount, enterpriseId, ...(isHeld && company !== undefined && passedOn) },
+    });
+  },
+});
+
+/** The member does not owe the part of the amount that is less than a share. */
+export const IssueCalledShares = consortiumCommand({
+  type: 'IssueCalledShares',
+  description: 'The system issues shares for a member’s called contribution to the consortium’s capital.',
+  fields: { enterpriseId: enterpriseIdSchema, chargeId: idSchema, fundingId: idSchema, called: amountSchema },
+  lookups: withAssociation,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: ({ data: { called, fundingId, ...ids } }, consortium) => {
+    if (consortium.charges.has(ids.chargeId)) return accept();
+    const shares = Math.floor(called.minor / sharePrice(consortium).minor);
+    const rest = money(called.minor - shares * sharePrice(consortium).minor, called.currency);
+    return accept({ type: 'SharesIssued', data: { ...ids, shares, called: { fundingId, rest } } });
+  },
+});

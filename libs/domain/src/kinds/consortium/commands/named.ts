@@ -1,0 +1,50 @@
+// Looks up the people, assets and suppliers that a motion is about, and checks them.
+import type { AssociationId, StreamState, StreamId } from '@jointly/kernel';
+import { noSuch } from '../../../framework/refusals';
+import { isClusterAgent, type AssociationLookups } from '../../../authority';
+import {
+  bookOf,
+  bulkPurchaseStream,
+  personStream,
+  sharedAssetStream,
+  supplierStream,
+} from '../../../framework/streams';
+import type { Motion } from '../events';
+import { refusal } from '../refusals';
+import type { ConsortiumRule } from './consortium-command';
+
+/** The people, assets and suppliers that motions name, by their ids. */
+export type NamedLookups = AssociationLookups & Readonly<Record<string, StreamState>>;
+
+/** The streams of everything that these motions name. */
+export const namedIn = (association: AssociationId, motions: readonly Motion[]): Record<string, StreamId> =>
+  Object.fromEntries(
+    motions.flatMap(({ subject, personId, assetId, purchaseId, supplierId }) => [
+      ...(subject === 'ELECT' && personId ? [[personId, personStream(association, personId)]] : []),
+      ...(assetId ? [[assetId, sharedAssetStream(association, assetId)]] : []),
+      ...(purchaseId ? [[purchaseId, bulkPurchaseStream(association, purchaseId)]] : []),
+      ...(supplierId ? [[supplierId, supplierStream(association, supplierId)]] : []),
+    ]),
+  ) as Record<string, StreamId>;
+
+const underwayStatuses = new Set(['SHARED', 'UNDERWAY']);
+
+/**
+ * Elected officers must be people of the association and no cluster development agents. Money may be spent only on what
+ * belongs to the consortium. The id of such an asset or purchase ends with the consortium's id.
+ */
+export const namesExistingThings =
+  <Data>(motionsIn: (data: Data) => readonly Motion[]): ConsortiumRule<Data, NamedLookups> =>
+  ({ consortiumId }, { data, now }, known) => {
+    for (const { subject, personId, assetId, purchaseId, supplierId } of motionsIn(data)) {
+      const stateOf = (id: string) => known[id]!.state as { readonly status: string };
+      if (supplierId && stateOf(supplierId).status !== 'ACTIVE') return noSuch('supplier', 'supplierId');
+      const spentOn = assetId ?? purchaseId;
+      if (spentOn && (!underwayStatuses.has(stateOf(spentOn).status) || bookOf(spentOn) !== consortiumId))
+        return refusal('NOT_ITS_OWN', { field: assetId ? 'assetId' : 'purchaseId' });
+      if (subject !== 'ELECT' || !personId) continue;
+      if (stateOf(personId).status !== 'REGISTERED') return noSuch('person', 'personId');
+      if (isClusterAgent(known.association.state, { actor: personId, now })) return refusal('CDA_IS_IMPARTIAL');
+    }
+    return undefined;
+  };

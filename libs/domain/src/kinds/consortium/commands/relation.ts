@@ -1,0 +1,47 @@
+// Enterprises that belong together count as one when the statutes limit a member's shares. Outsiders are shareholders
+// that do not use the consortium, such as investors. The statutes can limit their shares too.
+import { accept, described, type EnterpriseId } from '@jointly/kernel';
+import {
+  enterpriseRefusal,
+  isNotClusterAgent,
+  type AssociationLookups,
+  type EnterpriseLookups,
+} from '../../../authority';
+import { evidenceSchema } from '../../../parts/evidence';
+import { withEnterprise } from '../../../framework/lookups';
+import { enterpriseIdSchema } from '../../../framework/schemas';
+import { relationFields } from '../events';
+import { refusal } from '../refusals';
+import { headOf } from '../rules/members';
+import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
+
+interface Relating {
+  readonly enterpriseId: EnterpriseId;
+  readonly relatedId?: EnterpriseId;
+}
+
+type RelatedLookups = AssociationLookups & EnterpriseLookups;
+
+const isRegistered: ConsortiumRule<unknown, RelatedLookups> = (_consortium, _command, { enterprise }) =>
+  enterpriseRefusal(enterprise.state);
+
+/** `headOf` returns the main enterprise of a group. Two enterprises with the same one belong together already. */
+const isNoCircle: ConsortiumRule<Relating> = (consortium, { data }) =>
+  data.relatedId !== undefined && headOf(consortium, data.relatedId) === headOf(consortium, data.enterpriseId)
+    ? refusal('RELATED_ALREADY')
+    : undefined;
+
+export const RecordRelation = consortiumCommand({
+  type: 'RecordRelation',
+  description:
+    'An officer or a coordinator records that an enterprise holds its shares together with another one, or as an outsider. Recording it again without either removes the relation. An enterprise that then holds too many shares keeps them but gets no more.',
+  fields: {
+    enterpriseId: enterpriseIdSchema,
+    ...relationFields,
+    evidence: described(evidenceSchema, 'A document that shows it, such as an extract of the register.'),
+  },
+  lookups: withEnterprise,
+  allowed: [isNotClusterAgent],
+  rules: [isOfficerOrCoordinator, isRegistered, isNoCircle],
+  decide: ({ data }, _consortium, _known: RelatedLookups) => accept({ type: 'RelationRecorded', data }),
+});

@@ -1,0 +1,181 @@
+// Votes on the items of an agenda: by ballot here, or counted by tellers in the room.
+import { accept, newId, optional, described, type EnterpriseId, recordAs } from '@jointly/kernel';
+import { noSuch } from '../../../framework/refusals';
+import { isNotClusterAgent } from '../../../authority';
+import { evidenceSchema } from '../../../parts/evidence';
+import { decisionRefusal } from '../../../parts/another-person';
+import { enterpriseIdSchema, idSchema } from '../../../framework/schemas';
+import { BallotCast, countFields } from '../events';
+import { refusal } from '../refusals';
+import { sum } from '../rules/members';
+import { countConfirmed, electorateOf, isCounted } from '../rules/votes';
+import { neededRule, numberIn } from '../state/statutes';
+import type { Consortium } from '../state/consortium';
+import {
+  memberConsortiumCommand,
+  consortiumCommand,
+  isOfficerOrCoordinator,
+  type ConsortiumRule,
+} from './consortium-command';
+
+interface ByEnterprise {
+  readonly enterpriseId: EnterpriseId;
+}
+
+interface Representing extends ByEnterprise {
+  readonly meetingId: string;
+  readonly holderId?: EnterpriseId;
+}
+
+const canBeRepresented: ConsortiumRule<Representing> = ({ meetings, shares }, { data, now }) => {
+  const meeting = meetings.get(data.meetingId);
+  if (!meeting) return noSuch('meeting', 'meetingId');
+  // During the meeting, proxies can still be given until the votes are counted.
+  if (meeting.endsAt <= now) return refusal('MEETING_BEGAN');
+  if (!shares.has(data.enterpriseId)) return refusal('NOT_A_SHAREHOLDER');
+  const isMember = data.holderId === undefined || (data.holderId !== data.enterpriseId && shares.has(data.holderId));
+  return isMember ? undefined : refusal('NOT_A_SHAREHOLDER', { field: 'holderId' });
+};
+
+/** A proxy that would not be counted is refused at once, so that the member can still choose somebody else. */
+const proxyWillCount: ConsortiumRule<Representing> = (consortium, { data: { meetingId, enterpriseId, holderId } }) => {
+  // `proxies` contains for each member the one that votes for it.
+  const { proxies, opened } = consortium.meetings.get(meetingId)!;
+  if (holderId === undefined) return undefined;
+  if (proxies.has(holderId)) return refusal('PROXY_HANDED_ON');
+  if (proxies.includes(enterpriseId)) return refusal('HOLDS_PROXIES');
+  // At a meeting, the statutes of the time when it began apply.
+  const limit = neededRule(opened?.statutes ?? consortium, 'PROXIES');
+  const others = proxies.count((holder, id) => holder === holderId && id !== enterpriseId);
+  return others < numberIn(limit)
+    ? undefined
+    : refusal('TOO_MANY_PROXIES', { most: limit.value, clause: limit.clause });
+};
+
+export const GiveProxy = memberConsortiumCommand({
+  type: 'GiveProxy',
+  description:
+    'A member lets another one vote for it at one meeting. Its own ballot takes precedence. The statutes limit for how many others a member can vote.',
+  fields: {
+    meetingId: described(idSchema, 'The meeting.'),
+    holderId: optional(enterpriseIdSchema, 'The member that votes for it. Absent to withdraw the proxy.'),
+  },
+  mandate: 'VOTE',
+  // If this is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  rules: [canBeRepresented, proxyWillCount],
+  decide: recordAs('ProxyGiven'),
+});
+
+interface OnItem {
+  readonly itemId: string;
+}
+
+/** An item on an agenda, with its meeting. */
+function findItem({ meetings }: Consortium, { itemId }: OnItem) {
+  const [meetingId, meeting] = meetings.findEntry(({ items }) => items.has(itemId)) ?? [];
+  const item = meeting?.items.get(itemId);
+  return meetingId !== undefined && meeting && item ? { meetingId, meeting, item } : undefined;
+}
+
+/** The meeting must have begun, use this way of voting, and not have decided the item yet. */
+const isOpenForVotes =
+  ({ byTellers }: { readonly byTellers: boolean }): ConsortiumRule<OnItem> =>
+  (consortium, { data }) => {
+    const { meeting, item } = findItem(consortium, data) ?? {};
+    if (!meeting || !item) return noSuch('item on an agenda', 'itemId');
+    if (!meeting.opened || isCounted(item)) return refusal('NOT_VOTED_ON');
+    const how = meeting.byTellers ? 'counted by tellers' : 'cast here, one by one';
+    return meeting.byTellers === byTellers ? undefined : refusal('VOTED_ON_ELSEWHERE', { how });
+  };
+
+const hasAVote: ConsortiumRule<OnItem & ByEnterprise> = (consortium, { data }) => {
+  const { meeting, item } = findItem(consortium, data)!;
+  return electorateOf(consortium, meeting, item).has(data.enterpriseId) ? undefined : refusal('NO_VOTE');
+};
+
+const itemId = described(idSchema, 'The item on the agenda.');
+
+export const CastBallot = memberConsortiumCommand({
+  type: 'CastBallot',
+  description: 'A member votes on an item of the agenda. It can change its vote until the votes are counted.',
+  fields: { itemId, choice: BallotCast.schema.properties.choice },
+  mandate: 'VOTE',
+  binds: true,
+  rules: [isOpenForVotes({ byTellers: false }), hasAVote],
+  decide: ({ data }, consortium) => {
+    const { meetingId } = findItem(consortium, data)!;
+    return accept({ type: 'BallotCast', data: { ...data, meetingId } });
+  },
+});
+
+interface Counted extends OnItem {
+  readonly votesFor: number;
+  readonly votesAgainst: number;
+  readonly abstained: number;
+}
+
+const isNotReported: ConsortiumRule<OnItem> = (consortium, { data }) =>
+  findItem(consortium, data)!.item.report ? refusal('REPORTED_ALREADY') : undefined;
+
+const isPossibleCount: ConsortiumRule<Counted> = (consortium, { data }) => {
+  const { meeting, item } = findItem(consortium, data)!;
+  const electorate = sum(electorateOf(consortium, meeting, item).values());
+  const reported = data.votesFor + data.votesAgainst + data.abstained;
+  return reported <= electorate ? undefined : refusal('COUNT_TOO_HIGH', { electorate });
+};
+
+export const ReportVotes = consortiumCommand({
+  type: 'ReportVotes',
+  description:
+    'An officer or a coordinator reports the votes that tellers counted in the room. The result counts once another person has compared it with the signed list.',
+  fields: {
+    itemId,
+    ...countFields,
+    evidence: described(evidenceSchema, 'The list with the count and the signatures of everybody present.'),
+  },
+  allowed: [isNotClusterAgent],
+  rules: [isOfficerOrCoordinator, isOpenForVotes({ byTellers: true }), isNotReported, isPossibleCount],
+  decide: ({ id, data }, consortium) => {
+    const { meetingId } = findItem(consortium, data)!;
+    return accept({ type: 'VotesReported', data: { ...data, meetingId, reportId: newId('report', id) } });
+  },
+});
+
+/** The item on an agenda for which tellers reported this count, if it is not confirmed yet. */
+const reportedIn = ({ meetings }: Consortium, { reportId }: { readonly reportId: string }) => {
+  const items = meetings
+    .entrySeq()
+    .flatMap(([meetingId, meeting]) => [...meeting.items].map(([id, item]) => ({ meetingId, itemId: id, ...item })));
+  return items.find((item) => item.report?.reportId === reportId && !isCounted(item));
+};
+
+const isReportedByAnother: ConsortiumRule<{ readonly reportId: string }> = (consortium, { actor, data }) =>
+  decisionRefusal(actor, reportedIn(consortium, data)?.report, noSuch('count', 'reportId'));
+
+const reportDecision = {
+  fields: { reportId: described(idSchema, 'The count.') },
+  allowed: [isNotClusterAgent],
+  rules: [isOfficerOrCoordinator, isReportedByAnother],
+} as const;
+
+export const ConfirmVotes = consortiumCommand({
+  ...reportDecision,
+  type: 'ConfirmVotes',
+  description:
+    'Another person confirms that the tellers’ count matches the signed list. This decides the vote. Several candidates for an office are decided with the last of their counts.',
+  decide: ({ now, data }, consortium) => {
+    const { meetingId, itemId: id } = reportedIn(consortium, data)!;
+    return accept(...countConfirmed(consortium, { ...data, meetingId, itemId: id }, now));
+  },
+});
+
+export const RejectVotes = consortiumCommand({
+  ...reportDecision,
+  type: 'RejectVotes',
+  description: 'Another person rejects a count that does not match the signed list. The tellers have to report again.',
+  decide: ({ data }, consortium) => {
+    const { meetingId, itemId: id } = reportedIn(consortium, data)!;
+    return accept({ type: 'ReportRejected', data: { ...data, meetingId, itemId: id } });
+  },
+});

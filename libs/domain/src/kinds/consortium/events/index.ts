@@ -1,0 +1,21 @@
+import type { EventOf, RecordedEvent } from '@jointly/kernel';
+import type { TitleEvent } from '../../../parties/entry/events';
+import { guaranteeEvents } from './guarantee';
+import { meetingEvents } from './meeting';
+import { membershipEvents } from './membership';
+import { statutesEvents } from './statutes';
+
+export * from './guarantee';
+export * from './meeting';
+export * from './membership';
+export * from './statutes';
+
+export const consortiumEvents = [...statutesEvents, ...meetingEvents, ...membershipEvents, ...guaranteeEvents] as const;
+
+/** The event of a corrected title is the same in every kind of joint action. */
+export type ConsortiumEvent = EventOf<typeof consortiumEvents> | TitleEvent;
+
+/** A consortium's event as the log stores it. */
+export type RecordedConsortiumEvent<Type extends ConsortiumEvent['type'] = ConsortiumEvent['type']> = RecordedEvent<
+  Extract<ConsortiumEvent, { type: Type }>
+>;

@@ -1,0 +1,182 @@
+import { Type, type Static } from '@sinclair/typebox';
+import { defineEvent, named, optional, described } from '@jointly/kernel';
+import { consentSchema, evidenceAbout } from '../../../parts/evidence';
+import {
+  amountSchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  personIdSchema,
+  objectSchema,
+} from '../../../framework/schemas';
+import { statutesRulesSchema } from './statutes';
+import { choiceSchema, fractionSchema, officeSchema, outcomeSchema, subjectSchema } from './words';
+
+/** Each subject needs other fields. `rules/motions.ts` lists them. */
+export const motionSchema = named(
+  'Motion',
+  'A decision to vote on. If it passes, the system carries it out.',
+  objectSchema({
+    subject: described(subjectSchema, 'The kind of decision.'),
+    enterpriseId: optional(
+      enterpriseIdSchema,
+      'ADMIT, TRANSFER: the enterprise that signed for the shares. EXCLUDE: the member that has to leave. GUARANTEE: the member that has the debt.',
+    ),
+    personId: optional(personIdSchema, 'ELECT, DISMISS: the person.'),
+    office: optional(officeSchema, 'ELECT: the office.'),
+    rules: optional(statutesRulesSchema, 'CHANGE_STATUTES: the rules that change. All others stay.'),
+    amount: optional(
+      amountSchema,
+      'APPROVE_ACCOUNTS: the net assets, including capital and reserves. CALL_CAPITAL, INVEST, AWARD, SPEND, BORROW, PAY_OUT: the amount. GUARANTEE: the debt.',
+    ),
+    assetId: optional(idSchema, 'INVEST: the asset, which has to be in the consortium’s book.'),
+    purchaseId: optional(idSchema, 'AWARD: the purchase, which has to be in the consortium’s book.'),
+    supplierId: optional(
+      idSchema,
+      'GUARANTEE: the creditor, which is a bank or another supplier. Absent for the association itself. SPEND: the supplier who is paid. Absent for anybody else, who is paid through the consortium’s own account. BORROW: the lender.',
+    ),
+    part: optional(fractionSchema, 'GUARANTEE: the part of the outstanding debt that is covered, such as "7/10".'),
+    dueAt: optional(instantSchema, 'BORROW: when the loan is paid back.'),
+    closesAt: optional(instantSchema, 'CALL_CAPITAL: the deadline for pledges.'),
+  }),
+);
+export type Motion = Static<typeof motionSchema>;
+
+const ofMeeting = { consortiumId: idSchema, meetingId: idSchema };
+const count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+
+export const calledFields = {
+  title: described(nameSchema, 'The kind of the meeting, and its location.'),
+  startsAt: described(instantSchema, 'When it begins. At that moment it is fixed who can vote, and by which rules.'),
+  endsAt: described(instantSchema, 'When ballots are counted.'),
+  byTellers: optional(
+    Type.Literal(true),
+    'Set if tellers count the votes in the room and report them, instead of ballots that are cast here.',
+  ),
+};
+
+export const MeetingCalled = defineEvent('MeetingCalled', 'The members were called to a meeting, with its agenda.', {
+  ...ofMeeting,
+  ...calledFields,
+  /** The earlier meeting that lacked a quorum for these items. */
+  secondCallOf: optional(idSchema),
+  items: Type.Array(objectSchema({ itemId: idSchema, motion: motionSchema }), { minItems: 1, maxItems: 50 }),
+});
+
+export const MeetingCancelled = defineEvent('MeetingCancelled', 'A meeting was cancelled.', ofMeeting);
+
+export const MeetingOpened = defineEvent(
+  'MeetingOpened',
+  'A meeting began. It is now fixed who can vote, with how many votes, and by which rules.',
+  {
+    ...ofMeeting,
+    electorate: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, votes: count }), { maxItems: 1000 }),
+  },
+);
+
+export const ProxyGiven = defineEvent(
+  'ProxyGiven',
+  'A member gave another one its proxy for a meeting, or withdrew it.',
+  {
+    ...ofMeeting,
+    enterpriseId: enterpriseIdSchema,
+    holderId: optional(enterpriseIdSchema, 'The member that votes for it. Absent if it votes itself.'),
+    consent: consentSchema,
+  },
+);
+
+export const BallotCast = defineEvent(
+  'BallotCast',
+  'A member voted. A later ballot of the same member replaces this one.',
+  {
+    ...ofMeeting,
+    itemId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    choice: described(choiceSchema, 'The vote.'),
+    consent: consentSchema,
+  },
+);
+
+export const countFields = {
+  votesFor: described(count, 'Votes for it.'),
+  votesAgainst: described(count, 'Votes against it.'),
+  abstained: described(count, 'The votes of members that were present and abstained.'),
+};
+
+export const VotesReported = defineEvent(
+  'VotesReported',
+  'Tellers counted the votes in the room. Another person has to compare the count with the signed list.',
+  {
+    ...ofMeeting,
+    itemId: idSchema,
+    reportId: idSchema,
+    ...countFields,
+    evidence: evidenceAbout('consortiumId'),
+  },
+);
+
+export const ReportRejected = defineEvent(
+  'ReportRejected',
+  'The tellers’ count did not match the signed list. They have to report again.',
+  { ...ofMeeting, itemId: idSchema, reportId: idSchema },
+);
+
+export const ReportConfirmed = defineEvent(
+  'ReportConfirmed',
+  'Another person confirmed the tellers’ count for a candidate. The outcome follows once the counts for all candidates for the office are confirmed.',
+  { ...ofMeeting, itemId: idSchema, reportId: idSchema },
+);
+
+const ruleThatCounted = named(
+  'RuleThatCounted',
+  'A rule for a vote, as it was when the meeting began.',
+  objectSchema({
+    value: described(nameSchema, 'The required part, such as 2/3.'),
+    clause: described(nameSchema, 'The clause.'),
+    votes: described(count, 'The required number of votes.'),
+  }),
+);
+
+/** The result of a vote, and the rules that it was decided by. */
+export const resultFields = {
+  outcome: described(outcomeSchema, 'The outcome.'),
+  electorate: described(count, 'The number of possible votes, without those of members that the item is about.'),
+  present: described(count, 'The votes that were present or represented.'),
+  ...countFields,
+  quorum: described(ruleThatCounted, 'The part of the electorate that had to be present.'),
+  majority: described(ruleThatCounted, 'The part of the votes cast that had to be in favour.'),
+};
+
+const resultSchema = objectSchema(resultFields);
+export type Result = Static<typeof resultSchema>;
+
+export const VotesCounted = defineEvent(
+  'VotesCounted',
+  'A vote was counted. The event has the result and the rules that applied. A DecisionTaken follows if it passed.',
+  {
+    ...ofMeeting,
+    itemId: idSchema,
+    /** The tellers' report that this confirms; absent if members voted one by one, or after `ReportConfirmed`. */
+    reportId: optional(idSchema),
+    ...resultFields,
+  },
+);
+
+export const MinutesRecorded = defineEvent('MinutesRecorded', 'The signed minutes of a meeting were added.', {
+  ...ofMeeting,
+  evidence: evidenceAbout('consortiumId'),
+});
+
+export const meetingEvents = [
+  MeetingCalled,
+  MeetingCancelled,
+  MeetingOpened,
+  ProxyGiven,
+  BallotCast,
+  VotesReported,
+  ReportRejected,
+  ReportConfirmed,
+  VotesCounted,
+  MinutesRecorded,
+] as const;

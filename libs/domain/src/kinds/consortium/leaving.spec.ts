@@ -1,0 +1,221 @@
+import fc from 'fast-check';
+import { days, later, subtractMoney } from '@jointly/kernel';
+import { netOf, type AccountState, type OpenAccount } from '../../accounts';
+import { EndMembership } from '../../parties/enterprise/commands';
+import { EraseEntry } from '../../parties/entry/commands';
+import { accountStream } from '../../framework/streams';
+import {
+  ConsortiumStory,
+  delegateOf,
+  etb,
+  idIn,
+  memberId,
+  testAssociation,
+  rulesWith,
+  theCompany,
+} from '../../testing';
+import { AgreeToShareTransfer, FoundConsortium, LeaveConsortium, type Motion } from '.';
+import { lossOf } from './rules/guarantees';
+import { accountsOf, shareCapital } from './rules/members';
+
+const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+const accounts = (birr: number): Motion => ({ subject: 'APPROVE_ACCOUNTS', amount: etb(birr) });
+const leaves = (story: ConsortiumStory, member = first, more: object = {}) =>
+  story.tries(LeaveConsortium, { enterpriseId: member, ...more }, delegateOf(member));
+
+describe('Whoever leaves a consortium', () => {
+  it('is paid 16,000 birr for a share of 20,000 after a year in which a fifth of the capital was lost', () => {
+    const story = new ConsortiumStory({ members: 50 });
+    story.decides(accounts(800_000));
+    leaves(story);
+    expect(leaves(story).refusal?.code).toBe('LEAVING_ALREADY');
+    expect(story.wait(89).owes(first)).toBe(0);
+    expect(story.wait(1).owes(first)).toBe(-16_000_00);
+    expect(
+      story.world.state<OpenAccount>(accountStream(testAssociation, first, story.id)).items.last()!.dues[0]!.dueAt,
+    ).toBe(later(story.world.now, days(180)));
+  });
+
+  it('gets no more than was paid for the share, and less what it owes', () => {
+    const story = new ConsortiumStory({ until: 'FOUNDED' }).registers();
+    story.decides(accounts(200_000));
+    leaves(story);
+    expect(story.wait(90).owes(first)).toBe(0);
+  });
+
+  it('gets nothing for a share that it never paid, and owes nothing for it', () => {
+    const story = new ConsortiumStory({ until: 'FOUNDED' });
+    story.pay(second, 20_000_00);
+    story.registers();
+    for (const member of [first, second]) leaves(story, member);
+    story.wait(90);
+    const owed = (member: typeof first) =>
+      [undefined, story.id].map((book) => {
+        const account = story.world.state<AccountState>(accountStream(testAssociation, member, book));
+        return account.status === 'OPEN' ? netOf(account) : 0;
+      });
+    expect([owed(first), owed(second)]).toEqual([
+      [0, 0],
+      [0, -20_000_00],
+    ]);
+    expect(story.owes(theCompany)).toBe(-20_000_00);
+  });
+
+  const sells = (story: ConsortiumStory, shares: number) => {
+    story.signs(second, shares, { sellerId: first });
+    story.tries(AgreeToShareTransfer, { enterpriseId: first, buyerId: second }, delegateOf(first));
+    expect(story.decides({ subject: 'TRANSFER', enterpriseId: second })).toEqual(['PASSED']);
+  };
+
+  it('may sell its share while the notice runs, and is paid nothing back then', () => {
+    const story = new ConsortiumStory();
+    leaves(story);
+    sells(story, 1);
+    expect(story.wait(90).owes(first)).toBe(0);
+  });
+
+  it('owes the price of shares that it sold before its payment for them bounced', () => {
+    const story = new ConsortiumStory({ until: 'PROPOSED' });
+    for (const member of story.members) story.signs(member, member === first ? 3 : 1);
+    story.does(FoundConsortium, {});
+    const paid = story.pay(first, 60_000_00);
+    sells(story.registers(), 2);
+    story.reverse(first, idIn(paid, 'itemId'));
+    leaves(story);
+    expect(story.wait(90).owes(first)).toBe(40_000_00);
+  });
+
+  it('has no claim on reserves that nobody takes out', () => {
+    const left = (rulePackId?: string) => {
+      const story = new ConsortiumStory({
+        members: 50,
+        rules: rulesWith({ FEWEST_MEMBERS: '15', NOTICE_DAYS: '8' }),
+        ...(rulePackId && { rulePackId }),
+      });
+      story.decides(accounts(1_500_000));
+      story.decides(accounts(1_050_000));
+      leaves(story);
+      return story.wait(90).owes(first);
+    };
+    expect(left()).toBe(-20_000_00);
+    // Of the surplus of 500,000, two fifths were put by: (1,050,000 − 200,000) ÷ 50.
+    expect(left('ohada_coop_ca')).toBe(-17_000_00);
+  });
+
+  it('bears its part of a loss that is only measured afterwards', () => {
+    const story = new ConsortiumStory();
+    leaves(story);
+    expect(story.wait(90).owes(first)).toBe(-20_000_00);
+    // 80,000 less a loss of 20,000 and the 20,000 that it is owed.
+    story.decides(accounts(40_000));
+    expect(story.owes(first)).toBe(-15_000_00);
+    expect(story.consortium.accounts?.perShare).toEqual(etb(15_000));
+  });
+
+  it('may change its mind as long as the notice runs', () => {
+    const story = new ConsortiumStory();
+    expect(leaves(story, first, { stays: true }).refusal?.code).toBe('NOT_LEAVING');
+    leaves(story);
+    leaves(story, first, { stays: true });
+    expect(story.wait(100).consortium.shares.has(first)).toBe(true);
+  });
+
+  it('can hand its share over to another with the consortium’s consent, on which neither of them votes', () => {
+    const story = new ConsortiumStory({ members: 5 });
+    story.signs(second, 1, { sellerId: first });
+    const handsOver: Motion = { subject: 'TRANSFER', enterpriseId: second };
+    expect(story.calls([handsOver]).refusal?.code).toBe('SHARE_TRANSFER_NOT_AGREED');
+    expect(story.calls([{ subject: 'ADMIT', enterpriseId: second }]).refusal?.code).toBe('SHARE_TRANSFER_NOT_AGREED');
+    const agrees = (buyerId: typeof first) =>
+      story.tries(AgreeToShareTransfer, { enterpriseId: first, buyerId }, delegateOf(first)).refusal?.code;
+    expect([agrees(third), agrees(second)]).toEqual(['NOT_SOLD_TO', undefined]);
+    expect(story.decides(handsOver)).toEqual(['PASSED']);
+    expect(story.events.findLast(({ type }) => type === 'VotesCounted')!.data).toMatchObject({ electorate: 3 });
+    expect(story.consortium.shares.toObject()).toMatchObject({ [second]: 2, [third]: 1 });
+    expect([story.owes(first), story.owes(second)]).toEqual([0, 0]);
+  });
+});
+
+/** Of four founders with a share each, one has never paid for it, and one the half. */
+function halfFounded(): ConsortiumStory {
+  const story = new ConsortiumStory({ until: 'FOUNDED' });
+  for (const [place, birr] of [0, 10_000, 20_000, 20_000].entries())
+    if (birr > 0) story.pay(memberId(place + 1), birr * 100);
+  return story.registers();
+}
+
+describe('A share of which a founder paid any part', () => {
+  const { consortium } = new ConsortiumStory({ until: 'FOUNDED' }).registers();
+  const price = etb(20_000);
+  /** The first founder has paid so much, and the others nothing, or all. */
+  const paid = (minor: number, others: 'NOTHING' | 'ALL') => ({
+    ...consortium,
+    charges: consortium.charges.map((charge) => {
+      const isFirst = charge.enterpriseId === first;
+      const open = isFirst ? subtractMoney(price, { ...price, minor }) : others === 'ALL' ? etb(0) : price;
+      return { ...charge, open };
+    }),
+  });
+  const anyPart = fc.integer({ min: 1, max: 1_999_999 });
+
+  it('is worth its price as long as nothing is lost', () => {
+    const isWorthIt = (minor: number) => {
+      const founded = paid(minor, 'ALL');
+      expect(accountsOf(founded, shareCapital(founded)).perShare).toEqual(price);
+    };
+    fc.assert(fc.property(anyPart, isWorthIt));
+  });
+
+  it('bears nothing of its own guarantee as one of the others, also where no other share counts', () => {
+    const staysAsItIs = (minor: number) => {
+      const guarantee = { enterpriseId: first, debt: etb(900_000), part: '7/10' };
+      expect(lossOf(paid(minor, 'NOTHING'), guarantee).perShare).toEqual(price);
+    };
+    fc.assert(fc.property(anyPart, staysAsItIs));
+  });
+});
+
+it('A member is not erased as long as it holds a share, or is owed for one in whatever book', () => {
+  const story = new ConsortiumStory();
+  story.does(EndMembership, { enterpriseId: first, reason: 'Moved.' });
+  const erases = () => story.tries(EraseEntry, { id: first, reason: 'OBJECTION', books: [story.id] }).refusal?.code;
+  expect([erases(), leaves(story).refusal?.code]).toEqual(['HOLDS_SHARES', undefined]);
+  story.wait(90);
+  expect(erases()).toBe('ACCOUNT_OPEN');
+  story.seats().pay(first, 20_000_00, { direction: 'OUT', book: story.id });
+  expect(erases()).toBeUndefined();
+});
+
+it('A founder who never paid takes nothing out at the end, and who paid the half of its share the half', () => {
+  const story = halfFounded();
+  expect(story.owes(theCompany)).toBe(-50_000_00);
+  story.decides({ subject: 'DISSOLVE' });
+  story.decides(accounts(40_000));
+  expect(story.members.map((member) => story.owes(member))).toEqual([0, -8_000_00, -16_000_00, -16_000_00]);
+});
+
+it('Whoever leaves bears its part of a loss by what it paid', () => {
+  const story = halfFounded();
+  story.decides(accounts(40_000));
+  for (const member of [first, second, third]) leaves(story, member);
+  story.wait(90);
+  expect(story.members.map((member) => story.owes(member))).toEqual([0, -8_000_00, -16_000_00, 0]);
+  // 6,000 more had been lost before they left.
+  story.decides(accounts(10_000));
+  expect(story.members.map((member) => story.owes(member))).toEqual([0, -6_800_00, -13_600_00, 0]);
+});
+
+it('A consortium that ends pays out what is left by shares, once its last accounts are approved', () => {
+  const story = new ConsortiumStory();
+  story.decides({ subject: 'DISSOLVE' });
+  expect(story.consortium.status).toBe('DISSOLVING');
+  story.decides(accounts(100_000.02));
+  expect(story.members.map((member) => story.owes(member)).sort()).toEqual(
+    [-25_000_01, -25_000_01, -25_000_00, -25_000_00].sort(),
+  );
+  expect(story.consortium.status).toBe('DISSOLVED');
+  expect(story.signs(first).refusal?.code).toBe('CONSORTIUM_OVER');
+  // Nobody holds an office any more: the association's treasurers pay.
+  story.pay(first, -story.owes(first), { direction: 'OUT', book: story.id });
+  expect(story.owes(first)).toBe(0);
+});

@@ -1,0 +1,58 @@
+// Rule packs say what a law requires of statutes. Some are built in, and associations can add others.
+import {
+  accept,
+  defineCommand,
+  defineEvent,
+  newIdOf,
+  type Aggregate,
+  type EventOf,
+  type StreamState,
+} from '@jointly/kernel';
+import { requiresRole, type AssociationLookups } from '../../../authority';
+import { evolveByType } from '../../../framework/fold-table';
+import { withAssociation } from '../../../framework/lookups';
+import { idSchema } from '../../../framework/schemas';
+import { rulePackStream } from '../../../framework/streams';
+import { laws } from './laws';
+import { packFields, packSchema, type RulePack } from './schema';
+
+export const RulePackWritten = defineEvent(
+  'RulePackWritten',
+  'A coordinator recorded what a law, or the association’s own custom, requires of statutes.',
+  { rulePackId: idSchema, ...packFields },
+);
+
+export const rulePackEvents = [RulePackWritten] as const;
+export type RulePackEvent = EventOf<typeof rulePackEvents>;
+
+export type RulePackState = { readonly status: 'ABSENT' } | (RulePack & { readonly status: 'WRITTEN' });
+
+/** The id of the rule pack that this command writes. */
+export const newRulePackId = newIdOf('rules');
+
+export const WriteRulePack = defineCommand<RulePack, RulePackState, AssociationLookups, RulePackEvent>({
+  type: 'WriteRulePack',
+  description: 'A coordinator records what a law that is not listed here requires of statutes, rule by rule.',
+  stream: ({ association, id }) => rulePackStream(association, newRulePackId(id)),
+  lookups: withAssociation,
+  input: packSchema,
+  policies: [requiresRole('COORDINATOR')],
+  decide: ({ id, data }) => accept({ type: 'RulePackWritten', data: { rulePackId: newRulePackId(id), ...data } }),
+});
+
+export const rulePack: Aggregate<RulePackState, RulePackEvent> = {
+  category: 'rulePack',
+  initial: { status: 'ABSENT' },
+  evolve: evolveByType<RulePackState, RulePackEvent>({
+    RulePackWritten: { creates: ({ data: { name, rules } }) => ({ status: 'WRITTEN', name, rules }) },
+  }),
+  commands: [WriteRulePack],
+};
+
+export type PackLookups = { readonly pack: StreamState<RulePackState> };
+
+/** A rule pack of the product, or one that the association wrote. */
+export function packIn(id: string | undefined, { state }: PackLookups['pack']): RulePack | undefined {
+  const law = laws.find((one) => one.id === id);
+  return law ?? (state.status === 'WRITTEN' ? state : undefined);
+}

@@ -1,0 +1,174 @@
+import { money, partId, type RecordedEvent, type JsonObject, type Money } from '@jointly/kernel';
+import type { AccountEvent, Action } from '../../accounts/events';
+import type { FundingEvent } from '../funding/events';
+import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import {
+  creditor,
+  postCredit,
+  memberParty,
+  itemsWithNewStatus,
+  ownAccount,
+  postDebt,
+  supplierParty,
+  postCancellation,
+} from '../../accounts/settlement/postings';
+import { associationBook } from '../../framework/streams';
+import type { ConsortiumEvent, RecordedConsortiumEvent } from './events';
+import { claimOf } from './rules/guarantees';
+import { loanOf } from './state/evolve';
+
+/**
+ * Connects consortia with accounts and fundings, as a table of reactions without state: members owe the price of their
+ * shares and are paid back, capital is raised by a funding, and officers get a mandate to act for the consortium.
+ */
+export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingEvent | AccountEvent>(
+  'consortium',
+  {
+    SharesIssued: ({ data }) => {
+      const { enterpriseId, chargeId: itemId, amount, dueAt, held: isHeldByAssociation, called } = data;
+      const capitalItem = { itemId, action: consortium(data), against: 'capital' };
+      // Shares that a member signed for come with their price, which it now owes.
+      if (amount) {
+        const book = isHeldByAssociation && inAssociationBook;
+        return postDebt(memberParty(enterpriseId), { ...capitalItem, amount, dueAt, ...book });
+      }
+      // A funding has already charged the member for these shares. Only the rest, which makes no whole share, is
+      // deducted.
+      const { rest, fundingId } = called!;
+      const deduction = { amount: money(-rest.minor, rest.currency), corrects: true as const };
+      const action = { ...consortium(data), part: fundingId };
+      return postDebt(memberParty(enterpriseId), { ...capitalItem, itemId: `${itemId}_rest`, action, ...deduction });
+    },
+    ConsortiumRegistered: ({ data: { consortiumId, enterpriseId, held: amount } }) =>
+      handOver(consortiumId, { enterpriseId, amount }, `${consortiumId}_held`),
+    SharesPaid: (event) => {
+      const { consortiumId, held } = event.data;
+      return held ? handOver(consortiumId, held, partId('held', event.eventId, consortiumId)) : [];
+    },
+    SharesRedeemed: ({ data }) => {
+      const { enterpriseId, redemptionId: itemId, unpaid, amount, dueAt } = data;
+      const owed = { itemId, action: consortium(data), against: 'capital', amount, dueAt };
+      return [
+        ...postCredit(memberParty(enterpriseId), owed),
+        ...unpaid.flatMap(({ chargeId, paid }) => cancelCharge(consortium(data), { enterpriseId, chargeId }, paid)),
+      ];
+    },
+    RedemptionCorrected: ({ data }) => {
+      const { enterpriseId, correctionId: itemId, difference: amount } = data;
+      return postCredit(memberParty(enterpriseId), { itemId, action: consortium(data), against: 'capital', amount });
+    },
+    DividendShared: ({ data }) => {
+      const { enterpriseId, itemId, amount } = data;
+      return postCredit(memberParty(enterpriseId), { itemId, action: consortium(data), against: 'surplus', amount });
+    },
+    LoanReceived: (event) => {
+      const { loanId, supplierId, amount, dueAt } = event.data;
+      const itemId = partId('due', event.eventId, loanId);
+      return postCredit(supplierParty(supplierId), { itemId, action: consortium(event.data), amount, dueAt });
+    },
+    GuaranteeCalled: ({ data }) => guaranteeCalled(data),
+    ConsortiumAbandoned: ({ data }) => data.charges.flatMap((charge) => cancelCharge(consortium(data), charge)),
+    DecisionTaken: ({ data }) => {
+      const { consortiumId: actionId, decisionId, motion } = data;
+      const { subject, amount, supplierId, closesAt } = motion;
+      if (subject === 'SPEND')
+        return postCredit(creditor(consortium(data), supplierId), {
+          itemId: partId('spent', decisionId, supplierId ?? actionId),
+          action: consortium(data),
+          against: 'cost',
+          amount: amount!,
+        });
+      // The lender owes the loan until it pays it out. From then on the consortium owes it, see `LoanReceived`.
+      if (subject === 'BORROW')
+        return postDebt(supplierParty(supplierId!), {
+          itemId: loanOf(decisionId),
+          action: consortium(data),
+          amount: amount!,
+        });
+      return subject === 'CALL_CAPITAL' ? [request('OpenFunding', { actionId, target: amount, closesAt })] : [];
+    },
+    ContributionCalled: ({ data: { action, fundingId, enterpriseId, chargeId, amount: called } }) => {
+      const issue = { consortiumId: action.id, enterpriseId, chargeId, fundingId, called };
+      return action.kind === kind ? [request('IssueCalledShares', issue)] : [];
+    },
+    OfficerElected: changeMandates,
+    OfficerDismissed: changeMandates,
+  },
+  // An item of a called guarantee is reported as a recovery. Any other item is a charge for shares, or a loan that the
+  // lender has to pay out. What was written off was never paid, so it counts as unpaid.
+  (event) =>
+    itemsWithNewStatus(event, kind).map(({ action: { id: consortiumId, part }, itemId: chargeId, open, lost = 0 }) =>
+      part !== undefined && chargeId === claimOf(part)
+        ? request('RecordRecovery', { consortiumId, guaranteeId: part, open: open + lost })
+        : request('RecordSharesPaid', { consortiumId, chargeId, open: open + lost }),
+    ),
+);
+
+const kind = 'consortium';
+
+const consortium = ({ consortiumId: id }: { readonly consortiumId: string }) => ({ kind, id });
+
+/** Before the registration, the association holds the consortium's money and owes it to the consortium. */
+const inAssociationBook = { book: associationBook };
+
+/** Reverses what a founder owes or has paid to the association for shares, except what the consortium keeps. */
+const cancelCharge = (action: Action, { enterpriseId, chargeId: undoes }: FounderCharge, kept?: Money): Reaction[] =>
+  postCancellation(memberParty(enterpriseId), {
+    itemId: `${undoes}_back`,
+    action,
+    ...inAssociationBook,
+    undoes,
+    ...(kept && { leaves: kept }),
+  });
+type FounderCharge = RecordedConsortiumEvent<'ConsortiumAbandoned'>['data']['charges'][number];
+
+/**
+ * After the registration, the association owes the consortium what founders paid. In the consortium's own book this is
+ * their capital. `companyId` is the consortium's own record among the enterprises, by which the association knows it as
+ * a party.
+ */
+function handOver(consortiumId: string, { enterpriseId: companyId, amount }: Held, itemId: string): Reaction[] {
+  const capital = { action: consortium({ consortiumId }), against: 'capital', amount };
+  return [
+    ...postCredit(memberParty(companyId), { ...capital, ...inAssociationBook, itemId }),
+    ...postDebt(ownAccount(), { ...capital, itemId: `${itemId}_due` }),
+  ];
+}
+type Held = NonNullable<RecordedConsortiumEvent<'SharesPaid'>['data']['held']>;
+
+const request = (type: string, data: object): Reaction => ({ type, data: data as JsonObject });
+
+/**
+ * The member owes the consortium what the consortium pays for it. If the association is the creditor, this part of the
+ * member's debt to the association is settled, and the consortium owes it instead.
+ */
+function guaranteeCalled(claim: RecordedConsortiumEvent<'GuaranteeCalled'>['data']): Reaction[] {
+  const { guaranteeId, enterpriseId, supplierId, companyId, amount, dueAt } = claim;
+  const claimItem = { action: { ...consortium(claim), part: guaranteeId }, amount };
+  const recourse = postDebt(memberParty(enterpriseId), { ...claimItem, itemId: claimOf(guaranteeId), dueAt });
+  const paid = { ...claimItem, itemId: `${guaranteeId}_paid` };
+  if (supplierId !== undefined) return [...recourse, ...postCredit(supplierParty(supplierId), { ...paid, dueAt })];
+  const inAssociation = (part: string) => ({ ...claimItem, ...inAssociationBook, itemId: `${guaranteeId}_${part}` });
+  return [
+    ...recourse,
+    ...postCredit(ownAccount(), { ...paid, dueAt }),
+    ...postCredit(memberParty(enterpriseId), { ...inAssociation('settled'), guaranteed: true }),
+    ...postDebt(memberParty(companyId), { ...inAssociation('due'), dueAt }),
+  ];
+}
+
+type OfOfficer = Extract<RecordedEvent<ConsortiumEvent>, { type: 'OfficerElected' | 'OfficerDismissed' }>;
+
+/** Before the registration, there is no legal person that an officer could act for. */
+function changeMandates({ type, data, occurredAt: start }: OfOfficer): readonly Reaction[] {
+  const { enterpriseId, personId, electionId } = data;
+  if (enterpriseId === undefined) return [];
+  const mandateBy = (election: string) => ({ enterpriseId, mandateId: partId('mandate', election, enterpriseId) });
+  if (type === 'OfficerDismissed') return [request('TakeMandateBack', mandateBy(electionId))];
+  const { replaces, most: spendingLimit } = data;
+  const scopes = ['COMMIT', 'BOOK', 'VOTE', 'PLEDGE'];
+  return [
+    ...(replaces === undefined ? [] : [request('TakeMandateBack', mandateBy(replaces))]),
+    request('GiveMandate', { ...mandateBy(electionId), personId, scopes, most: spendingLimit, start }),
+  ];
+}

@@ -1,0 +1,197 @@
+import type { Map, OrderedMap } from 'immutable';
+import type { Currency, EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
+import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
+import type { Choice, ConsortiumPhase, Office, Outsiders } from '../events/words';
+import type { Motion, Result } from '../events/meeting';
+import type { ForeignCurrency } from '../../../parts/exchange';
+import type { Rule } from '../events/statutes';
+
+/** An enterprise has signed the statutes, for a number of shares. */
+export interface Signature {
+  readonly shares: number;
+  /** The version of the statutes that it signed. */
+  readonly version: number;
+  /** The member that sells it these shares; absent for new shares. */
+  readonly sellerId?: EnterpriseId;
+  /** Whether the seller has agreed. */
+  readonly agreed?: true;
+}
+
+export interface Officer {
+  readonly office: Office;
+  readonly electionId: string;
+}
+
+/** The votes on an item, as the tellers counted them. */
+export interface Report {
+  readonly reportId: string;
+  readonly by: PersonId;
+  readonly votesFor: number;
+  readonly votesAgainst: number;
+  readonly abstained: number;
+  /** Set for a candidate whose count is confirmed, while others for the same office are not counted yet. */
+  readonly isConfirmed?: true;
+}
+
+export interface Item {
+  readonly motion: Motion;
+  readonly ballots: Map<EnterpriseId, Choice>;
+  readonly report?: Report | undefined;
+  /** The result of its vote, with the rules that were applied. */
+  readonly result?: Result;
+}
+
+/** The rules of the consortium, and the legal limits for them. */
+export interface Statutes {
+  readonly law: readonly Rule[];
+  readonly rules: readonly Rule[];
+}
+
+export interface Meeting {
+  readonly title: string;
+  readonly startsAt: Instant;
+  readonly endsAt: Instant;
+  /** Whether tellers count the votes in the room. Otherwise members cast their ballots here. */
+  readonly byTellers: boolean;
+  /** The earlier meeting that had no quorum for these items; absent if this is not a second call. */
+  readonly secondCallOf?: string;
+  readonly items: OrderedMap<string, Item>;
+  /** The proxy of each member, in the order in which they were named. */
+  readonly proxies: OrderedMap<EnterpriseId, EnterpriseId>;
+  /** The statutes and each member's number of votes at the beginning of the meeting; absent before. */
+  readonly opened?: { readonly statutes: Statutes; readonly electorate: Map<EnterpriseId, number> };
+}
+
+/** What a member owes or owed for shares. */
+export interface Charge {
+  readonly enterpriseId: EnterpriseId;
+  readonly shares: number;
+  readonly amount: Money;
+  /** The unpaid part. */
+  readonly open: Money;
+  /** Set for founders: they owe it to the association, which passes on what they pay. */
+  readonly isHeld: boolean;
+}
+
+/** The shares of a member that left since the last accounts. */
+export interface Redemption {
+  readonly enterpriseId: EnterpriseId;
+  /** The number of shares that were paid for. */
+  readonly shares: number;
+  readonly amount: Money;
+}
+
+export interface Guarantee {
+  /** The member whose debt is guaranteed. */
+  readonly enterpriseId: EnterpriseId;
+  /** The creditor; absent if the member owes the debt to the association. */
+  readonly supplierId?: string;
+  readonly debt: Money;
+  /** The part of the debt that is covered, as a fraction: "7/10". */
+  readonly part: string;
+  /** After the guarantee was called: what the member still owes of what was paid for it. */
+  readonly claimed?: Money;
+  /** What the call cost the consortium, and the part of it that the reserves bore, in minor units. */
+  readonly loss?: { readonly all: number; readonly fromReserves: number };
+}
+
+/** A loan that was decided on and not paid out yet. */
+export interface Loan {
+  readonly supplierId: string;
+  readonly amount: Money;
+  readonly dueAt: Instant;
+}
+
+/** What limits how many shares an enterprise may hold. */
+export interface Relation {
+  /** Another enterprise that it belongs together with. Both count as one holder. */
+  readonly relatedId?: EnterpriseId;
+  /** Set if it does not use the consortium, such as an investor. */
+  readonly outsiders?: Outsiders;
+}
+
+export interface Accounts {
+  readonly netAssets: Money;
+  /** The part of the net assets that nobody can withdraw. */
+  readonly reserves: Money;
+  /** What is paid back for one share. */
+  readonly perShare: Money;
+  /** The number of all shares at that time, as `sharesWithValue` counts them. */
+  readonly shares: number;
+}
+
+export interface Consortium extends Statutes {
+  readonly status: 'PROPOSED' | 'FOUNDED' | 'DISSOLVING' | 'DISSOLVED' | 'ABANDONED';
+  readonly consortiumId: string;
+  readonly clusterId: string;
+  readonly title: string;
+  readonly currency: Currency;
+  /** The currency of the amounts in its statutes, with its rate. */
+  readonly exchange?: ForeignCurrency;
+  readonly paymentDueDays: number;
+  readonly registrationDueAt: Instant;
+  /** The version of its statutes. */
+  readonly version: number;
+  /** Its own record among the enterprises, after the registration. */
+  readonly enterpriseId?: EnterpriseId;
+  readonly registrationNumber?: string;
+  /** The signatures of enterprises that are no members yet. */
+  readonly signatures: OrderedMap<EnterpriseId, Signature>;
+  /** The members, each with its number of shares. */
+  readonly shares: OrderedMap<EnterpriseId, number>;
+  readonly charges: Map<string, Charge>;
+  /** The members that gave notice, each with the end of its notice period. */
+  readonly leaving: Map<EnterpriseId, Instant>;
+  readonly redeemed: Map<string, Redemption>;
+  readonly accounts?: Accounts;
+  readonly guarantees: Map<string, Guarantee>;
+  readonly loans: Map<string, Loan>;
+  /**
+   * The amounts that members approved for assets or purchases, by their ids. The consortium's own id has the total of
+   * the loans that it received and can lend to members.
+   */
+  readonly approved: Map<string, Money>;
+  readonly relations: Map<EnterpriseId, Relation>;
+  /** The end of the time in which members may pledge towards the last call for capital. */
+  readonly calledUntil?: Instant;
+  readonly officers: Map<PersonId, Officer>;
+  readonly meetings: OrderedMap<string, Meeting>;
+  /** Commands from signed papers that another person still has to confirm. */
+  readonly words: UnconfirmedCommands;
+}
+
+export type ConsortiumState = { readonly status: 'ABSENT' } | Consortium;
+
+export const noConsortium: ConsortiumState = { status: 'ABSENT' };
+
+/**
+ * What founders have not paid for shares that they hold. A founder that sold shares before its payment bounced still
+ * owes their price, but this does not lower the value of the shares that it kept.
+ */
+export const unpaidFounderCharges = ({ shares, charges }: Pick<Consortium, 'shares' | 'charges'>, id?: EnterpriseId) =>
+  charges.filter(
+    ({ enterpriseId, open, isHeld, ...charge }) =>
+      isHeld && open.minor > 0 && (id ?? enterpriseId) === enterpriseId && charge.shares <= shares.get(enterpriseId, 0),
+  );
+
+/**
+ * The shares of one member, or of all, that count when value is shared. A founder's shares count only as far as they
+ * are paid. Other members' shares count in full, since the consortium deducts what they still owe.
+ */
+export function sharesWithValue(consortium: Pick<Consortium, 'shares' | 'charges'>, id?: EnterpriseId): number {
+  const { shares } = consortium;
+  const held = id === undefined ? shares.reduce((all, one) => all + one, 0) : shares.get(id, 0);
+  return unpaidFounderCharges(consortium, id).reduce(
+    (left, one) => left - (one.shares * one.open.minor) / one.amount.minor,
+    held,
+  );
+}
+
+/** `signed` and `officers` are the numbers of signatures and of officers. */
+type Progress = Pick<Consortium, 'status' | 'enterpriseId'> & { readonly signed: number; readonly officers: number };
+
+export function consortiumPhase({ status, enterpriseId, signed, officers }: Progress): ConsortiumPhase {
+  if (status === 'PROPOSED') return signed > 0 ? 'SIGNING' : 'PROPOSED';
+  if (status !== 'FOUNDED' || enterpriseId === undefined) return status;
+  return officers > 0 ? 'ACTIVE' : 'REGISTERED';
+}

@@ -1,0 +1,277 @@
+// Makes the state of a consortium from its events.
+import { Map, OrderedMap } from 'immutable';
+import { addMoney, money, partId, subtractMoney, type EnterpriseId, type Money, type PersonId } from '@jointly/kernel';
+import { withUnconfirmedCommands, type UnconfirmedCommand } from '../../../authority';
+import { evolveByType, unchanged } from '../../../framework/fold-table';
+import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
+import type { ConsortiumEvent, Motion } from '../events';
+import { sharePrice, multiplyMoney } from './statutes';
+import { sharesWithValue } from './consortium';
+import type {
+  Accounts,
+  Charge,
+  Consortium,
+  ConsortiumState,
+  Guarantee,
+  Item,
+  Loan,
+  Meeting,
+  Officer,
+  Redemption,
+  Relation,
+  Signature,
+} from './consortium';
+
+const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
+  ConsortiumProposed: {
+    creates: ({ data }) => ({
+      status: 'PROPOSED',
+      ...data,
+      version: 1,
+      signatures: OrderedMap<EnterpriseId, Signature>(),
+      shares: OrderedMap<EnterpriseId, number>(),
+      charges: Map<string, Charge>(),
+      leaving: Map<EnterpriseId, never>(),
+      redeemed: Map<string, Redemption>(),
+      guarantees: Map<string, Guarantee>(),
+      loans: Map<string, Loan>(),
+      approved: Map<string, Money>(),
+      relations: Map<EnterpriseId, Relation>(),
+      officers: Map<PersonId, Officer>(),
+      meetings: OrderedMap<string, Meeting>(),
+      words: Map<string, UnconfirmedCommand>(),
+    }),
+  },
+  TitleCorrected: (consortium, { data: { title } }) => ({ ...consortium, title }),
+  StatutesChanged: (consortium, { data: { consortiumId: _, ...changed } }) => ({ ...consortium, ...changed }),
+  StatutesSigned: (consortium, { data: { enterpriseId, shares, statutesVersion: version, sellerId } }) => ({
+    ...consortium,
+    signatures: consortium.signatures.set(enterpriseId, { shares, version, ...(sellerId && { sellerId }) }),
+  }),
+  SignatureWithdrawn: (consortium, { data }) => withoutSignature(consortium, data.enterpriseId),
+  ShareTransferAgreed: (consortium, { data }) => ({
+    ...consortium,
+    signatures: updateOrThrow(consortium.signatures, data.buyerId, { agreed: true }),
+  }),
+  ConsortiumFounded: (consortium) => ({ ...consortium, status: 'FOUNDED' }),
+  ConsortiumRegistered: (consortium, { data: { enterpriseId, registrationNumber } }) => ({
+    ...consortium,
+    enterpriseId,
+    ...(registrationNumber !== undefined && { registrationNumber }),
+  }),
+  ConsortiumAbandoned: (consortium) => ({ ...consortium, status: 'ABANDONED' }),
+
+  MeetingCalled: (consortium, { data: { meetingId, title, ...called } }) => {
+    const { startsAt, endsAt, byTellers = false, secondCallOf, items } = called;
+    const agenda = items.map(({ itemId, motion }): [string, Item] => [itemId, { motion, ballots: Map() }]);
+    const proxies = OrderedMap<EnterpriseId, EnterpriseId>();
+    const second = secondCallOf !== undefined && { secondCallOf };
+    const meeting = { title, startsAt, endsAt, byTellers, ...second, proxies, items: OrderedMap(agenda) };
+    return { ...consortium, meetings: consortium.meetings.set(meetingId, meeting) };
+  },
+  MeetingCancelled: (consortium, { data }) => ({
+    ...consortium,
+    meetings: consortium.meetings.delete(data.meetingId),
+  }),
+  MeetingOpened: (consortium, { data: { meetingId, electorate } }) => {
+    const { law, rules } = consortium;
+    const votes = Map(electorate.map(({ enterpriseId, votes }) => [enterpriseId, votes]));
+    return withMeeting(consortium, meetingId, { opened: { statutes: { law, rules }, electorate: votes } });
+  },
+  ProxyGiven: (consortium, { data: { meetingId, enterpriseId, holderId } }) => {
+    const others = getOrThrow(consortium.meetings, meetingId).proxies.delete(enterpriseId);
+    return withMeeting(consortium, meetingId, { proxies: holderId ? others.set(enterpriseId, holderId) : others });
+  },
+  BallotCast: (consortium, { data: { enterpriseId, choice, ...ids } }) =>
+    withItem(consortium, ids, ({ ballots }) => ({ ballots: ballots.set(enterpriseId, choice) })),
+  VotesReported: (consortium, { data, metadata: { actor: by } }) => {
+    const { reportId, votesFor, votesAgainst, abstained } = data;
+    return withItem(consortium, data, () => ({ report: { reportId, by, votesFor, votesAgainst, abstained } }));
+  },
+  ReportRejected: (consortium, { data }) => withItem(consortium, data, () => ({ report: undefined })),
+  ReportConfirmed: (consortium, { data }) =>
+    withItem(consortium, data, ({ report }) => ({ report: { ...report!, isConfirmed: true } })),
+  VotesCounted: (consortium, { data: { consortiumId: _, reportId: __, meetingId, itemId, ...result } }) =>
+    withItem(consortium, { meetingId, itemId }, () => ({ result })),
+  MinutesRecorded: unchanged,
+
+  DecisionTaken: (consortium, { data: { decisionId, by, motion } }) => ({
+    ...consortium,
+    // Officers spend within a limit of their own, so their decisions approve nothing more.
+    ...(by === 'MEETING' && { approved: withApproved(consortium.approved, motion) }),
+    ...(motion.subject === 'BORROW' && { loans: consortium.loans.set(loanOf(decisionId), loanFrom(motion)) }),
+    ...(motion.subject === 'DISSOLVE' && { status: 'DISSOLVING' }),
+    ...(motion.subject === 'CALL_CAPITAL' && { calledUntil: motion.closesAt! }),
+  }),
+  SharesIssued: (consortium, { data: { enterpriseId, shares, chargeId, called, held, amount } }) => ({
+    // Shares for called capital need no signature, so a signature for other shares stays.
+    ...(called ? consortium : withoutSignature(consortium, enterpriseId)),
+    shares: shares > 0 ? consortium.shares.update(enterpriseId, 0, (before) => before + shares) : consortium.shares,
+    charges: consortium.charges.set(chargeId, {
+      enterpriseId,
+      shares,
+      // Before the registration, the association receives the money and holds it for the consortium.
+      isHeld: held === true,
+      ...chargeOf(amount ?? multiplyMoney(sharePrice(consortium), shares)),
+    }),
+  }),
+  SharesPaid: (consortium, { data: { chargeId, open } }) => ({
+    ...consortium,
+    charges: updateOrThrow(consortium.charges, chargeId, { open }),
+  }),
+  SharesTransferred: (consortium, { data: { enterpriseId, sellerId, shares } }) => {
+    const buyer = withoutSignature(consortium, enterpriseId);
+    const left = getOrThrow(consortium.shares, sellerId) - shares;
+    const sold = left > 0 ? consortium.shares.set(sellerId, left) : consortium.shares.delete(sellerId);
+    // A member that has sold all its shares has left already, so nothing is paid back at the end of its notice.
+    const leaving = left > 0 ? consortium.leaving : consortium.leaving.delete(sellerId);
+    return { ...buyer, leaving, shares: sold.update(enterpriseId, 0, (held) => held + shares) };
+  },
+  LeaveAnnounced: (consortium, { data: { enterpriseId, leavesAt } }) => ({
+    ...consortium,
+    leaving: consortium.leaving.set(enterpriseId, leavesAt),
+  }),
+  LeaveWithdrawn: (consortium, { data }) => ({ ...consortium, leaving: consortium.leaving.delete(data.enterpriseId) }),
+  SharesRedeemed: (consortium, { data: { enterpriseId, redemptionId, unpaid, amount } }) => ({
+    ...consortium,
+    // The charges stay, since a payment can still bounce.
+    charges: unpaid.reduce(
+      (all, { chargeId, paid }) => updateOrThrow(all, chargeId, { amount: paid, open: money(0, paid.currency) }),
+      consortium.charges,
+    ),
+    shares: consortium.shares.delete(enterpriseId),
+    leaving: consortium.leaving.delete(enterpriseId),
+    redeemed: consortium.redeemed.set(redemptionId, {
+      enterpriseId,
+      amount,
+      // Without those that a founder has not paid for.
+      shares: sharesWithValue(consortium, enterpriseId),
+    }),
+  }),
+  RedemptionCorrected: unchanged,
+  /**
+   * These accounts settle the shares of members who left before. Members who leave from now on are settled by the next
+   * ones.
+   */
+  AccountsApproved: (consortium, { data: { consortiumId: _, ...approved } }) => ({
+    ...consortium,
+    accounts: { ...approved, shares: sharesWithValue(consortium) },
+    redeemed: consortium.redeemed.clear(),
+  }),
+  DividendShared: (consortium, { data: { amount } }) =>
+    withAccounts(consortium, ({ netAssets }) => ({ netAssets: subtractMoney(netAssets, amount) })),
+  LoanReceived: ({ loans, approved, ...consortium }, { data: { consortiumId, loanId, amount } }) => ({
+    ...consortium,
+    loans: loans.delete(loanId),
+    // The entry with the consortium's own id is what it can lend to members: the total of the loans that it received.
+    approved: approved.update(consortiumId, money(0, amount.currency), (before) => addMoney(before, amount)),
+  }),
+  RelationRecorded: (consortium, { data: { enterpriseId, relatedId, outsiders } }) => ({
+    ...consortium,
+    relations: consortium.relations.set(enterpriseId, {
+      ...(relatedId !== undefined && { relatedId }),
+      ...(outsiders !== undefined && { outsiders }),
+    }),
+  }),
+  GuaranteeIssued: (consortium, { data: { consortiumId: _, guaranteeId, ...guarantee } }) => ({
+    ...consortium,
+    guarantees: consortium.guarantees.set(guaranteeId, guarantee),
+  }),
+  GuaranteedDebtRecorded: (consortium, { data: { guaranteeId, debt } }) => ({
+    ...consortium,
+    guarantees:
+      debt.minor === 0
+        ? consortium.guarantees.delete(guaranteeId)
+        : updateOrThrow(consortium.guarantees, guaranteeId, { debt }),
+  }),
+  GuaranteeCalled: (consortium, { data: { guaranteeId, open: claimed, reserves, perShare } }) => ({
+    ...withAccounts(consortium, ({ netAssets }) => ({
+      netAssets: subtractMoney(netAssets, claimed),
+      reserves,
+      perShare,
+    })),
+    guarantees: updateOrThrow(consortium.guarantees, guaranteeId, {
+      claimed,
+      loss: { all: claimed.minor, fromReserves: (consortium.accounts?.reserves.minor ?? 0) - reserves.minor },
+    }),
+  }),
+  /** What the member pays goes to the reserves until they have back what they bore. The rest belongs to the members. */
+  GuaranteeRecovered: (consortium, { data: { guaranteeId, amount, open: claimed } }) => {
+    const { all, fromReserves } = getOrThrow(consortium.guarantees, guaranteeId).loss!;
+    const returnedWhenOpen = (open: number): number => Math.min(fromReserves, all - open);
+    const returnedBefore = returnedWhenOpen(claimed.minor + amount.minor);
+    const toReserves = money(returnedWhenOpen(claimed.minor) - returnedBefore, amount.currency);
+    return {
+      ...withAccounts(consortium, ({ netAssets, reserves }) => ({
+        netAssets: addMoney(netAssets, amount),
+        reserves: addMoney(reserves, toReserves),
+      })),
+      guarantees: updateOrThrow(consortium.guarantees, guaranteeId, { claimed }),
+    };
+  },
+  OfficerElected: (consortium, { data: { personId, office, electionId } }) => ({
+    ...consortium,
+    officers: consortium.officers.set(personId, { office, electionId }),
+  }),
+  OfficerDismissed: (consortium, { data }) => ({ ...consortium, officers: consortium.officers.delete(data.personId) }),
+  ConsortiumDissolved: (consortium) => ({ ...consortium, status: 'DISSOLVED' }),
+});
+
+/** Also keeps, as `words`, the commands from signed papers that another person still has to confirm. */
+export const evolveConsortium = withUnconfirmedCommands(folded);
+
+/** The id of the loan that a decision leads to. There is only one, so its part of the decision has a fixed name. */
+export const loanOf = (decisionId: string): string => partId('loan', decisionId, 'lender');
+
+const chargeOf = (amount: Money) => ({ amount, open: amount });
+
+/** A smaller amount does not replace a larger one that was approved before, since the money may be spent already. */
+function withApproved(approved: Consortium['approved'], { assetId, purchaseId, amount }: Motion) {
+  const spentOn = assetId ?? purchaseId;
+  const isMore = spentOn !== undefined && amount && amount.minor > (approved.get(spentOn)?.minor ?? 0);
+  return isMore ? approved.set(spentOn, amount) : approved;
+}
+
+const loanFrom = ({ supplierId, amount, dueAt }: Motion): Loan => ({
+  supplierId: supplierId!,
+  amount: amount!,
+  dueAt: dueAt!,
+});
+
+const withoutSignature = (consortium: Consortium, enterprise: EnterpriseId): Consortium => ({
+  ...consortium,
+  signatures: consortium.signatures.delete(enterprise),
+});
+
+/** Changes the accounts. Before the first ones, the consortium's value is its capital. */
+const withAccounts = (consortium: Consortium, change: (accounts: Accounts) => Partial<Accounts>): Consortium => {
+  const shares = sharesWithValue(consortium);
+  const perShare = sharePrice(consortium);
+  const nothing = money(0, consortium.currency);
+  const accounts = consortium.accounts ?? {
+    netAssets: multiplyMoney(perShare, shares),
+    reserves: nothing,
+    perShare,
+    shares,
+  };
+  return { ...consortium, accounts: { ...accounts, ...change(accounts) } };
+};
+
+const withMeeting = (consortium: Consortium, id: string, change: Partial<Meeting>): Consortium => ({
+  ...consortium,
+  meetings: updateOrThrow(consortium.meetings, id, change),
+});
+
+interface OfItem {
+  readonly meetingId: string;
+  readonly itemId: string;
+}
+
+const withItem = (
+  consortium: Consortium,
+  { meetingId, itemId }: OfItem,
+  change: (item: Item) => Partial<Item>,
+): Consortium => {
+  const { items } = getOrThrow(consortium.meetings, meetingId);
+  return withMeeting(consortium, meetingId, { items: updateOrThrow(items, itemId, change(getOrThrow(items, itemId))) });
+};

@@ -1,0 +1,124 @@
+// Reads the rules in statutes, and compares them with the law.
+import { Decimal, money, roundMoney, type Money, type Refusal } from '@jointly/kernel';
+import { toBookCurrency } from '../../../parts/exchange';
+import type { Rule, RuleName } from '../events/statutes';
+import type { Subject } from '../events/words';
+import { refusal } from '../refusals';
+import type { Consortium, Statutes } from './consortium';
+
+const isOn =
+  (rule: RuleName, subject?: Subject) =>
+  (other: Rule): boolean =>
+    other.rule === rule && other.subject === subject;
+
+/**
+ * The rule for a subject: first the statutes' rule for this subject, then their rule for all subjects, then the law.
+ */
+export const ruleOn = ({ rules, law }: Statutes, rule: RuleName, subject?: Subject): Rule | undefined =>
+  [rules, law].flatMap((all) => [all.find(isOn(rule, subject)), all.find(isOn(rule))]).find((found) => found);
+
+/** A rule that statutes must contain before anybody signs them. */
+export const neededRule = (statutes: Statutes, rule: RuleName, subject?: Subject): Rule =>
+  ruleOn(statutes, rule, subject)!;
+
+/** The value of a rule is a number or a fraction: "20000" or "2/3". */
+const parts = ({ value }: Pick<Rule, 'value'>): readonly [numerator: Decimal, denominator: Decimal] => {
+  const [numerator, denominator = '1'] = value.split('/');
+  return [new Decimal(numerator!), new Decimal(denominator)];
+};
+
+export function numberIn(rule: Pick<Rule, 'value'>): number {
+  const [numerator, denominator] = parts(rule);
+  return numerator.div(denominator).toNumber();
+}
+
+/**
+ * Compares `part` with the rule's fraction of `whole` exactly: 20 of 30 are two thirds. The result is negative if
+ * `part` is smaller.
+ */
+export function compareWithRule(part: number, whole: number, rule: Pick<Rule, 'value'>): number {
+  const [numerator, denominator] = parts(rule);
+  return denominator.times(part).cmp(numerator.times(whole));
+}
+
+/** The smallest number that reaches the rule's fraction of `whole`: two thirds of 30 are 20, and of 31 they are 21. */
+export function fewestIn(whole: number, rule: Pick<Rule, 'value'>): number {
+  const [numerator, denominator] = parts(rule);
+  return numerator.times(whole).div(denominator).ceil().toNumber();
+}
+
+/** The rule's fraction of an amount, rounded down. */
+export const partOf = ({ minor, currency }: Money, rule: Pick<Rule, 'value'>): Money => {
+  const [numerator, denominator] = parts(rule);
+  return money(numerator.times(minor).div(denominator).floor().toNumber(), currency);
+};
+
+/** In major units. A larger amount in a rule counts as this one, so that it can be computed exactly. */
+const largestAmount = 1e12;
+
+/** Statutes, and what is needed to convert the amounts in them. */
+type Priced = Statutes & Pick<Consortium, 'currency'> & { readonly exchange?: Consortium['exchange'] | undefined };
+
+/** The amount in a rule, in major units of the books' currency. Amounts in the law are in that currency already. */
+const inMajor = (rule: Rule, { law, currency, exchange }: Priced): Decimal => {
+  const isInBookCurrency = law.includes(rule) || exchange?.currency === currency;
+  const [numerator, denominator] = parts(rule);
+  return toBookCurrency(numerator.div(denominator), isInBookCurrency ? undefined : exchange);
+};
+
+/** The amount in a rule, in the books' currency. */
+export const amountIn = (rule: Rule, statutes: Priced): Money =>
+  roundMoney(Decimal.min(inMajor(rule, statutes), largestAmount), statutes.currency);
+
+/** `shares` can be a fraction, since a founder's shares count only as far as they are paid. */
+export const multiplyMoney = ({ minor, currency }: Money, shares: number): Money =>
+  money(Math.round(minor * shares), currency);
+
+export const sharePrice = (consortium: Consortium): Money =>
+  amountIn(neededRule(consortium, 'SHARE_PRICE'), consortium);
+
+/**
+ * Without these rules no vote could be held, and nobody could join or leave. Such statutes could never be corrected.
+ */
+const needed: readonly RuleName[] = [
+  ...(['FEWEST_MEMBERS', 'SHARE_PRICE', 'VOTES_BY_SHARES', 'NOTICE_DAYS', 'QUORUM', 'SECOND_QUORUM'] as const),
+  ...(['MAJORITY', 'PROXIES', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS'] as const),
+];
+
+export function incompleteRefusal(statutes: Statutes): Refusal | undefined {
+  const missing = needed.filter((rule) => !ruleOn(statutes, rule));
+  return missing.length > 0 ? refusal('STATUTES_INCOMPLETE', { rules: missing.join(', ') }) : undefined;
+}
+
+/** The rules for which the law sets a maximum. For all others it sets a minimum. */
+const limitedByMaximum: readonly RuleName[] = [
+  ...(['MOST_MEMBERS', 'LARGEST_HOLDING', 'OUTSIDERS_HOLDING', 'VOTES_BY_SHARES', 'PROXIES'] as const),
+  ...(['OFFICERS_UP_TO', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS'] as const),
+];
+
+/** The rules whose value is an amount of money. */
+const amounts: readonly RuleName[] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_UP_TO'];
+
+function isLooser(rule: Rule, than: Rule, statutes: Priced): boolean {
+  const [[numerator, denominator], [lawNumerator, lawDenominator]] = [parts(rule), parts(than)];
+  const [stated, bound] = amounts.includes(rule.rule)
+    ? [inMajor(rule, statutes), inMajor(than, statutes)]
+    : [numerator.times(lawDenominator), lawNumerator.times(denominator)];
+  return limitedByMaximum.includes(rule.rule) ? stated.gt(bound) : stated.lt(bound);
+}
+
+/** The refusal if statutes are less strict than the law. */
+export function lawRefusal(statutes: Priced): Refusal | undefined {
+  const { law, rules } = statutes;
+  for (const rule of rules) {
+    const bound = ruleOn({ rules: [], law }, rule.rule, rule.subject);
+    if (bound && isLooser(rule, bound, statutes)) return refusal('LOOSER_THAN_LAW', { ...bound });
+  }
+  return undefined;
+}
+
+/** The rules with some of them replaced. */
+export const amendedRules = (rules: readonly Rule[], changed: readonly Rule[]): Rule[] => [
+  ...rules.filter(({ rule, subject }) => !changed.some(isOn(rule, subject))),
+  ...changed,
+];

@@ -1,0 +1,183 @@
+// Costs of a sale, and how its proceeds are shared among the members.
+import { Type } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  later,
+  money,
+  newId,
+  newIdOf,
+  optional,
+  partId,
+  quantityOf,
+  described,
+  subtractMoney,
+  recordAs,
+} from '@jointly/kernel';
+import { noSuch } from '../../../framework/refusals';
+import { isStillTrue, withCausingAccount, type CausingAccountLookups } from '../../../accounts/causing-account';
+import { freeReserve } from '../../../accounts/balances';
+import { isNotClusterAgent, requiresRole, type AccountLookups, type AssociationLookups } from '../../../authority';
+import { evidenceSchema } from '../../../parts/evidence';
+import { requireExisting } from '../../../framework/existing';
+import { withAssociation } from '../../../framework/lookups';
+import { areValidAmounts } from '../../../parts/amounts';
+import { isNoDelegate, decisionRefusal } from '../../../parts/another-person';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../parts/creditor';
+import { idSchema } from '../../../framework/schemas';
+import { ownAccountStream } from '../../../framework/streams';
+import { systemOnly } from '../../../framework/system-only';
+import { saleCostFields, type JointSaleEvent } from '../events';
+import { isComplete } from '../phase';
+import { refusal } from '../refusals';
+import { isContracted, type SaleRule } from '../rules';
+import { keptAdvancesIn, partsOf } from '../sharing';
+import { creditedTo, type Sale } from '../state';
+import { saleCommand } from './sale-command';
+
+/** The id of the cost that this command records. */
+export const newSaleCostId = newIdOf('cost');
+
+const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId?: string }> = ({ costs }, { data }) =>
+  data.costId === undefined || (costs.has(data.costId) && costs.get(data.costId)!.supplierId === data.supplierId)
+    ? undefined
+    : noSuch('cost', 'costId');
+
+export const RecordSaleCost = saleCommand({
+  type: 'RecordSaleCost',
+  description:
+    'A treasurer or coordinator records a cost of selling, or what a buyer deducts for short delivery. Recording the same cost again replaces it. Above the association’s limit, another person has to share the proceeds.',
+  fields: {
+    costId: optional(idSchema, 'The earlier cost that this one replaces. Absent for a new cost.'),
+    ...saleCostFields,
+    ...creditorFields,
+    supplierId: described(
+      creditorFields.supplierId,
+      'The supplier or buyer who is owed it. Absent for the association itself, whose reserve it goes into.',
+    ),
+    evidence: optional(evidenceSchema, 'The invoice or receipt.'),
+  },
+  lookups: withCreditor,
+  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent, supplierIsKnown],
+  rules: [isOfTheSameParty, areValidAmounts('amount')],
+  decide: (command, { costs, currency }, known) => {
+    const { id, data } = command;
+    const { costId = newSaleCostId(id), dueAt: _, ...cost } = data;
+    const difference = subtractMoney(cost.amount, costs.get(costId)?.amount ?? money(0, currency));
+    // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
+    const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
+    return accept({
+      type: 'SaleCostRecorded',
+      data: { ...cost, ...supplierDebt(command, known), costId, difference, itemId },
+    });
+  },
+});
+
+/** What each member is due by now, less everything that it was credited before. */
+const changesIn = (sale: Sale) =>
+  [...partsOf(sale)].map(([enterpriseId, part]) => {
+    return { enterpriseId, part, amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll) };
+  });
+
+/** Gate prices that were recorded after the last sharing can change what a member would have earned alone. */
+const isGainOutdated = (sale: Sale): boolean =>
+  isComplete(sale) &&
+  changesIn(sale).some(({ enterpriseId, part }) => {
+    const { share } = creditedTo(sale, enterpriseId);
+    return share !== undefined && share.alone.minor !== part.alone.minor;
+  });
+
+const somethingIsNew: SaleRule<unknown> = (sale) =>
+  (isComplete(sale) && !sale.shared?.isFinal) ||
+  isGainOutdated(sale) ||
+  changesIn(sale).some(({ amount }) => amount.minor !== 0)
+    ? undefined
+    : refusal('NOTHING_TO_SHARE');
+
+/** Costs above the association's limit for one person need a second person before members bear them. */
+const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = ({ costs }, { actor }, { association }) => {
+  const ownCosts = costs.reduce((sum, { by, amount }) => (by === actor ? sum + amount.minor : sum), 0);
+  return ownCosts > requireExisting(association.state).rules.costLimit.minor ? refusal('SAME_PERSON') : undefined;
+};
+
+export const ShareSaleProceeds = saleCommand({
+  type: 'ShareSaleProceeds',
+  description:
+    'A treasurer or coordinator shares what the buyer has paid so far, less costs. Each member is credited what it has not received yet. Once everything is judged and paid, the result is final, and a verifier is asked to check the gain.',
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    account: ownAccountStream(association),
+  }),
+  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  rules: [isContracted, somethingIsNew, costsAreSeenByAnother],
+  decide: ({ id, now, data: { saleId } }, sale, { association, account }: AssociationLookups & AccountLookups) => {
+    const { currency, item, terms, contract } = sale;
+    const isFinal = isComplete(sale);
+    const shareId = newId('charge', id);
+    const dueAt = later(now, days(requireExisting(association.state).rules.paymentDueDays));
+    const shareFields = { saleId, shareId, dueAt, ...(isFinal && { isFinal: true as const }) };
+    // Members may keep advances above what they earned. Others bear the difference, less what they have borne before.
+    const keptAdvances = isFinal ? keptAdvancesIn(sale, partsOf(sale)) - sale.borne : 0;
+    const fromBuyer = terms.advancesFrom === 'BUYER' ? keptAdvances : 0;
+    const fromReserve =
+      terms.advancesFrom === 'RESERVE' ? Math.min(keptAdvances, Math.max(0, freeReserve(account.state))) : 0;
+    const shared = {
+      ...shareFields,
+      buyerId: contract!.buyerId,
+      fromBuyer: money(fromBuyer, currency),
+      fromReserve: money(fromReserve, currency),
+      lost: money(keptAdvances - fromBuyer - fromReserve, currency),
+    };
+    const credits = changesIn(sale).filter(({ amount }) => isFinal || amount.minor !== 0);
+    return accept<JointSaleEvent>(
+      { type: 'SaleProceedsShared', data: shared },
+      ...credits.map(({ enterpriseId, part, amount }) => {
+        const credit = { creditId: partId('credit', shareId, enterpriseId), amount };
+        const quantity = quantityOf(part.quantity, item.unit);
+        return {
+          type: 'MemberProceedsShared' as const,
+          data: { ...shareFields, enterpriseId, ...part, quantity, ...credit },
+        };
+      }),
+    );
+  },
+});
+
+/** After a change, `shared` is absent, but members keep their latest `share` until the proceeds are shared again. */
+const isUpToDate: SaleRule<{ readonly shareId: string }> = (sale, { data }) => {
+  const isLatest = sale.credits.some(({ share }) => share?.isFinal === true && share.shareId === data.shareId);
+  return isLatest && (!sale.shared || isGainOutdated(sale)) ? refusal('GAIN_OUTDATED') : undefined;
+};
+
+const isSharedByAnother: SaleRule<{ readonly shareId: string }> = (sale, { actor, data }) => {
+  const { shared } = sale;
+  const decided = shared?.isVerified ? refusal('ALREADY_DECIDED', { status: 'verified', field: 'shareId' }) : undefined;
+  const gain = shared?.isFinal && shared.shareId === data.shareId ? { by: shared.by, decided } : undefined;
+  return decisionRefusal(actor, gain, noSuch('gain', 'shareId'));
+};
+
+export const VerifySaleGain = saleCommand({
+  type: 'VerifySaleGain',
+  description:
+    'A verifier who sells nothing in this sale confirms what members gained over selling alone, by the documents of the buyer and of the traders’ prices.',
+  fields: { shareId: described(idSchema, 'The distribution.') },
+  allowed: [requiresRole('VERIFIER')],
+  rules: [isNoDelegate, isUpToDate, isSharedByAnother],
+  decide: recordAs('SaleGainVerified'),
+});
+
+/** Ignores items of the account that do not belong to the sale. Repeating it changes nothing. */
+export const RecordSaleSettlement = saleCommand({
+  type: 'RecordSaleSettlement',
+  description: 'The system records that an item of the sale is paid in full, or is open again.',
+  fields: { itemId: idSchema, settled: Type.Boolean() },
+  lookups: withCausingAccount,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: ({ data }, { items }, known: CausingAccountLookups) => {
+    const item = items.get(data.itemId);
+    // The account that caused this command may have changed since. Another command then reports its new status.
+    const isNew = item && item.settled !== data.settled && isStillTrue(known, data.itemId, data);
+    return isNew ? accept({ type: 'SaleSettlementRecorded', data }) : accept();
+  },
+});

@@ -1,0 +1,108 @@
+// Opens a sale, and records what members promise to sell.
+import { accept, Decimal, defineCommand, money, newIdOf, described, type EnterpriseId } from '@jointly/kernel';
+import { withCluster } from '../../../framework/lookups';
+import {
+  clusterExists,
+  requiresMembership,
+  requiresRole,
+  type AssociationLookups,
+  type ClusterLookups,
+} from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { inMinor, moneyRefusal } from '../../../parts/amounts';
+import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
+import { reasonSchema, objectSchema } from '../../../framework/schemas';
+import { jointSaleStream } from '../../../framework/streams';
+import { promiseFields, saleFields, type JointSaleEvent, type Promised } from '../events';
+import { refusal } from '../refusals';
+import { gatePricesNow, gradesRefusal, hasRoomForMember, priceOf, type SaleRule } from '../rules';
+import type { JointSaleState } from '../state';
+import { memberSaleCommand, saleCommand } from './sale-command';
+
+const opening = objectSchema(saleFields);
+
+/** The id of the sale that this command opens. */
+export const newSaleId = newIdOf('sale');
+
+export const OpenJointSale = defineCommand<
+  (typeof opening)['static'],
+  JointSaleState,
+  AssociationLookups & ClusterLookups,
+  JointSaleEvent
+>({
+  type: 'OpenJointSale',
+  description:
+    'A coordinator opens a joint sale. Its terms never change, because members consent to them with their promise.',
+  stream: ({ association, id }) => jointSaleStream(association, newSaleId(id)),
+  lookups: withCluster,
+  input: opening,
+  policies: [
+    requiresRole('COORDINATOR'),
+    clusterExists,
+    ({ data }) => quantityRefusal(data, data.terms.target, 'terms.target'),
+  ],
+  // The id is derived from the command, so an existing sale with this id was opened by this very command.
+  decide: ({ id, data }, { status }, { association }) => {
+    const { currency } = requireExisting(association.state);
+    return status === 'ABSENT'
+      ? accept({ type: 'JointSaleOpened', data: { saleId: newSaleId(id), currency, ...data } })
+      : accept();
+  },
+});
+
+interface Promising {
+  readonly enterpriseId: EnterpriseId;
+  readonly promised: readonly Promised[];
+}
+
+const promisesAreOpen: SaleRule<unknown> = ({ proposed, contract }) =>
+  proposed || contract ? refusal('PROMISES_CLOSED') : undefined;
+
+const isValidPromise: SaleRule<Promising> = (sale, { data: { promised } }) =>
+  gradesRefusal(sale.terms.grades, promised, { field: 'promised' }) ??
+  firstRefusalIn(promised, ({ quantity, leastPrice }, place) => {
+    const field = `promised.${place}.quantity`;
+    const unfit = quantityRefusal(sale, quantity, field) ?? largeQuantityRefusal(quantity, field);
+    return unfit ?? moneyRefusal(sale, leastPrice, `promised.${place}.leastPrice`);
+  });
+
+export const PromiseToSell = memberSaleCommand({
+  type: 'PromiseToSell',
+  description:
+    'A member promises quantities by grade, each with a minimum price. This replaces its earlier promise, and is binding once a buyer’s contract pays these prices.',
+  fields: promiseFields,
+  mandate: 'COMMIT',
+  // If a promise is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  // A delegate's mandate may be limited to an amount, which is compared with this one. The quantity is valued at the
+  // traders' price, or at the member's least price if that is higher. While the traders' price is unknown, the promise
+  // could be worth any amount, so it exceeds every limit.
+  worth: ({ promised }, sale) => {
+    const prices = gatePricesNow(sale);
+    const amounts = promised.map(({ grade, quantity, leastPrice }) =>
+      Decimal.max(leastPrice?.amount ?? 0, priceOf(prices, grade) ?? Infinity).times(quantity.value),
+    );
+    return inMinor(Decimal.sum(0, ...amounts), sale.currency);
+  },
+  allowed: [requiresMembership],
+  rules: [promisesAreOpen, hasRoomForMember, isValidPromise],
+  // An empty list withdraws the earlier promise, if there is one.
+  decide: ({ data }, { promises }) =>
+    data.promised.length > 0 || promises.has(data.enterpriseId) ? accept({ type: 'SalePromised', data }) : accept(),
+});
+
+const nothingIsHandedOver: SaleRule<unknown> = ({ deliveries }) =>
+  deliveries.isEmpty() ? undefined : refusal('HANDED_OVER');
+
+export const CancelJointSale = saleCommand({
+  type: 'CancelJointSale',
+  description: 'A coordinator cancels a sale before anything is handed over.',
+  fields: { reason: described(reasonSchema, 'Why the sale is cancelled.') },
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [nothingIsHandedOver],
+  decide: ({ data }, { costs, currency }) => {
+    const lost = costs.reduce((sum, { amount }) => sum + amount.minor, 0);
+    return accept({ type: 'JointSaleCancelled', data: { ...data, lost: money(lost, currency) } });
+  },
+});

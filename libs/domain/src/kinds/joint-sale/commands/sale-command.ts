@@ -1,0 +1,15 @@
+// Defines the commands on a joint sale: `saleCommand` for officers and the system, `memberSaleCommand` for members.
+import { noSuch } from '../../../framework/refusals';
+import { commandsOn } from '../../../framework/commands-on';
+import { jointSaleStream } from '../../../framework/streams';
+import type { JointSaleEvent } from '../events';
+import { refusal } from '../refusals';
+import type { Sale } from '../state';
+
+export const { command: saleCommand, memberCommand: memberSaleCommand } = commandsOn<Sale, JointSaleEvent, 'saleId'>({
+  id: 'saleId',
+  idDescription: 'The sale.',
+  stream: jointSaleStream,
+  notFound: noSuch('sale', 'saleId'),
+  isUnderway: ({ status }) => (status === 'CANCELLED' ? refusal('SALE_CANCELLED') : undefined),
+});

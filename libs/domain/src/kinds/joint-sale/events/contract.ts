@@ -1,0 +1,124 @@
+// Events of a joint sale from its opening to the contract with a buyer.
+import { Type, type Static } from '@sinclair/typebox';
+import { defineEvent, moneySchema, named, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { consentSchema, evidenceAbout } from '../../../parts/evidence';
+import { itemSchema } from '../../../parts/item';
+import { unitPriceSchema } from '../../../parts/price';
+import {
+  currencySchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  reasonSchema,
+  objectSchema,
+} from '../../../framework/schemas';
+import { exchange, gradeSchema, saleMemberFields, saleIdField, pricesSchema, saleTermsSchema } from './terms';
+
+export const saleFields = {
+  clusterId: described(idSchema, 'The cluster it is for.'),
+  title: described(nameSchema, 'Its title.'),
+  item: described(itemSchema, 'What is sold.'),
+  terms: described(saleTermsSchema, 'What members consent to when they promise. It never changes.'),
+};
+
+export const JointSaleOpened = defineEvent(
+  'JointSaleOpened',
+  'A coordinator opened a joint sale of one item, under terms that never change.',
+  { ...saleIdField, ...saleFields, currency: currencySchema },
+);
+
+export const promisedSchema = named(
+  'PromisedGrade',
+  'What a member promises of one grade.',
+  objectSchema({
+    grade: gradeSchema,
+    quantity: described(quantitySchema, 'The quantity.'),
+    leastPrice: optional(
+      unitPriceSchema,
+      'The minimum price per unit. Below it, the promise is not binding. Absent for any price.',
+    ),
+  }),
+);
+export type Promised = Static<typeof promisedSchema>;
+
+export const promiseFields = {
+  promised: described(
+    Type.Array(promisedSchema, { maxItems: 20 }),
+    'The quantities by grade. Empty to withdraw the promise.',
+  ),
+};
+
+export const SalePromised = defineEvent(
+  'SalePromised',
+  'A member promised what it will hand over. This replaces its earlier promise.',
+  { ...saleMemberFields, ...promiseFields, consent: consentSchema },
+);
+
+/** The fields of a buyer's offer, in the command, the event and the sale. */
+export const saleOfferFields = {
+  buyerId: described(idSchema, 'The buyer, as entered among the suppliers.'),
+  prices: described(pricesSchema, 'The prices by grade.'),
+  /** The exchange rate, if the prices are in another currency than the sale. */
+  exchange,
+  deliveryDueAt: described(instantSchema, 'The deadline for handing over.'),
+};
+const expiresAt = described(instantSchema, 'When the offer expires.');
+
+export const SaleOfferRecorded = defineEvent(
+  'SaleOfferRecorded',
+  'A buyer’s price list was recorded. It replaces the buyer’s earlier one; without prices, the offer is withdrawn.',
+  { ...saleIdField, ...saleOfferFields, expiresAt, evidence: evidenceAbout('buyerId') },
+);
+export const newSaleOfferFields = { ...saleOfferFields, expiresAt };
+
+export const gatePriceFields = {
+  prices: described(pricesSchema, 'The traders’ prices at the gate, for every grade.'),
+  notedAt: described(instantSchema, 'The date of the prices.'),
+};
+
+export const GatePricesNoted = defineEvent(
+  'GatePricesNoted',
+  'A verifier who sells nothing in this sale recorded what traders pay at the gate, by the rule of the terms.',
+  { ...saleIdField, ...gatePriceFields, evidence: evidenceAbout('saleId') },
+);
+
+const contract = { ...saleIdField, contractId: idSchema, ...saleOfferFields };
+
+export const SaleContractProposed = defineEvent(
+  'SaleContractProposed',
+  'A coordinator proposed one buyer’s offer, with a reason. The contract takes effect once another person has approved it.',
+  {
+    ...contract,
+    expiresAt,
+    reason: personal(reasonSchema, 'buyerId'),
+    /** The value of what members have promised. */
+    estimatedValue: moneySchema,
+  },
+);
+
+/** It binds each promise for a grade in the contract, unless its least price is above the price there. */
+export const SaleContracted = defineEvent(
+  'SaleContracted',
+  'Another person approved the contract. Every member is bound to what it promised at these prices or lower ones.',
+  {
+    ...contract,
+    /** In a member's reliability, a promise of this value or more counts fully, and a smaller one in proportion. */
+    reference: moneySchema,
+  },
+);
+
+export const SaleContractRejected = defineEvent(
+  'SaleContractRejected',
+  'Another person rejected the contract. Another one can be proposed.',
+  { ...saleIdField, contractId: idSchema, reason: personal(reasonSchema, 'saleId') },
+);
+
+export const contractEvents = [
+  JointSaleOpened,
+  SalePromised,
+  SaleOfferRecorded,
+  GatePricesNoted,
+  SaleContractProposed,
+  SaleContracted,
+  SaleContractRejected,
+] as const;

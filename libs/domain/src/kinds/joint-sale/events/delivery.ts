@@ -1,0 +1,115 @@
+// Events about what members hand over, and about the lots that go to the buyer.
+import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { defineEvent, moneySchema, optional, quantitySchema, described, enumSchema } from '@jointly/kernel';
+import { consentSchema, evidenceAbout } from '../../../parts/evidence';
+import { exchangeSchema } from '../../../parts/exchange';
+import {
+  amountSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  plotSchema,
+  objectSchema,
+} from '../../../framework/schemas';
+import { gradeSchema, saleMemberFields, saleIdField } from './terms';
+
+/** The fields of a weighing, in the command, the event and the member's part. */
+export const saleDeliveryFields = {
+  grade: gradeSchema,
+  quantity: described(quantitySchema, 'The weight.'),
+  weighedAt: described(instantSchema, 'The time of weighing.'),
+  plots: optional(
+    Type.Array(plotSchema, { maxItems: 50 }),
+    'The plots where it grew, by their codes in the group’s own register.',
+  ),
+};
+
+export const SaleDelivered = defineEvent(
+  'SaleDelivered',
+  'A member’s delivery was weighed and graded, and the member or another person confirmed it.',
+  {
+    ...saleMemberFields,
+    deliveryId: idSchema,
+    ...saleDeliveryFields,
+    /** An earlier delivery that this one replaces. */
+    corrects: optional(idSchema),
+    /** The advance for it. Negative if a correction takes back a part. */
+    amount: moneySchema,
+    creditId: idSchema,
+    consent: consentSchema,
+  },
+);
+
+export const SaleHandOverEnded = defineEvent(
+  'SaleHandOverEnded',
+  'The deadline for handing over passed. What was promised and not handed over counts as broken.',
+  saleIdField,
+);
+
+export const SalePromiseExcused = defineEvent(
+  'SalePromiseExcused',
+  'Two people who do not act for the member excused what it could not hand over, or withdrew such an excuse.',
+  {
+    ...saleMemberFields,
+    isExcused: Type.Boolean(),
+    cause: enumSchema('HarvestLoss', 'Why a harvest was lost.', {
+      WEATHER: 'Drought, flood or storm.',
+      DISEASE: 'Pests, or a plant or animal disease.',
+      ILLNESS: 'Illness or death in the family.',
+      VIOLENCE: 'Theft, fire or war.',
+    }),
+    consent: consentSchema,
+  },
+);
+
+const lotDelivery = objectSchema({ deliveryId: idSchema, quantity: quantitySchema });
+
+export const SaleLotSent = defineEvent(
+  'SaleLotSent',
+  'Deliveries of one grade were sent to the buyer as a lot. This replaces the lot’s earlier contents; an empty lot is dissolved.',
+  {
+    ...saleIdField,
+    lotId: idSchema,
+    reference: nameSchema,
+    /** The latest weight of each delivery. */
+    deliveries: Type.Array(lotDelivery, { maxItems: 500 }),
+  },
+);
+
+/** The buyer's result for a lot. */
+export const lotResultFields = {
+  accepted: optional(quantitySchema, 'The accepted quantity. Absent to withdraw the recorded result.'),
+  deduction: optional(amountSchema, 'The deduction from the price for quality, in the buyer’s currency.'),
+  exchange: optional(
+    exchangeSchema,
+    'The rate at which the buyer pays in another currency. Absent for that of its contract.',
+  ),
+};
+
+export type LotResult = Static<TObject<typeof lotResultFields>>;
+
+export const SaleLotJudged = defineEvent(
+  'SaleLotJudged',
+  'The buyer’s result for a lot was recorded: all, some or nothing of it was accepted. This replaces an earlier result.',
+  {
+    ...saleIdField,
+    lotId: idSchema,
+    buyerId: idSchema,
+    ...lotResultFields,
+    /** The total that the buyer owes for the lot. */
+    amount: moneySchema,
+    /** The change of that total. */
+    difference: moneySchema,
+    chargeId: idSchema,
+    dueAt: instantSchema,
+    evidence: evidenceAbout('buyerId'),
+  },
+);
+
+export const deliveryEvents = [
+  SaleDelivered,
+  SaleHandOverEnded,
+  SalePromiseExcused,
+  SaleLotSent,
+  SaleLotJudged,
+] as const;

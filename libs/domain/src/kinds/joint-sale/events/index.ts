@@ -1,0 +1,21 @@
+import type { EventOf, RecordedEvent } from '@jointly/kernel';
+import type { TitleEvent } from '../../../parties/entry/events';
+import type { PoolProgressTold } from '../../../parts/progress';
+import { contractEvents } from './contract';
+import { deliveryEvents } from './delivery';
+import { proceedsEvents } from './proceeds';
+
+export * from './contract';
+export * from './delivery';
+export * from './proceeds';
+export * from './terms';
+
+export const jointSaleEvents = [...contractEvents, ...deliveryEvents, ...proceedsEvents] as const;
+
+/** Other kinds of joint action also have the events of the pool's progress and of a corrected title. */
+export type JointSaleEvent = EventOf<typeof jointSaleEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;
+
+/** A joint sale's event as the log stores it. */
+export type RecordedSaleEvent<Type extends JointSaleEvent['type']> = RecordedEvent<
+  Extract<JointSaleEvent, { type: Type }>
+>;

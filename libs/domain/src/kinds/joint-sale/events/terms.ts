@@ -1,0 +1,77 @@
+// The terms of a sale, and schemas that its events share.
+import { Type, type Static } from '@sinclair/typebox';
+import { named, optional, quantitySchema, described, enumSchema } from '@jointly/kernel';
+import { exchangeSchema, type Exchange } from '../../../parts/exchange';
+import { unitPriceSchema } from '../../../parts/price';
+import { enterpriseIdSchema, idSchema, reasonSchema, objectSchema, shareSchema } from '../../../framework/schemas';
+
+export const saleIdField = { saleId: idSchema };
+export const saleMemberFields = { ...saleIdField, enterpriseId: enterpriseIdSchema };
+
+/** A grade has no format `visible`, which marks free text. So records that wait for confirmation contain it. */
+export const gradeSchema = Type.String({
+  says: 'The grade.',
+  pattern: '^[^\\s\\p{C}][^\\p{C}]{0,39}$',
+  must: 'have 1 to 40 characters and not begin with a space',
+});
+
+export const gradePriceSchema = named(
+  'GradePrice',
+  'The price of one grade.',
+  objectSchema({ grade: gradeSchema, unitPrice: described(unitPriceSchema, 'The price per unit.') }),
+);
+export const pricesSchema = Type.Array(gradePriceSchema, { maxItems: 20 });
+type Prices = Static<typeof pricesSchema>;
+
+export const exchange = optional(exchangeSchema, 'The rate, if the prices are in another currency than the sale.');
+
+/** The prices of one buyer, or what traders pay at the farm gate to members that sell alone. */
+export interface PriceList {
+  readonly prices: Prices;
+  readonly exchange?: Exchange;
+}
+
+const rejectBearer = enumSchema('RejectBearer', 'Who bears what a buyer rejects or deducts for quality.', {
+  DELIVERERS: 'The members whose deliveries are in the lot.',
+  GRADE: 'All members that handed over that grade.',
+});
+
+const countedWeight = enumSchema(
+  'CountedWeight',
+  'Which weight counts for a member if its delivery is weighed twice.',
+  {
+    FIRST: 'The first weight. All members in the lot bear a loss since then.',
+    SECOND: 'The second weight. The member bears a loss since the first one.',
+  },
+);
+
+const advanceSource = enumSchema('AdvanceSource', 'Who pays the advances until the buyer has paid.', {
+  BUYER: 'The buyer.',
+  LENDER: 'A lender, to whom the association owes them.',
+  RESERVE: 'The association’s reserve.',
+});
+
+const overpaidAdvance = enumSchema('OverpaidAdvance', 'What happens to an advance that exceeds the final amount.', {
+  OWED: 'The member pays the difference back.',
+  KEPT: 'The member keeps the difference. The party that paid the advances bears the loss.',
+});
+
+/** The terms never change, since members agree to them with their promises. */
+export const saleTermsSchema = named(
+  'SaleTerms',
+  'What members consent to when they promise.',
+  objectSchema({
+    target: described(quantitySchema, 'The target quantity, against which progress is measured.'),
+    grades: described(Type.Array(gradeSchema, { minItems: 1, maxItems: 20, uniqueItems: true }), 'The grades.'),
+    priceAlone: described(
+      reasonSchema,
+      'The rule for the price of selling alone: whose prices, where and when. A person who sells nothing in this sale records them.',
+    ),
+    advance: optional(shareSchema, 'The share of the price that members receive when they hand over, such as "0.6".'),
+    advancesFrom: { ...advanceSource, default: 'BUYER' },
+    overpaid: { ...overpaidAdvance, default: 'OWED' },
+    rejectsBorneBy: { ...rejectBearer, default: 'DELIVERERS' },
+    countedWeight: { ...countedWeight, default: 'FIRST' },
+  }),
+);
+export type SaleTerms = Static<typeof saleTermsSchema>;

@@ -1,0 +1,179 @@
+import {
+  gatePrice,
+  money,
+  neutral,
+  quantityOf,
+  quantityOutcome,
+  type EnterpriseId,
+  type RecordedEvent,
+  type Money,
+  type NewFact,
+  type Quantity,
+  type SavingStage,
+} from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
+import type { JointSaleEvent, PriceList } from './events';
+import { isComplete } from './phase';
+import { bindingPromisesOf, gatePricesNow, membersOf, noPrices, totalOf, worthOf } from './rules';
+import { expectedCosts } from './sharing';
+import type { JointSaleState, Sale } from './state';
+
+/** Translates a joint sale into facts: what members promised and delivered, and what they gained over selling alone. */
+export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
+  // The terms say which traders' prices gains are measured against. So this is fixed before any offer arrives. `HARD`
+  // means that these prices do not depend on the offers.
+  JointSaleOpened: (_before, { data }) => [
+    about(data, { fact: 'baselineLocked', baseline: data.saleId, basis: gatePrice, class: 'HARD' }),
+  ],
+  SalePromised: (before, event) => {
+    const { enterpriseId: enterprise, promised } = event.data;
+    const { item, promises } = requireExisting(before);
+    return [
+      ...(promises.has(enterprise) ? [] : [about(event.data, { fact: 'responded', enterprise, response: 'JOINED' })]),
+      about(event.data, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }),
+    ];
+  },
+  TitleCorrected: noFacts,
+  PoolProgressTold: noFacts,
+  SaleOfferRecorded: noFacts,
+  GatePricesNoted: noFacts,
+  SaleContractProposed: estimatedGains,
+  SaleContractRejected: estimatedGains,
+  SaleContracted: commitmentFacts,
+  JointSaleCancelled: (before, event, sale) => [
+    ...estimatedGains(before, event, sale),
+    ...commitmentFacts(before, event, sale),
+  ],
+  SaleDelivered: (_before, event, sale) => (sale.ended ? deliveryObligation(sale, event.data.enterpriseId, event) : []),
+  SaleHandOverEnded: (_before, event, sale) =>
+    [...membersOf(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
+  SalePromiseExcused: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
+  SaleLotSent: noFacts,
+  SaleLotJudged: noFacts,
+  SaleCostRecorded: (_before, _event, sale) => gainsAfterCosts(sale),
+  SaleProceedsShared: (before, { data }) => {
+    const parties = new Set([...requireExisting(before).deliveries.values()].map(({ enterpriseId }) => enterpriseId));
+    // A `tie` says that these parties acted together.
+    return data.isFinal && parties.size > 1 ? [about(data, { fact: 'tie', parties: [...parties].sort() })] : [];
+  },
+  MemberProceedsShared: (_before, { data }) => (data.isFinal ? [gainFact(data, 'REALISED')] : []),
+  SaleGainVerified: (_before, _event, sale) =>
+    // If the buyer's payment was returned, `withdrawnOrRestoredGains` counts the gain once the buyer pays again.
+    isComplete(sale)
+      ? [...sale.credits.values()].flatMap(({ share }) => (share ? [gainFact(share, 'VERIFIED')] : []))
+      : [],
+  SaleSettlementRecorded: withdrawnOrRestoredGains,
+};
+
+const about = ({ saleId: id }: { readonly saleId: string }, fact: FactWithoutAction): NewFact => ({
+  ...fact,
+  action: { kind: 'jointSale', id },
+});
+
+interface Gain {
+  readonly saleId: string;
+  readonly enterpriseId: EnterpriseId;
+  readonly quantity: Quantity;
+  /** What traders would have paid the member at the gate. */
+  readonly alone: Money;
+  /** What the member earns in the sale. */
+  readonly due: Money;
+}
+
+/** In a sale, `baselineCost` and `jointCost` contain income. The saving is how much higher the joint income is. */
+const gainFact = ({ saleId, enterpriseId: enterprise, quantity, alone, due }: Gain, stage: SavingStage): NewFact => {
+  const against = { baseline: saleId, basis: gatePrice, class: 'HARD' as const };
+  return about(
+    { saleId },
+    { fact: 'saving', stage, enterprise, ...against, quantity, baselineCost: alone, jointCost: due },
+  );
+};
+
+/** Sets the gains to zero if the buyer's payment is returned after the sharing, until the buyer pays again. */
+function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent, sale: Sale): NewFact[] {
+  const isPaid = isComplete(sale);
+  if (!sale.shared?.isFinal || isPaid === isComplete(requireExisting(before))) return [];
+  const nothing = money(0, sale.currency);
+  const stages = sale.shared.isVerified ? (['REALISED', 'VERIFIED'] as const) : (['REALISED'] as const);
+  return [...sale.credits.values()].flatMap(({ share }) => {
+    if (!share) return [];
+    const none = { ...share, quantity: { ...share.quantity, value: '0' }, alone: nothing, due: nothing };
+    return stages.map((stage) => gainFact(isPaid ? share : none, stage));
+  });
+}
+
+/**
+ * What the promised quantity would bring at these prices. A promise does not bind the member below its least price. If
+ * nothing binds the member, the quantity is zero, which withdraws the earlier estimate.
+ */
+function promisedGain(sale: Sale, enterpriseId: EnterpriseId, prices: PriceList): Gain {
+  const { saleId, item } = sale;
+  const bindingPromises = bindingPromisesOf(sale, prices, enterpriseId);
+  const alone = worthOf(sale, bindingPromises, gatePricesNow(sale));
+  return {
+    saleId,
+    enterpriseId,
+    quantity: quantityOf(totalOf(bindingPromises), item.unit),
+    alone,
+    due: worthOf(sale, bindingPromises, prices),
+  };
+}
+
+/** What members would gain at these prices, after the costs so far. */
+function gains(sale: Sale, prices: PriceList, stage: SavingStage): NewFact[] {
+  const costs = expectedCosts(sale, prices);
+  return [...sale.promises.keys()].map((id) => {
+    const { due, ...gain } = promisedGain(sale, id, prices);
+    return gainFact({ ...gain, due: money(due.minor - (costs.get(id)?.toNumber() ?? 0), due.currency) }, stage);
+  });
+}
+
+/** The gains by the proposed contract. Without one, they are those of the approved contract, or nothing. */
+function estimatedGains(_before: JointSaleState, _event: RecordedEvent, sale: Sale): NewFact[] {
+  return gains(sale, sale.proposed ?? pricesIn(sale), 'ESTIMATED');
+}
+
+/** A cost lowers what is expected of the proposed contract, and of the one that is approved. */
+const gainsAfterCosts = (sale: Sale): NewFact[] => [
+  ...(sale.proposed ? gains(sale, sale.proposed, 'ESTIMATED') : []),
+  ...(sale.contract ? gains(sale, pricesIn(sale), 'CONTRACTED') : []),
+];
+
+const pricesIn = ({ status, contract }: Sale): PriceList =>
+  status === 'CANCELLED' ? noPrices : (contract ?? noPrices);
+
+function commitmentFacts(_before: JointSaleState, event: RecordedEvent, sale: Sale): NewFact[] {
+  if (!sale.contract) return [];
+  const commitments = [...sale.promises.keys()].flatMap((enterprise) => {
+    const { quantity, due: value } = promisedGain(sale, enterprise, pricesIn(sale));
+    const commitment = { fact: 'committed' as const, enterprise, quantity, value, binding: quantity.value !== '0' };
+    return [about(sale, commitment), ...deliveryObligation(sale, enterprise, event)];
+  });
+  return [...commitments, ...gains(sale, pricesIn(sale), 'CONTRACTED')];
+}
+
+/**
+ * The obligation to deliver the promised quantity in time, over all grades. It is stated again whenever it changes. A
+ * member that delivered without a promise took part too. Its obligation has the value 0, so it does not count in its
+ * reliability. An obligation counts fully from the value `reference` on, and a smaller one in proportion.
+ */
+function deliveryObligation(
+  sale: Sale,
+  enterprise: EnterpriseId,
+  { association: counterparty }: RecordedEvent,
+): NewFact[] {
+  const { saleId, deliveries, contract, ended, excused, item } = sale;
+  const { quantity, due: value } = promisedGain(sale, enterprise, pricesIn(sale));
+  const { deliveryDueAt: dueAt, reference } = contract!;
+  const obligation = `${saleId}_${enterprise}`;
+  const owing = { counterparty, dueAt, graceDays: 0, value, reference };
+  const due = about(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...owing });
+  const inTime = [...deliveries.values()].filter((one) => one.enterpriseId === enterprise && one.weighedAt <= dueAt);
+  const isNeutral = excused.has(enterprise) || (quantity.value === '0' && inTime.length === 0);
+  if (!ended && !isNeutral) return [due];
+  const outcome = isNeutral ? neutral : quantityOutcome(quantityOf(totalOf(inTime), item.unit), quantity);
+  // The outcome is about the whole obligation, so its share is 1.
+  const observation = { outcome, share: '1', observedAt: dueAt };
+  return [due, about(sale, { fact: 'obligationDischarged', obligation, enterprise, ...observation })];
+}

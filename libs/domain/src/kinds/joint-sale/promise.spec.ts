@@ -1,0 +1,181 @@
+import { days, later } from '@jointly/kernel';
+import {
+  cda,
+  committee,
+  coordinator,
+  delegateOf,
+  exporter,
+  idIn,
+  kg,
+  memberId,
+  paper,
+  price,
+  SaleStory,
+  supplierId,
+  treasurer,
+  verifier,
+} from '../../testing';
+import {
+  ApproveSaleContract,
+  CancelJointSale,
+  NoteGatePrices,
+  PromiseToSell,
+  RecordSaleCost,
+  RejectSaleContract,
+} from './commands';
+import { bindingPromisesOf } from './rules';
+
+const first = memberId(1);
+
+describe('A promise to sell', () => {
+  it('is made grade by grade, takes the place of the one before, and is taken back by promising nothing', () => {
+    const story = new SaleStory();
+    story.promises(1, 500);
+    story.promises(1, 700);
+    expect(story.sale.promises.get(first)).toEqual([{ grade: 'ordinary', quantity: kg(700) }]);
+    story.does(PromiseToSell, { enterpriseId: first, promised: [] }, delegateOf(first));
+    expect(story.sale.promises.size).toBe(0);
+  });
+
+  it('is of grades that there are, each once, in the unit and the currency of the sale', () => {
+    const story = new SaleStory();
+    const promised = (more: object) => story.promises(1, 1, more).refusal;
+    expect(promised({ grade: 'washed' })).toMatchObject({ code: 'WRONG_GRADES', field: 'promised' });
+    expect(promised({ quantity: { value: '1', unit: 't' } })).toMatchObject({ field: 'promised.0.quantity' });
+    expect(promised({ leastPrice: { amount: '2', currency: 'XOF' } })?.code).toBe('WRONG_CURRENCY');
+  });
+
+  it('binds to nothing below its least price', () => {
+    const story = new SaleStory();
+    story.promises(2, 300, { leastPrice: price('2.61') });
+    story.contracts(500);
+    const contract = story.sale.contract!;
+    expect([first, memberId(2)].map((id) => bindingPromisesOf(story.sale, contract, id).length)).toEqual([1, 0]);
+  });
+
+  it('stands once a contract waits for a decision: nobody moves the pool that the buyer was told', () => {
+    const story = new SaleStory();
+    story.promises(1, 500);
+    story.gate().offers();
+    const contractId = idIn(story.proposes(), 'contractId');
+    expect(story.promises(2, 100).refusal?.code).toBe('PROMISES_CLOSED');
+    story.does(RejectSaleContract, { contractId, reason: 'Too little.' }, committee);
+    expect(story.promises(2, 100).refusal).toBeUndefined();
+  });
+
+  it('is told to the others in coarse steps alone, a day after three members promised', () => {
+    const story = new SaleStory();
+    for (const member of [1, 2, 3]) story.promises(member, 3_600);
+    expect([0.9, 0.1].map((count) => story.wait(count).sale.progress.told)).toEqual([0, 50]);
+    expect(new SaleStory().wait(2).sale.progress.told).toBe(0);
+  });
+
+  it('on paper waits for another person', () => {
+    const story = new SaleStory();
+    const promised = [{ grade: 'ordinary', quantity: kg(200) }];
+    const recorded = story.does(PromiseToSell, { enterpriseId: first, promised, evidence: paper }, coordinator);
+    expect(story.sale.promises.size).toBe(0);
+    story.confirms(recorded);
+    expect(story.sale.promises.size).toBe(1);
+  });
+});
+
+describe('A buyer’s contract', () => {
+  const proposed = (story = new SaleStory()) => {
+    story.promises(1, 500);
+    story.gate().offers();
+    return { story, contractId: idIn(story.proposes(), 'contractId') };
+  };
+
+  it('is compared by what the offers would bring, and binds once another person has approved it', () => {
+    const { story, contractId } = proposed();
+    expect(story.sale.proposed!.estimatedValue).toEqual({ minor: 1_300_00, currency: 'ETB' });
+    const approves = (actor = committee) => story.tries(ApproveSaleContract, { contractId }, actor).refusal?.code;
+    expect([approves(coordinator), approves(cda), story.phase]).toEqual(['SAME_PERSON', 'NOT_PERMITTED', 'OPEN']);
+    expect([approves(), story.phase]).toEqual([undefined, 'CONTRACTED']);
+  });
+
+  it('needs the price alone first, noted by somebody who sells nothing here', () => {
+    const story = new SaleStory();
+    story.promises(1, 500);
+    story.offers();
+    expect(story.proposes().refusal?.code).toBe('NO_GATE_PRICE');
+    const note = { prices: [], notedAt: story.world.now, evidence: paper };
+    expect(story.tries(NoteGatePrices, note, verifier).refusal?.code).toBe('WRONG_GRADES');
+    story.grant(delegateOf(first), 'VERIFIER');
+    expect(story.tries(NoteGatePrices, note, delegateOf(first)).refusal?.code).toBe('OWN_MATTER');
+  });
+
+  it('is not made with who offers nothing, nothing any more, or less than anybody takes', () => {
+    const story = new SaleStory();
+    story.gate();
+    expect(story.proposes().refusal?.code).toBe('NOT_FOUND');
+    story.offers();
+    expect(story.proposes().refusal?.code).toBe('NOTHING_PROMISED');
+    story.promises(1, 500, { leastPrice: price('3') });
+    expect(story.proposes().refusal?.code).toBe('NOTHING_PROMISED');
+    story.offers('3');
+    expect(story.wait(10).proposes().refusal?.code).toBe('OFFER_EXPIRED');
+    story.offers('3', '3', { deliveryDueAt: later(story.world.now, days(1)) });
+    expect(story.wait(1).proposes().refusal?.code).toBe('OFFER_EXPIRED');
+    expect(story.offers('3', '3', { deliveryDueAt: story.world.now }).refusal?.code).toBe('DEADLINE_PASSED');
+    expect(story.offers('3', '3', { buyerId: 'supplier_nobody' }).refusal).toMatchObject({ field: 'buyerId' });
+    story.offers('3', '3', { prices: [] });
+    expect(story.sale.offers.size).toBe(0);
+  });
+
+  it('makes room for another one, with more time, where the buyer wants it otherwise', () => {
+    const story = new SaleStory().contracts(500).wait(29);
+    story.offers('2.4', '3', { deliveryDueAt: later(story.world.now, days(30)) });
+    story.does(ApproveSaleContract, { contractId: idIn(story.proposes(), 'contractId') }, committee);
+    expect(story.wait(2).sale).toMatchObject({ ended: false, contract: { prices: [{ unitPrice: price('2.4') }, {}] } });
+  });
+});
+
+it('takes 500 members at most, each of whom can still change its mind', () => {
+  const story = new SaleStory();
+  const consent = { how: 'DELEGATE', mandateId: 'mandate_1' } as const;
+  const promised = [{ grade: 'ordinary', quantity: kg(1) }];
+  const others = Array.from({ length: 499 }, (_, place) => ({
+    type: 'SalePromised',
+    data: { saleId: story.id, enterpriseId: memberId(place + 10), promised, consent },
+  }));
+  story.world.tell(story.stream, ...others);
+  expect(story.promises(1, 500).refusal).toBeUndefined();
+  expect(story.promises(2, 500).refusal).toMatchObject({ code: 'SALE_FULL', values: { most: 500 } });
+  expect(story.promises(1, 400).refusal).toBeUndefined();
+});
+
+describe('A sale that is called off', () => {
+  it('binds nobody, and the association loses what it had cost', () => {
+    const story = new SaleStory().contracts(500);
+    const cost = { what: 'Samples', amount: { minor: 40_00, currency: 'ETB' }, borneBy: 'ALL' as const, supplierId };
+    story.does(RecordSaleCost, cost, treasurer);
+    story.does(CancelJointSale, { reason: 'No harvest at all.' });
+    expect([story.phase, story.balance('loss'), story.owes(exporter)]).toEqual(['CANCELLED', 40_00, -40_00]);
+    expect(story.facts('committed').at(-1)).toMatchObject({ enterprise: first, binding: false });
+    expect(story.facts('saving').findLast(({ stage }) => stage === 'ESTIMATED')?.quantity.value).toBe('0');
+    expect(story.promises(2, 100).refusal?.code).toBe('SALE_CANCELLED');
+  });
+
+  it('is none any more once something was handed over', () => {
+    const story = new SaleStory().contracts(500);
+    const corrects = story.delivers(1, 100);
+    const cancelled = () => story.tries(CancelJointSale, { reason: 'War.' }).refusal?.code;
+    expect(cancelled()).toBe('HANDED_OVER');
+    story.delivers(1, 0, { corrects });
+    expect(cancelled()).toBeUndefined();
+  });
+
+  it('leaves what a member had in advance as a debt like any other', () => {
+    const story = new SaleStory().contracts(500);
+    const advanceFor = { kind: 'jointSale', id: story.id };
+    story.pay(first, 100_00, { direction: 'OUT', advanceFor });
+    const corrects = story.delivers(1, 100);
+    story.delivers(1, 0, { corrects });
+    const isBound = () => story.account(first).items.some(({ bound }) => bound === true);
+    expect(isBound()).toBe(true);
+    story.does(CancelJointSale, { reason: 'War.' });
+    expect([isBound(), story.owes(first)]).toEqual([false, 100_00]);
+  });
+});

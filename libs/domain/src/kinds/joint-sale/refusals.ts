@@ -1,0 +1,40 @@
+import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
+import { commonRefusals } from '../../framework/refusals';
+
+/**
+ * Refusals about joint sales. Each has a sentence and, where needed, the input field that it is about and what to do.
+ */
+export const saleRefusals = {
+  SALE_CANCELLED: 'This sale was cancelled, so nothing more can be done in it.',
+  WRONG_GRADES: ['The grades are not complete. List each of these once: {grades}.', 'prices'],
+  SALE_FULL: ['A sale can have {most} members at most. Open another one for the others.', 'enterpriseId'],
+  PROMISES_CLOSED: [
+    'Promises can’t change any more, because a buyer’s contract is approved or waits for a decision. Goods beyond the promise can still be handed over.',
+    'WAIT',
+  ],
+  NOTHING_PROMISED: ['No member has promised anything at this buyer’s prices yet. Wait for promises.', 'WAIT'],
+  NO_GATE_PRICE: [
+    'The gate price is missing, against which the gain is measured. Ask a verifier to record it first.',
+    'ASK_SOMEBODY',
+  ],
+  CONTRACT_PENDING: [
+    'A contract waits for a decision. Ask another person to approve or reject it first.',
+    'ASK_SOMEBODY',
+  ],
+  NOT_CONTRACTED: ['No buyer’s contract is approved yet. Wait for that.', 'WAIT'],
+  IN_A_LOT: ['A delivery is in another lot already. Remove it from that lot first.', 'deliveries', 'REFRESH'],
+  LOT_JUDGED: ['The buyer’s result for this lot is recorded already. Withdraw the result first.', 'lotId', 'REFRESH'],
+  ABOVE_WORTH: ['The deduction exceeds the price of the lot. Enter a smaller amount.', 'deduction'],
+  NOTHING_TO_SHARE: [
+    'There is nothing to share: members have received everything that the buyer has paid. Wait for the next payment.',
+    'WAIT',
+  ],
+  GAIN_OUTDATED: [
+    'The sale has changed since this gain was calculated. Ask a treasurer or coordinator to share the proceeds again, and then check the new gain.',
+    'shareId',
+    'ASK_SOMEBODY',
+  ],
+  HANDED_OVER: 'Members have handed over goods already. Remove their deliveries first.',
+} as const satisfies RefusalTable;
+
+export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...saleRefusals });

@@ -1,0 +1,112 @@
+// Rules and calculations that several commands on joint sales share.
+import {
+  Decimal,
+  roundMoney,
+  sumMoney,
+  type Currency,
+  type EnterpriseId,
+  type Instant,
+  type Money,
+  type Quantity,
+  type Refusal,
+} from '@jointly/kernel';
+import type { ActionRule } from '../../framework/commands-on';
+import { firstRefusalIn } from '../../framework/first-refusal';
+import { moneyRefusal } from '../../parts/amounts';
+import { toBookCurrency } from '../../parts/exchange';
+import type { PriceList, Promised } from './events';
+import { refusal } from './refusals';
+import type { Sale } from './state';
+
+/** A rule about the sale itself. */
+export type SaleRule<Data, Lookups = unknown> = ActionRule<Sale, Data, Lookups>;
+
+/** The most members of a sale, since the parts of all of them are recorded in one append. */
+const mostMembers = 500;
+
+/** The members that promised or delivered something. Each delivery credits its member with an amount. */
+export const membersOf = ({ promises, credits }: Sale): ReadonlySet<EnterpriseId> =>
+  new Set([...promises.keys(), ...credits.keys()]);
+
+export const hasRoomForMember: SaleRule<{ readonly enterpriseId: EnterpriseId }> = (sale, { data }) => {
+  const members = membersOf(sale);
+  return members.has(data.enterpriseId) || members.size < mostMembers
+    ? undefined
+    : refusal('SALE_FULL', { most: mostMembers });
+};
+
+export const isContracted: SaleRule<unknown> = ({ contract }) => (contract ? undefined : refusal('NOT_CONTRACTED'));
+
+/** The refusal if a list names an unknown grade or one twice, or if `all` are required and one is missing. */
+export function gradesRefusal(
+  grades: readonly string[],
+  named: readonly { readonly grade: string }[],
+  { field, all = false }: { readonly field: string; readonly all?: boolean },
+): Refusal | undefined {
+  const distinct = new Set(named.map(({ grade }) => grade));
+  const areKnown = [...distinct].every((grade) => grades.includes(grade));
+  return areKnown && distinct.size === named.length && (!all || distinct.size === grades.length)
+    ? undefined
+    : refusal('WRONG_GRADES', { grades: grades.join(', '), field });
+}
+
+/** The currency of all prices in a list. A list in another currency than the sale's has an `exchange` rate. */
+export const currencyOf = ({ currency }: Pick<Sale, 'currency'>, { prices, exchange }: PriceList): Currency =>
+  (exchange && prices[0]?.unitPrice.currency) ?? currency;
+
+/** Checks a price list for some or all grades. */
+export const arePrices =
+  (options: { readonly all?: true } = {}): SaleRule<PriceList> =>
+  (sale, { data: list }) =>
+    gradesRefusal(sale.terms.grades, list.prices, { field: 'prices', ...options }) ??
+    firstRefusalIn(list.prices, ({ grade, unitPrice }, place) => {
+      const field = `prices.${place}.unitPrice`;
+      const price = { amount: priceOf(list, grade)!.toFixed(), currency: sale.currency };
+      return moneyRefusal({ currency: currencyOf(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, price, field);
+    });
+
+/** The price of a grade in the sale's currency. */
+export function priceOf({ prices, exchange }: PriceList, grade: string): Decimal | undefined {
+  const found = prices.find((price) => price.grade === grade);
+  return found && toBookCurrency(new Decimal(found.unitPrice.amount), exchange);
+}
+
+/** The prices at the gate at this time, or the first known ones. Traders pay them to members who sell alone. */
+export const gatePricesAt = ({ gatePrices }: Sale, at: Instant): PriceList =>
+  gatePrices.findLast(({ notedAt }) => notedAt <= at) ?? gatePrices[0] ?? noPrices;
+
+export const noPrices: PriceList = { prices: [] };
+
+/** The traders' latest prices. */
+export const gatePricesNow = ({ gatePrices }: Sale): PriceList => gatePrices.at(-1) ?? noPrices;
+
+interface Graded {
+  readonly grade: string;
+  readonly quantity: Quantity;
+}
+
+/** The value of these quantities at these prices. */
+export const worthOf = ({ currency }: Sale, graded: readonly Graded[], prices: PriceList): Money => {
+  const amounts = graded.map(({ grade, quantity }) => priceOf(prices, grade)?.times(quantity.value) ?? 0);
+  return roundMoney(Decimal.sum(0, ...amounts), currency);
+};
+
+export const totalOf = (all: readonly Pick<Graded, 'quantity'>[]): Decimal =>
+  Decimal.sum(0, ...all.map(({ quantity }) => quantity.value));
+
+/** The part of a promise that binds the member at these prices. Grades below its least price do not. */
+export const bindingPromisesOf = (
+  { promises }: Sale,
+  prices: PriceList,
+  enterprise: EnterpriseId,
+): readonly Promised[] =>
+  (promises.get(enterprise) ?? []).filter(({ grade, leastPrice }) =>
+    priceOf(prices, grade)?.gte(leastPrice?.amount ?? 0),
+  );
+
+/** The value at these prices of everything that members have promised. */
+export const poolValue = (sale: Sale, prices: PriceList): Money =>
+  sumMoney(
+    [...sale.promises.keys()].map((id) => worthOf(sale, bindingPromisesOf(sale, prices, id), prices)),
+    sale.currency,
+  );

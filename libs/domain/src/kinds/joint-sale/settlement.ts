@@ -1,0 +1,68 @@
+import type { Instant } from '@jointly/kernel';
+import type { AccountEvent, Action, Party } from '../../accounts/events';
+import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import {
+  postCredit,
+  memberParty,
+  itemsWithNewStatus,
+  postDebt,
+  supplierParty,
+  postTransfer,
+} from '../../accounts/settlement/postings';
+import type { JointSaleEvent } from './events';
+
+/**
+ * Connects joint sales with accounts, as a table of reactions without state: the buyer owes what it accepted, members
+ * are owed advances and their parts, and the sale learns which items were settled or opened again.
+ */
+export const saleSettlementProcess = defineProcessManager<JointSaleEvent | AccountEvent>(
+  'sale-settlement',
+  {
+    SaleDelivered: ({ data: { saleId, enterpriseId, creditId: itemId, amount } }) =>
+      postCredit(memberParty(enterpriseId), { itemId, action: sale(saleId), amount }),
+    // A new result for a lot can lower what the buyer owes. `corrects` then reduces the oldest open items first.
+    SaleLotJudged: ({ data: { saleId, lotId, buyerId, chargeId: itemId, difference: amount, dueAt } }) =>
+      postDebt(supplierParty(buyerId), { itemId, action: sale(saleId, lotId), amount, dueAt, corrects: true }),
+    SaleCostRecorded: ({ data: { saleId, supplierId, costId: undoes, itemId, difference: amount, dueAt } }) => {
+      // The first amount of a cost is an item with the id of the cost. A lower amount later reduces that item.
+      const cost = { itemId, action: sale(saleId), amount };
+      // A cost of the association itself is charged to the sale (`to`) and credited to the reserve (`against`).
+      return supplierId === undefined
+        ? postTransfer({ ...cost, against: 'reserve', to: 'action' })
+        : postCredit(supplierParty(supplierId), { ...cost, dueAt, undoes });
+    },
+    SaleProceedsShared: ({ data }) => {
+      const { saleId, shareId: itemId, buyerId, fromBuyer, fromReserve, lost, dueAt, isFinal } = data;
+      const [party, transfer] = [supplierParty(buyerId), { action: sale(saleId), against: 'action' }];
+      // Members may keep advances above what is due to them. The buyer, the reserve or the association pays for it.
+      return [
+        ...postDebt(party, { itemId, action: sale(saleId), amount: fromBuyer, dueAt }),
+        ...postTransfer({ itemId: `${itemId}_reserve`, ...transfer, amount: fromReserve, to: 'reserve' }),
+        ...postTransfer({ itemId: `${itemId}_loss`, ...transfer, amount: lost, to: 'loss' }),
+        ...(isFinal ? [freeAdvances(party, saleId, dueAt)] : []),
+      ];
+    },
+    MemberProceedsShared: ({ data: { saleId, enterpriseId, creditId: itemId, amount, dueAt, isFinal } }) => {
+      const party = memberParty(enterpriseId);
+      const credit = postCredit(party, { itemId, action: sale(saleId), amount, dueAt });
+      return [...credit, ...(isFinal ? [freeAdvances(party, saleId, dueAt)] : [])];
+    },
+    JointSaleCancelled: ({ data: { saleId, lost: amount } }) =>
+      postTransfer({ itemId: `${saleId}_loss`, action: sale(saleId), amount, against: 'action', to: 'loss' }),
+  },
+  // Tells the sale which of its items were paid, or are open again.
+  (event) =>
+    itemsWithNewStatus(event, kind).map(({ action, itemId, open }) => ({
+      type: 'RecordSaleSettlement',
+      data: { saleId: action.id, itemId, settled: open === 0 },
+    })),
+);
+
+const kind = 'jointSale';
+const sale = (id: string, part?: string): Action => ({ kind, id, ...(part !== undefined && { part }) });
+
+/** The rest of a party's advances or deposits becomes a debt or free credit. */
+const freeAdvances = (party: Party, saleId: string, dueAt: Instant): Reaction => ({
+  type: 'FreeAdvances',
+  data: { party, action: sale(saleId), dueAt },
+});

@@ -1,0 +1,122 @@
+// Shares what a buyer paid, and the costs, among the members of a sale.
+import { allocate, Decimal, money, quantityToDecimal, type EnterpriseId, type Money } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import type { PriceList } from './events';
+import { isComplete, isOpen } from './phase';
+import { bindingPromisesOf, gatePricesAt, membersOf, noPrices, totalOf, worthOf } from './rules';
+import { creditedTo, type Cost, type Delivery, type Sale } from './state';
+
+/** An amount or a quantity for each member. */
+type Parts = ReadonlyMap<EnterpriseId, Decimal>;
+type Part = readonly [EnterpriseId, Decimal];
+
+function summed(parts: Iterable<Part>): Parts {
+  const sums = new Map<EnterpriseId, Decimal>();
+  for (const [id, part] of parts) sums.set(id, part.plus(sums.get(id) ?? 0));
+  return sums;
+}
+
+/**
+ * Shares an amount in minor units exactly, by the first of these measures that is not zero for everybody. `line` names
+ * the amount. It decides who gets the cents that are left over, so that this is not always the same member.
+ */
+function shared(
+  { saleId: action, currency }: Sale,
+  minor: number,
+  line: string,
+  ...measures: readonly Parts[]
+): Part[] {
+  const measured = measures.map((parts) => [...parts].filter(([, weight]) => weight.gt(0)));
+  const weights = measured.find(({ length }) => length > 0);
+  if (!weights || minor === 0) return [];
+  const shares = weights.map(([id, weight]) => ({ id, weight }));
+  const parts = allocate(money(minor, currency), shares, { action, line });
+  return [...parts].map(([id, part]) => [id as EnterpriseId, new Decimal(part.minor)]);
+}
+
+/**
+ * A member's proceeds are the sum over all lots of: payment × its kilograms ÷ all kilograms. If all who delivered a
+ * grade bear its rejected goods together, the sum is over grades instead of lots.
+ */
+function proceedsOf(sale: Sale): Parts {
+  const { deliveries, lots, terms } = sale;
+  const groups = lots.groupBy(({ grade }, lotId) => (terms.rejectsBorneBy === 'GRADE' ? grade : lotId));
+  const parts = [...groups].flatMap(([group, groupLots]) => {
+    const paid = [...groupLots].filter(([lotId]) => !isOpen(sale, lotId));
+    const minor = paid.reduce((sum, [, { result }]) => sum + (result?.amount.minor ?? 0), 0);
+    const weights = [...groupLots.values()].flatMap((lot) =>
+      lot.deliveries.map(({ deliveryId, quantity: latestQuantity }): Part => {
+        const { enterpriseId, quantity } = getOrThrow(deliveries, deliveryId);
+        return [enterpriseId, quantityToDecimal(terms.countedWeight === 'SECOND' ? latestQuantity : quantity)];
+      }),
+    );
+    return shared(sale, minor, group, summed(weights));
+  });
+  return summed(parts);
+}
+
+/** The quantity that each member has to hand over at these prices. */
+const promisedAt = (sale: Sale, prices: PriceList): Part[] =>
+  [...sale.promises.keys()].map((id): Part => [id, totalOf(bindingPromisesOf(sale, prices, id))]);
+
+const totalCost = ({ costs }: Sale, bearer: Cost['borneBy']): number =>
+  costs.reduce((sum, { borneBy, amount }) => sum + (borneBy === bearer ? amount.minor : 0), 0);
+
+/** What each member would bear of the costs so far if all handed over what they have to at these prices. */
+export const expectedCosts = (sale: Sale, prices: PriceList): Parts =>
+  new Map(shared(sale, totalCost(sale, 'ALL'), 'costs', new Map(promisedAt(sale, prices))));
+
+/**
+ * Costs are shared by kilograms. A buyer's deduction for a short delivery is shared by the kilograms that are missing
+ * without an excuse.
+ */
+function costsOf(sale: Sale, handedOver: Parts): Parts {
+  const { contract, excused } = sale;
+  const promised = promisedAt(sale, contract ?? noPrices);
+  const missing = promised
+    .filter(([id]) => !excused.has(id))
+    .map(([id, quantity]): Part => [id, quantity.minus(handedOver.get(id) ?? 0)]);
+  return summed([
+    ...shared(sale, totalCost(sale, 'ALL'), 'costs', handedOver, summed(promised)),
+    ...shared(sale, totalCost(sale, 'SHORT'), 'shortage', summed(missing), handedOver),
+  ]);
+}
+
+/** A member's result so far. */
+export interface MemberPart {
+  /** The quantity that it handed over. */
+  readonly quantity: Decimal;
+  readonly proceeds: Money;
+  readonly costs: Money;
+  /** Includes advances. Until all income is known, nobody has to return anything. */
+  readonly due: Money;
+  /** What traders would have paid it at the gate. */
+  readonly alone: Money;
+}
+
+export function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
+  const { deliveries, currency, terms } = sale;
+  const byMember = (measure: (one: Delivery) => Decimal): Parts =>
+    summed([...deliveries.values()].map((one) => [one.enterpriseId, measure(one)]));
+  const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
+  const alone = byMember((one) => new Decimal(worthOf(sale, [one], gatePricesAt(sale, one.weighedAt)).minor));
+  const [proceeds, costs] = [proceedsOf(sale), costsOf(sale, handedOver)];
+  const isFinal = isComplete(sale);
+  const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
+  return new Map(
+    [...membersOf(sale)].sort().map((id) => {
+      const own = { proceeds: amountFor(proceeds, id), costs: amountFor(costs, id) };
+      const { advances, inAll: credited } = creditedTo(sale, id);
+      // The final part can be less than what was credited. The member then owes the difference, or keeps its advances.
+      const leastDue = !isFinal ? credited.minor : terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
+      const due = money(Math.max(own.proceeds.minor - own.costs.minor, leastDue), currency);
+      return [id, { ...own, quantity: handedOver.get(id) ?? new Decimal(0), due, alone: amountFor(alone, id) }];
+    }),
+  );
+}
+
+/** Advances that members keep although less came in, in minor units. */
+export const keptAdvancesIn = ({ costs, lots }: Sale, parts: ReadonlyMap<EnterpriseId, MemberPart>): number =>
+  [...parts.values()].reduce((sum, { due }) => sum + due.minor, 0) +
+  costs.reduce((sum, { amount }) => sum + amount.minor, 0) -
+  lots.reduce((sum, { result }) => sum + (result?.amount.minor ?? 0), 0);

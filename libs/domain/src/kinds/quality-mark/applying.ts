@@ -1,0 +1,94 @@
+// Quality marks, and members' applications for a licence to use them.
+import type { Static } from '@sinclair/typebox';
+import { accept, defineCommand, newIdOf, described, type EnterpriseId } from '@jointly/kernel';
+import { noSuch } from '../../framework/refusals';
+import { requiresMembership, requiresRole, type AssociationLookups, type MemberLookups } from '../../authority';
+import { commandsOn, type ActionRule } from '../../framework/commands-on';
+import { evidenceSchema } from '../../parts/evidence';
+import { withAssociation } from '../../framework/lookups';
+import { nameSchema, objectSchema } from '../../framework/schemas';
+import { qualityMarkStream } from '../../framework/streams';
+import { criteriaFields, licenceFields, type QualityMarkEvent } from './events';
+import { refusal } from './refusals';
+import { holderIn, licenceAt, type QualityMark, type QualityMarkState } from './state';
+
+/** The id of the mark that this command sets up. */
+export const newMarkId = newIdOf('mark');
+
+const criteria = { ...criteriaFields, evidence: described(evidenceSchema, 'The criteria in full.') };
+const settingUp = objectSchema({ title: described(nameSchema, 'The name of the mark.'), ...criteria });
+
+export const SetUpQualityMark = defineCommand<
+  Static<typeof settingUp>,
+  QualityMarkState,
+  AssociationLookups,
+  QualityMarkEvent
+>({
+  type: 'SetUpQualityMark',
+  description: 'A coordinator creates a quality mark for members’ products, with its criteria.',
+  stream: ({ association, id }) => qualityMarkStream(association, newMarkId(id)),
+  lookups: withAssociation,
+  input: settingUp,
+  policies: [requiresRole('COORDINATOR')],
+  // The id is derived from the command, so an existing mark with this id was created by this very command.
+  decide: ({ id, data }, { status }) =>
+    status === 'ABSENT' ? accept({ type: 'QualityMarkSetUp', data: { markId: newMarkId(id), ...data } }) : accept(),
+});
+
+export const { command: markCommand, memberCommand: memberMarkCommand } = commandsOn<
+  QualityMark,
+  QualityMarkEvent,
+  'markId'
+>({
+  id: 'markId',
+  idDescription: 'The quality mark.',
+  stream: qualityMarkStream,
+  notFound: noSuch('quality mark', 'markId'),
+  // A mark has no end, so no command is refused because of it.
+  isUnderway: () => undefined,
+});
+
+export type MarkRule<Data, Lookups = unknown> = ActionRule<QualityMark, Data, Lookups>;
+
+export const ChangeMarkCriteria = markCommand({
+  type: 'ChangeMarkCriteria',
+  description: 'A coordinator gives a mark new criteria. Existing licences stay valid until they end.',
+  fields: criteria,
+  allowed: [requiresRole('COORDINATOR')],
+  // `years` has the duration of a licence for each version of the criteria, so its length is the latest version.
+  decide: ({ data }, { years }) =>
+    accept({ type: 'MarkCriteriaChanged', data: { ...data, version: years.length + 1 } }),
+});
+
+const isByLatestCriteria: MarkRule<{ readonly products: readonly string[]; readonly criteriaVersion: number }> = (
+  { years: { length: version } },
+  { data: { products, criteriaVersion } },
+) => (products.length === 0 || criteriaVersion === version ? undefined : refusal('STALE_CRITERIA', { version }));
+
+type Applying = { readonly enterpriseId: EnterpriseId; readonly products: readonly string[] };
+
+/** A former member can't apply, but can withdraw its application or give up its licence. */
+const isMemberOrGivesUp: MarkRule<Applying, MemberLookups> = (mark, command, known) => {
+  const refused = requiresMembership(command, mark, known);
+  const { application, licences } = holderIn(mark, command.data.enterpriseId);
+  const hasNothing = !application && licences.length === 0;
+  return refused && (hasNothing || command.data.products.length > 0) ? refused : undefined;
+};
+
+export const ApplyForMark = memberMarkCommand({
+  type: 'ApplyForMark',
+  description:
+    'A member applies for a licence to use the mark. Once it has one, anybody can read its name and these products. Without products, the member withdraws its application or, if there is none, gives up its licence.',
+  fields: licenceFields,
+  mandate: 'COMMIT',
+  rules: [isMemberOrGivesUp, isByLatestCriteria],
+  decide: ({ data, now }, mark) => {
+    const { markId, enterpriseId, consent } = data;
+    const { application, licences } = holderIn(mark, enterpriseId);
+    if (data.products.length > 0 || application) return accept({ type: 'MarkAppliedFor', data });
+    const standing = licenceAt(licences, now)?.standing;
+    return standing === 'VALID' || standing === 'SUSPENDED'
+      ? accept({ type: 'MarkGivenUp', data: { markId, enterpriseId, consent } })
+      : accept();
+  },
+});

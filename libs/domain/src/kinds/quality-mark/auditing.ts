@@ -1,0 +1,163 @@
+// Audits decide about licences. The auditor's finding leads to a decision that another person takes.
+import { Type } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  instant,
+  later,
+  newId,
+  optional,
+  described,
+  type CommandId,
+  type EnterpriseId,
+  type Instant,
+  recordAs,
+} from '@jointly/kernel';
+import { noSuch } from '../../framework/refusals';
+import { isNotClusterAgent, requiresRole } from '../../authority';
+import { evidenceSchema } from '../../parts/evidence';
+import { withEnterprise } from '../../framework/lookups';
+import { decisionRefusal, notInOwnMatter } from '../../parts/another-person';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { enterpriseIdSchema, idSchema, reasonSchema } from '../../framework/schemas';
+import { memberMarkCommand, markCommand, type MarkRule } from './applying';
+import { auditFields, type MarkDecision, type MarkSubject } from './events';
+import { refusal } from './refusals';
+import { holderIn, licenceAt, type MarkLicence, type QualityMark } from './state';
+
+/** The time in which a member can answer before its licence is suspended or revoked. */
+const timeToAnswer = days(14);
+
+interface Audit {
+  readonly enterpriseId: EnterpriseId;
+  readonly subject: MarkSubject;
+  readonly passed: boolean;
+}
+
+/** What follows from an audit of a licence, by the standing that the licence has. */
+type Consequences = Partial<Record<MarkLicence['standing'], MarkDecision>>;
+const afterPassing: Consequences = { SUSPENDED: 'RESTORE', REVOKED: 'RESTORE' };
+const afterFailing: Consequences = { VALID: 'SUSPEND', SUSPENDED: 'REVOKE' };
+
+const standingOf = (mark: QualityMark, { enterpriseId }: Audit, now: Instant) =>
+  licenceAt(holderIn(mark, enterpriseId).licences, now)?.standing;
+
+function consequenceOf(mark: QualityMark, audit: Audit, now: Instant): MarkDecision | undefined {
+  if (audit.subject === 'APPLICATION') return audit.passed ? 'GRANT' : undefined;
+  return (audit.passed ? afterPassing : afterFailing)[standingOf(mark, audit, now)!];
+}
+
+const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
+  if (data.subject === 'APPLICATION')
+    return holderIn(mark, data.enterpriseId).application ? undefined : refusal('NOT_APPLIED_FOR');
+  const standing = standingOf(mark, data, now);
+  return standing && standing !== 'GIVEN_UP' && standing !== 'EXPIRED' ? undefined : refusal('NOT_LICENSED');
+};
+
+/**
+ * After a suspension or revocation, the auditor who found the fault can't record that the products are good again, not
+ * even if the member applies for a new licence.
+ */
+const isByAnotherAuditor: MarkRule<Audit> = (mark, { actor, data, now }) =>
+  data.passed && afterPassing[standingOf(mark, data, now)!] && holderIn(mark, data.enterpriseId).auditedBy === actor
+    ? refusal('SAME_PERSON')
+    : undefined;
+
+export const RecordMarkAudit = markCommand({
+  type: 'RecordMarkAudit',
+  description:
+    'An inspector or a verifier who does not act for the member records whether its products meet the criteria. Another person then decides to give, suspend, restore or revoke a licence. A decision against a member has to wait for its answer, or for 14 days.',
+  fields: {
+    enterpriseId: described(enterpriseIdSchema, 'The member whose products they are.'),
+    ...auditFields,
+    endangers: optional(Type.Boolean(), 'Whether the products are dangerous. A decision can then be taken at once.'),
+    findings: described(reasonSchema, 'The findings. Stored encrypted.'),
+    evidence: described(evidenceSchema, 'The report.'),
+  },
+  lookups: withEnterprise,
+  allowed: [requiresRole('INSPECTOR', 'VERIFIER')],
+  rules: [notInOwnMatter, canBeAudited, isByAnotherAuditor],
+  decide: ({ id, now, data: { endangers, ...audit } }, mark) => {
+    const decision = consequenceOf(mark, audit, now);
+    const decidableAt = audit.passed || endangers ? now : later(now, timeToAnswer);
+    const consequence = decision && { decision, decidableAt };
+    return accept({ type: 'MarkAudited', data: { ...audit, auditId: newId('audit', id), ...consequence } });
+  },
+});
+
+const hasNotice: MarkRule<{ readonly enterpriseId: EnterpriseId }> = (mark, { data }) => {
+  const decision = holderIn(mark, data.enterpriseId).pending.get('LICENCE')?.decision;
+  return decision === 'SUSPEND' || decision === 'REVOKE' ? undefined : refusal('NO_NOTICE');
+};
+
+export const AnswerMarkNotice = memberMarkCommand({
+  type: 'AnswerMarkNotice',
+  description: 'A member answers findings against its licence, within 14 days.',
+  fields: { reply: described(reasonSchema, 'The answer. Stored encrypted.') },
+  mandate: 'COMMIT',
+  rules: [hasNotice],
+  decide: recordAs('MarkNoticeAnswered'),
+});
+
+interface OnAudit {
+  readonly enterpriseId: EnterpriseId;
+  readonly subject: MarkSubject;
+  readonly auditId: string;
+}
+
+const isForAnotherToDecide: MarkRule<OnAudit> = (mark, { actor, data }) => {
+  const pending = holderIn(mark, data.enterpriseId).pending.get(data.subject);
+  // With `in`, the person must also not act for the same enterprise as the auditor.
+  const audit = pending?.auditId === data.auditId ? { by: pending.auditedBy, in: mark } : undefined;
+  return decisionRefusal(actor, audit, noSuch('audit', 'auditId'));
+};
+
+const hadTimeToAnswer: MarkRule<OnAudit> = (mark, { now, data }) => {
+  const { decidableAt: until } = getOrThrow(holderIn(mark, data.enterpriseId).pending, data.subject);
+  return until <= now ? undefined : refusal('NOTICE_RUNS', { until });
+};
+
+const onAudit = {
+  enterpriseId: described(enterpriseIdSchema, 'The member whose licence it is.'),
+  subject: auditFields.subject,
+  auditId: described(idSchema, 'The audit that the decision is based on.'),
+};
+
+/** The code that is printed on products: 12 digits of a new id. Nobody can guess it from another code. */
+const newCode = (command: CommandId): string => newId('code', command).slice(5, 17).toUpperCase();
+
+function yearsLater(from: Instant, years: number): Instant {
+  const end = new Date(from);
+  return instant(end.setUTCFullYear(end.getUTCFullYear() + years));
+}
+
+export const ApproveMarkDecision = markCommand({
+  type: 'ApproveMarkDecision',
+  description:
+    'A person other than the auditor gives, suspends, restores or revokes a licence, as follows from the audit.',
+  fields: onAudit,
+  lookups: withEnterprise,
+  allowed: [requiresRole('COORDINATOR', 'COMMISSION'), isNotClusterAgent],
+  rules: [notInOwnMatter, isForAnotherToDecide, hadTimeToAnswer],
+  decide: ({ id, now, data }, mark) => {
+    const { application, licences, pending, code = newCode(id) } = holderIn(mark, data.enterpriseId);
+    const { decision } = getOrThrow(pending, data.subject);
+    // `years` has the duration of a licence for each version of the criteria, from version 1 on.
+    const { products, criteriaVersion, endsAt } =
+      decision === 'GRANT'
+        ? { ...application!, endsAt: yearsLater(now, mark.years[application!.criteriaVersion - 1]!) }
+        : licences.at(-1)!;
+    const licence = { code, products: [...products], criteriaVersion, endsAt };
+    return accept({ type: 'MarkLicenceDecided', data: { ...data, decision, ...licence } });
+  },
+});
+
+export const TurnDownMarkDecision = markCommand({
+  type: 'TurnDownMarkDecision',
+  description: 'A person other than the auditor decides that an audit has no consequence.',
+  fields: { ...onAudit, reason: described(reasonSchema, 'Why not. Stored encrypted.') },
+  lookups: withEnterprise,
+  allowed: [requiresRole('COORDINATOR', 'COMMISSION'), isNotClusterAgent],
+  rules: [notInOwnMatter, isForAnotherToDecide],
+  decide: recordAs('MarkDecisionTurnedDown'),
+});

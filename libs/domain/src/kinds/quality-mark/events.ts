@@ -1,0 +1,139 @@
+// Events about a mark for members' products, and about the licences to use it.
+import { Type } from '@sinclair/typebox';
+import {
+  defineEvent,
+  optional,
+  personal,
+  described,
+  enumSchema,
+  type EventOf,
+  type RecordedEvent,
+} from '@jointly/kernel';
+import { consentSchema, evidenceAbout } from '../../parts/evidence';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  reasonSchema,
+  textSchema,
+} from '../../framework/schemas';
+
+const ofMark = { markId: idSchema };
+const ofHolder = { ...ofMark, enterpriseId: enterpriseIdSchema };
+
+export const criteriaFields = {
+  requirements: described(textSchema(2000), 'The criteria in short, as shown to everybody who checks a licence.'),
+  years: described(Type.Integer({ minimum: 1, maximum: 10 }), 'The duration of a licence in years.'),
+};
+
+export const QualityMarkSetUp = defineEvent(
+  'QualityMarkSetUp',
+  'A coordinator created a quality mark, with the first version of its criteria.',
+  { ...ofMark, title: nameSchema, ...criteriaFields, evidence: evidenceAbout('markId') },
+);
+
+export const MarkCriteriaChanged = defineEvent(
+  'MarkCriteriaChanged',
+  'A mark got new criteria. Licences under earlier ones stay valid until they end.',
+  {
+    ...ofMark,
+    version: Type.Integer({ minimum: 2 }),
+    ...criteriaFields,
+    evidence: evidenceAbout('markId'),
+  },
+);
+
+/** The products that a member applies for and is licensed for. */
+export const licenceFields = {
+  products: described(Type.Array(nameSchema, { maxItems: 20 }), 'Its products that carry the mark.'),
+  criteriaVersion: described(Type.Integer({ minimum: 1 }), 'The version of the criteria.'),
+};
+
+export const MarkAppliedFor = defineEvent(
+  'MarkAppliedFor',
+  'A member applied for a licence. This replaces its earlier application; without products, the member withdrew it.',
+  { ...ofHolder, ...licenceFields, consent: consentSchema },
+);
+
+export const MarkGivenUp = defineEvent('MarkGivenUp', 'A member gave up its licence.', {
+  ...ofHolder,
+  consent: consentSchema,
+});
+
+export const markSubject = enumSchema('MarkSubject', 'The subject of an audit.', {
+  APPLICATION: 'Whether the products that a member applies for meet the criteria.',
+  LICENCE: 'Whether those that it is licensed for still do.',
+});
+export type MarkSubject = (typeof markSubject)['static'];
+
+export const markDecision = enumSchema('MarkDecision', 'The decision about a licence.', {
+  GRANT: 'It is given.',
+  SUSPEND: 'The mark may not be used until another check is passed.',
+  RESTORE: 'It is valid again, until the same day as before.',
+  REVOKE: 'It is revoked.',
+});
+export type MarkDecision = (typeof markDecision)['static'];
+
+export const auditFields = {
+  subject: described(markSubject, 'The subject of the audit.'),
+  passed: described(Type.Boolean(), 'Whether the products meet the criteria.'),
+};
+
+export const MarkAudited = defineEvent(
+  'MarkAudited',
+  'An inspector or a verifier recorded whether a member’s products meet the criteria. Another person decides on the consequence.',
+  {
+    ...ofHolder,
+    auditId: idSchema,
+    ...auditFields,
+    findings: personal(reasonSchema, 'enterpriseId'),
+    evidence: evidenceAbout('enterpriseId'),
+    /** Absent if the audit has no consequence. */
+    decision: optional(markDecision),
+    /** Until then the member can answer. */
+    decidableAt: optional(instantSchema),
+  },
+);
+
+export const MarkNoticeAnswered = defineEvent(
+  'MarkNoticeAnswered',
+  'A member answered the findings. A decision can now be taken.',
+  { ...ofHolder, reply: personal(reasonSchema, 'enterpriseId'), consent: consentSchema },
+);
+
+const decided = { ...ofHolder, subject: markSubject, auditId: idSchema };
+
+export const MarkLicenceDecided = defineEvent(
+  'MarkLicenceDecided',
+  'A person other than the auditor decided to give, suspend, restore or revoke a licence.',
+  {
+    ...decided,
+    decision: markDecision,
+    /** The code with which anybody can check the licence. A holder keeps the same code. */
+    code: Type.String({ pattern: '^[0-9A-F]{12}$' }),
+    ...licenceFields,
+    endsAt: instantSchema,
+  },
+);
+
+export const MarkDecisionTurnedDown = defineEvent(
+  'MarkDecisionTurnedDown',
+  'A person other than the auditor decided that an audit has no consequence. This ends an application.',
+  { ...decided, reason: personal(reasonSchema, 'enterpriseId') },
+);
+
+export const qualityMarkEvents = [
+  QualityMarkSetUp,
+  MarkCriteriaChanged,
+  MarkAppliedFor,
+  MarkGivenUp,
+  MarkAudited,
+  MarkNoticeAnswered,
+  MarkLicenceDecided,
+  MarkDecisionTurnedDown,
+] as const;
+export type QualityMarkEvent = EventOf<typeof qualityMarkEvents>;
+
+/** A quality mark's event as the log stores it. */
+export type RecordedMarkEvent = RecordedEvent<QualityMarkEvent>;

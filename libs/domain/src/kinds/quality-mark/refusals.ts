@@ -1,0 +1,18 @@
+import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
+import { commonRefusals } from '../../framework/refusals';
+
+/**
+ * Refusals about quality marks. Each has a sentence and, where needed, the input field that it is about and what to do.
+ */
+export const markRefusals = {
+  STALE_CRITERIA: [
+    'The criteria have changed; the current version is {version}. Read them and apply under this version.',
+    'criteriaVersion',
+  ],
+  NOT_APPLIED_FOR: ['This member has no open application. Check its licence, or wait for an application.', 'subject'],
+  NOT_LICENSED: ['This member has no valid licence. It can apply for one.', 'subject'],
+  NO_NOTICE: 'No finding waits for an answer here.',
+  NOTICE_RUNS: ['The member can answer until {until}. Decide after that, or as soon as it has answered.', 'WAIT'],
+} as const satisfies RefusalTable;
+
+export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...markRefusals });

@@ -1,0 +1,148 @@
+// The state of a quality mark, made from its events, with the licences of all its holders.
+import { Map } from 'immutable';
+import { partId, enumSchema, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
+import { withDelegate, type Delegates } from '../../authority/delegates';
+import { evolveByType } from '../../framework/fold-table';
+import type { MarkDecision, RecordedMarkEvent, MarkSubject, QualityMarkEvent } from './events';
+
+export const markStanding = enumSchema('MarkStanding', 'The standing of a licence.', {
+  VALID: 'Its holder may use the mark for these products.',
+  SUSPENDED: 'Its holder may not use the mark until another check is passed.',
+  REVOKED: 'It was revoked.',
+  GIVEN_UP: 'Its holder gave it up.',
+  EXPIRED: 'It has expired.',
+});
+type Standing = (typeof markStanding)['static'];
+
+interface Application {
+  readonly products: readonly string[];
+  readonly criteriaVersion: number;
+}
+
+/** The status of a licence from some time on. */
+export interface MarkLicence extends Application {
+  readonly standing: Standing;
+  readonly decidedAt: Instant;
+  readonly endsAt: Instant;
+}
+
+/** A consequence that an auditor proposed and that another person still has to decide on. */
+interface Pending {
+  readonly auditId: string;
+  readonly auditedBy: PersonId;
+  readonly decision: MarkDecision;
+  /** The member can answer until then. */
+  readonly decidableAt: Instant;
+}
+
+export interface MarkHolder {
+  /** The code with which anybody can check the licence. */
+  readonly code?: string;
+  readonly application?: Application | undefined;
+  readonly pending: Map<MarkSubject, Pending>;
+  /** Every change of its licence, the latest last. */
+  readonly licences: readonly MarkLicence[];
+  /** The auditor on whose audit the latest licence is based. */
+  readonly auditedBy?: PersonId;
+}
+
+export interface QualityMark {
+  readonly status: 'IN_USE';
+  readonly markId: string;
+  readonly title: string;
+  /** The duration of a licence in years, for each version of the criteria. */
+  readonly years: readonly number[];
+  readonly holders: Map<EnterpriseId, MarkHolder>;
+  readonly delegates: Delegates;
+}
+
+export type QualityMarkState = { readonly status: 'ABSENT' } | QualityMark;
+
+const nothingYet: MarkHolder = { pending: Map(), licences: [] };
+
+export const holderIn = ({ holders }: QualityMark, enterprise: EnterpriseId): MarkHolder =>
+  holders.get(enterprise, nothingYet);
+
+/** The status of a licence at some time; undefined before there was one. */
+export function licenceAt<Licence extends MarkLicence>(licences: readonly Licence[], at: Instant): Licence | undefined {
+  const licence = licences.findLast(({ decidedAt }) => decidedAt <= at);
+  const isRunning = licence?.standing === 'VALID' || licence?.standing === 'SUSPENDED';
+  return licence && isRunning && licence.endsAt <= at ? { ...licence, standing: 'EXPIRED' } : licence;
+}
+
+/** The id of a decision: one for each member and subject, whichever audit it is based on. */
+export const markDecisionId = (about: {
+  readonly markId: string;
+  readonly enterpriseId: EnterpriseId;
+  readonly subject: MarkSubject;
+}): string => partId('licence', about.markId, `${about.enterpriseId} ${about.subject}`);
+
+const standingAfter = { GRANT: 'VALID', RESTORE: 'VALID', SUSPEND: 'SUSPENDED', REVOKE: 'REVOKED' } as const;
+
+const withHolder = (
+  mark: QualityMark,
+  { enterpriseId }: OfHolder,
+  change: (holder: MarkHolder) => MarkHolder,
+): QualityMark => ({
+  ...mark,
+  holders: mark.holders.set(enterpriseId, change(holderIn(mark, enterpriseId))),
+});
+type OfHolder = { readonly enterpriseId: EnterpriseId };
+
+/** Removes the pending decision, and the application if the decision was about it. */
+const withoutPending = (holder: MarkHolder, subject: MarkSubject): MarkHolder => ({
+  ...holder,
+  pending: holder.pending.delete(subject),
+  application: subject === 'APPLICATION' ? undefined : holder.application,
+});
+
+const folded = evolveByType<QualityMarkState, QualityMarkEvent>({
+  QualityMarkSetUp: {
+    creates: ({ data: { markId, title, years } }) => ({
+      status: 'IN_USE',
+      markId,
+      title,
+      years: [years],
+      holders: Map(),
+      delegates: Map(),
+    }),
+  },
+  MarkCriteriaChanged: (mark, { data }) => ({ ...mark, years: [...mark.years, data.years] }),
+  MarkAppliedFor: (mark, { data }) =>
+    withHolder(mark, data, (holder) => {
+      const { products, criteriaVersion } = data;
+      // Without products, the member withdraws its application.
+      const application = products.length > 0 ? { products, criteriaVersion } : undefined;
+      return { ...withoutPending(holder, 'APPLICATION'), application };
+    }),
+  MarkGivenUp: (mark, { data, occurredAt: decidedAt }) =>
+    withHolder(mark, data, (holder) => {
+      const licence = { ...holder.licences.at(-1)!, standing: 'GIVEN_UP' as const, decidedAt };
+      return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
+    }),
+  MarkAudited: (mark, { data, metadata: { actor: auditedBy } }) =>
+    withHolder(mark, data, (holder) => {
+      const { subject, auditId, decision, decidableAt } = data;
+      // The products failed the check for a licence, or an existing licence stays as it is.
+      if (!decision) return withoutPending(holder, subject);
+      const pending = { auditId, auditedBy, decision, decidableAt: decidableAt! };
+      return { ...holder, pending: holder.pending.set(subject, pending) };
+    }),
+  MarkNoticeAnswered: (mark, { data, occurredAt: decidableAt }) =>
+    withHolder(mark, data, (holder) => ({
+      ...holder,
+      pending: holder.pending.update('LICENCE', (one) => ({ ...one!, decidableAt })),
+    })),
+  MarkLicenceDecided: (mark, { data, occurredAt: decidedAt }) =>
+    withHolder(mark, data, (holder) => {
+      const { subject, decision, code, products, criteriaVersion, endsAt } = data;
+      const licence = { standing: standingAfter[decision], decidedAt, products, criteriaVersion, endsAt };
+      const { auditedBy } = holder.pending.get(subject)!;
+      return { ...withoutPending(holder, subject), code, auditedBy, licences: [...holder.licences, licence] };
+    }),
+  MarkDecisionTurnedDown: (mark, { data }) => withHolder(mark, data, (holder) => withoutPending(holder, data.subject)),
+});
+
+/** Also remembers who acted for each member. These people can't decide on its licence. */
+export const evolveQualityMark = (state: QualityMarkState, event: RecordedMarkEvent): QualityMark =>
+  withDelegate(folded(state, event), event);

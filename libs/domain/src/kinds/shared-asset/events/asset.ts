@@ -1,0 +1,197 @@
+// Events about the asset itself: its registration, acquisition, tariffs and baselines.
+import { Type, type Static } from '@sinclair/typebox';
+import { defineEvent, moneySchema, optional, partId, personal, described } from '@jointly/kernel';
+import { evidenceAbout } from '../../../parts/evidence';
+import { frozenDisclosure } from '../../../parties/association/rules';
+import { unitPriceSchema } from '../../../parts/price';
+import {
+  amountSchema,
+  currencySchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  personIdSchema,
+  reasonSchema,
+  objectSchema,
+  textSchema,
+} from '../../../framework/schemas';
+import {
+  accessRulesSchema,
+  lifeYearsSchema,
+  ownerSchema,
+  ownershipCostSchema,
+  readingSchema,
+  rulesVersionSchema,
+  shareCapitalSchema,
+  tariffTermsSchema,
+} from './schemas';
+import { assetKindSchema, hireBasisSchema, hireUnitSchema } from './words';
+
+const custodians = described(
+  Type.Array(personIdSchema, { minItems: 1, maxItems: 50, uniqueItems: true }),
+  'The people who hand it over and take it back.',
+);
+
+/** What a coordinator enters about an asset. The read model has the same fields. */
+export const proposedFields = {
+  clusterId: described(idSchema, 'The cluster it is for.'),
+  title: described(nameSchema, 'Its title.'),
+  kind: assetKindSchema,
+  meterUnit: optional(textSchema(20), 'The unit of its meter, such as h, kg or m. Absent if it has no meter.'),
+  rules: described(accessRulesSchema, 'Its access rules.'),
+};
+
+/** The owner, the custodians and the ownership shares. The read model has them in another form. */
+export const ownershipFields = {
+  owner: ownerSchema,
+  custodians,
+  shareCapital: optional(shareCapitalSchema, 'Its ownership shares. Absent if it has none.'),
+};
+
+/** The fields that the event of the registration and the read model have in common. */
+export const assetFields = {
+  ...proposedFields,
+  currency: described(currencySchema, 'The currency of all its amounts, ISO 4217.'),
+  timeZone: described(textSchema(64), 'The IANA time zone of its opening hours, quotas, days and weeks.'),
+  rulesVersion: described(rulesVersionSchema, 'The version of its rules.'),
+};
+
+export const AssetRegistered = defineEvent(
+  'AssetRegistered',
+  'A coordinator proposed to share equipment, a facility or a specialist’s time, with access rules.',
+  {
+    assetId: idSchema,
+    ...assetFields,
+    ...ownershipFields,
+    disclosure: frozenDisclosure,
+  },
+);
+
+export const AccessRulesChanged = defineEvent(
+  'AccessRulesChanged',
+  'The access rules were replaced. Existing bookings keep the rules under which they were made.',
+  { assetId: idSchema, rules: accessRulesSchema, rulesVersion: rulesVersionSchema },
+);
+
+export const CustodiansNamed = defineEvent(
+  'CustodiansNamed',
+  'The people who hand the asset over and take it back were changed.',
+  { assetId: idSchema, custodians },
+);
+
+export const acquisitionFields = {
+  acquiredAt: described(instantSchema, 'When it was acquired.'),
+  price: described(
+    amountSchema,
+    'What the members that share it paid, without grants. Depreciation is calculated from this. Zero for an asset that was lent or donated.',
+  ),
+  salvage: described(amountSchema, 'Its expected value at the end of its life.'),
+  lifeYears: described(lifeYearsSchema, 'Its life in years, over which it is depreciated in a straight line.'),
+  granted: optional(amountSchema, 'What grants paid, in addition to the price.'),
+  supplierId: optional(idSchema, 'The supplier who is owed both. Null if none was named.'),
+};
+
+const acquired = objectSchema({
+  assetId: idSchema,
+  ...acquisitionFields,
+  dueAt: optional(instantSchema),
+  /** Set if somebody else owns it, so that its price is not in this book. */
+  isOthers: optional(Type.Literal(true)),
+  replaces: optional(
+    objectSchema({ itemId: idSchema, amount: amountSchema, supplierId: optional(idSchema) }),
+    'The account item of the wrong price that this corrects.',
+  ),
+  evidence: optional(evidenceAbout('assetId')),
+});
+
+/** The item for its price. Each correction posts a new one. */
+export const priceItemOf = ({ assetId, replaces }: Static<typeof acquired>): string =>
+  replaces ? partId('price', assetId, replaces.itemId) : `${assetId}_price`;
+
+export const AcquisitionRecorded = defineEvent(
+  'AcquisitionRecorded',
+  'A coordinator recorded the acquisition of an asset whose price is above the association’s limit. It counts once another person has approved it.',
+  acquired.properties,
+);
+
+export const AssetAcquired = defineEvent(
+  'AssetAcquired',
+  'The asset was acquired: bought, lent or donated, with its price and depreciation. A later event of this type corrects an earlier one.',
+  acquired.properties,
+);
+
+export const AssetDepreciated = defineEvent(
+  'AssetDepreciated',
+  'Depreciation of the asset was recorded, for a period that passed or because it was retired. Below zero, it corrects earlier depreciation.',
+  { assetId: idSchema, until: instantSchema, amount: moneySchema },
+);
+
+export const AssetCommissioned = defineEvent('AssetCommissioned', 'The asset was put into service and can be booked.', {
+  assetId: idSchema,
+  reading: optional(readingSchema, 'The meter reading. Required if it has a meter.'),
+});
+
+export const AssetRetired = defineEvent(
+  'AssetRetired',
+  'The asset was retired. Future bookings are displaced, and what is owed stays owed.',
+  { assetId: idSchema, reason: personal(reasonSchema, 'assetId') },
+);
+
+export const TariffSet = defineEvent(
+  'TariffSet',
+  'A coordinator set the price of use from a point in time on, for members and for others.',
+  {
+    assetId: idSchema,
+    tariffId: idSchema,
+    ...tariffTermsSchema.properties,
+  },
+);
+
+/** A price that use is compared with. The event of its declaration and the read model have these fields in common. */
+export const hireBaselineFields = {
+  basis: hireBasisSchema,
+  per: hireUnitSchema,
+  rate: described(unitPriceSchema, 'The rate.'),
+  /** It may name a person. It is kept as long as the asset, since it proves the saving. */
+  source: described(
+    personal(reasonSchema, 'assetId'),
+    'Who quoted it, or where it is published. Null if it was erased.',
+  ),
+  quotedAt: described(instantSchema, 'The date of the rate, or of the figures that it is calculated from.'),
+  evidence: optional(evidenceAbout('assetId'), 'The quote or list.'),
+};
+
+export const HireBaselineDeclared = defineEvent(
+  'HireBaselineDeclared',
+  'A coordinator or a cluster development agent declared what a unit of use costs elsewhere, or would cost an owner of such an asset.',
+  {
+    assetId: idSchema,
+    baselineId: idSchema,
+    ...hireBaselineFields,
+    ownership: optional(
+      ownershipCostSchema,
+      'The figures that the rate is calculated from, for a comparison with owning one alone.',
+    ),
+    declaredBy: personIdSchema,
+  },
+);
+
+export const HireBaselineVerified = defineEvent(
+  'HireBaselineVerified',
+  'A second person verified the baseline. It is fixed, and applies to uses handed over from now on.',
+  { assetId: idSchema, baselineId: idSchema, basis: hireBasisSchema },
+);
+
+export const assetEvents = [
+  AssetRegistered,
+  AccessRulesChanged,
+  CustodiansNamed,
+  AcquisitionRecorded,
+  AssetAcquired,
+  AssetDepreciated,
+  AssetCommissioned,
+  AssetRetired,
+  TariffSet,
+  HireBaselineDeclared,
+  HireBaselineVerified,
+] as const;

@@ -1,0 +1,241 @@
+// Events about bookings, from the request until the asset is handed over.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, named, optional, personal, described } from '@jointly/kernel';
+import { consentSchema } from '../../../parts/evidence';
+import {
+  amountSchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  oneOfSchema,
+  personIdSchema,
+  reasonSchema,
+  objectSchema,
+  refusalCodeSchema,
+} from '../../../framework/schemas';
+import {
+  accessRulesSchema,
+  occurrenceLimit,
+  bookingIdFields,
+  recurrenceFields,
+  rulesVersionSchema,
+  slotSchema,
+} from './schemas';
+import { confirmedBySchema, displacementCauseSchema } from './words';
+
+/** The fields that a booking has from the beginning, in its request and in the booking. */
+export const bookingFields = {
+  ...slotSchema.properties,
+  member: described(
+    Type.Boolean(),
+    'Whether the enterprise was a member at that time, which decides which price it pays.',
+  ),
+  cutOffAt: described(instantSchema, 'Until when it can be released without a fee and without effect on reliability.'),
+  noShowAt: described(instantSchema, 'When the booking becomes a no-show if the asset was not handed over.'),
+  purpose: optional(personal(nameSchema, 'enterpriseId'), 'The purpose. Null if none was given or it was erased.'),
+};
+
+const quotaPeriod = Type.String({ pattern: '^\\d{4}-(\\d\\d-\\d\\d|W\\d\\d|\\d\\d)$' });
+
+/**
+ * Values that are fixed when a time or a place on the waiting list is requested. Later changes of the rules do not
+ * affect them.
+ */
+const requested = {
+  ...bookingIdFields,
+  ...bookingFields,
+  /** The quota period of the start in the asset's time zone: 2026-11-25, 2026-W48 or 2026-11. */
+  quotaPeriod: optional(quotaPeriod),
+  /** Its minutes by quota period; absent if all of them fall in the first. */
+  quotaParts: optional(Type.Array(objectSchema({ period: quotaPeriod, minutes: Type.Integer({ minimum: 1 }) }))),
+  rulesVersion: rulesVersionSchema,
+  /** How a late release and a late return will count, by the rules at this time. */
+  lateReleaseOutcome: accessRulesSchema.properties.lateReleaseOutcome,
+  returnGraceHours: accessRulesSchema.properties.returnGraceHours,
+  /** The cost as booked, by the tariff at this time: 0 if use is free, null if it depends on the actual use. */
+  expectedCharge: Type.Union([amountSchema, Type.Null()]),
+  /** The days from a bill to its due date, by the association's rules at this time. */
+  paymentDueDays: Type.Integer({ minimum: 0, maximum: 3650 }),
+  /** A use of this value or more has the weight 1 for reliability, by the association's rules at this time. */
+  reference: amountSchema,
+  consent: consentSchema,
+};
+
+/** The series that a booking belongs to, and the booking that it replaces. */
+export const bookingLinks = {
+  seriesId: optional(idSchema, 'The series that it belongs to.'),
+  insteadOf: optional(idSchema, 'The booking that it replaces, which was displaced or changed.'),
+};
+
+export const BookingRequested = defineEvent(
+  'BookingRequested',
+  'An enterprise requested the asset from start to end. Nobody else can have it in that time.',
+  {
+    ...requested,
+    /** The end of the time to decide on it; absent if no decision is needed. */
+    decideBy: optional(instantSchema),
+    ...bookingLinks,
+  },
+);
+
+export const BookingHeld = defineEvent(
+  'BookingHeld',
+  'The slot is held for the enterprise until it confirms or the hold expires.',
+  { ...bookingIdFields, expiresAt: instantSchema },
+);
+
+export const BookingConfirmed = defineEvent(
+  'BookingConfirmed',
+  'The booking was confirmed. The enterprise has to use it or release it.',
+  {
+    ...bookingIdFields,
+    by: confirmedBySchema,
+    /** Present if the enterprise confirmed it. */
+    consent: optional(consentSchema),
+  },
+);
+
+export const BookingDeclined = defineEvent('BookingDeclined', 'A booking was declined. Its slot is free again.', {
+  ...bookingIdFields,
+  reason: personal(reasonSchema, 'enterpriseId'),
+});
+
+export const BookingLapsed = defineEvent(
+  'BookingLapsed',
+  'A hold expired, nobody decided on a request in time, or the enterprise may not book any more. The slot is free again.',
+  { ...bookingIdFields, cause: oneOfSchema(['HOLD_EXPIRED', 'NOT_DECIDED', 'MAY_NOT_BOOK']) },
+);
+
+export const ReleaseCutOffPassed = defineEvent(
+  'ReleaseCutOffPassed',
+  'The cut-off of a booking passed. A release is now a late one.',
+  bookingIdFields,
+);
+
+export const BookingReleased = defineEvent(
+  'BookingReleased',
+  'The enterprise released its booking. The slot is free again.',
+  {
+    ...bookingIdFields,
+    late: Type.Boolean(),
+    /** The part of its time that the enterprise keeps, with another booking. Only the rest counts as released. */
+    kept: optional(slotSchema),
+    /** The series with which it was released. `SeriesReleased` has the reason and the consent. */
+    seriesId: optional(idSchema),
+    reason: optional(personal(reasonSchema, 'enterpriseId')),
+    consent: optional(consentSchema),
+  },
+);
+
+export const SeriesReleased = defineEvent(
+  'SeriesReleased',
+  'An enterprise released the future bookings of a series. A BookingReleased follows for each.',
+  {
+    assetId: idSchema,
+    seriesId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    released: Type.Integer({ minimum: 1, maximum: occurrenceLimit }),
+    reason: optional(personal(reasonSchema, 'enterpriseId')),
+    consent: consentSchema,
+  },
+);
+
+export const BookingMissed = defineEvent(
+  'BookingMissed',
+  'The asset was not handed over in time, so the booking is a no-show. The rest of the slot is free.',
+  bookingIdFields,
+);
+
+export const BookingExcused = defineEvent(
+  'BookingExcused',
+  'A no-show or a late release was excused. It stays on record but has no effect on reliability.',
+  { ...bookingIdFields, reason: personal(reasonSchema, 'enterpriseId') },
+);
+
+export const displacementFields = {
+  cause: displacementCauseSchema,
+  causeId: optional(idSchema, 'The downtime, the maintenance, or the booking whose asset was not returned in time.'),
+  alternatives: described(
+    Type.Array(slotSchema, { maxItems: 5 }),
+    'Slots of the same length that were free at that time.',
+  ),
+};
+
+export const BookingDisplaced = defineEvent(
+  'BookingDisplaced',
+  'The asset is not available for a booking after all. The enterprise is told and offered other slots, and its reliability is not affected.',
+  {
+    ...bookingIdFields,
+    ...displacementFields,
+  },
+);
+
+const skipped = named(
+  'SkippedOccurrence',
+  'An occurrence of a series that was not available.',
+  objectSchema({ ...slotSchema.properties, code: described(refusalCodeSchema, 'Why.') }),
+);
+
+export const RecurringBookingRequested = defineEvent(
+  'RecurringBookingRequested',
+  'An enterprise requested a series of bookings. A BookingRequested follows for each that was available.',
+  {
+    assetId: idSchema,
+    seriesId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    ...recurrenceFields,
+    timeZone: described(
+      Type.String({ minLength: 1, maxLength: 64 }),
+      'The IANA time zone in which the local time stays the same.',
+    ),
+    first: slotSchema,
+    booked: Type.Integer({ minimum: 1, maximum: occurrenceLimit }),
+    skipped: described(
+      Type.Array(skipped, { maxItems: occurrenceLimit }),
+      'The occurrences that were not available, if the others were booked.',
+    ),
+  },
+);
+
+export const WaitlistJoined = defineEvent(
+  'WaitlistJoined',
+  'An enterprise waits for a slot that is taken. First come, first served.',
+  requested,
+);
+
+export const WaitlistLeft = defineEvent('WaitlistLeft', 'An enterprise left the waitlist, or the slot’s time came.', {
+  ...bookingIdFields,
+  cause: oneOfSchema(['LEFT', 'TIME_CAME', 'RETIREMENT']),
+  /** Present if the enterprise itself left the waiting list. */
+  consent: optional(consentSchema),
+  reason: optional(personal(reasonSchema, 'enterpriseId')),
+});
+
+export const BookingPromoted = defineEvent(
+  'BookingPromoted',
+  'A slot that an enterprise waited for became free. It is held until the enterprise confirms or, if bookings need approval, until another person approves.',
+  {
+    ...bookingIdFields,
+    expiresAt: instantSchema,
+    requestedBy: optional(personIdSchema, 'The person who joined the waitlist. Absent if no approval is needed.'),
+  },
+);
+
+export const bookingEvents = [
+  BookingRequested,
+  BookingHeld,
+  BookingConfirmed,
+  BookingDeclined,
+  BookingLapsed,
+  ReleaseCutOffPassed,
+  BookingReleased,
+  SeriesReleased,
+  BookingMissed,
+  BookingExcused,
+  BookingDisplaced,
+  RecurringBookingRequested,
+  WaitlistJoined,
+  WaitlistLeft,
+  BookingPromoted,
+] as const;

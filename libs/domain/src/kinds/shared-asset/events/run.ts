@@ -1,0 +1,139 @@
+// Events about joint runs, for which several members use an asset together.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, optional, quantitySchema, described } from '@jointly/kernel';
+import { consentSchema } from '../../../parts/evidence';
+import {
+  amountSchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  objectSchema,
+} from '../../../framework/schemas';
+import { chargeFields, slotSchema } from './schemas';
+import { runCancellationSchema, runSharingSchema } from './words';
+
+const ofRun = { assetId: idSchema, runId: idSchema };
+const someMembers = Type.Array(enterpriseIdSchema, { maxItems: 300, uniqueItems: true });
+const inRun = { ...ofRun, enterpriseId: enterpriseIdSchema };
+
+/** The description of a run for enterprises that consider joining it. */
+export const runTerms = {
+  title: described(nameSchema, 'The planned work.'),
+  ...slotSchema.properties,
+  joiningEndsAt: described(instantSchema, 'Until when members can join and leave.'),
+  capacity: described(quantitySchema, 'The total quantity that the run can take.'),
+  minimum: optional(
+    quantitySchema,
+    'The minimum quantity. If it is not reached when joining ends, the run is cancelled.',
+  ),
+  sharing: runSharingSchema,
+  estimatedCost: described(amountSchema, 'The estimated cost.'),
+};
+
+export const RunScheduled = defineEvent(
+  'RunScheduled',
+  'A coordinator scheduled a joint production or testing run, which reserves the asset from start to end. Members join with a quantity.',
+  {
+    ...ofRun,
+    ...runTerms,
+    paymentDueDays: Type.Integer({ minimum: 0, maximum: 3650 }),
+    /** For reliability: a member's part of the cost counts in full from this amount on, a smaller one in proportion. */
+    reference: amountSchema,
+  },
+);
+
+export const RunJoined = defineEvent(
+  'RunJoined',
+  'A member joined a run with a quantity. Joining again replaces the quantity.',
+  { ...inRun, quantity: described(quantitySchema, 'The quantity that it brings.'), consent: consentSchema },
+);
+
+export const RunLeft = defineEvent('RunLeft', 'A member left a run before joining ended.', {
+  ...inRun,
+  consent: consentSchema,
+});
+
+export const RunJoiningClosed = defineEvent(
+  'RunJoiningClosed',
+  'Joining ended, and the run goes ahead. Members for whom there was no room are not in it.',
+  { ...ofRun, members: Type.Integer({ minimum: 1 }), quantity: quantitySchema, leftOut: someMembers },
+);
+
+export const RunCancelled = defineEvent(
+  'RunCancelled',
+  'The run was cancelled. Its slot is free again, and nobody owes anything.',
+  {
+    ...ofRun,
+    cause: runCancellationSchema,
+  },
+);
+
+export const RunCompleted = defineEvent('RunCompleted', 'The run took place. RunCostStated has its cost.', {
+  ...ofRun,
+  /** The end of the run. The rest of its time becomes free. */
+  at: instantSchema,
+  members: Type.Integer({ minimum: 1 }),
+  /** Members that had joined and were absent. They still pay their part of the cost. */
+  absent: someMembers,
+});
+
+/** The fields of a run's cost, in the command, the event and the run. */
+export const runCostFields = {
+  cost: described(amountSchema, 'The cost.'),
+  supplierId: optional(idSchema, 'The supplier who is owed it. Null if none was named.'),
+};
+
+const stated = {
+  ...ofRun,
+  costId: idSchema,
+  ...runCostFields,
+  dueAt: optional(instantSchema),
+  /** An earlier, wrong cost that was already shared. */
+  replaces: optional(objectSchema({ costId: idSchema, cost: amountSchema })),
+};
+
+export const RunCostStated = defineEvent(
+  'RunCostStated',
+  'The cost of a run was recorded. A RunCostShared follows for each member, and they add up to the cost.',
+  {
+    ...stated,
+    /** Set if the cost is far above the estimate. Nobody owes anything before another person has approved it. */
+    awaitsApproval: optional(Type.Literal(true)),
+  },
+);
+
+export const RunCostApproved = defineEvent(
+  'RunCostApproved',
+  'Another person approved the cost of a run that is far above the estimate. A RunCostShared follows for each member.',
+  stated,
+);
+
+export const RunCostShared = defineEvent(
+  'RunCostShared',
+  'A member’s part of a run’s cost, which is charged to its account.',
+  {
+    ...inRun,
+    quantity: quantitySchema,
+    /** The time of the run. */
+    at: instantSchema,
+    attended: described(Type.Boolean(), 'Whether the member brought the quantity that it had announced.'),
+    /** The same as in RunScheduled. */
+    reference: amountSchema,
+    ...chargeFields,
+    /** The member's part of the earlier cost. */
+    replaces: optional(amountSchema),
+  },
+);
+
+export const runEvents = [
+  RunScheduled,
+  RunJoined,
+  RunLeft,
+  RunJoiningClosed,
+  RunCancelled,
+  RunCompleted,
+  RunCostStated,
+  RunCostApproved,
+  RunCostShared,
+] as const;

@@ -1,0 +1,186 @@
+// Events from the hand-over of an asset to the bill.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { consentSchema, evidenceAbout } from '../../../parts/evidence';
+import { unitPriceSchema } from '../../../parts/price';
+import {
+  amountSchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  oneOfSchema,
+  personIdSchema,
+  reasonSchema,
+  objectSchema,
+} from '../../../framework/schemas';
+import { chargeFields, bookingIdFields, readingSchema } from './schemas';
+import { conditionSchema, feeCauseSchema, hireBasisSchema, tariffBasisSchema } from './words';
+
+/** The meter reading and the remarks at a hand-over or return. */
+export const exchangeFields = {
+  at: described(instantSchema, 'When it was handed over or returned.'),
+  readingId: optional(idSchema, 'The id of the reading, for a correction.'),
+  reading: optional(readingSchema, 'The meter reading. Null if the asset has no meter.'),
+  condition: conditionSchema,
+  note: optional(personal(reasonSchema, 'enterpriseId'), 'What was noticed. Null if it was erased.'),
+};
+
+export const AssetHandedOver = defineEvent(
+  'AssetHandedOver',
+  'The asset was handed over to the enterprise. The meter reading starts the interval to be billed.',
+  { ...bookingIdFields, ...exchangeFields },
+);
+
+export const ReturnOverdue = defineEvent(
+  'ReturnOverdue',
+  'The booking and its grace period are over, and no return was recorded.',
+  bookingIdFields,
+);
+
+export const returnFields = {
+  ...exchangeFields,
+  usedMinutes: described(Type.Integer({ minimum: 0 }), 'The minutes from hand-over to return.'),
+  lateMinutes: described(Type.Integer({ minimum: 0 }), 'The minutes after the booked end.'),
+  reviewEndsAt: described(
+    instantSchema,
+    'When it is billed at the latest. Until then its meter readings can be corrected.',
+  ),
+};
+
+export const AssetReturned = defineEvent(
+  'AssetReturned',
+  'The enterprise returned the asset. The meter reading ends the interval to be billed.',
+  { ...bookingIdFields, ...returnFields },
+);
+
+/** The times between which an enterprise had the asset. */
+export const timesOfUse = {
+  start: described(instantSchema, 'When the asset was handed over.'),
+  end: described(instantSchema, 'When it was returned.'),
+};
+
+const { usedMinutes, lateMinutes } = returnFields;
+
+export const UseCorrected = defineEvent(
+  'UseCorrected',
+  'Two people corrected when the asset was handed over and returned. The wrong times stay on record.',
+  { ...bookingIdFields, ...timesOfUse, usedMinutes, lateMinutes, consent: consentSchema },
+);
+
+export const MeterRead = defineEvent('MeterRead', 'Somebody read the meter outside a hand-over or a return.', {
+  assetId: idSchema,
+  readingId: idSchema,
+  at: instantSchema,
+  reading: readingSchema,
+});
+
+export const MeterReadingCorrected = defineEvent(
+  'MeterReadingCorrected',
+  'A wrong meter reading was corrected. The wrong one stays on record.',
+  {
+    assetId: idSchema,
+    readingId: idSchema,
+    was: readingSchema,
+    reading: readingSchema,
+    correctedBy: personIdSchema,
+    reason: personal(reasonSchema, 'correctedBy'),
+  },
+);
+
+/** The fields of a bill for a use, in the event and in the booking. */
+export const billFields = {
+  basis: optional(tariffBasisSchema, 'The unit that is charged. Null if no tariff was in force.'),
+  rate: optional(unitPriceSchema, 'The rate by the tariff in force at the hand-over.'),
+  quantity: described(quantitySchema, 'The quantity: hours, units on the meter, or one booking.'),
+  minimumApplied: described(
+    Type.Boolean(),
+    'Whether the tariff’s minimum charge applied, because it was more than the rate times the quantity.',
+  ),
+  amount: described(amountSchema, 'The amount owed for the use.'),
+};
+
+/** The cost of the same use elsewhere or alone. */
+export const comparisonFields = {
+  basis: hireBasisSchema,
+  quantity: described(quantitySchema, 'The quantity of use.'),
+  cost: described(amountSchema, 'The cost that it would have had.'),
+};
+
+const bill = {
+  /** Absent if there was no tariff, so that use was free. */
+  tariffId: optional(idSchema),
+  ...billFields,
+  /** The comparisons with hiring elsewhere and with owning alone, if their rates were verified before the hand-over. */
+  baselines: Type.Array(objectSchema({ baselineId: idSchema, ...comparisonFields }), { maxItems: 2 }),
+};
+
+export const UsageBilled = defineEvent(
+  'UsageBilled',
+  'A use was billed. If its times or a meter reading are corrected later, it is billed again.',
+  {
+    ...bookingIdFields,
+    ...chargeFields,
+    /** Whether the user is a member. Members can get a part of the surplus for their use. */
+    member: Type.Boolean(),
+    /** If another enterprise owns the asset: its part of the amount. */
+    owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: amountSchema })),
+    /** The earlier bill that this one replaces. */
+    replaces: optional(objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema })),
+    /** The meter readings, if the asset has a meter. */
+    interval: optional(objectSchema({ from: readingSchema, to: readingSchema })),
+    ...bill,
+  },
+);
+
+export const BookingFeeCharged = defineEvent(
+  'BookingFeeCharged',
+  'A fee for a no-show or a late release was charged, by the tariff in force at the booking’s start. It is never higher than it was when the booking was confirmed.',
+  {
+    ...bookingIdFields,
+    cause: feeCauseSchema,
+    tariffId: idSchema,
+    ...chargeFields,
+  },
+);
+
+export const BookingFeeWaived = defineEvent(
+  'BookingFeeWaived',
+  'A fee was returned, because the no-show or late release was excused or did not happen.',
+  {
+    ...bookingIdFields,
+    /** The id of the fee. */
+    chargeId: idSchema,
+    creditId: idSchema,
+    amount: amountSchema,
+    /** HANDED_OVER_IN_TIME: the hand-over was recorded late, so there was no no-show. */
+    cause: oneOfSchema(['HANDED_OVER_IN_TIME', 'EXCUSED']),
+  },
+);
+
+/** The fields of a damage, in the event and in the asset's file. */
+export const damageFields = {
+  bookingId: optional(idSchema, 'The booking during or after which the damage was found.'),
+  summary: described(personal(nameSchema, 'reportedBy'), 'What is damaged. Null if it was erased.'),
+  evidence: optional(evidenceAbout('reportedBy'), 'Evidence, such as a photograph or a mechanic’s report.'),
+};
+
+export const DamageReported = defineEvent('DamageReported', 'Damage to the asset was reported.', {
+  assetId: idSchema,
+  damageId: idSchema,
+  reportedBy: personIdSchema,
+  ...damageFields,
+});
+
+export const usageEvents = [
+  AssetHandedOver,
+  ReturnOverdue,
+  AssetReturned,
+  UseCorrected,
+  MeterRead,
+  MeterReadingCorrected,
+  UsageBilled,
+  BookingFeeCharged,
+  BookingFeeWaived,
+  DamageReported,
+] as const;

@@ -1,0 +1,73 @@
+import { noFacts, type FactTable } from '../../framework/fact-table';
+import type { SharedAssetEvent } from './events';
+import { requested, confirmed, displaced, excused, missed, released } from './facts/bookings';
+import { attendanceCounted, joiningClosed, runCancelled, runCompleted, runJoined, runLeft } from './facts/runs';
+import { handedOver, factsOfLockedBaseline, overdue, returned, saved } from './facts/usage';
+import type { SharedAssetState } from './state/asset';
+
+/**
+ * The facts of a shared asset, from which the indicators are computed. Those about charges and payments follow from the
+ * events of the accounts. Damage is a claim and has no facts before a decision.
+ */
+export const sharedAssetFacts: FactTable<SharedAssetState, SharedAssetEvent> = {
+  AssetRegistered: noFacts,
+  TitleCorrected: noFacts,
+  AccessRulesChanged: noFacts,
+  CustodiansNamed: noFacts,
+  AcquisitionRecorded: noFacts,
+  AssetAcquired: noFacts,
+  AssetDepreciated: noFacts,
+  AssetCommissioned: noFacts,
+  AssetRetired: noFacts,
+  TariffSet: noFacts,
+  HireBaselineDeclared: noFacts,
+  // A verified baseline can't be changed any more.
+  HireBaselineVerified: factsOfLockedBaseline,
+  BookingRequested: requested,
+  BookingHeld: noFacts,
+  BookingConfirmed: confirmed,
+  BookingDeclined: noFacts,
+  BookingLapsed: noFacts,
+  ReleaseCutOffPassed: noFacts,
+  BookingReleased: released,
+  SeriesReleased: noFacts,
+  BookingMissed: missed,
+  BookingExcused: excused,
+  BookingDisplaced: displaced,
+  RecurringBookingRequested: noFacts,
+  WaitlistJoined: requested,
+  WaitlistLeft: noFacts,
+  BookingPromoted: noFacts,
+  AssetHandedOver: handedOver,
+  ReturnOverdue: overdue,
+  AssetReturned: returned,
+  UseCorrected: returned,
+  MeterRead: noFacts,
+  MeterReadingCorrected: noFacts,
+  UsageBilled: saved,
+  BookingFeeCharged: noFacts,
+  BookingFeeWaived: noFacts,
+  DamageReported: noFacts,
+  DowntimeReported: noFacts,
+  DowntimeEnded: noFacts,
+  MaintenancePlanSet: noFacts,
+  MaintenanceFellDue: noFacts,
+  MaintenanceScheduled: noFacts,
+  MaintenanceCancelled: noFacts,
+  MaintenanceCompleted: noFacts,
+  ShareIssued: noFacts,
+  ShareTransferred: noFacts,
+  AssetCostRecorded: noFacts,
+  AssetCostApproved: noFacts,
+  AssetCostVoided: noFacts,
+  RunScheduled: noFacts,
+  RunJoined: runJoined,
+  RunLeft: runLeft,
+  RunJoiningClosed: joiningClosed,
+  RunCancelled: runCancelled,
+  RunCompleted: runCompleted,
+  RunCostStated: noFacts,
+  RunCostApproved: noFacts,
+  // Attendance is counted only now, since it is weighted with the enterprise's part of the cost.
+  RunCostShared: attendanceCounted,
+};

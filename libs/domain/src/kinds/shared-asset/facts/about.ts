@@ -1,0 +1,75 @@
+// Functions that all facts about shared assets are made with.
+import { money, type EnterpriseId, type EventId, type Money, type NewFact, type Quantity } from '@jointly/kernel';
+import type { FactWithoutAction } from '../../../framework/fact-table';
+import type { Asset } from '../state/asset';
+
+interface OfAsset {
+  readonly assetId: string;
+}
+
+/** A fact about the whole asset or, with `part`, about one booking or run. */
+export const assetFact = ({ assetId }: OfAsset, fact: FactWithoutAction, part?: string): NewFact => ({
+  ...fact,
+  action: { kind: 'sharedAsset', id: assetId, ...(part !== undefined && { part }) },
+});
+
+/** States that an enterprise takes part, unless a delegate acted for it before or it has shares, a booking or a run. */
+export function joinedFacts(asset: Asset, enterprise: EnterpriseId): NewFact[] {
+  const { delegates, shares, bookings, runs } = asset;
+  const isKnown =
+    delegates.has(enterprise) ||
+    shares.has(enterprise) ||
+    bookings.some(({ enterpriseId }) => enterpriseId === enterprise) ||
+    runs.some(({ participants }) => participants.has(enterprise));
+  return isKnown ? [] : [assetFact(asset, { fact: 'responded', enterprise, response: 'JOINED' })];
+}
+
+/** A commitment of an enterprise. */
+export interface Commitment {
+  readonly enterprise: EnterpriseId;
+  readonly quantity?: Quantity;
+  /** Null if the highest amount that it may have to pay is unknown. */
+  readonly value: Money | null;
+}
+
+const factIdOf = (event: EventId): string => `${event}/committed`;
+
+/**
+ * States a commitment, and the most that the enterprise may come to owe by it.
+ * @param event the event that made the commitment
+ * @param earlier the event that made the commitment that this one replaces
+ */
+export function commitmentFacts(
+  asset: Asset,
+  commitment: Commitment,
+  event: EventId,
+  earlier?: EventId,
+  part?: string,
+): NewFact[] {
+  const factIds = { id: factIdOf(event), ...(earlier !== undefined && { supersedes: factIdOf(earlier) }) };
+  const fact = assetFact(asset, { fact: 'committed', ...commitment, binding: true, ...factIds }, part);
+  return [fact, ...exposure(asset, commitment, commitment.value, part)];
+}
+
+/**
+ * States that a commitment has ended.
+ * @param event the event that ended it
+ * @param committedIn the event that made it
+ */
+export function commitmentEndedFacts(
+  asset: Asset,
+  commitment: Commitment,
+  event: EventId,
+  committedIn: EventId,
+  part?: string,
+): NewFact[] {
+  const nothing = commitment.value && money(0, commitment.value.currency);
+  // One event may end the commitments of many enterprises, so the id of the fact contains the enterprise.
+  const factIds = { id: `${factIdOf(event)}/${commitment.enterprise}`, supersedes: factIdOf(committedIn) };
+  const fact = assetFact(asset, { fact: 'committed', ...commitment, value: nothing, binding: false, ...factIds }, part);
+  return [fact, ...exposure(asset, commitment, nothing, part)];
+}
+
+/** The most that the enterprise may come to owe. No deposit secures it. */
+const exposure = (asset: Asset, { enterprise }: Commitment, value: Money | null, part?: string): NewFact[] =>
+  value ? [assetFact(asset, { fact: 'exposure', enterprise, value, secured: money(0, value.currency) }, part)] : [];

@@ -1,0 +1,73 @@
+import type { EnterpriseId, NewFact } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { requireExisting } from '../../../framework/existing';
+import type { RecordedSharedAssetEvent } from '../events';
+import type { Asset, Run, SharedAssetState } from '../state/asset';
+import { assetFact, commitmentFacts, joinedFacts, commitmentEndedFacts, type Commitment } from './about';
+
+/** The enterprise is committed to bring this quantity. The cost is known only after the run. */
+export function runJoined(before: SharedAssetState, event: RecordedSharedAssetEvent<'RunJoined'>): NewFact[] {
+  const asset = requireExisting(before);
+  const { runId, enterpriseId: enterprise, quantity } = event.data;
+  // Joining again replaces the commitment that the earlier event made.
+  const earlierEventId = runIn(asset, runId).participants.get(enterprise)?.joinedBy;
+  return [
+    ...joinedFacts(asset, enterprise),
+    ...commitmentFacts(asset, { enterprise, quantity, value: null }, event.eventId, earlierEventId, runId),
+  ];
+}
+
+export const runLeft = (before: SharedAssetState, event: RecordedSharedAssetEvent<'RunLeft'>): NewFact[] =>
+  exitFacts(requireExisting(before), event, event.data.enterpriseId);
+
+export const joiningClosed = (
+  before: SharedAssetState,
+  event: RecordedSharedAssetEvent<'RunJoiningClosed'>,
+): NewFact[] => event.data.leftOut.flatMap((enterprise) => exitFacts(requireExisting(before), event, enterprise));
+
+export function runCancelled(before: SharedAssetState, event: RecordedSharedAssetEvent<'RunCancelled'>): NewFact[] {
+  const asset = requireExisting(before);
+  return [...runIn(asset, event.data.runId).participants.keys()].flatMap((enterprise) =>
+    exitFacts(asset, event, enterprise),
+  );
+}
+
+/** The enterprises that were present acted together. */
+export function runCompleted(before: SharedAssetState, { data }: RecordedSharedAssetEvent<'RunCompleted'>): NewFact[] {
+  const { runId, absent } = data;
+  const parties = [...runIn(requireExisting(before), runId).participants.keys()].filter((one) => !absent.includes(one));
+  return parties.length < 2 ? [] : [assetFact(data, { fact: 'tie', parties }, runId)];
+}
+
+/**
+ * The obligation to be present with the announced quantity. Its weight is the enterprise's part of the cost when it was
+ * first shared.
+ */
+export function attendanceCounted(
+  _before: SharedAssetState,
+  event: RecordedSharedAssetEvent<'RunCostShared'>,
+): NewFact[] {
+  const { runId, enterpriseId: enterprise, at, amount, reference, attended: wasThere, replaces } = event.data;
+  if (replaces) return [];
+  const obligation = `${runId}_${enterprise}`;
+  const owing = { counterparty: event.association, dueAt: at, graceDays: 0, value: amount, reference };
+  const due = { fact: 'obligationDue' as const, obligation, of: 'CONTRIBUTION' as const, enterprise, ...owing };
+  // `share` says that this settles the whole obligation, and `outcome` whether it was kept.
+  const observation = { outcome: wasThere ? '1' : '0', share: '1', observedAt: at };
+  return [
+    assetFact(event.data, due, runId),
+    assetFact(event.data, { fact: 'obligationDischarged', obligation, enterprise, ...observation }, runId),
+  ];
+}
+
+const runIn = ({ runs }: Asset, runId: string): Run => getOrThrow(runs, runId);
+
+function exitFacts(
+  asset: Asset,
+  { data: { runId }, eventId }: RecordedSharedAssetEvent<'RunLeft' | 'RunJoiningClosed' | 'RunCancelled'>,
+  enterprise: EnterpriseId,
+): NewFact[] {
+  const { quantity, joinedBy } = getOrThrow(runIn(asset, runId).participants, enterprise);
+  const commitment: Commitment = { enterprise, quantity, value: null };
+  return commitmentEndedFacts(asset, commitment, eventId, joinedBy, runId);
+}

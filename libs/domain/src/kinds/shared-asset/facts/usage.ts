@@ -1,0 +1,101 @@
+// Facts about uses: whether the asset was returned in time, and what the use saved. An outcome is from "0" (missed) to
+// "1" (kept), or `neutral` if it does not count.
+import { lateOutcome, neutral, type EventId, type Instant, type NewFact } from '@jointly/kernel';
+import { requireExisting } from '../../../framework/existing';
+import type { Slot } from '../events/schemas';
+import { graceEnd } from '../state/bookings';
+import { minutesDown } from '../state/downtimes';
+import type { RecordedSharedAssetEvent } from '../events';
+import type { Asset, Booking, SharedAssetState } from '../state/asset';
+import { assetFact } from './about';
+import { bookingIn, discharged, bookingResult, obligationOf } from './bookings';
+import type { HireBasis } from '../events/words';
+
+/** A hire rate is supported by evidence of a real price. The cost of owning an asset is computed from estimates. */
+const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
+  HIRE_RATE: 'HARD',
+  OWN_OWNERSHIP: 'SOFT',
+};
+
+/** The booking was kept. From now on the enterprise has to return the asset. */
+export function handedOver(before: SharedAssetState, event: RecordedSharedAssetEvent<'AssetHandedOver'>): NewFact[] {
+  const asset = requireExisting(before);
+  const booking = bookingIn(asset, event);
+  return [
+    ...bookingResult(asset, booking, event, { outcome: '1', at: event.data.at }),
+    ...obligationOf(asset, booking, 'RETURN', event.association),
+  ];
+}
+
+/** The return counts as missed once its grace period has ended. */
+export function overdue(before: SharedAssetState, event: RecordedSharedAssetEvent<'ReturnOverdue'>): NewFact[] {
+  const asset = requireExisting(before);
+  const booking = bookingIn(asset, event);
+  const at = graceEnd(booking);
+  const use = { start: booking.usage!.handedOverAt, end: at };
+  return returnResult(asset, booking, event, { outcome: minutesDown(asset, booking, use) > 0 ? neutral : '0', at });
+}
+
+/**
+ * Only the time of the return counts, since damage is a claim until somebody decides on it. The return may have been
+ * overdue, or recorded with another time. This result then replaces the earlier one.
+ */
+export function returned(
+  before: SharedAssetState,
+  event: RecordedSharedAssetEvent<'AssetReturned' | 'UseCorrected'>,
+): NewFact[] {
+  const asset = requireExisting(before);
+  const booking = bookingIn(asset, event);
+  const use = 'at' in event.data ? { start: booking.usage!.handedOverAt, end: event.data.at } : event.data;
+  return returnResult(asset, booking, event, { outcome: returnOutcome(asset, booking, use), at: use.end });
+}
+
+/** The result of the return. It replaces the one that the event `returnJudgedBy` led to. */
+const returnResult = (
+  asset: Asset,
+  booking: Booking,
+  { eventId }: Pick<RecordedSharedAssetEvent, 'eventId'>,
+  observation: { readonly outcome: string; readonly at: Instant },
+): NewFact[] => {
+  const { returnJudgedBy: earlier } = booking;
+  const factIds = { id: returnFactId(eventId), ...(earlier !== undefined && { supersedes: returnFactId(earlier) }) };
+  return discharged(asset, booking, 'RETURN', { ...observation, ...factIds });
+};
+
+const returnFactId = (event: EventId): string => `${event}/return`;
+
+/** The return is not late if the asset broke down during the use, before it was due back. */
+function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
+  const { end, returnGraceHours } = booking;
+  const isExcused = use.end > end && minutesDown(asset, booking, use) > 0;
+  return isExcused ? neutral : lateOutcome(end, use.end, returnGraceHours * 3_600_000);
+}
+
+/** The saving of the use against each baseline. A corrected bill states all of it again. */
+export function saved(before: SharedAssetState, { data, eventId }: RecordedSharedAssetEvent<'UsageBilled'>): NewFact[] {
+  const { enterpriseId: enterprise, bookingId, amount: jointCost } = data;
+  const earlier = requireExisting(before).bookings.get(bookingId)?.bill?.billedBy;
+  return data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {
+    const against = { baseline, basis, class: hireBaselineClass[basis], quantity, baselineCost };
+    const factIds = {
+      id: savingFactId(eventId, basis),
+      ...(earlier !== undefined && { supersedes: savingFactId(earlier, basis) }),
+    };
+    return assetFact(
+      data,
+      { fact: 'saving', stage: 'REALISED', enterprise, ...against, jointCost, ...factIds },
+      bookingId,
+    );
+  });
+}
+
+const savingFactId = (event: EventId, basis: HireBasis): string => `${event}/saving/${basis}`;
+
+/** A verified baseline is fixed, and uses can be compared with it. */
+export const factsOfLockedBaseline = (
+  _before: SharedAssetState,
+  { data }: RecordedSharedAssetEvent<'HireBaselineVerified'>,
+): NewFact[] => {
+  const { baselineId: baseline, basis } = data;
+  return [assetFact(data, { fact: 'baselineLocked', baseline, basis, class: hireBaselineClass[basis] })];
+};

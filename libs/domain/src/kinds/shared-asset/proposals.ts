@@ -1,0 +1,93 @@
+import type { SharedAssetEvent } from './events';
+import { priceOf } from './rules/depreciation';
+import type { Proposal, ProposalsOf } from '../../framework/proposals';
+
+const priceProposalId = (assetId: string): string => `${assetId}_price`;
+
+type BookingIds = Pick<
+  Extract<SharedAssetEvent, { type: 'BookingRequested' }>['data'],
+  'assetId' | 'bookingId' | 'enterpriseId'
+>;
+const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Proposal => ({
+  id: bookingId,
+  kind: 'BOOKING',
+  assetId,
+  enterpriseId,
+  amount: null,
+  approve: 'ApproveBooking',
+  reject: 'DeclineBooking',
+  data: { assetId, bookingId, enterpriseId },
+});
+
+/**
+ * What a second person decides on in a shared asset. `opened` has the events that make a proposal. The other tables
+ * have the events that end one, with its id or the field that contains it.
+ */
+export const assetProposals: ProposalsOf<SharedAssetEvent> = {
+  opened: {
+    HireBaselineDeclared: ({ assetId, baselineId: id }) => ({
+      id,
+      kind: 'BASELINE',
+      assetId,
+      amount: null,
+      approve: 'VerifyHireBaseline',
+      data: { assetId, baselineId: id },
+    }),
+    // Without `decideBy`, nobody has to approve the booking.
+    BookingRequested: (booking) => (booking.decideBy === undefined ? undefined : bookingProposal(booking)),
+    // Whoever gave the time back did not propose this booking.
+    BookingPromoted: ({ requestedBy: proposedById, ...booking }) =>
+      proposedById && { ...bookingProposal(booking), proposedById },
+    AssetCostRecorded: ({ assetId, costId: id, amount, supplierId, awaitsApproval }) =>
+      awaitsApproval && {
+        id,
+        kind: 'INVOICE',
+        assetId,
+        amount,
+        ...(supplierId !== undefined && { supplierId }),
+        approve: 'ApproveAssetCost',
+        reject: 'VoidAssetCost',
+        data: { assetId, costId: id },
+      },
+    AcquisitionRecorded: ({ assetId, supplierId, ...bill }) => ({
+      id: priceProposalId(assetId),
+      kind: 'INVOICE',
+      assetId,
+      amount: priceOf(bill),
+      approve: 'ApproveAssetPrice',
+      ...(supplierId !== undefined && { supplierId }),
+      data: { assetId },
+    }),
+    RunCostStated: ({ assetId, runId: id, cost: amount, supplierId, awaitsApproval }) =>
+      awaitsApproval && {
+        id,
+        kind: 'INVOICE',
+        assetId,
+        amount,
+        approve: 'ApproveRunCost',
+        data: { assetId, runId: id },
+        ...(supplierId !== undefined && { supplierId }),
+      },
+  },
+  approved: {
+    HireBaselineVerified: 'baselineId',
+    BookingConfirmed: 'bookingId',
+    RunCostApproved: 'runId',
+    AssetCostApproved: 'costId',
+    // A price that is corrected to one below the limit needs no approval, and the earlier proposal lapses.
+    AssetAcquired: ({ assetId }, { metadata }) =>
+      metadata.command === 'ApproveAssetPrice' ? priceProposalId(assetId) : undefined,
+  },
+  rejected: {
+    BookingDeclined: 'bookingId',
+    AssetCostVoided: 'costId',
+  },
+  lapsed: {
+    AssetAcquired: ({ assetId }) => priceProposalId(assetId),
+    AssetRetired: ({ assetId }) => priceProposalId(assetId),
+    RunCostStated: ({ runId, awaitsApproval }) => (awaitsApproval ? undefined : runId),
+    BookingLapsed: 'bookingId',
+    BookingReleased: 'bookingId',
+    BookingDisplaced: 'bookingId',
+  },
+};

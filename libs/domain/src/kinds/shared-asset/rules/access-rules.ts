@@ -1,0 +1,32 @@
+// Checks that the access rules of an asset don’t contradict each other.
+import type { Refusal } from '@jointly/kernel';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { refusal } from '../refusals';
+import type { AccessRules, Opening } from '../events/schemas';
+
+const contradiction = (message: string, field: string): Refusal =>
+  refusal('ACCESS_RULES_CONTRADICT', { how: message, field: `rules.${field}` });
+
+/** The refusal for rules by which nobody could book. */
+export function accessRulesRefusal(rules: AccessRules): Refusal | undefined {
+  const { minimumMinutes, maximumMinutes, quota, openingHours } = rules;
+  if (minimumMinutes > maximumMinutes)
+    return contradiction('The shortest booking is longer than the longest one. Correct one of them.', 'minimumMinutes');
+  if (quota && quota.minutes < minimumMinutes)
+    return contradiction(
+      'The quota is smaller than the shortest booking, so nobody could book. Raise the quota.',
+      'quota.minutes',
+    );
+  return firstRefusalIn(openingHours, (opening, index) => openingRefusal(rules, opening, index));
+}
+
+/** Times of day are written so that they sort as text. */
+function openingRefusal({ openingHours }: AccessRules, { weekday, start, end }: Opening, index: number) {
+  const field = `openingHours.${index}`;
+  if (start >= end)
+    return contradiction('Opening hours have to end after they begin. Split hours that pass midnight.', field);
+  const overlaps = openingHours
+    .slice(0, index)
+    .some((other) => other.weekday === weekday && other.start < end && start < other.end);
+  return overlaps ? contradiction(`Two opening hours overlap on ${weekday}. Join them.`, field) : undefined;
+}

@@ -1,0 +1,178 @@
+// Calculates what a use costs, and what the same use would have cost elsewhere.
+import {
+  days,
+  Decimal,
+  earliest,
+  later,
+  money,
+  partId,
+  quantityOf,
+  type Instant,
+  type Money,
+  type Quantity,
+  type Refusal,
+} from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { amountAt, exactAmount } from '../../../parts/price';
+import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
+
+import type { Asset, Booking, HireBaseline } from '../state/asset';
+import type { FeeCause } from '../events/words';
+import { hours, minutesBetween, oneBooking, priceQuantity } from './tariffs';
+import type { HireBasis } from '../events/words';
+import { amountRefusal } from '../../../parts/amounts';
+import { bookingIds } from '../state/bookings';
+import { minutesDown } from '../state/downtimes';
+import { feesByCause, tariffAt } from '../state/tariffs';
+
+type Billed = RecordedSharedAssetEvent<'UsageBilled'>['data'];
+type Bill = Pick<
+  Billed,
+  'interval' | 'tariffId' | 'basis' | 'rate' | 'quantity' | 'minimumApplied' | 'amount' | 'baselines'
+>;
+
+/** The bill for a use that has ended, or the bill that replaces an earlier one. It is due some days after `at`. */
+export function billEvents(asset: Asset, booking: Booking, at: Instant): SharedAssetEvent[] {
+  const { bill: before, member: isMember } = booking;
+  const current = bill(asset, booking);
+  // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
+  const chargeId = partId('charge', before?.billedBy ?? booking.bookingId, 'use');
+  const replaces = before && { chargeId: before.chargeId, amount: before.amount, ownersAmount: before.ownersAmount };
+  const charge = { chargeId, dueAt: dueAt(booking, at), member: isMember, ...(replaces && { replaces }) };
+  return [
+    {
+      type: 'UsageBilled',
+      data: { ...bookingIds(asset, booking), ...charge, ...current, ...ownersPart(asset, current.amount) },
+    },
+  ];
+}
+
+/** The owner of the asset earns the charge, minus the part that the association keeps. */
+function ownersPart({ owner, rules }: Asset, { minor, currency }: Money): Pick<Billed, 'owner'> {
+  const { enterpriseId } = owner;
+  if (enterpriseId === undefined) return {};
+  const fee = new Decimal(minor)
+    .times(rules.associationFee ?? 0)
+    .floor()
+    .toNumber();
+  return { owner: { enterpriseId, amount: money(minor - fee, currency) } };
+}
+
+/** The ids of fees are derived from these words, so the words never change. */
+const feeParts: Readonly<Record<FeeCause, string>> = { NO_SHOW: 'no-show', LATE_RELEASE: 'late-release' };
+
+/**
+ * The fee by the tariff at the booking's start, if there is one. It is at most the fee that was known when the booking
+ * was confirmed. For a part of the booked time, it is that part of the fee.
+ */
+export function feeFor(
+  asset: Asset,
+  booking: Booking,
+  cause: FeeCause,
+  at: Instant,
+  part = new Decimal(1),
+): SharedAssetEvent[] {
+  const tariff = tariffAt(asset, booking.start);
+  if (!tariff) return [];
+  const whole = Math.min(feesByCause(tariff)[cause], booking.feesAtMost?.[cause] ?? 0);
+  const amount = money(part.times(whole).floor().toNumber(), asset.currency);
+  if (amount.minor === 0) return [];
+  const { tariffId } = tariff;
+  const chargeId = partId('charge', booking.bookingId, feeParts[cause]);
+  const data = { ...bookingIds(asset, booking), cause, tariffId, chargeId, amount, dueAt: dueAt(booking, at) };
+  return [{ type: 'BookingFeeCharged', data }];
+}
+
+const dueAt = ({ paymentDueDays }: Booking, at: Instant): Instant => later(at, days(paymentDueDays));
+
+/** The cost of a use that has ended, by the tariff at its hand-over and its current readings. */
+function bill(asset: Asset, booking: Booking): Bill {
+  const tariff = tariffAt(asset, booking.usage!.handedOverAt);
+  const interval = intervalOf(asset, booking);
+  const baselines = baselineCosts(asset, booking);
+  const otherFields = { ...(interval && { interval }), baselines };
+  if (!tariff) {
+    const amount = { minor: 0, currency: asset.currency };
+    return { quantity: hours(timeBilled(asset, booking)), minimumApplied: false, amount, ...otherFields };
+  }
+  const { tariffId, basis } = tariff;
+  return {
+    tariffId,
+    basis,
+    ...priceQuantity(tariff, booking.member, quantityBy(basis, asset, booking)),
+    ...otherFields,
+  };
+}
+
+function quantityBy(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booking: Booking): Quantity {
+  switch (basis) {
+    case 'HOUR':
+      return hours(timeBilled(asset, booking));
+    case 'METER':
+      return unitsUsed(asset, booking) ?? { value: '0', unit: asset.meterUnit! };
+    case 'BOOKING':
+      return oneBooking;
+  }
+}
+
+/**
+ * From the booked start, or the hand-over if that was earlier, until the return. Nobody else could use the asset during
+ * this time. After an early return it is free for others. Nobody pays for the time in which it was out of service.
+ */
+const timeBilled = (asset: Asset, booking: Booking): number =>
+  minutesInService(asset, booking, earliest(booking.start, booking.usage!.handedOverAt));
+
+/** The minutes from `start` until the return in which the asset was in service. */
+function minutesInService(asset: Asset, booking: Booking, start: Instant): number {
+  const end = booking.usage!.returnedAt!;
+  return Math.max(0, minutesBetween(start, end) - minutesDown(asset, booking, { start, end }));
+}
+
+/** The meter readings at the hand-over and the return, with later corrections. */
+function intervalOf({ readings }: Asset, { usage }: Booking): { from: string; to: string } | undefined {
+  const value = (id?: string): string | undefined => readings.findLast(({ readingId }) => readingId === id)?.value;
+  const [from, to] = [value(usage?.outReadingId), value(usage?.inReadingId)];
+  return from === undefined || to === undefined ? undefined : { from, to };
+}
+
+function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {
+  const interval = intervalOf(asset, booking);
+  return interval && quantityOf(new Decimal(interval.to).minus(interval.from), asset.meterUnit!);
+}
+
+/**
+ * The cost of the same use elsewhere or alone, by the latest baseline of each basis that was verified before the
+ * hand-over. A baseline that gives an impossible amount is left out, so that the bill is not delayed.
+ */
+function baselineCosts(asset: Asset, booking: Booking): Bill['baselines'] {
+  return (['HIRE_RATE', 'OWN_OWNERSHIP'] as const).flatMap((basis) => {
+    const baseline = verifiedBaseline(asset, basis, booking.usage!.handedOverAt);
+    const quantity = baseline && usedBy(baseline, asset, booking);
+    if (!quantity || amountRefusal(exactAmount(baseline.rate, quantity), 'rate')) return [];
+    return [{ baselineId: baseline.baselineId, basis, quantity, cost: amountAt(baseline.rate, quantity) }];
+  });
+}
+
+/** The used time and not the booked time, since nobody would hire what they do not need. */
+const usedBy = ({ per }: HireBaseline, asset: Asset, booking: Booking): Quantity | undefined =>
+  per === 'HOUR' ? hours(minutesInService(asset, booking, booking.usage!.handedOverAt)) : unitsUsed(asset, booking);
+
+const verifiedBaseline = ({ baselines }: Asset, basis: HireBasis, at: Instant): HireBaseline | undefined =>
+  baselines
+    .valueSeq()
+    .filter((one) => one.basis === basis && one.verifiedAt !== undefined && one.verifiedAt <= at)
+    .maxBy(({ verifiedAt }) => verifiedAt);
+
+/** The refusal if the use would cost more than the largest amount. Only a wrong reading can lead to this. */
+export function useRefusal(asset: Asset, booking: Booking): Refusal | undefined {
+  const tariff = tariffAt(asset, booking.usage!.handedOverAt);
+  const units = tariff?.basis === 'METER' ? unitsUsed(asset, booking) : undefined;
+  if (!tariff || !units) return undefined;
+  return amountRefusal(exactAmount(booking.member ? tariff.member : tariff.nonMember, units), 'reading');
+}
+
+/**
+ * A use is billed when the time to correct its readings has ended. The time to pay begins when the bill is recorded.
+ */
+export const passReview = (asset: Asset, bookingId: string, now: Instant): SharedAssetEvent[] =>
+  billEvents(asset, getOrThrow(asset.bookings, bookingId), now);

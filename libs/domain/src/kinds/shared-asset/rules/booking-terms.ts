@@ -1,0 +1,95 @@
+// What is fixed for a booking when it is requested: prices, deadlines and quotas.
+import { earliest, later, type Command, type EnterpriseId, type Instant, type Refusal } from '@jointly/kernel';
+import { enterpriseRefusal, type MemberLookups } from '../../../authority';
+import { isMember } from '../../../parties/enterprise/state';
+import type { Consent } from '../../../parts/evidence';
+import { requireExisting } from '../../../framework/existing';
+import { quotaKey } from '../state/bookings';
+import { quotaParts } from './local-time';
+import { refusal } from '../refusals';
+import type { AssetRule } from './asset';
+import type { Slot } from '../events/schemas';
+import type { Asset } from '../state/asset';
+import { expectedCharge } from './tariffs';
+
+/** The fields of a request beside its time. */
+export interface BookingRequest {
+  readonly enterpriseId: EnterpriseId;
+  readonly purpose?: string;
+  readonly consent: Consent;
+}
+
+/** The values that are fixed for a booking when it is requested, even if the rules change later. */
+export function bookingTerms(
+  asset: Asset,
+  request: BookingRequest,
+  slot: Slot,
+  bookingId: string,
+  known: MemberLookups,
+) {
+  const { assetId, rules, rulesVersion, timeZone } = asset;
+  const { paymentDueDays, paymentReference: fullWeightAmount } = requireExisting(known.association.state).rules;
+  const member = isMember(known.enterprise.state);
+  const parts = quotaParts(slot, rules, timeZone);
+  return {
+    assetId,
+    bookingId,
+    enterpriseId: request.enterpriseId,
+    ...slot,
+    member,
+    rulesVersion,
+    ...(parts[0] && { quotaPeriod: parts[0].period }),
+    // With a single period, its minutes follow from the booked time.
+    ...(parts.length > 1 && { quotaParts: parts }),
+    cutOffAt: later(slot.start, -minutes(rules.cutOffHours * 60)),
+    noShowAt: earliest(slot.end, later(slot.start, minutes(rules.noShowMinutes))),
+    lateReleaseOutcome: rules.lateReleaseOutcome,
+    returnGraceHours: rules.returnGraceHours,
+    expectedCharge: expectedCharge(asset, slot, member),
+    paymentDueDays,
+    reference: fullWeightAmount,
+    ...(request.purpose !== undefined && { purpose: request.purpose }),
+    consent: request.consent,
+  };
+}
+
+/** Minutes in milliseconds, as `later` takes them. */
+export const minutes = (count: number): number => count * 60_000;
+
+/** Members may book, and others if the access rules allow it. */
+export const mayBook: AssetRule<unknown, MemberLookups> = ({ rules }, _command, { enterprise }) =>
+  enterpriseRefusal(enterprise.state) ??
+  (isMember(enterprise.state) || rules.nonMembers ? undefined : refusal('NOT_A_MEMBER'));
+
+/** The refusal if the booking would exceed the enterprise's quota in any of the periods that it falls in. */
+export function quotaRefusal(asset: Asset, enterpriseId: EnterpriseId, slot: Slot): Refusal | undefined {
+  const { rules, timeZone, quotaUse } = asset;
+  if (!rules.quota) return undefined;
+  const { minutes: maxMinutes, period: kind } = rules.quota;
+  for (const { period, minutes } of quotaParts(slot, rules, timeZone)) {
+    const left = Math.max(0, maxMinutes - quotaUse.get(quotaKey(enterpriseId, period), 0));
+    if (minutes > left) return refusal('QUOTA_EXCEEDED', { minutes: maxMinutes, period: kind.toLowerCase(), left });
+  }
+  return undefined;
+}
+
+interface Request extends Slot {
+  readonly insteadOf?: string;
+  readonly enterpriseId: EnterpriseId;
+}
+
+/** A booking can only replace a displaced booking of the same enterprise. */
+export const replacesDisplaced: AssetRule<Request> = ({ bookings }, { data }) => {
+  if (data.insteadOf === undefined) return undefined;
+  const before = bookings.get(data.insteadOf);
+  if (before?.enterpriseId === data.enterpriseId && before.status === 'DISPLACED') return undefined;
+  return refusal('NOT_DISPLACED');
+};
+
+/** A request lapses at this time if nobody decides on it, and at the latest at its start. */
+export const decideBy = ({ rules }: Asset, { start }: Slot, { now }: Pick<Command, 'now'>): Instant =>
+  earliest(start, later(now, minutes(rules.approvalHours * 60)));
+
+/** A held time becomes free at this time, and at the latest at its start. */
+export const holdUntil = ({ rules }: Asset, { start }: Slot, now: Instant): Instant =>
+  earliest(start, later(now, minutes(rules.holdMinutes)));

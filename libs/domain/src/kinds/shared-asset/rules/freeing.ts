@@ -1,0 +1,132 @@
+// What follows when time of an asset is no longer available, or becomes free again.
+import {
+  days,
+  deadlineEventId,
+  later,
+  systemActor,
+  type AssociationId,
+  type RecordedEvent,
+  type Instant,
+} from '@jointly/kernel';
+import { sharedAssetStream } from '../../../framework/streams';
+import { decideBy, holdUntil, quotaRefusal } from './booking-terms';
+import { isUpcoming, minutesOf, bookingIds } from '../state/bookings';
+import { overlap, withBlock } from '../state/calendar';
+import { evolveSharedAsset } from '../state/evolve';
+import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
+import type { Slot } from '../events/schemas';
+import { freeSlots, isTaken, unavailableRefusal } from './slots';
+import { isUnderway } from '../state/phase';
+import type { Asset, Booking } from '../state/asset';
+
+/** Why a period is cleared. A late return clears none: it only displaces a booking that can't begin in time. */
+export type DisplacementCause = Exclude<RecordedSharedAssetEvent<'BookingDisplaced'>['data']['cause'], 'LATE_RETURN'>;
+
+/**
+ * Clears a period in which the asset is not available after all. Bookings that have not begun are displaced and offered
+ * other times, and runs are cancelled. The parts of them outside this period become free, and `withPromotions` offers
+ * these to enterprises on the waiting list. A run that has begun is not cancelled, since it took place. It can be
+ * completed, or a coordinator cancels it.
+ */
+export function displaceBookings(
+  asset: Asset,
+  slot: Slot,
+  now: Instant,
+  cause: DisplacementCause,
+  causeId?: string,
+): SharedAssetEvent[] {
+  const bookings = byStart(asset.bookings.valueSeq().filter((one) => isUpcoming(one) && overlap(one, slot)));
+  const runs = byStart(
+    asset.runs.valueSeq().filter((run) => isUnderway(run) && overlap(run, slot) && run.start >= now),
+  );
+  const offered = cause === 'RETIREMENT' ? bookings.map(() => []) : alternatives(asset, slot, bookings);
+  return [
+    ...bookings.map((booking, index) => bookingDisplacedEvent(asset, booking, cause, causeId, offered[index]!)),
+    ...runs.map(({ runId }): SharedAssetEvent => {
+      return { type: 'RunCancelled', data: { assetId: asset.assetId, runId, cause } };
+    }),
+  ];
+}
+
+const byStart = <One extends Slot>(all: Iterable<One>): One[] => [...all].sort((a, b) => (a.start < b.start ? -1 : 1));
+
+export function bookingDisplacedEvent(
+  asset: Asset,
+  booking: Booking,
+  cause: RecordedSharedAssetEvent<'BookingDisplaced'>['data']['cause'],
+  causeId: string | undefined,
+  offered: readonly Slot[],
+): SharedAssetEvent {
+  const why = { cause, ...(causeId !== undefined && { causeId }), alternatives: [...offered] };
+  return { type: 'BookingDisplaced', data: { ...bookingIds(asset, booking), ...why } };
+}
+
+/** The first time that is offered to one enterprise is not the first that is offered to the next. */
+function alternatives(asset: Asset, slot: Slot, bookings: readonly Booking[]): Slot[][] {
+  // The period that displaces the bookings is not free either.
+  let calendar = withBlock(asset.calendar, { id: 'displacing', of: 'DOWNTIME', ...slot });
+  return bookings.map((booking) => {
+    const found = freeSlots(
+      { rules: asset.rules, timeZone: asset.timeZone, calendar },
+      { from: slot.end, until: later(slot.end, days(31)), minutes: minutesOf(booking), count: 3 },
+    );
+    if (found[0]) calendar = withBlock(calendar, { id: booking.bookingId, of: 'BOOKING', ...found[0] });
+    return found;
+  });
+}
+
+/**
+ * Adds the promotions of enterprises on the waiting list whose time these events make free. They are served in the
+ * order of the list, as far as their quota allows. Every decision that frees time ends with this function.
+ */
+export function withPromotions(
+  asset: Asset,
+  events: readonly SharedAssetEvent[],
+  now: Instant,
+): readonly SharedAssetEvent[] {
+  const promotions: SharedAssetEvent[] = [];
+  let after = stateAfter(asset, events, now);
+  if (after.status !== 'SHARED' || unavailableRefusal(after, now)) return events;
+  for (const bookingId of after.waitlist) {
+    const entry = after.bookings.get(bookingId)!;
+    if (entry.start <= now || isTaken(after, entry) || quotaRefusal(after, entry.enterpriseId, entry)) continue;
+    const promotion = promoted(after, entry, now);
+    promotions.push(promotion);
+    after = stateAfter(after, [promotion], now);
+  }
+  return [...events, ...promotions];
+}
+
+/** If bookings need approval, the time is held as long as people have to decide on any other request. */
+function promoted(asset: Asset, entry: Booking, now: Instant): SharedAssetEvent {
+  const ids = bookingIds(asset, entry);
+  const data =
+    asset.rules.approval === 'REQUIRED'
+      ? { ...ids, expiresAt: decideBy(asset, entry, { now }), requestedBy: entry.requestedBy! }
+      : { ...ids, expiresAt: holdUntil(asset, entry, now) };
+  return { type: 'BookingPromoted', data };
+}
+
+/**
+ * The state after these events, which are not recorded yet. So their ids and metadata are placeholders. No event that
+ * frees time may depend on them.
+ */
+export const stateAfter = (asset: Asset, events: readonly SharedAssetEvent[], now: Instant): Asset =>
+  events.reduce<Asset>((state, event) => evolveSharedAsset(state, withPlaceholders(asset, event, now)), asset);
+
+const placeholder = 'foreseen' as AssociationId;
+
+function withPlaceholders({ assetId }: Asset, event: SharedAssetEvent, now: Instant): RecordedEvent<SharedAssetEvent> {
+  const stream = sharedAssetStream(placeholder, assetId);
+  const id = deadlineEventId(stream, event.type, now);
+  return {
+    ...event,
+    eventId: id,
+    stream,
+    association: placeholder,
+    revision: 0,
+    occurredAt: now,
+    recordedAt: now,
+    metadata: { actor: systemActor, authority: [], correlationId: id, causationId: id, clock: 'wall', salt: '' },
+  };
+}

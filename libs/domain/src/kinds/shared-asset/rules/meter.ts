@@ -1,0 +1,36 @@
+// A meter only rises. These rules check new and corrected readings by that.
+import { Decimal, type Refusal } from '@jointly/kernel';
+import { isNotBefore } from '../../../parts/in-order';
+import { refusal } from '../refusals';
+import type { AssetRule } from './asset';
+import type { Asset, Reading } from '../state/asset';
+
+type Metered = Pick<Asset, 'meterUnit' | 'readings'>;
+
+/**
+ * The reading must be possible at that time: a meter only rises, and readings are recorded in order of time. An asset
+ * with a meter always needs a reading at a hand-over or return.
+ */
+export const fitsTheMeter: AssetRule<{ readonly reading?: string }> = (asset, command, known) => {
+  const { reading } = command.data;
+  if (asset.meterUnit === undefined) return reading === undefined ? undefined : refusal('NO_METER');
+  if (reading === undefined) return refusal('READING_NEEDED', { unit: asset.meterUnit });
+  const last = asset.readings.last();
+  if (!last) return undefined;
+  return isAfterLastReading(asset, command, known) ?? (isBelow(reading, last.value) ? fallingRefusal(last) : undefined);
+};
+
+const isAfterLastReading = isNotBefore(({ readings }: Metered) => readings.last()?.at);
+
+const fallingRefusal = ({ value, at }: Reading): Refusal => refusal('READING_FALLS', { value, at });
+
+/** The refusal if the corrected value is not between the previous reading and the next one. */
+export function correctionRefusal({ readings }: Metered, readingId: string, value: string): Refusal | undefined {
+  const index = readings.findIndex((reading) => reading.readingId === readingId);
+  const [before, after] = [index > 0 ? readings.get(index - 1) : undefined, readings.get(index + 1)];
+  if (before && isBelow(value, before.value)) return fallingRefusal(before);
+  if (!after || !isBelow(after.value, value)) return undefined;
+  return refusal('READING_ABOVE_NEXT', { value: after.value, at: after.at });
+}
+
+const isBelow = (value: string, than: string): boolean => new Decimal(value).lt(than);

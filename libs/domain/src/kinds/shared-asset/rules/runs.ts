@@ -1,0 +1,134 @@
+// A run is a joint production or test on an asset, which members join with a quantity. These rules say who takes part,
+// and what each participant pays.
+import {
+  allocate,
+  days,
+  Decimal,
+  later,
+  partId,
+  quantityOf,
+  quantityToDecimal,
+  type Command,
+  type EnterpriseId,
+  type Instant,
+  type Money,
+  type Quantity,
+  type Refusal,
+} from '@jointly/kernel';
+import { noSuch } from '../../../framework/refusals';
+import type { AssociationLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import type { SharedAssetEvent } from '../events';
+import { isUnderway } from '../state/phase';
+import { refusal } from '../refusals';
+import type { AssetRule } from './asset';
+import { costRefusal } from './costs';
+import type { Asset, Run, RunBill } from '../state/asset';
+
+/** The most participants of a run, since one append lists all of them. */
+export const mostParticipants = 300;
+
+interface OfRun {
+  readonly runId: string;
+}
+
+/** Makes a rule about the run that a command names. `runExists` must be checked before. */
+export const onRun =
+  <Data extends OfRun>(rule: (run: Run, command: Command<Data>) => Refusal | undefined): AssetRule<Data> =>
+  ({ runs }, command) =>
+    rule(getOrThrow(runs, command.data.runId), command);
+
+export const runExists: AssetRule<OfRun> = ({ runs }, { data }) =>
+  runs.has(data.runId) ? undefined : noSuch('run', 'runId');
+
+export const runIsUnderway = onRun((run) => (isUnderway(run) ? undefined : refusal('RUN_IS_OVER')));
+
+export const joiningIsOpen = onRun(({ joiningClosed }) => (joiningClosed ? refusal('JOINING_CLOSED') : undefined));
+
+/**
+ * The refusal for a quantity with which nobody can join the run. It does not depend on what others bring, since trying
+ * different quantities would reveal that.
+ */
+export function joiningRefusal(run: Run, enterpriseId: EnterpriseId, quantity: Quantity): Refusal | undefined {
+  const { capacity, participants } = run;
+  if (quantity.unit !== capacity.unit) return refusal('WRONG_UNIT', { unit: capacity.unit });
+  if (quantityToDecimal(quantity).isZero()) return refusal('QUANTITY_NOT_POSITIVE');
+  if (!participants.has(enterpriseId) && participants.size >= mostParticipants)
+    return refusal('RUN_FULL', { most: `${mostParticipants} members` });
+  if (quantityToDecimal(capacity).gte(quantity.value)) return undefined;
+  return refusal('RUN_FULL', { most: `${capacity.value} ${capacity.unit}`, field: 'quantity' });
+}
+
+/** The event at the end of the time to join: the run takes place, or is cancelled because the quantity is too small. */
+export function joiningEnded({ assetId }: Asset, run: Run): SharedAssetEvent {
+  const { runId, minimum, capacity } = run;
+  const { members, quantity, leftOut } = roomFor(run);
+  if (members === 0 || quantity.lt(minimum?.value ?? 0))
+    return { type: 'RunCancelled', data: { assetId, runId, cause: 'BELOW_MINIMUM' } };
+  const participation = { members, quantity: quantityOf(quantity, capacity.unit), leftOut };
+  return { type: 'RunJoiningClosed', data: { assetId, runId, ...participation } };
+}
+
+/** Enterprises take part in the order in which they joined, as long as there is capacity for their quantity. */
+function roomFor({ participants, capacity }: Run) {
+  const leftOut: EnterpriseId[] = [];
+  let quantity = new Decimal(0);
+  for (const [enterprise, { quantity: own }] of participants.sortBy(({ joinedAt }, id) => `${joinedAt} ${id}`)) {
+    const total = quantity.plus(own.value);
+    if (total.gt(capacity.value)) leftOut.push(enterprise);
+    else quantity = total;
+  }
+  return { members: participants.size - leftOut.length, quantity, leftOut };
+}
+
+/**
+ * Whether the cost exceeds the estimate by no more than the association's tolerance. Otherwise another person has to
+ * approve it.
+ */
+const isAsEstimated = ({ estimatedCost }: Run, cost: Money, tolerance: string): boolean =>
+  new Decimal(cost.minor).lte(new Decimal(estimatedCost.minor).times(new Decimal(1).plus(tolerance)));
+
+interface StatedCost {
+  readonly bill: RunBill;
+  readonly known: AssociationLookups;
+  /** The time to pay begins now, since nobody knew the amount before. */
+  readonly now: Instant;
+}
+
+/** Records the cost of a run and, if nobody has to approve it, each participant's part. */
+export function costStated(asset: Asset, run: Run, { bill, known, now }: StatedCost): SharedAssetEvent[] {
+  const data = { assetId: asset.assetId, runId: run.runId, ...bill, ...replacedCost(run) };
+  const { invoiceTolerance: tolerance } = requireExisting(known.association.state).rules;
+  return isAsEstimated(run, bill.cost, tolerance) && !costRefusal(asset, bill.cost, known)
+    ? [{ type: 'RunCostStated', data }, ...costSharedEvents(asset, run, bill, now)]
+    : [{ type: 'RunCostStated', data: { ...data, awaitsApproval: true } }];
+}
+
+export const replacedCost = ({ bill }: Run) => bill && { replaces: { costId: bill.costId, cost: bill.cost } };
+
+/** Each participant's part of a run's cost. The parts add up exactly. */
+export function costSharedEvents(
+  { assetId }: Asset,
+  run: Run,
+  { costId, cost }: RunBill,
+  now: Instant,
+): SharedAssetEvent[] {
+  const { runId, completed, paymentDueDays, reference } = run;
+  const { at, absent } = completed!;
+  const members = [...run.participants.keys()].sort();
+  const shares = members.map((id) => ({ id, weight: weightIn(run, id) }));
+  const partsOf = (amount: Money) => allocate(amount, shares, { action: assetId, line: runId });
+  const [parts, replacedParts] = [partsOf(cost), run.bill && partsOf(run.bill.cost)];
+  return members.map((enterpriseId): SharedAssetEvent => {
+    const { quantity } = getOrThrow(run.participants, enterpriseId);
+    const attendance = { quantity, at, attended: !absent.includes(enterpriseId), reference };
+    const chargeId = partId('charge', costId, enterpriseId);
+    const charge = { chargeId, amount: parts.get(enterpriseId)!, dueAt: later(now, days(paymentDueDays)) };
+    const replaces = replacedParts && { replaces: replacedParts.get(enterpriseId)! };
+    return { type: 'RunCostShared', data: { assetId, runId, enterpriseId, ...attendance, ...charge, ...replaces } };
+  });
+}
+
+const weightIn = ({ sharing, participants }: Run, enterpriseId: EnterpriseId): Decimal =>
+  sharing === 'EQUAL' ? new Decimal(1) : quantityToDecimal(getOrThrow(participants, enterpriseId).quantity);

@@ -1,0 +1,187 @@
+// Finds out when an asset can be booked, and explains why not.
+import { days, earliest, instant, later, latest, type Instant, type Refusal } from '@jointly/kernel';
+import { calendarLater } from '../../../parts/time-zone';
+import { minutesOf } from '../state/bookings';
+import { blocksWithin, type Calendar } from '../state/calendar';
+import { slotText } from './local-time';
+import { isOpen, openings } from './opening-hours';
+import { refusal } from '../refusals';
+import type { Slot } from '../events/schemas';
+import type { Asset, Downtime, MaintenancePlan, SharedAssetState } from '../state/asset';
+
+/** The parts of an asset that tell when it is available. */
+export type Schedule = Pick<Asset, 'rules' | 'timeZone' | 'calendar'> & {
+  readonly downtime?: Pick<Downtime, 'expectedEndAt'>;
+  readonly plan?: MaintenancePlan;
+};
+
+export interface Search extends Within {
+  readonly minutes: number;
+  readonly count: number;
+}
+
+export interface Within {
+  readonly from: Instant;
+  readonly until: Instant;
+  /** If present, times in the past or too far ahead are left out, and all times if nothing can be booked now. */
+  readonly now?: Instant;
+}
+
+/** The refusal if the asset's rules or its calendar don't allow this time, with free times to choose instead. */
+export function slotRefusal(asset: Asset, wanted: Slot & OfEnterprise, now: Instant): Refusal | undefined {
+  const why = basicSlotRefusal(asset, wanted, now);
+  return why?.code === slotTaken.code ? takenRefusal(asset, wanted, now) : why;
+}
+
+interface OfEnterprise {
+  /** The enterprise that asks; absent if it is no booking. */
+  readonly enterpriseId?: string;
+}
+
+/** Like `slotRefusal`, but without a search for free times. For callers that check many slots. */
+export const basicSlotRefusal = (asset: Asset, slot: Slot, now: Instant): Refusal | undefined =>
+  boundsRefusal(asset, slot, now) ?? unavailableRefusal(asset, now) ?? (isTaken(asset, slot) ? slotTaken : undefined);
+
+const slotTaken = refusal('SLOT_TAKEN', { instead: 'Join the waitlist for it.' });
+
+/** The refusal for a time that can't be booked even if it is free. */
+export function boundsRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefined {
+  const { minimumMinutes, maximumMinutes } = asset.rules;
+  const minutes = minutesOf(slot);
+  const refused = spanRefusal(asset, slot, now);
+  if (refused) return refused;
+  if (minutes < minimumMinutes) return refusal('TOO_SHORT', { minutes: minimumMinutes });
+  if (minutes > maximumMinutes) return refusal('TOO_LONG', { most: `${maximumMinutes} minutes` });
+  return isOpen(asset, slot) ? undefined : refusal('OUTSIDE_OPENING_HOURS', { timeZone: asset.timeZone });
+}
+
+/** A booking must begin and end at whole minutes, in the future and not too far ahead. */
+function spanRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefined {
+  const refused = timeRefusal(slot, now);
+  if (refused || !isTooFar(asset, slot, now)) return refused;
+  return refusal('TOO_FAR_AHEAD', { days: asset.rules.horizonDays });
+}
+
+/** A day in the calendar is at most a day longer or shorter than 24 hours, so the time zone matters only near the end. */
+const isTooFar = (asset: Asset, { start }: Slot, now: Instant): boolean =>
+  start > later(now, days(asset.rules.horizonDays - 2)) && start > horizonOf(asset, now);
+
+function timeRefusal({ start, end }: Slot, now: Instant): Refusal | undefined {
+  if (!isOnTheMinute(start)) return refusal('NOT_ON_THE_MINUTE', { field: 'start' });
+  if (!isOnTheMinute(end)) return refusal('NOT_ON_THE_MINUTE', { field: 'end' });
+  if (end <= start) return refusal('ENDS_BEFORE_IT_STARTS', { start });
+  return start < now ? refusal('IN_THE_PAST') : undefined;
+}
+
+/** The refusal if `part` is no shorter part of a booked time. The other access rules allowed this time already. */
+export function partRefusal({ rules, timeZone }: Asset, booked: Slot, part: Slot, now: Instant): Refusal | undefined {
+  const refused = timeRefusal(part, now);
+  if (refused) return refused;
+  const isWithin = part.start >= booked.start && part.end <= booked.end;
+  if (!isWithin || minutesOf(part) === minutesOf(booked))
+    return refusal('NOT_A_SHORTER_PART', { booked: slotText(booked, timeZone) });
+  return minutesOf(part) < rules.minimumMinutes ? refusal('TOO_SHORT', { minutes: rules.minimumMinutes }) : undefined;
+}
+
+/** The latest time at which a booking can begin. */
+export const horizonOf = ({ rules, timeZone }: Pick<Schedule, 'rules' | 'timeZone'>, now: Instant): Instant =>
+  calendarLater(now, { days: rules.horizonDays }, timeZone);
+
+const isOnTheMinute = (at: Instant): boolean => at.endsWith(':00.000Z');
+
+/** The most days that a joint run can occupy the asset. */
+const longestBlockDays = 92;
+
+/**
+ * The refusal if no joint run, in which several members use the asset together, can take place at this time. Runs must
+ * fit the calendar, but the rules for bookings do not apply.
+ */
+export const runRefusal = (asset: Asset, slot: Slot, now: Instant): Refusal | undefined =>
+  spanRefusal(asset, slot, now) ??
+  (minutesOf(slot) > longestBlockDays * 1440 ? refusal('TOO_LONG', { most: `${longestBlockDays} days` }) : undefined) ??
+  unavailableRefusal(asset, now) ??
+  (isTaken(asset, slot) ? takenRefusal(asset, slot, now) : undefined);
+
+/** The refusal if nothing can be booked at present. */
+export function unavailableRefusal(asset: Asset, now: Instant): Refusal | undefined {
+  if (asset.plan?.due) return refusal('MAINTENANCE_DUE');
+  if (!isOutOfService(asset, now)) return undefined;
+  return refusal('OUT_OF_SERVICE', { instead: 'The end is not known. Join the waitlist.' });
+}
+
+/** Whether a downtime lasts longer than expected, so that nobody knows when the asset will be available. */
+export const isOutOfService = ({ downtime }: Pick<Schedule, 'downtime'>, now: Instant): boolean =>
+  downtime !== undefined && downtime.expectedEndAt <= now;
+
+export const isTaken = ({ calendar }: { readonly calendar: Calendar }, slot: Slot): boolean =>
+  blocksWithin(calendar, slot).length > 0;
+
+/** The refusal for a time that is taken. It names free times to choose instead. */
+function takenRefusal(asset: Asset, slot: Slot & OfEnterprise, now: Instant): Refusal {
+  const isOwn = blocksWithin(asset.calendar, slot).some(
+    ({ id }) => slot.enterpriseId !== undefined && asset.bookings.get(id)?.enterpriseId === slot.enterpriseId,
+  );
+  const freeSlots = nextFreeSlots(asset, slot.start, slot.end, now).map((next) => slotText(next, asset.timeZone));
+  const next = freeSlots.length > 0 && `Free next: ${freeSlots.join(', ')} (${asset.timeZone}).`;
+  if (isOwn)
+    return refusal('SLOT_IS_YOURS', { instead: next || 'Release that booking first, or choose another time.' });
+  return next ? refusal('SLOT_TAKEN', { instead: next }) : slotTaken;
+}
+
+/** Limits the search for other times. Otherwise each refusal could read a full calendar to its end. */
+const searchedPeriod = days(92);
+
+/** The next three free times of this length, from the wanted start on. */
+export function nextFreeSlots(state: SharedAssetState, start: Instant, end: Instant, now: Instant = start): Slot[] {
+  if (state.status !== 'SHARED') return [];
+  const until = later(start, searchedPeriod);
+  return freeSlots(state, { from: start, until, minutes: minutesOf({ start, end }), count: 3, now });
+}
+
+/** Free times of this length, one after another, the earliest first. The search begins at a quarter of an hour. */
+export function freeSlots(schedule: Schedule, search: Search): Slot[] {
+  const found: Slot[] = [];
+  if (search.minutes <= 0) return found;
+  const length = search.minutes * 60_000;
+  for (const free of freeSpans(schedule, search))
+    for (let slot = slotAt(free.start, length); slot.end <= free.end; slot = slotAt(slot.end, length)) {
+      found.push(slot);
+      if (found.length === search.count) return found;
+    }
+  return found;
+}
+
+/** The times when the asset is open and free, the earliest first. */
+export function* freeSpans(schedule: Schedule, within: Within): Generator<Slot> {
+  const span = searchable(schedule, within);
+  if (!span) return;
+  for (const window of openings(schedule, span)) yield* gaps(schedule.calendar, window);
+}
+
+const slotAt = (start: Instant, length: number): Slot => ({ start, end: later(start, length) });
+
+function searchable(schedule: Schedule, { from, until, now }: Within): Slot | undefined {
+  if (now !== undefined && (schedule.plan?.due || isOutOfService(schedule, now))) return undefined;
+  const start = onTheQuarter(now === undefined ? from : latest(from, now));
+  const end = now === undefined ? until : earliest(until, horizonOf(schedule, now));
+  return start < end ? { start, end } : undefined;
+}
+
+const quarterHour = 15 * 60_000;
+
+const onTheQuarter = (at: Instant): Instant => instant(Math.ceil(Date.parse(at) / quarterHour) * quarterHour);
+
+/**
+ * The times without any block, the earliest first. The calendar is read week by week, since most searches end in the
+ * first one.
+ */
+function* gaps(calendar: Calendar, { start, end }: Slot): Generator<Slot> {
+  let freeFrom = start;
+  for (let from = start; from < end; from = later(from, days(7))) {
+    for (const block of blocksWithin(calendar, { start: from, end: earliest(end, later(from, days(7))) })) {
+      if (freeFrom < block.start) yield { start: freeFrom, end: block.start };
+      freeFrom = latest(freeFrom, block.end);
+    }
+  }
+  if (freeFrom < end) yield { start: freeFrom, end };
+}

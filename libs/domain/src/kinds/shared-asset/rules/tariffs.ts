@@ -1,0 +1,85 @@
+// Calculates prices by a tariff, and compares tariffs.
+import {
+  days,
+  Decimal,
+  money,
+  moneyToDecimal,
+  quantityOf,
+  roundMoney,
+  type Instant,
+  type Money,
+  type Quantity,
+} from '@jointly/kernel';
+import { priceTimes, type UnitPrice } from '../../../parts/price';
+import { isUpcoming } from '../state/bookings';
+import type { Slot, TariffTerms } from '../events/schemas';
+import type { Asset, Tariff } from '../state/asset';
+import { feesByCause, tariffAt } from '../state/tariffs';
+
+/** The price of a use by a tariff. */
+export interface Priced {
+  readonly rate: UnitPrice;
+  readonly quantity: Quantity;
+  /** Rounded once, and at least the minimum charge. */
+  readonly amount: Money;
+  readonly minimumApplied: boolean;
+}
+
+/**
+ * Whether any price or fee of the tariff is higher than in the other one, or they have different units, so that they
+ * can't be compared.
+ */
+export const isDearer = (tariff: TariffTerms, than: TariffTerms): boolean =>
+  tariff.basis !== than.basis ||
+  (['member', 'nonMember'] as const).some((side) => new Decimal(tariff[side].amount).gt(than[side].amount)) ||
+  (tariff.minimumCharge?.minor ?? 0) > (than.minimumCharge?.minor ?? 0) ||
+  feesByCause(tariff).NO_SHOW > feesByCause(than).NO_SHOW ||
+  feesByCause(tariff).LATE_RELEASE > feesByCause(than).LATE_RELEASE;
+
+/**
+ * How long in advance a higher tariff must be set. Bookings can be released free of charge until their cut-off, and
+ * enterprises need one day to do so.
+ */
+export const noticeOf = ({ rules, bookings }: Asset): number =>
+  bookings.reduce(
+    (longest, booking) =>
+      isUpcoming(booking) ? Math.max(longest, Date.parse(booking.start) - Date.parse(booking.cutOffAt)) : longest,
+    rules.cutOffHours * 3_600_000,
+  ) + days(1);
+
+export function priceQuantity(tariff: Tariff, member: boolean, quantity: Quantity): Priced {
+  const rate = member ? tariff.member : tariff.nonMember;
+  const exact = priceTimes(rate, new Decimal(quantity.value));
+  const { minimumCharge } = tariff;
+  const minimumApplied = minimumCharge !== undefined && exact.lt(moneyToDecimal(minimumCharge));
+  const amount = minimumApplied ? minimumCharge : roundMoney(exact, rate.currency);
+  return { rate, quantity, amount, minimumApplied };
+}
+
+type Priceable = Pick<Asset, 'tariffs' | 'meterUnit' | 'currency'>;
+
+/**
+ * The expected price of a booking. If the tariff is by the hour, it follows from the booked hours; with another unit it
+ * is the minimum charge. It is zero if use is free, and null if it depends on the actual use only.
+ */
+export function expectedCharge(asset: Priceable, slot: Slot, member: boolean): Money | null {
+  const tariff = tariffAt(asset, slot.start);
+  if (!tariff) return money(0, asset.currency);
+  const { basis, minimumCharge } = tariff;
+  // A meter that counts hours is expected to count the booked hours.
+  if (basis === 'METER' && asset.meterUnit !== hourUnit) return minimumCharge?.minor ? minimumCharge : null;
+  return priceQuantity(tariff, member, basis === 'BOOKING' ? oneBooking : hours(minutesBetween(slot.start, slot.end)))
+    .amount;
+}
+
+const hourUnit = 'h';
+
+export const oneBooking: Quantity = { value: '1', unit: 'booking' };
+
+/** Whole minutes. An incomplete minute is not counted. */
+export const minutesBetween = (from: Instant, until: Instant): number =>
+  Math.max(0, Math.floor((Date.parse(until) - Date.parse(from)) / 60_000));
+
+/** With 6 decimals: 50 minutes are 0.833333 h. */
+export const hours = (minutes: number): Quantity =>
+  quantityOf(new Decimal(minutes).div(60).toDecimalPlaces(6), hourUnit);

@@ -1,0 +1,45 @@
+// Whether an enterprise can wait for a time that is taken.
+import type { Command, EnterpriseId, Refusal } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { refusal } from '../refusals';
+import type { Slot } from '../events/schemas';
+import type { Asset } from '../state/asset';
+import { isUpcoming } from '../state/bookings';
+import { overlap } from '../state/calendar';
+import { boundsRefusal, isOutOfService, unavailableRefusal } from './slots';
+
+/** The most places on an asset's waiting list, since all of them may be promoted or removed in one append. */
+const mostWaiting = 100;
+
+/** The most places of one enterprise, so that none fills the list. */
+const mostOfOne = 20;
+
+type WaitlistRequest = Pick<Command<Slot & { readonly enterpriseId: EnterpriseId }>, 'data' | 'now'>;
+
+/** The refusal if an enterprise can't wait for this time. */
+export const waitingRefusal = (asset: Asset, { data, now }: WaitlistRequest): Refusal | undefined =>
+  overlapRefusal(asset, data) ??
+  // Opening hours, the length of bookings and how far ahead they can be made.
+  boundsRefusal(asset, data, now) ??
+  // Maintenance that is due prevents waiting. A downtime without a known end does not.
+  (isOutOfService(asset, now) ? undefined : unavailableRefusal(asset, now)) ??
+  fullRefusal(asset, data.enterpriseId);
+
+/** An enterprise can't wait twice for the same time, or for a time that it has booked. */
+function overlapRefusal({ bookings }: Asset, data: WaitlistRequest['data']): Refusal | undefined {
+  const own = bookings.find(
+    (one) =>
+      one.enterpriseId === data.enterpriseId && overlap(one, data) && (isUpcoming(one) || one.status === 'WAITLISTED'),
+  );
+  if (!own) return undefined;
+  return own.status === 'WAITLISTED' ? refusal('ALREADY_WAITING') : refusal('ALREADY_BOOKED');
+}
+
+function fullRefusal({ waitlist, bookings }: Asset, enterprise: EnterpriseId): Refusal | undefined {
+  const own = waitlist.count((waiting) => getOrThrow(bookings, waiting).enterpriseId === enterprise);
+  if (own >= mostOfOne)
+    return refusal('WAITLIST_FULL', { taken: mostOfOne, by: 'by this enterprise', field: 'enterpriseId' });
+  return waitlist.size < mostWaiting
+    ? undefined
+    : refusal('WAITLIST_FULL', { taken: mostWaiting, by: 'in all', field: 'assetId' });
+}

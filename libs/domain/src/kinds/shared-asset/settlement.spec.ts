@@ -1,0 +1,280 @@
+import { days, later, systemActor } from '@jointly/kernel';
+import type { EntryLine } from '../../accounts';
+import { allCommands } from '../../catalogue/catalogue';
+import { fundingSettlementProcess } from '../funding';
+import { settlementProcess } from '../bulk-purchase/settlement';
+import { AgreeOnSharing, ApproveDistribution, ProposeDistribution, sharingOutProcess } from '../sharing-out';
+import {
+  incomeAndCostAccounts,
+  committee,
+  coordinator,
+  custodian,
+  delegateOf,
+  etb,
+  idIn,
+  memberId,
+  AssetStory,
+  supplierId,
+  price,
+  filterPressId,
+  tomorrow,
+  treasurer,
+} from '../../testing';
+import * as commands from './commands';
+import { assetSettlementProcess } from './settlement';
+
+/** What an hour, or a unit of the meter, costs. */
+const tariff = { member: price('5000'), nonMember: price('6000') };
+const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+
+describe('a shared asset, from its funding to its surplus', () => {
+  const story = new AssetStory({
+    tariff,
+    until: 'REGISTERED',
+    shareCapital: { shares: 100, capPercent: 40 },
+  });
+  const shares = [40, 40, 20];
+  const unpaid = () => [...story.funding.contributions.filter(({ settled }) => !settled).keys()].sort();
+
+  it('is funded by three members, each charged what it pledged', () => {
+    story.funds(200_000);
+    expect(story.members.map((member) => story.owes(member))).toEqual(Array(3).fill(200_000_00));
+    expect(unpaid()).toEqual(story.members);
+  });
+
+  it('knows who has paid in full, and gives shares to nobody else', () => {
+    story.pay(first, 200_000_00);
+    story.pay(second, 199_999_00);
+    expect(unpaid()).toEqual([second, third]);
+    const share = { enterpriseId: second, shares: 40 };
+    expect(story.tries(commands.IssueShare, share).refusal?.code).toBe('CONTRIBUTION_UNPAID');
+    story.pay(second, 1_00);
+    story.pay(third, 200_000_00);
+    expect(unpaid()).toEqual([]);
+    for (const [index, count] of shares.entries())
+      story.does(commands.IssueShare, { enterpriseId: story.members[index]!, shares: count });
+  });
+
+  it('is used, and each use charged once, as billed', () => {
+    story.does(AgreeOnSharing, { reserves: [], rest: 'SHARES' });
+    story.acquire({ price: etb(600_000), salvage: etb(60_000), supplierId });
+    expect([story.owes(supplierId), story.balance(`asset:sharedAsset:${filterPressId}`)]).toEqual([
+      -600_000_00, 600_000_00,
+    ]);
+    story.pay(supplierId, 600_000_00);
+    story.does(commands.CommissionAsset, {});
+    story.does(commands.SetTariff, { startsAt: story.world.now, basis: 'HOUR', ...tariff });
+    story.uses(1, tomorrow(8), tomorrow(14));
+    story.uses(2, tomorrow(14), tomorrow(18));
+    expect(story.owes(first)).toBe(30_000_00);
+    expect(story.owes(second)).toBe(20_000_00);
+    story.pay(first, 30_000_00);
+  });
+
+  it('costs what a supplier is owed, and what the association advances', () => {
+    const repair = { category: 'MAINTENANCE', variable: false, amount: etb(9_000), supplierId } as const;
+    const costId = idIn(story.does(commands.RecordAssetCost, repair, treasurer), 'costId');
+    story.does(commands.ApproveAssetCost, { costId });
+    story.does(commands.RecordAssetCost, { category: 'ENERGY', variable: true, amount: etb(1_000) }, treasurer);
+    expect([story.owes(supplierId), story.balance('party:association')]).toEqual([-9_000_00, -1_000_00]);
+  });
+
+  it('shares what came in by shares: who has used it without paying owes less, the others have credit', () => {
+    story.at(tomorrow(24 * 10));
+    story.does(ProposeDistribution, {}, treasurer);
+    const { distributionId, surplus } = story.pool.proposed!.distribution;
+    expect(surplus).toEqual(etb(30_000 - 10_000));
+    story.does(ApproveDistribution, { distributionId }, committee);
+    expect(story.members.map((member) => story.owes(member) / 100)).toEqual([-8_000, 20_000 - 8_000, -4_000]);
+  });
+
+  it('leaves books that balance, and in clearing what came in less what went out', () => {
+    const events = story.of(/^account-/).map(({ data }) => (data as { lines?: EntryLine[] }).lines ?? []);
+    for (const lines of events) expect(lines.reduce((sum, { minor }) => sum + minor, 0)).toBe(0);
+    const [contributed, used, spent, shared] = [600_000_00, 50_000_00, 10_000_00, 20_000_00];
+    expect(story.balance(incomeAndCostAccounts)).toBe(spent + shared - contributed - used);
+    expect(story.balance('bank')).toBe(30_000_00);
+    for (const member of story.members) expect(story.balance(`party:${member}`)).toBe(story.owes(member));
+  });
+
+  it('asks for nothing that was not done, and may ask for everything again', () => {
+    const processes = [assetSettlementProcess, fundingSettlementProcess, sharingOutProcess];
+    const { fund, pool } = story;
+    const last = { RecordContributionStanding: true, CountTakings: true };
+    for (const { type, data } of processes.flatMap(({ react }) => story.world.log.flatMap(react))) {
+      const definition = allCommands.find((candidate) => candidate.type === type)!;
+      const { refusal, events } = story.world.ask(definition, data, systemActor);
+      expect([refusal, type in last ? [] : events]).toEqual([undefined, []]);
+    }
+    expect([story.fund, story.pool.takings]).toEqual([fund, pool.takings]);
+  });
+
+  it('is none of the business of what settles purchases', () => {
+    expect(story.world.log.flatMap((event) => settlementProcess.react(event))).toEqual([]);
+  });
+});
+
+describe('what a booking costs', () => {
+  it('a bill that was too high is given back, off the very charge while that is open', () => {
+    const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, basis: 'METER' } });
+    story.uses(1, tomorrow(4), tomorrow(6), ['100', '101']);
+    const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['101', '105']);
+    const open = () => Object.values(story.openOn(first)).map((minor) => minor / 100);
+    expect(open()).toEqual([5_000, 20_000]);
+    const reading = { readingId: story.booking(bookingId)!.usage!.inReadingId!, reading: '104', reason: 'Misread.' };
+    story.does(commands.CorrectMeterReading, reading, custodian);
+    expect(open()).toEqual([5_000, 15_000]);
+    story.does(commands.CorrectMeterReading, { ...reading, reading: '106' }, custodian);
+    expect(open()).toEqual([5_000, 15_000, 10_000]);
+    expect(story.balance(incomeAndCostAccounts)).toBe(-30_000_00);
+  });
+
+  it('a bill that was too high and is paid becomes credit, which the next one uses', () => {
+    const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, basis: 'METER' } });
+    const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
+    story.pay(first, 20_000_00);
+    const reading = { readingId: story.booking(bookingId)!.usage!.inReadingId!, reading: '103', reason: 'Misread.' };
+    story.does(commands.CorrectMeterReading, reading, custodian);
+    expect(story.owes(first)).toBe(-5_000_00);
+    story.uses(1, tomorrow(14), tomorrow(16), ['104', '106']);
+    expect(story.owes(first)).toBe(5_000_00);
+  });
+
+  it('a no-show its fee, and nothing where the tariff asks for none', () => {
+    const story = new AssetStory({ tariff });
+    story.book(1, tomorrow(8), tomorrow(10));
+    story.at(tomorrow(12));
+    expect(story.owes(first)).toBe(100_00);
+    const free = new AssetStory({ tariff: { ...tariff, noShowFee: etb(0) } });
+    free.book(1, tomorrow(8), tomorrow(10));
+    free.at(tomorrow(12));
+    expect(free.types()).toContain('BookingMissed');
+    expect(free.owes(first)).toBe(0);
+  });
+
+  it('a fee that is waived is taken off its charge, or becomes credit where that is paid', () => {
+    const owes = (paid: boolean) => {
+      const story = new AssetStory({ tariff });
+      const bookingId = story.book(1, tomorrow(8), tomorrow(10));
+      story.at(tomorrow(12));
+      if (paid) story.pay(first, 100_00);
+      story.does(commands.ExcuseBooking, { ...story.naming(bookingId), reason: 'The road was flooded.' }, custodian);
+      expect(story.balance(incomeAndCostAccounts) + 0).toBe(0);
+      const { data } = story.world.log.findLast(({ type }) => type === 'ItemPosted')!;
+      expect(data).toMatchObject({ action: { id: filterPressId, part: bookingId }, amount: etb(-100) });
+      return story.owes(first);
+    };
+    expect([owes(false), owes(true)]).toEqual([0, -100_00]);
+  });
+
+  it('a fee that is waived is taken off its own charge, though an older one is open', () => {
+    const story = new AssetStory({ tariff });
+    const [older, newer] = [story.book(1, tomorrow(8), tomorrow(10)), story.book(1, tomorrow(12), tomorrow(14))];
+    story.at(tomorrow(16));
+    const { chargeId } = story.booking(older)!.fee!;
+    story.does(commands.ExcuseBooking, { ...story.naming(newer), reason: 'The road was flooded.' }, custodian);
+    expect(story.openOn(first)).toEqual({ [chargeId]: 100_00 });
+  });
+
+  it('a no-show that was handed over in time is charged for its use alone', () => {
+    const story = new AssetStory({ tariff });
+    const bookingId = story.book(1, tomorrow(8), tomorrow(10));
+    story.at(tomorrow(12));
+    story.does(commands.RecordHandOver, { ...story.naming(bookingId), condition: 'GOOD' }, custodian, tomorrow(8));
+    story.does(commands.RecordReturn, { ...story.naming(bookingId), condition: 'GOOD' }, custodian, tomorrow(10));
+    expect(story.owes(first)).toBe(10_000_00);
+    expect(story.balance(incomeAndCostAccounts)).toBe(-10_000_00);
+  });
+
+  it('an enterprise that is no member is charged and pays like any other', () => {
+    const story = new AssetStory({ tariff, members: 1, rules: { nonMembers: true } });
+    story.admit(second);
+    story.uses(2, tomorrow(8), tomorrow(10));
+    expect(story.owes(second)).toBe(12_000_00);
+    story.pay(second, 12_000_00);
+    expect(story.owes(second)).toBe(0);
+  });
+
+  it('charges say which booking they are of, contributions which funding', () => {
+    const story = new AssetStory({ tariff }).funds(1_000);
+    const bookingId = story.uses(1, tomorrow(8), tomorrow(10));
+    const parts = story.world.log.filter(({ type }) => type === 'ItemPosted').map(({ data }) => data['action']);
+    const part = (part: string) => ({ kind: 'sharedAsset', id: filterPressId, part });
+    const { fundingId } = story.funding;
+    expect(parts.slice(1)).toEqual([part(fundingId), part(fundingId), part(fundingId), part(bookingId)]);
+  });
+});
+
+describe('a machine that one enterprise owns', () => {
+  const owner = { kind: 'ENTERPRISE', enterpriseId: third } as const;
+  const owned = () => new AssetStory({ owner, meterUnit: 'h', tariff, rules: { associationFee: '0.1' } });
+  const owed = (story: AssetStory) => [first, third].map((id) => story.owes(id) / 100);
+
+  it('earns that enterprise, less what the association keeps in its reserve', () => {
+    const story = owned();
+    const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
+    expect([...owed(story), story.balance('reserve')]).toEqual([20_000, -18_000, -2_000_00]);
+    expect(story.balance(incomeAndCostAccounts)).toBe(0);
+    const readingId = story.booking(bookingId)!.usage!.outReadingId!;
+    story.does(commands.CorrectMeterReading, { readingId, reading: '101', reason: 'Misread.' }, custodian);
+    expect(owed(story)).toEqual([20_000, -18_000]);
+  });
+
+  it('whose user never pays is written off on both sides: what the association kept is its loss', () => {
+    const story = owned();
+    story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
+    story.wait(24 * 31);
+    for (const party of [first, third]) story.writeOff(party, Object.keys(story.openOn(party))[0]!);
+    expect([...owed(story), story.balance('loss'), story.balance('reserve')]).toEqual([0, 0, 2_000_00, -2_000_00]);
+  });
+
+  it('by the meter earns it anew what a corrected reading comes to', () => {
+    const story = new AssetStory({ owner, meterUnit: 'h', tariff: { ...tariff, basis: 'METER' } });
+    const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
+    const reading = { readingId: story.booking(bookingId)!.usage!.inReadingId!, reading: '103', reason: 'Misread.' };
+    story.does(commands.CorrectMeterReading, reading, custodian);
+    expect([...owed(story), story.balance(incomeAndCostAccounts)]).toEqual([15_000, -15_000, 0]);
+  });
+});
+
+describe('a joint run', () => {
+  const took = (owed: object = {}) => {
+    const story = new AssetStory({ tariff });
+    const slot = { start: tomorrow(8), end: tomorrow(12), joiningEndsAt: tomorrow(6) };
+    const terms = { capacity: { value: '10', unit: 't' }, sharing: 'EQUAL' as const, estimatedCost: etb(100) };
+    const { events } = story.does(commands.ScheduleRun, { title: 'Test pressing', ...slot, ...terms });
+    const { runId } = events[0]!.data as { runId: string };
+    const quantity = { value: '2', unit: 't' };
+    for (const enterpriseId of story.members)
+      story.does(commands.JoinRun, { runId, enterpriseId, quantity }, delegateOf(enterpriseId));
+    const completion = { runId, cost: etb(100), absent: [third], ...owed };
+    return { story, ...story.at(tomorrow(13)).tries(commands.CompleteRun, completion, coordinator, tomorrow(12)) };
+  };
+
+  it('is charged to all who had joined, to the last cent', () => {
+    const { story } = took();
+    const owed = story.members.map((member) => story.owes(member));
+    expect(owed.reduce((sum, minor) => sum + minor, 0)).toBe(100_00);
+    expect(Math.max(...owed) - Math.min(...owed)).toBe(1);
+  });
+
+  it('costs what the association advanced, which its members make good', () => {
+    const { story } = took();
+    expect(story.balance('party:association')).toBe(-100_00);
+    expect(story.balance(incomeAndCostAccounts)).toBe(0);
+  });
+
+  const owedTo = (story: AssetStory) => story.account(supplierId).items.first();
+
+  it('or what a supplier is owed, by the association’s usual term unless another was agreed', () => {
+    const { story } = took({ supplierId });
+    expect(owedTo(story)).toMatchObject({ minor: -100_00, dues: [{ dueAt: later(tomorrow(13), days(30)) }] });
+    expect(story.balance(incomeAndCostAccounts)).toBe(0);
+    const sooner = took({ supplierId, dueAt: tomorrow(40) }).story;
+    expect(owedTo(sooner)).toMatchObject({ dues: [{ dueAt: tomorrow(40) }] });
+  });
+
+  it('owes nothing to a supplier that nobody knows', () => {
+    expect(took({ supplierId: 'supplier_none' }).refusal?.code).toBe('NOT_FOUND');
+  });
+});

@@ -1,0 +1,124 @@
+import { partId, subtractMoney } from '@jointly/kernel';
+import type { Action } from '../../accounts/events';
+import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import {
+  creditor,
+  postCredit,
+  memberParty,
+  postDebt,
+  postCancellation,
+  postTransfer,
+} from '../../accounts/settlement/postings';
+import { priceItemOf, type SharedAssetEvent, type RecordedSharedAssetEvent } from './events';
+import { priceOf } from './rules/depreciation';
+
+/**
+ * Connects shared assets with accounts, as a table of reactions without state: users owe charges, fees and their part
+ * of runs, and costs of the asset are owed to suppliers. Corrections are posted as differences: a reduction is first
+ * taken off the item that `undoes` names.
+ */
+export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('asset-settlement', {
+  UsageBilled: ({ data }) => useCharged(data),
+  // Only the enterprise's own record says whether it is still a member.
+  BookingPromoted: ({ data: { assetId, bookingId, enterpriseId } }) => [
+    { type: 'ReviewPromotion', data: { assetId, bookingId, enterpriseId } },
+  ],
+  BookingFeeCharged: ({ data: { assetId, bookingId, enterpriseId, chargeId: itemId, amount, dueAt } }) => {
+    const fee = { itemId, action: actionOf(assetId, bookingId), amount, dueAt, against: 'income' };
+    return postDebt(memberParty(enterpriseId), fee);
+  },
+  // The price of an asset that somebody else owns is not in this book.
+  AssetAcquired: ({ data }) => (data.isOthers ? [] : priceOwed(data)),
+  AssetDepreciated: ({ eventId, data: { assetId, amount } }) => {
+    const itemId = partId('depreciation', assetId, eventId);
+    return postTransfer({ itemId, action: actionOf(assetId), amount, against: 'asset', to: 'cost' });
+  },
+  RunCostStated: ({ data }) => (data.awaitsApproval ? [] : runCostOwed(data)),
+  RunCostApproved: ({ data }) => runCostOwed(data),
+  BookingFeeWaived: ({ data: { assetId, bookingId, enterpriseId, chargeId: undoes, creditId: itemId } }) =>
+    postCancellation(memberParty(enterpriseId), { itemId, action: actionOf(assetId, bookingId), undoes }),
+  RunCostShared: ({ data: { assetId, runId, enterpriseId, chargeId: itemId, amount, dueAt, replaces } }) => {
+    const part = { itemId, action: actionOf(assetId, runId), amount, dueAt };
+    const correction = replaces && { amount: subtractMoney(amount, replaces), corrects: true as const };
+    return postDebt(memberParty(enterpriseId), { ...part, ...correction });
+  },
+  AssetCostRecorded: ({ data }) => (data.awaitsApproval ? [] : costOwed(data, 'cost')),
+  AssetCostApproved: ({ data }) => costOwed(data, 'cost'),
+  AssetCostVoided: ({ data: { assetId, costId: undoes, supplierId } }) =>
+    postCancellation(creditor(actionOf(assetId), supplierId), {
+      itemId: `${undoes}_void`,
+      action: actionOf(assetId),
+      undoes,
+    }),
+});
+
+const kind = 'sharedAsset';
+const actionOf = (id: string, part?: string): Action => ({ kind, id, ...(part !== undefined && { part }) });
+
+/**
+ * A corrected bill posts the difference: an increase is due anew, and a reduction was never owed. If another enterprise
+ * owns the asset, it earns the charge, and the association's part goes to its reserve.
+ */
+function useCharged(bill: RecordedSharedAssetEvent<'UsageBilled'>['data']): Reaction[] {
+  const { assetId, bookingId, enterpriseId, chargeId, dueAt, amount, member: isMember, owner, replaces } = bill;
+  const action = actionOf(assetId, bookingId);
+  const difference = replaces ? subtractMoney(amount, replaces.amount) : amount;
+  // `corrects` takes a reduction off what the enterprise owes for this booking. It has no effect on a first bill.
+  const use = { itemId: chargeId, action, amount: difference, dueAt, corrects: true as const };
+  // Members can get back a part of the surplus in proportion to their use. What others pay is plain income.
+  if (!owner) return postDebt(memberParty(enterpriseId), { ...use, against: isMember ? 'use' : 'income' });
+  const earned = replaces ? subtractMoney(owner.amount, replaces.ownersAmount) : owner.amount;
+  const undoes = replaces && `${replaces.chargeId}_owner`;
+  const associationsPart = subtractMoney(difference, earned);
+  // In the ledger, credits are negative. So an amount that is taken from the account `reserve` increases the reserve.
+  return [
+    ...postDebt(memberParty(enterpriseId), use),
+    ...postCredit(memberParty(owner.enterpriseId), {
+      itemId: `${chargeId}_owner`,
+      action,
+      amount: earned,
+      dueAt,
+      undoes,
+    }),
+    ...postTransfer({ itemId: `${chargeId}_fee`, action, amount: associationsPart, against: 'reserve', to: 'action' }),
+  ];
+}
+
+/** The cost of a run is owed to its supplier, or posted to the book's own account. */
+function runCostOwed({ assetId, runId, costId: itemId, cost, supplierId, dueAt, replaces }: RunCost): Reaction[] {
+  const amount = replaces ? subtractMoney(cost, replaces.cost) : cost;
+  const owed = { itemId, action: actionOf(assetId, runId), amount, dueAt, undoes: replaces?.costId };
+  return postCredit(creditor(actionOf(assetId), supplierId), owed);
+}
+type RunCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
+
+/** Posts the asset's whole price, including what grants paid. Advances to the supplier are settled. */
+function priceOwed(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Reaction[] {
+  const { assetId, supplierId, acquiredAt: incurredAt, replaces } = bill;
+  const action = actionOf(assetId);
+  const cost = { ...bill, costId: priceItemOf(bill), amount: priceOf(bill), incurredAt };
+  const cancellation = replaces && { itemId: `${replaces.itemId}_back`, action, undoes: replaces.itemId };
+  const data = { party: creditor(action, supplierId), action };
+  return [
+    ...(cancellation ? postCancellation(creditor(action, replaces.supplierId), cancellation) : []),
+    ...costOwed(cost, 'asset'),
+    ...(supplierId === undefined ? [] : [{ type: 'FreeAdvances', data }]),
+  ];
+}
+
+type Cost = Pick<
+  RecordedSharedAssetEvent<'AssetCostRecorded'>['data'],
+  'assetId' | 'costId' | 'supplierId' | 'amount' | 'incurredAt' | 'dueAt'
+>;
+
+const costOwed = (
+  { assetId, costId: itemId, supplierId, amount, incurredAt, dueAt = incurredAt }: Cost,
+  against: string,
+): Reaction[] =>
+  postCredit(creditor(actionOf(assetId), supplierId), {
+    itemId,
+    action: actionOf(assetId),
+    amount,
+    dueAt,
+    against,
+  });

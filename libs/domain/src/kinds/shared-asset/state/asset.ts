@@ -1,0 +1,208 @@
+// The state of a shared asset: its rules, its calendar and its bookings.
+import type { List, Map, Set } from 'immutable';
+import type { EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
+import type { Delegates } from '../../../authority/delegates';
+import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
+import type { UnitPrice } from '../../../parts/price';
+import type { Calendar } from './calendar';
+import type { RecordedSharedAssetEvent } from '../events';
+import type { Slot, TariffTerms } from '../events/schemas';
+import type { BookingStatus, FeeCause, HireBasis } from '../events/words';
+
+/** The values that were fixed when the booking was requested. */
+export type BookingTerms = Omit<
+  RecordedSharedAssetEvent<'BookingRequested'>['data'],
+  'assetId' | 'rulesVersion' | 'purpose' | 'consent' | 'decideBy' | 'insteadOf'
+>;
+
+/** The hand-over and the return, with the meter's readings if the asset has a meter. */
+export interface Usage {
+  readonly handedOverAt: Instant;
+  readonly outReadingId?: string;
+  readonly returnedAt?: Instant;
+  readonly inReadingId?: string;
+  readonly usedMinutes?: number;
+  /** After the return: when the use is billed. */
+  readonly reviewEndsAt?: Instant;
+}
+
+export interface Bill {
+  readonly chargeId: string;
+  readonly amount: Money;
+  /** The owner's part, if another enterprise owns the asset. */
+  readonly ownersAmount: Money;
+  readonly quantity: Quantity;
+  /** The event with the latest bill. */
+  readonly billedBy: EventId;
+}
+
+/** The fee for a no-show or a late release, until it is waived. */
+export interface Fee {
+  readonly chargeId: string;
+  readonly amount: Money;
+}
+
+export interface Booking extends BookingTerms {
+  readonly status: BookingStatus;
+  /** When a request lapses, or a held time becomes free. */
+  readonly expiresAt?: Instant;
+  /** The person who joined the waiting list; absent for all other bookings. */
+  readonly requestedBy?: PersonId;
+  /** Whether a release counts as late from now on. */
+  readonly cutOffPassed: boolean;
+  readonly usage?: Usage;
+  readonly bill?: Bill;
+  readonly fee?: Fee;
+  /** The latest event that judged whether the booking was kept: a no-show, a late release or an excuse. */
+  readonly blamedBy?: EventId;
+  readonly excused?: true;
+  /** When it reached a final status. Only corrections can follow. */
+  readonly closedAt?: Instant;
+  /** The booking's next deadline; `withBooking` sets it. */
+  readonly dueAt?: Instant;
+  /** The event that confirmed it. The facts of a release supersede its fact. */
+  readonly confirmedBy?: EventId;
+  /**
+   * The highest possible fees in minor units, by the tariff for its start at the time of the confirmation. A later
+   * tariff can't increase them.
+   */
+  readonly feesAtMost?: Readonly<Record<FeeCause, number>>;
+  /** The latest event that judged whether the asset came back in time. The fact of a later one supersedes its fact. */
+  readonly returnJudgedBy?: EventId;
+}
+
+export interface Tariff extends TariffTerms {
+  readonly tariffId: string;
+}
+
+export interface Reading {
+  readonly readingId: string;
+  readonly at: Instant;
+  /** A canonical decimal in the unit of the asset's meter. */
+  readonly value: string;
+  /** The booking at whose hand-over or return it was read. */
+  readonly bookingId?: string;
+}
+
+/** What the same use would cost elsewhere or alone. Savings are measured against it. */
+export interface HireBaseline {
+  readonly baselineId: string;
+  readonly basis: HireBasis;
+  readonly per: 'HOUR' | 'METER';
+  readonly rate: UnitPrice;
+  readonly declaredBy: PersonId;
+  readonly verifiedAt?: Instant;
+}
+
+export interface Downtime {
+  readonly downtimeId: string;
+  readonly start: Instant;
+  readonly expectedEndAt: Instant;
+}
+
+export interface Maintenance extends Slot {
+  readonly maintenanceId: string;
+}
+
+/** Maintenance falls due after so much use or after so many days, whichever comes first. */
+export interface MaintenancePlan {
+  /** A decimal in the unit of the asset's meter, as is `lastReading`. */
+  readonly everyUnits?: string;
+  readonly everyDays?: number;
+  readonly lastReading?: string;
+  readonly lastDoneAt: Instant;
+  /** Why maintenance is due, while it is neither planned nor done. */
+  readonly due: 'DATE' | 'METER' | null;
+}
+
+/** A cost as it was recorded. Voided costs are kept. */
+export type AssetCost = Omit<
+  RecordedSharedAssetEvent<'AssetCostRecorded'>['data'],
+  'assetId' | 'costId' | 'evidence'
+> & {
+  readonly by: PersonId;
+  readonly voided?: true;
+};
+
+export interface Acquisition extends Omit<
+  RecordedSharedAssetEvent<'AssetAcquired'>['data'],
+  'assetId' | 'dueAt' | 'isOthers' | 'replaces' | 'evidence'
+> {
+  /** The account's item for its price; absent if somebody else owns the asset. */
+  readonly itemId?: string;
+  /** The time up to which the loss in value is in the books; absent if somebody else owns the asset. */
+  readonly depreciatedUntil?: Instant;
+}
+
+export interface Participant {
+  readonly quantity: Quantity;
+  readonly joinedBy: EventId;
+  readonly joinedAt: Instant;
+}
+
+/** A joint production or test on the asset, which members join with a quantity. */
+export interface Run extends Omit<RecordedSharedAssetEvent<'RunScheduled'>['data'], 'assetId' | 'title'> {
+  readonly participants: Map<EnterpriseId, Participant>;
+  readonly joiningClosed: boolean;
+  /** When the run was recorded as completed or cancelled. Only its cost can follow. */
+  readonly closedAt?: Instant;
+  /** Present if the run took place. */
+  readonly completed?: { readonly at: Instant; readonly absent: readonly EnterpriseId[] };
+  /** The cost that its participants share. */
+  readonly bill?: RunBill;
+  /** A cost that another person still has to approve. */
+  readonly stated?: RunBill & { readonly by: PersonId };
+}
+
+export type RunBill = Omit<RecordedSharedAssetEvent<'RunCostApproved'>['data'], 'assetId' | 'runId' | 'replaces'>;
+
+type Registered = RecordedSharedAssetEvent<'AssetRegistered'>['data'];
+
+/**
+ * The state of a shared asset. Its phase is derived by `assetPhase`. Old bookings are removed (see
+ * `withoutOldBookings`), so that the size depends on future bookings and not on the asset's age.
+ */
+export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
+  readonly status: 'SHARED' | 'RETIRED';
+  readonly custodians: Set<PersonId>;
+  readonly acquisition?: Acquisition;
+  /** Its price, while another person still has to approve it. */
+  readonly recorded?: Omit<RecordedSharedAssetEvent<'AssetAcquired'>['data'], 'evidence'> & { readonly by: PersonId };
+  readonly commissionedAt?: Instant;
+  /** The revision of the event that last changed the access rules. */
+  readonly rulesRevision?: number;
+  /** In the order of `startsAt`. Old tariffs that no bill can need are removed, except the current one. */
+  readonly tariffs: List<Tariff>;
+  /** All occupied times: bookings, maintenance, downtime and runs. */
+  readonly calendar: Calendar;
+  /** Future and current bookings, and those that ended recently. */
+  readonly bookings: Map<string, Booking>;
+  /** Bookings with a deadline, by the UTC day of their `dueAt`. */
+  readonly agenda: Map<number, Set<string>>;
+  /** The UTC day on which old bookings were last removed. */
+  readonly day: number;
+  /** In the order in which they joined. */
+  readonly waitlist: List<string>;
+  /** The minutes that an enterprise has used of its quota, by `<enterprise>|<period>`. */
+  readonly quotaUse: Map<string, number>;
+  /** In order of time. Readings that can no longer be corrected are removed. */
+  readonly readings: List<Reading>;
+  readonly baselines: Map<string, HireBaseline>;
+  readonly downtime?: Downtime;
+  /** Downtimes that have ended, as far as a bill may need them. */
+  readonly pastDowntimes: List<Slot>;
+  readonly maintenance: Map<string, Maintenance>;
+  readonly plan?: MaintenancePlan;
+  /** The number of ownership shares of each holder. */
+  readonly shares: Map<EnterpriseId, number>;
+  /** Costs by id, since each can be voided. */
+  readonly costs: Map<string, AssetCost>;
+  readonly runs: Map<string, Run>;
+  readonly delegates: Delegates;
+  /** Members' commands from signed papers that another person still has to confirm. */
+  readonly words: UnconfirmedCommands;
+}
+
+export type SharedAssetState = { readonly status: 'ABSENT' } | Asset;
+
+export const noAsset: SharedAssetState = { status: 'ABSENT' };

@@ -1,0 +1,163 @@
+// Adds bookings to an asset and changes them, together with everything that follows from their status.
+import { Set as Ids } from 'immutable';
+import { days, Decimal, earliest, later, type Instant } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { dayOf, withoutBlock, withBlock, type Block } from './calendar';
+import type { Slot } from '../events/schemas';
+import type { Asset, Booking } from './asset';
+import type { BookingStatus } from '../events/words';
+
+/** Whether it can still be released or displaced, because the asset was not handed over yet. */
+export const isUpcoming = ({ status }: Booking): boolean =>
+  status === 'REQUESTED' || status === 'HELD' || status === 'CONFIRMED';
+
+/** The fields that every event of a booking contains. */
+export const bookingIds = ({ assetId }: Asset, { bookingId, enterpriseId }: Booking) => ({
+  assetId,
+  bookingId,
+  enterpriseId,
+});
+
+/** The statuses in which a booking occupies the asset. */
+const occupyingStatuses: readonly BookingStatus[] = ['REQUESTED', 'HELD', 'CONFIRMED', 'IN_USE', 'RETURNED', 'BILLED'];
+
+/** The statuses that count towards the quota. A no-show counts too, since its time was reserved. */
+const countedStatuses: readonly BookingStatus[] = [...occupyingStatuses, 'NO_SHOW'];
+
+export const countsToQuota = ({ status }: Booking): boolean => countedStatuses.includes(status);
+
+export const minutesOf = ({ start, end }: Slot): number => (Date.parse(end) - Date.parse(start)) / 60_000;
+
+/** The part of the booked time that is released if the enterprise keeps some of it. */
+export const partReleased = (booking: Slot, kept?: Slot): Decimal =>
+  new Decimal(1).minus(kept ? new Decimal(minutesOf(kept)).div(minutesOf(booking)) : 0);
+
+export const quotaKey = (enterpriseId: string, period: string): string => `${enterpriseId}|${period}`;
+
+/**
+ * The asset with a changed booking. Only this function derives calendar, quota and deadlines from the booking's status,
+ * so that they always agree.
+ */
+export function withBooking(asset: Asset, booking: Booking): Asset {
+  const before = asset.bookings.get(booking.bookingId);
+  const { dueAt: _, ...rest } = booking;
+  const dueAt = dueOf(booking);
+  const after = dueAt === undefined ? rest : { ...rest, dueAt };
+  return { ...replaced(asset, before, after), bookings: asset.bookings.set(after.bookingId, after) };
+}
+
+/** The asset with a change to an existing booking. */
+export const amendedBooking = (
+  asset: Asset,
+  { bookingId }: Pick<Booking, 'bookingId'>,
+  change: Partial<Booking>,
+): Asset => withBooking(asset, { ...getOrThrow(asset.bookings, bookingId), ...change });
+
+/** The asset without an old booking, or without a place on the waiting list that has ended. */
+export function withoutBooking(asset: Asset, bookingId: string): Asset {
+  const before = asset.bookings.get(bookingId);
+  return { ...replaced(asset, before, undefined), bookings: asset.bookings.delete(bookingId) };
+}
+
+/** Updates the calendar, the quotas and the deadlines for a booking that was added, changed or removed. */
+function replaced(asset: Asset, before: Booking | undefined, after: Booking | undefined): Asset {
+  const removed = before && blockOf(before);
+  const added = after && blockOf(after);
+  const cleared = removed ? withoutBlock(asset.calendar, removed) : asset.calendar;
+  return {
+    ...asset,
+    calendar: added ? withBlock(cleared, added) : cleared,
+    quotaUse: countedIn(countedIn(asset.quotaUse, before, -1), after, 1),
+    agenda: onAgenda(offAgenda(asset.agenda, before), after),
+  };
+}
+
+/** The occupied time: from the start, or from an earlier hand-over, until the end, or until an earlier return. */
+export function blockOf(booking: Booking): Block | undefined {
+  if (!occupyingStatuses.includes(booking.status)) return undefined;
+  const { handedOverAt = booking.start, returnedAt = booking.end } = booking.usage ?? {};
+  const start = earliest(booking.start, handedOverAt);
+  const end = earliest(booking.end, returnedAt);
+  return start < end ? { id: booking.bookingId, of: 'BOOKING', start, end } : undefined;
+}
+
+/** Adds a booking's minutes to its enterprise's quota, or deducts them if `sign` is -1. */
+function countedIn(use: Asset['quotaUse'], booking: Booking | undefined, sign: 1 | -1): Asset['quotaUse'] {
+  if (!booking || booking.quotaPeriod === undefined || !countsToQuota(booking)) return use;
+  // Only a booking that reaches into another quota period stores its minutes for each period.
+  const minutesByPeriod = booking.quotaParts ?? [{ period: booking.quotaPeriod, minutes: minutesOf(booking) }];
+  return minutesByPeriod.reduce((all, part) => {
+    const key = quotaKey(booking.enterpriseId, part.period);
+    const minutes = all.get(key, 0) + sign * part.minutes;
+    return minutes === 0 ? all.delete(key) : all.set(key, minutes);
+  }, use);
+}
+
+/**
+ * The next deadline of a booking. The booking contains its own times, so that later changes of the rules do not affect
+ * it.
+ */
+function dueOf(booking: Booking): Instant | undefined {
+  switch (booking.status) {
+    case 'REQUESTED':
+    case 'HELD':
+      // Then the request lapses, or the held time becomes free.
+      return booking.expiresAt;
+    case 'CONFIRMED':
+      // Until the cut-off the booking can be released without consequences. Later, a missing hand-over is a no-show.
+      return booking.cutOffPassed ? booking.noShowAt : booking.cutOffAt;
+    case 'WAITLISTED':
+      // Then its place on the waiting list ends.
+      return booking.start;
+    case 'RETURNED':
+      // Then the use is billed.
+      return booking.usage!.reviewEndsAt;
+    case 'IN_USE':
+      // Then the return counts as missed, which is recorded once.
+      return booking.returnJudgedBy === undefined ? graceEnd(booking) : undefined;
+    case 'BILLED':
+    case 'RELEASED':
+    case 'DECLINED':
+    case 'LAPSED':
+    case 'NO_SHOW':
+    case 'DISPLACED':
+      return undefined;
+  }
+}
+
+/** The earliest time at which the asset can be handed over for a booking: one day before its start. */
+export const firstHandOver = ({ start }: Slot): Instant => later(start, -days(1));
+
+/** The time after which a return counts as missed. */
+export const graceEnd = ({ end, returnGraceHours }: Booking): Instant => later(end, returnGraceHours * 3_600_000);
+
+type Agenda = Asset['agenda'];
+
+const firstDays = new WeakMap<Agenda, number | undefined>();
+
+/** The first day with a deadline. It is remembered, since most bookings of a full calendar don't change it. */
+export function firstDay(agenda: Agenda): number | undefined {
+  if (!firstDays.has(agenda)) firstDays.set(agenda, agenda.keySeq().min());
+  return firstDays.get(agenda);
+}
+
+function onAgenda(agenda: Agenda, booking: Booking | undefined): Agenda {
+  if (booking?.dueAt === undefined) return agenda;
+  const day = dayOf(booking.dueAt);
+  const longer = agenda.update(day, Ids<string>(), (ids) => ids.add(booking.bookingId));
+  firstDays.set(longer, Math.min(day, firstDay(agenda) ?? day));
+  return longer;
+}
+
+function offAgenda(agenda: Agenda, booking: Booking | undefined): Agenda {
+  if (booking?.dueAt === undefined) return agenda;
+  const day = dayOf(booking.dueAt);
+  const left = agenda.get(day, Ids<string>()).delete(booking.bookingId);
+  const shorter = left.isEmpty() ? agenda.delete(day) : agenda.set(day, left);
+  if (day !== firstDay(agenda)) firstDays.set(shorter, firstDay(agenda));
+  return shorter;
+}
+
+/** The booking during which the asset is in use now. */
+export const currentUse = ({ bookings }: Pick<Asset, 'bookings'>): Booking | undefined =>
+  bookings.find(({ status }) => status === 'IN_USE');

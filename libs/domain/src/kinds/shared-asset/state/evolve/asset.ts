@@ -1,0 +1,90 @@
+// How registration, acquisition, tariffs and prices for comparison change the state of an asset.
+import { List, Map, Set } from 'immutable';
+import type { EventOf } from '@jointly/kernel';
+import { updateOrThrow } from '../../../../framework/get-or-throw';
+import type { FoldTable } from '../../../../framework/fold-table';
+import { priceItemOf } from '../../events/asset';
+import { dayOf, emptyCalendar } from '../calendar';
+import type { assetEvents, RecordedSharedAssetEvent } from '../../events';
+import type { Asset, Reading, SharedAssetState, Tariff } from '../asset';
+
+export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>> = {
+  // `creates` marks the only event that needs no existing asset.
+  AssetRegistered: { creates: registered },
+  AccessRulesChanged: (asset, { data: { rules, rulesVersion }, revision }) => ({
+    ...asset,
+    rules,
+    rulesVersion,
+    rulesRevision: revision,
+  }),
+  CustodiansNamed: (asset, { data }) => ({ ...asset, custodians: Set(data.custodians) }),
+  // `recorded` waits for another person's approval, which leads to `AssetAcquired`.
+  AcquisitionRecorded: (asset, { data: { evidence: _, ...acquired }, metadata: { actor: by } }) => ({
+    ...asset,
+    recorded: { ...acquired, by },
+  }),
+  AssetAcquired: ({ recorded: _, ...asset }, { data }) => {
+    const { assetId: __, dueAt: ___, isOthers, replaces: ____, evidence: _____, ...acquisition } = data;
+    // The price and the loss in value are in the books only if the association or a consortium owns the asset.
+    const inBooks = !isOthers && { itemId: priceItemOf(data), depreciatedUntil: data.acquiredAt };
+    return { ...asset, acquisition: { ...acquisition, ...inBooks } };
+  },
+  AssetDepreciated: (asset, { data: { until: depreciatedUntil } }) => ({
+    ...asset,
+    acquisition: { ...asset.acquisition!, depreciatedUntil },
+  }),
+  AssetCommissioned: (asset, event) => ({
+    ...asset,
+    commissionedAt: event.occurredAt,
+    readings: List(firstReading(event)),
+  }),
+  AssetRetired: (asset) => ({ ...asset, status: 'RETIRED' }),
+  TariffSet: (asset, { data: { assetId: _, ...tariff } }) => ({
+    ...asset,
+    tariffs: withTariff(asset.tariffs, tariff),
+  }),
+  HireBaselineDeclared: (asset, { data }) => {
+    const { baselineId, basis, per, rate, declaredBy } = data;
+    return { ...asset, baselines: asset.baselines.set(baselineId, { baselineId, basis, per, rate, declaredBy }) };
+  },
+  HireBaselineVerified: (asset, { data, recordedAt }) => ({
+    ...asset,
+    baselines: updateOrThrow(asset.baselines, data.baselineId, { verifiedAt: recordedAt }),
+  }),
+};
+
+function registered({ data, recordedAt }: RecordedSharedAssetEvent<'AssetRegistered'>): Asset {
+  const { title: _, custodians, ...asset } = data;
+  return {
+    status: 'SHARED',
+    ...asset,
+    custodians: Set(custodians),
+    tariffs: List(),
+    calendar: emptyCalendar,
+    bookings: Map(),
+    agenda: Map(),
+    day: dayOf(recordedAt), // when old bookings were last removed
+    waitlist: List(),
+    quotaUse: Map(),
+    readings: List(),
+    baselines: Map(),
+    pastDowntimes: List(),
+    maintenance: Map(),
+    shares: Map(),
+    costs: Map(),
+    runs: Map(),
+    delegates: Map(),
+    words: Map(),
+  };
+}
+
+/** The reading at the commissioning. The event contains no id for it, so the id is made from the event's. */
+const firstReading = ({ data, eventId, occurredAt }: RecordedSharedAssetEvent<'AssetCommissioned'>): Reading[] =>
+  data.reading === undefined ? [] : [{ readingId: `reading_${eventId}`, at: occurredAt, value: data.reading }];
+
+/** A tariff that begins at the same time as another replaces it. */
+const withTariff = (tariffs: List<Tariff>, tariff: Tariff): List<Tariff> =>
+  tariffs
+    .filter(({ startsAt }) => startsAt !== tariff.startsAt)
+    .push(tariff)
+    .sortBy(({ startsAt }) => startsAt);

@@ -1,0 +1,82 @@
+// How requests, holds, releases and the waiting list change the bookings of an asset.
+import type { EventOf, RecordedEvent } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { unchanged, type FoldTable } from '../../../../framework/fold-table';
+import { amendedBooking, withBooking, withoutBooking } from '../bookings';
+import type { bookingEvents, RecordedSharedAssetEvent } from '../../events';
+import type { Asset, BookingTerms, SharedAssetState } from '../asset';
+import type { BookingStatus } from '../../events/words';
+import { feesByCause, tariffAt } from '../tariffs';
+
+export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEvents>> = {
+  BookingRequested: (asset, event) => {
+    const { decideBy } = event.data;
+    const expiry = decideBy === undefined ? {} : { expiresAt: decideBy };
+    const feeLimit = remainingFees(asset, event.data);
+    return withBooking(asset, { ...termsOf(event), status: 'REQUESTED', cutOffPassed: false, ...expiry, ...feeLimit });
+  },
+  BookingHeld: held,
+  BookingPromoted: (asset, event) => held(withoutWaiting(asset, event), event),
+  BookingConfirmed: (asset, { data, eventId }) => {
+    const { expiresAt: _, ...booking } = getOrThrow(asset.bookings, data.bookingId);
+    const tariff = tariffAt(asset, booking.start);
+    const feeLimit = tariff && { feesAtMost: booking.feesAtMost ?? feesByCause(tariff) };
+    return withBooking(asset, { ...booking, status: 'CONFIRMED', confirmedBy: eventId, ...feeLimit });
+  },
+  ReleaseCutOffPassed: (asset, { data }) => amendedBooking(asset, data, { cutOffPassed: true }),
+  BookingDeclined: ended('DECLINED'),
+  BookingLapsed: ended('LAPSED'),
+  // Only a late release counts as a booking that was not kept.
+  BookingReleased: (asset, event) => ended('RELEASED', event.data.late)(asset, event),
+  BookingMissed: ended('NO_SHOW', true),
+  // `blamedBy` names the latest event that judged whether the booking was kept. A later judgement replaces it.
+  BookingExcused: (asset, { data, eventId }) => amendedBooking(asset, data, { excused: true, blamedBy: eventId }),
+  BookingDisplaced: ended('DISPLACED'),
+  // Each booking of a series has events of its own.
+  RecurringBookingRequested: unchanged,
+  SeriesReleased: unchanged,
+  WaitlistJoined: (asset, event) => {
+    const withWaitlist = { ...asset, waitlist: asset.waitlist.push(event.data.bookingId) };
+    const requestedBy = event.metadata.actor;
+    return withBooking(withWaitlist, { ...termsOf(event), status: 'WAITLISTED', cutOffPassed: false, requestedBy });
+  },
+  WaitlistLeft: (asset, event) => withoutWaiting(withoutBooking(asset, event.data.bookingId), event),
+};
+
+/**
+ * The limit on the fees of a booking that replaces a released one, as after shortening it. Both together can't cost
+ * more than the release of the whole time.
+ */
+function remainingFees({ bookings }: Asset, { insteadOf = '' }: RecordedSharedAssetEvent<'BookingRequested'>['data']) {
+  // No booking has the id '', so nothing is found if this one replaces none.
+  const { status, feesAtMost, fee } = bookings.get(insteadOf) ?? {};
+  if (status !== 'RELEASED' || !feesAtMost) return {};
+  return { feesAtMost: { ...feesAtMost, LATE_RELEASE: feesAtMost.LATE_RELEASE - (fee?.amount.minor ?? 0) } };
+}
+
+type OfBooking = Pick<RecordedEvent, 'recordedAt' | 'eventId'> & { readonly data: { readonly bookingId: string } };
+
+/** Leaves out sealed fields, and fields that only the request needs. */
+function termsOf({ data }: RecordedSharedAssetEvent<'BookingRequested' | 'WaitlistJoined'>): BookingTerms {
+  const { assetId: _, rulesVersion: _version, purpose: _purpose, consent: _consent, ...terms } = data;
+  if (!('decideBy' in terms || 'insteadOf' in terms)) return terms;
+  const { decideBy: _decideBy, insteadOf: _insteadOf, ...rest } = terms;
+  return rest;
+}
+
+function held(asset: Asset, { data }: RecordedSharedAssetEvent<'BookingHeld' | 'BookingPromoted'>): Asset {
+  return amendedBooking(asset, data, { status: 'HELD', expiresAt: data.expiresAt });
+}
+
+const withoutWaiting = (asset: Asset, { data }: OfBooking): Asset => ({
+  ...asset,
+  waitlist: asset.waitlist.filter((waiting) => waiting !== data.bookingId),
+});
+
+/** Ends a booking with this status. `broken` is set if its enterprise did not keep it. */
+function ended(status: BookingStatus, broken = false) {
+  return (asset: Asset, { data, recordedAt, eventId }: OfBooking): Asset => {
+    const { expiresAt: _, ...booking } = getOrThrow(asset.bookings, data.bookingId);
+    return withBooking(asset, { ...booking, status, closedAt: recordedAt, ...(broken && { blamedBy: eventId }) });
+  };
+}

@@ -1,0 +1,30 @@
+// Computes the state of an asset from its events.
+import type { RecordedEvent } from '@jointly/kernel';
+import { withDelegate } from '../../../../authority/delegates';
+import { withUnconfirmedCommands } from '../../../../authority/unconfirmed-commands';
+import { evolveByType, unchanged } from '../../../../framework/fold-table';
+import type { SharedAssetEvent } from '../../events';
+import { withoutOldBookings } from '../old-bookings';
+import type { Asset, SharedAssetState } from '../asset';
+import { assetFolds } from './asset';
+import { bookingFolds } from './booking';
+import { ownershipFolds } from './ownership';
+import { runFolds } from './run';
+import { upkeepFolds } from './upkeep';
+import { usageFolds } from './usage';
+
+export const evolveSharedAsset = withUnconfirmedCommands(
+  (state: SharedAssetState, event: RecordedEvent<SharedAssetEvent>): Asset =>
+    withoutOldBookings(withDelegate(folded(state, event), event), event),
+);
+
+const folded = evolveByType<SharedAssetState, SharedAssetEvent>({
+  ...assetFolds,
+  // The title is not part of the state.
+  TitleCorrected: unchanged,
+  ...bookingFolds,
+  ...usageFolds,
+  ...upkeepFolds,
+  ...ownershipFolds,
+  ...runFolds,
+});

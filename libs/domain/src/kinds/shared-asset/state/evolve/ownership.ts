@@ -1,0 +1,29 @@
+// How ownership shares and costs change the state of an asset.
+import type { EnterpriseId, EventOf } from '@jointly/kernel';
+import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
+import type { FoldTable } from '../../../../framework/fold-table';
+import type { ownershipEvents } from '../../events';
+import type { Asset, SharedAssetState } from '../asset';
+
+export const ownershipFolds: FoldTable<SharedAssetState, EventOf<typeof ownershipEvents>> = {
+  ShareIssued: (asset, { data: { enterpriseId, shares } }) => withShares(asset, enterpriseId, shares),
+  ShareTransferred: (asset, { data: { enterpriseId, to, shares } }) =>
+    withShares(withShares(asset, enterpriseId, -shares), to, shares),
+  AssetCostRecorded: (asset, { data: { assetId: _, costId, evidence: __, ...cost }, metadata: { actor: by } }) => ({
+    ...asset,
+    costs: asset.costs.set(costId, { ...cost, by }),
+  }),
+  AssetCostApproved: (asset, { data: { costId } }) => {
+    const { awaitsApproval: _, ...cost } = getOrThrow(asset.costs, costId);
+    return { ...asset, costs: asset.costs.set(costId, cost) };
+  },
+  AssetCostVoided: (asset, { data: { costId } }) => ({
+    ...asset,
+    costs: updateOrThrow(asset.costs, costId, { voided: true }),
+  }),
+};
+
+function withShares(asset: Asset, enterprise: EnterpriseId, more: number): Asset {
+  const count = asset.shares.get(enterprise, 0) + more;
+  return { ...asset, shares: count === 0 ? asset.shares.delete(enterprise) : asset.shares.set(enterprise, count) };
+}

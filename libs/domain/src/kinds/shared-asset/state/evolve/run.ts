@@ -1,0 +1,66 @@
+// How joint runs, such as one pressing for several members, change the state of an asset.
+import { Map } from 'immutable';
+import type { EventOf } from '@jointly/kernel';
+import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
+import { unchanged, type FoldTable } from '../../../../framework/fold-table';
+import { withoutBlock, withBlock, type Block } from '../calendar';
+import type { runEvents, RecordedSharedAssetEvent } from '../../events';
+import type { Slot } from '../../events/schemas';
+import type { Asset, Run, RunBill, SharedAssetState } from '../asset';
+
+export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = {
+  RunScheduled: (asset, { data: { assetId: _, title: _title, ...terms } }) => ({
+    ...asset,
+    runs: asset.runs.set(terms.runId, { ...terms, participants: Map(), joiningClosed: false }),
+    calendar: withBlock(asset.calendar, blockOf(terms)),
+  }),
+  RunJoined: (asset, { data, eventId: joinedBy, occurredAt: joinedAt }) => {
+    const { enterpriseId, quantity } = data;
+    const { participants } = getOrThrow(asset.runs, data.runId);
+    return withRun(asset, data, { participants: participants.set(enterpriseId, { quantity, joinedBy, joinedAt }) });
+  },
+  RunLeft: (asset, { data }) => {
+    const { participants } = getOrThrow(asset.runs, data.runId);
+    return withRun(asset, data, { participants: participants.delete(data.enterpriseId) });
+  },
+  RunJoiningClosed: (asset, { data }) => {
+    const { participants } = getOrThrow(asset.runs, data.runId);
+    return withRun(asset, data, { joiningClosed: true, participants: participants.deleteAll(data.leftOut) });
+  },
+  RunCancelled: closed,
+  RunCompleted: (asset, event) => {
+    const { at, absent } = event.data;
+    return withRun(closed(asset, event), event.data, { completed: { at, absent } });
+  },
+  RunCostStated: (asset, { data, metadata }) => {
+    const { awaitsApproval, ...cost } = data;
+    const stated = { ...billOf(cost), by: metadata.actor };
+    return awaitsApproval ? withRun(asset, data, { stated }) : withBill(asset, cost);
+  },
+  RunCostApproved: (asset, { data }) => withBill(asset, data),
+  // The state does not need it, since the member's account has it.
+  RunCostShared: unchanged,
+};
+
+type StatedCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
+
+const billOf = ({ assetId: _, runId: __, replaces: ___, ...bill }: StatedCost): RunBill => bill;
+
+function withBill(asset: Asset, cost: StatedCost): Asset {
+  const { stated: _, ...run } = getOrThrow(asset.runs, cost.runId);
+  return { ...asset, runs: asset.runs.set(cost.runId, { ...run, bill: billOf(cost) }) };
+}
+
+/** Closes a run that took place or was cancelled. It no longer occupies the asset. */
+function closed(asset: Asset, { data, recordedAt }: RecordedSharedAssetEvent<'RunCancelled' | 'RunCompleted'>): Asset {
+  const run = getOrThrow(asset.runs, data.runId);
+  const after = withRun(asset, data, { joiningClosed: true, closedAt: recordedAt });
+  return { ...after, calendar: withoutBlock(asset.calendar, blockOf(run)) };
+}
+
+const withRun = (asset: Asset, { runId }: Pick<Run, 'runId'>, change: Partial<Run>): Asset => ({
+  ...asset,
+  runs: updateOrThrow(asset.runs, runId, change),
+});
+
+const blockOf = ({ runId, start, end }: Pick<Run, 'runId'> & Slot): Block => ({ id: runId, of: 'RUN', start, end });

@@ -1,0 +1,66 @@
+// How downtimes and maintenance change the state of an asset.
+import type { EventOf } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import type { FoldTable } from '../../../../framework/fold-table';
+import { withoutBlock, withBlock, type Block } from '../calendar';
+import type { upkeepEvents } from '../../events';
+import type { Asset, Downtime, Maintenance, MaintenancePlan, SharedAssetState } from '../asset';
+
+export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvents>> = {
+  // A new report replaces the present downtime, for example with a later expected end.
+  DowntimeReported: (asset, { data: { downtimeId, start, expectedEndAt } }) =>
+    outOfService(backInService(asset), { downtimeId, start, expectedEndAt }),
+  DowntimeEnded: (asset, { data: { end } }) => ({
+    ...backInService(asset),
+    pastDowntimes: asset.pastDowntimes.push({ start: asset.downtime!.start, end }),
+  }),
+  MaintenancePlanSet: (asset, { data: { assetId: _, ...plan } }) => ({ ...asset, plan: { ...plan, due: null } }),
+  MaintenanceFellDue: (asset, { data }) => withPlan(asset, { due: data.cause }),
+  MaintenanceScheduled: (asset, { data: { maintenanceId, start, end } }) => {
+    const maintenance = { maintenanceId, start, end };
+    const scheduled = {
+      ...asset,
+      maintenance: asset.maintenance.set(maintenanceId, maintenance),
+      calendar: withBlock(asset.calendar, maintenanceBlock(maintenance)),
+    };
+    return withPlan(scheduled, { due: null });
+  },
+  MaintenanceCancelled: (asset, { data }) => unscheduled(asset, data.maintenanceId),
+  MaintenanceCompleted: (asset, { data: { maintenanceId, at, reading } }) => {
+    const assetAfter = maintenanceId === undefined ? asset : unscheduled(asset, maintenanceId);
+    return withPlan(assetAfter, { lastDoneAt: at, due: null, ...(reading !== undefined && { lastReading: reading }) });
+  },
+};
+
+const downtimeBlock = ({ downtimeId: id, start, expectedEndAt: end }: Downtime): Block => ({
+  id,
+  of: 'DOWNTIME',
+  start,
+  end,
+});
+
+const outOfService = (asset: Asset, downtime: Downtime): Asset => ({
+  ...asset,
+  downtime,
+  calendar: withBlock(asset.calendar, downtimeBlock(downtime)),
+});
+
+function backInService({ downtime, ...asset }: Asset): Asset {
+  return downtime ? { ...asset, calendar: withoutBlock(asset.calendar, downtimeBlock(downtime)) } : asset;
+}
+
+const maintenanceBlock = ({ maintenanceId: id, start, end }: Maintenance): Block => ({
+  id,
+  of: 'MAINTENANCE',
+  start,
+  end,
+});
+
+const unscheduled = (asset: Asset, id: string): Asset => ({
+  ...asset,
+  maintenance: asset.maintenance.delete(id),
+  calendar: withoutBlock(asset.calendar, maintenanceBlock(getOrThrow(asset.maintenance, id))),
+});
+
+const withPlan = (asset: Asset, change: Partial<MaintenancePlan>): Asset =>
+  asset.plan ? { ...asset, plan: { ...asset.plan, ...change } } : asset;

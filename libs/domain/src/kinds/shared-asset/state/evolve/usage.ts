@@ -1,0 +1,72 @@
+// How hand-overs, returns and bills change the state of an asset.
+import { money, type EventOf, type Instant } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { unchanged, type FoldTable } from '../../../../framework/fold-table';
+import { amendedBooking, withBooking } from '../bookings';
+import type { usageEvents } from '../../events';
+import type { Asset, SharedAssetState } from '../asset';
+import { withoutFalseAlarm } from '../wear';
+import { readingCorrected, withReading } from '../readings';
+
+export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
+  AssetHandedOver: (asset, { data }) => {
+    const { bookingId, at, readingId } = data;
+    const usage = { handedOverAt: at, ...(readingId !== undefined && { outReadingId: readingId }) };
+    // A booking that had counted as a no-show is in use after all.
+    const { closedAt: _, blamedBy: __, excused: ___, ...booking } = getOrThrow(asset.bookings, bookingId);
+    return withBooking(withReadingIn(asset, data), { ...booking, status: 'IN_USE', usage });
+  },
+  ReturnOverdue: (asset, { data, eventId }) => amendedBooking(asset, data, { returnJudgedBy: eventId }),
+  AssetReturned: (asset, { data, eventId }) => {
+    const { bookingId, at, readingId, usedMinutes, reviewEndsAt } = data;
+    const returnReading = readingId !== undefined && { inReadingId: readingId };
+    const usage = {
+      ...getOrThrow(asset.bookings, bookingId).usage!,
+      returnedAt: at,
+      usedMinutes,
+      reviewEndsAt,
+      ...returnReading,
+    };
+    return amendedBooking(withReadingIn(asset, data), data, { status: 'RETURNED', usage, returnJudgedBy: eventId });
+  },
+  // The meter was read when it was read, so its readings keep their times.
+  UseCorrected: (asset, { data, eventId }) => {
+    const { start: handedOverAt, end: returnedAt, usedMinutes } = data;
+    const usage = { ...getOrThrow(asset.bookings, data.bookingId).usage!, handedOverAt, returnedAt, usedMinutes };
+    return amendedBooking(asset, data, { usage, returnJudgedBy: eventId });
+  },
+  MeterRead: (asset, { data }) => withReadingIn(asset, data),
+  // Maintenance that was due only because of the wrong reading is no longer due.
+  MeterReadingCorrected: (asset, { data }) => withoutFalseAlarm(readingCorrected(asset, data.readingId, data.reading)),
+  UsageBilled: (asset, { data, eventId, recordedAt }) => {
+    const { chargeId, amount, owner, quantity, replaces } = data;
+    const ownersAmount = owner?.amount ?? money(0, amount.currency);
+    const bill = { chargeId, amount, ownersAmount, quantity, billedBy: eventId };
+    // A corrected bill replaces an earlier one, which has already closed the booking.
+    const closed = !replaces && { closedAt: recordedAt };
+    return amendedBooking(asset, data, { status: 'BILLED', bill, ...closed });
+  },
+  BookingFeeCharged: (asset, { data }) => {
+    const { chargeId, amount } = data;
+    return amendedBooking(asset, data, { fee: { chargeId, amount } });
+  },
+  BookingFeeWaived: (asset, { data: { bookingId } }) => {
+    const { fee: _, ...booking } = getOrThrow(asset.bookings, bookingId);
+    return withBooking(asset, booking);
+  },
+  // It is shown to people, and no decision depends on it.
+  DamageReported: unchanged,
+};
+
+/** The meter reading in an event. It has no id and no value if the meter was not read. */
+interface ReadingInEvent {
+  readonly at: Instant;
+  readonly readingId?: string;
+  readonly reading?: string;
+  readonly bookingId?: string;
+}
+
+function withReadingIn(asset: Asset, { at, readingId, reading: value, bookingId }: ReadingInEvent): Asset {
+  if (readingId === undefined || value === undefined) return asset;
+  return withReading(asset, { readingId, at, value, ...(bookingId !== undefined && { bookingId }) });
+}

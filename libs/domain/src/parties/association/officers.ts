@@ -1,0 +1,238 @@
+// Roles in an association. A coordinator grants a role, and it takes effect once another person has confirmed it.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  optional,
+  described,
+  type Command,
+  type PersonId,
+  type Policy,
+  recordAs,
+} from '@jointly/kernel';
+import { lookUpPerson } from '../../framework/lookups';
+import {
+  holdsOffice,
+  personIsKnown,
+  roleRefusal,
+  loginRefusal,
+  loginHashField,
+  type EnterpriseLookups,
+  type PersonLookups,
+} from '../../authority';
+import { requireExisting } from '../../framework/existing';
+import { decisionRefusal } from '../../parts/another-person';
+import { refusal, noSuch } from '../../framework/refusals';
+import { enterpriseIdSchema, instantSchema, personIdSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import { associationStream, enterpriseStream, personStream } from '../../framework/streams';
+import { actsFor, everMandated, isMember } from '../enterprise/state';
+import {
+  auditScopeSchema,
+  holdsRole,
+  isLimited,
+  limitedRoles,
+  limitFields,
+  rolesWithInterests,
+  roleSchema,
+  waitingGrant,
+  type RoleGrant,
+} from './roles';
+import { onlyProposed, type AssociationEvent, type AssociationState } from './state';
+
+export const byCoordinator: Policy<unknown, AssociationState, unknown> = (command, association) =>
+  roleRefusal(association, command, ['COORDINATOR']);
+
+/**
+ * Whether the person is the only coordinator of the whole association without an end date. Without a coordinator, the
+ * association could not act.
+ */
+export function isLastCoordinator(grants: readonly RoleGrant[], person: PersonId): boolean {
+  // `awaits` is set until another person has confirmed the role. It names the person who granted it.
+  const lastingCoordinators = grants.filter(
+    (grant) =>
+      grant.role === 'COORDINATOR' && grant.end === undefined && grant.awaits === undefined && !isLimited(grant),
+  );
+  return lastingCoordinators.length > 0 && lastingCoordinators.every(({ personId }) => personId === person);
+}
+
+const grantRoleInput = objectSchema({
+  personId: personIdSchema,
+  role: described(roleSchema, 'The role.'),
+  scope: optional(auditScopeSchema, 'What an auditor may look at.'),
+  ...limitFields,
+  end: optional(instantSchema, 'When the role ends. Absent for no end; an auditor’s role always has one.'),
+  predecessorId: optional(
+    personIdSchema,
+    'The person who hands this role over, such as a development agent who leaves. Their role ends when the new one takes effect.',
+  ),
+});
+type GrantRoleInput = Static<typeof grantRoleInput>;
+type GrantRoleRule = Policy<GrantRoleInput, AssociationState, PersonLookups>;
+
+const limitsFitTheRole: GrantRoleRule = ({ data: { role, scope, end, ...limits } }) => {
+  if (role === 'AUDITOR' && (!scope || !end)) return refusal('AUDIT_NOT_BOUNDED');
+  if (isLimited(limits) && !limitedRoles.includes(role)) return refusal('SCOPE_NOT_ALLOWED', { field: 'role' });
+  if (role !== 'AUDITOR' && scope) return refusal('SCOPE_NOT_ALLOWED');
+  return undefined;
+};
+
+const endsLater: GrantRoleRule = ({ now, data: { end } }) =>
+  end !== undefined && end <= now ? refusal('ENDS_IN_THE_PAST') : undefined;
+
+/**
+ * A cluster development agent (CDA) must be impartial. So an agent can't get one of the `rolesWithInterests`, and a
+ * person who has one can't become an agent.
+ */
+const staysImpartial: Policy<Pick<GrantRoleInput, 'personId' | 'role'>, AssociationState, unknown> = (
+  { now, data: { personId, role } },
+  association,
+) => {
+  const conflictingRoles =
+    role === 'CDA' ? rolesWithInterests : rolesWithInterests.includes(role) ? (['CDA'] as const) : [];
+  return holdsRole(requireExisting(association).grants, personId, conflictingRoles, now, 'ANYWHERE')
+    ? refusal('CDA_IS_IMPARTIAL')
+    : undefined;
+};
+
+type GrantTerms = Omit<RoleGrant, 'scope' | 'awaits'>;
+
+/**
+ * The association must keep a coordinator without an end date or limits. So the last one's role can't be replaced or
+ * taken over by a role that has them.
+ */
+const aLastingCoordinatorStays: Policy<GrantTerms, AssociationState, unknown> = (
+  { data: { personId, role, end, predecessorId = personId, ...limits } },
+  association,
+) =>
+  role === 'COORDINATOR' &&
+  (end !== undefined || isLimited(limits)) &&
+  [personId, predecessorId].some((one) => isLastCoordinator(requireExisting(association).grants, one))
+    ? refusal('LAST_COORDINATOR')
+    : undefined;
+
+const predecessorHoldsRole: GrantRoleRule = ({ now, data: { personId, role, predecessorId } }, association) =>
+  predecessorId === undefined ||
+  (predecessorId !== personId && holdsRole(requireExisting(association).grants, predecessorId, [role], now, 'ANYWHERE'))
+    ? undefined
+    : refusal('ROLE_NOT_HELD', { field: 'predecessorId' });
+
+export const GrantRole = defineCommand<GrantRoleInput, AssociationState, PersonLookups, AssociationEvent>({
+  type: 'GrantRole',
+  description:
+    'A coordinator gives a person a role, or gives it again with another end or scope. It takes effect once another person has confirmed it.',
+  stream: ({ association }) => associationStream(association),
+  lookups: lookUpPerson,
+  input: grantRoleInput,
+  policies: [
+    byCoordinator,
+    personIsKnown,
+    limitsFitTheRole,
+    endsLater,
+    predecessorHoldsRole,
+    staysImpartial,
+    aLastingCoordinatorStays,
+  ],
+  decide: ({ data }) => accept({ type: 'RoleGranted', data: { ...data, awaitsConfirmation: true } }),
+});
+
+const confirmRoleInput = objectSchema({
+  personId: personIdSchema,
+  role: described(roleSchema, 'The role.'),
+  identity: loginHashField,
+  memberId: optional(
+    enterpriseIdSchema,
+    'The member that the second person acts for, if they hold no role in the association.',
+  ),
+});
+type ConfirmRoleInput = Static<typeof confirmRoleInput>;
+type ConfirmRoleLookups = PersonLookups & EnterpriseLookups;
+type ConfirmRoleRule = Policy<ConfirmRoleInput, AssociationState, ConfirmRoleLookups>;
+
+/**
+ * The second person has a role, or is the delegate of a member for which the person who granted the role never acted.
+ */
+const isSecondPerson: ConfirmRoleRule = (command, association, { enterprise: { state: member } }) => {
+  if (association.status === 'ABSENT') return noSuch('association');
+  const grantedBy = waitingGrant(association.grants, command.data)?.awaits;
+  const isDelegate = isMember(member) && actsFor(member, command.actor, command.now);
+  if (holdsOffice(association, command) || (isDelegate && !(grantedBy && everMandated(member, grantedBy))))
+    return undefined;
+  return refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or a delegate of another member' });
+};
+
+const deciderIsNotProposer: ConfirmRoleRule = ({ actor, data }, association) => {
+  const by = waitingGrant(requireExisting(association).grants, data)?.awaits;
+  return decisionRefusal(actor, by && { by }, noSuch('proposal'));
+};
+
+/** Other coordinators may have left since the role was granted. */
+const aCoordinatorStillStays: ConfirmRoleRule = (command, association, known) => {
+  const data = waitingGrant(requireExisting(association).grants, command.data)!;
+  return aLastingCoordinatorStays({ ...command, data }, association, known);
+};
+
+const loginIsKnown: Policy<ConfirmRoleInput, AssociationState, ConfirmRoleLookups> = (command, association, known) =>
+  loginRefusal(association, command, known);
+
+export const ConfirmRole = defineCommand<ConfirmRoleInput, AssociationState, ConfirmRoleLookups, AssociationEvent>({
+  type: 'ConfirmRole',
+  description:
+    'Another person confirms a role that a coordinator gave, and the identity of its holder. The role takes effect.',
+  stream: ({ association }) => associationStream(association),
+  lookups: ({ association, data }) => ({
+    person: personStream(association, data.personId),
+    // A lookup needs an id. No enterprise has the id "none".
+    enterprise: enterpriseStream(association, data.memberId ?? 'none'),
+  }),
+  input: confirmRoleInput,
+  policies: [isSecondPerson, deciderIsNotProposer, personIsKnown, loginIsKnown, staysImpartial, aCoordinatorStillStays],
+  decide: ({ data: { personId, role } }) => accept({ type: 'RoleConfirmed', data: { personId, role } }),
+});
+
+const revokeRoleInput = objectSchema({
+  personId: personIdSchema,
+  role: described(roleSchema, 'The role.'),
+  onlyProposed,
+  reason: optional(reasonSchema, 'Why the role is revoked. Stored encrypted.'),
+});
+type RevokeRoleInput = Static<typeof revokeRoleInput>;
+type RevokeRoleRule = Policy<RevokeRoleInput, AssociationState, PersonLookups>;
+
+/** Whether the command rejects a proposed role and takes no role in force from the person. */
+const isOnlyProposed = (association: AssociationState, { data, now }: Command<RevokeRoleInput>): boolean =>
+  association.status === 'ACTIVE' &&
+  waitingGrant(association.grants, data) !== undefined &&
+  (data.onlyProposed ?? !holdsRole(association.grants, data.personId, [data.role], now, 'ANYWHERE'));
+
+/** An unconfirmed role can be rejected by everybody who could confirm it. */
+const mayRevoke: RevokeRoleRule = (command, association, known) =>
+  isOnlyProposed(association, command) && holdsOffice(association, command)
+    ? undefined
+    : byCoordinator(command, association, known);
+
+const isHeld: RevokeRoleRule = ({ data }, association) => {
+  const { grants } = requireExisting(association);
+  if (data.onlyProposed) return waitingGrant(grants, data) ? undefined : noSuch('proposal');
+  return grants.some(({ personId, role }) => personId === data.personId && role === data.role)
+    ? undefined
+    : refusal('ROLE_NOT_HELD');
+};
+
+const anotherCoordinatorStays: RevokeRoleRule = ({ data: { personId, role, onlyProposed } }, association) =>
+  !onlyProposed && role === 'COORDINATOR' && isLastCoordinator(requireExisting(association).grants, personId)
+    ? refusal('LAST_COORDINATOR')
+    : undefined;
+
+/** A reason is personal data, which can't be recorded about an erased person. The role itself can always be revoked. */
+const reasonCanBeKept: RevokeRoleRule = ({ data: { reason } }, _association, { person }) =>
+  reason !== undefined && person.state.status === 'ERASED' ? refusal('PERSON_ERASED') : undefined;
+
+export const RevokeRole = defineCommand<RevokeRoleInput, AssociationState, PersonLookups, AssociationEvent>({
+  type: 'RevokeRole',
+  description: 'A coordinator revokes a role.',
+  stream: ({ association }) => associationStream(association),
+  lookups: lookUpPerson,
+  input: revokeRoleInput,
+  policies: [mayRevoke, isHeld, anotherCoordinatorStays, reasonCanBeKept],
+  decide: recordAs('RoleRevoked'),
+});

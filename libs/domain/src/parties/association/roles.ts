@@ -1,0 +1,163 @@
+// The roles that people can have in an association, and when a role is in force.
+import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { named, optional, personal, described, enumSchema, type Instant, type PersonId } from '@jointly/kernel';
+import { idSchema, instantSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+
+export const roleSchema = enumSchema('Role', 'What a person may do in an association.', {
+  COORDINATOR: 'Opens and steers joint actions. Never approves an award alone.',
+  TREASURER: 'Records invoices and payments. Each payment takes two people.',
+  INSPECTOR: 'Inspects deliveries that somebody else recorded.',
+  VERIFIER: 'Verifies baselines that somebody else declared.',
+  MEDIATOR: 'Mediates disputes.',
+  AWARD_COMMITTEE: 'Approves awards.',
+  COMMISSION: 'Agrees to the outcome of disputes and decides on quality marks. Sees totals.',
+  CDA: 'Cluster development agent. Facilitates, invites and records. Never pays, bids, votes or commits.',
+  AUDITOR: 'Reads what the scope names, until an end date.',
+  PROGRAMME:
+    'Follows several associations. Sees totals of three members or more for quarters that are over, and no member’s figures.',
+});
+export type Role = Static<typeof roleSchema>;
+
+const auditLimits = {
+  actions: optional(
+    Type.Array(idSchema, { minItems: 1, maxItems: 100, uniqueItems: true }),
+    'The ids of the joint actions. Absent for all joint actions of the association.',
+  ),
+  start: optional(instantSchema, 'Records from this time on.'),
+  end: optional(instantSchema, 'Records before this time.'),
+};
+
+export const auditScopeSchema = named(
+  'AuditScope',
+  'What an auditor may look at.',
+  objectSchema({ purpose: described(reasonSchema, 'The purpose of the audit.'), ...auditLimits }),
+);
+
+/** The scope as the event stores it. The purpose is free text and is sealed with the auditor's key. */
+export const grantedScopeSchema = objectSchema({ ...auditLimits, purpose: personal(reasonSchema, 'personId') });
+
+const someIds = Type.Array(idSchema, { minItems: 1, maxItems: 100, uniqueItems: true });
+
+/** What the role of a coordinator or a development agent can be limited to. */
+export const limitFields = {
+  clusterIds: optional(
+    someIds,
+    'The clusters that the role of a coordinator or a development agent is limited to, with their joint actions. Absent for all.',
+  ),
+  actionIds: optional(someIds, 'The joint actions that the role is limited to, besides those of these clusters.'),
+};
+type Limits = Static<TObject<typeof limitFields>>;
+
+/** Roles that can be limited. */
+export const limitedRoles: readonly Role[] = ['COORDINATOR', 'CDA'];
+
+/**
+ * The joint action, the cluster or both that a right is needed for, by their ids. With `ANYWHERE`, every role counts,
+ * whatever it is limited to.
+ */
+export type Place = readonly string[] | 'ANYWHERE';
+
+export const isLimited = ({ clusterIds, actionIds }: Limits): boolean => Boolean(clusterIds ?? actionIds);
+
+/** A limited role gives rights only where it reaches. */
+export const covers = (limits: Limits, place: Place): boolean =>
+  place === 'ANYWHERE' ||
+  !isLimited(limits) ||
+  [limits.clusterIds, limits.actionIds].flat().some((id) => id !== undefined && place.includes(id));
+
+export interface RoleGrant extends Limits {
+  readonly personId: PersonId;
+  readonly role: Role;
+  readonly scope?: Static<typeof grantedScopeSchema>;
+  /** Exclusive. */
+  readonly end?: Instant;
+  /** The person who granted the role, while nobody else has confirmed it. Until then it gives no rights. */
+  readonly awaits?: PersonId;
+  /** The person who hands the role over. Theirs ends when this one is confirmed. */
+  readonly predecessorId?: PersonId;
+}
+
+/** The role of an auditor, which allows only what its scope says. */
+export type Permit = RoleGrant & { readonly scope: NonNullable<RoleGrant['scope']> };
+
+/** Roles that a cluster development agent can't have, since an agent must be impartial. */
+export const rolesWithInterests: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'];
+
+export const isInForce = ({ end, awaits }: Pick<RoleGrant, 'end' | 'awaits'>, now: Instant): boolean =>
+  awaits === undefined && (end === undefined || now < end);
+
+/** What an auditor may see at this time. */
+export const permitOf = (grants: readonly RoleGrant[], person: PersonId, now: Instant): Permit | undefined =>
+  grants.find(
+    (grant): grant is Permit =>
+      grant.personId === person && grant.role === 'AUDITOR' && grant.scope !== undefined && isInForce(grant, now),
+  );
+
+/** Whether a permit covers events that were recorded at this time. */
+export const isWithin = ({ start, end }: Pick<Permit['scope'], 'start' | 'end'>, recordedAt: Instant): boolean =>
+  (start === undefined || start <= recordedAt) && (end === undefined || recordedAt < end);
+
+/** Whether the person has one of the roles at this time. Without a place, roles that are limited don’t count. */
+export const holdsRole = (
+  grants: readonly RoleGrant[],
+  person: PersonId,
+  wanted: readonly Role[],
+  now: Instant,
+  place: Place = [],
+): boolean =>
+  grants.some(
+    (grant) =>
+      grant.personId === person && wanted.includes(grant.role) && isInForce(grant, now) && covers(grant, place),
+  );
+
+/** Roles that check what somebody else did. */
+const checkingRoles: readonly Role[] = ['INSPECTOR', 'VERIFIER', 'AWARD_COMMITTEE'];
+
+/**
+ * Whether the person may do the work of one of the roles. While nobody holds a role that checks, coordinators and
+ * treasurers do its work for each other. So two people can run everything, and still nobody checks their own work.
+ */
+export function doesWorkOf(
+  grants: readonly RoleGrant[],
+  person: PersonId,
+  wanted: readonly Role[],
+  now: Instant,
+  place?: Place,
+): boolean {
+  const isVacant = (role: Role) => !grants.some((grant) => grant.role === role && isInForce(grant, now));
+  const isTakenOver = checkingRoles.some((role) => wanted.includes(role) && isVacant(role));
+  return holdsRole(grants, person, isTakenOver ? [...wanted, 'COORDINATOR', 'TREASURER'] : wanted, now, place);
+}
+
+type Grants = readonly RoleGrant[];
+type HeldRole = Pick<RoleGrant, 'personId' | 'role'>;
+
+const isSameRole =
+  ({ personId, role }: HeldRole) =>
+  (grant: HeldRole): boolean =>
+    grant.personId === personId && grant.role === role;
+
+/** With `onlyProposed`, removes only the version that nobody has confirmed yet. The existing role stays. */
+export const withoutRole = (grants: Grants, held: HeldRole & { readonly onlyProposed?: true }): Grants =>
+  grants.filter((grant) => !isSameRole(held)(grant) || (held.onlyProposed && grant.awaits === undefined));
+
+/**
+ * An unconfirmed role is kept beside the existing one, which applies until another person has confirmed the new one.
+ */
+export function withRole(
+  grants: Grants,
+  { awaitsConfirmation, ...grant }: RoleGrant & { readonly awaitsConfirmation?: true },
+  by: PersonId,
+): Grants {
+  if (!awaitsConfirmation) return [...withoutRole(grants, grant), grant];
+  return [...withoutRole(grants, { ...grant, onlyProposed: true }), { ...grant, awaits: by }];
+}
+
+export const waitingGrant = (grants: Grants, held: HeldRole): RoleGrant | undefined =>
+  grants.find((grant) => grant.awaits !== undefined && isSameRole(held)(grant));
+
+export function withConfirmedRole(grants: Grants, held: HeldRole): Grants {
+  const { awaits: _, predecessorId: personId, ...grant } = waitingGrant(grants, held)!;
+  const others = personId ? withoutRole(grants, { personId, role: held.role }) : grants;
+  return [...withoutRole(others, held), grant];
+}

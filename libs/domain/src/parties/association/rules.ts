@@ -1,0 +1,158 @@
+// The rules that an association sets for itself, such as limits, fees and periods.
+import { Type, type Static } from '@sinclair/typebox';
+import { money, named, optional, described, enumSchema, type Currency, type Refusal } from '@jointly/kernel';
+import { refusal } from '../../framework/refusals';
+import { amountSchema, objectSchema, shareSchema } from '../../framework/schemas';
+
+export const disclosureSchema = enumSchema('Disclosure', 'What members see of each other.', {
+  BANDED: 'Only how full the pool is, in coarse steps.',
+  OPEN: 'The list with every member’s quantity.',
+});
+
+export type Disclosure = Static<typeof disclosureSchema>;
+
+/**
+ * The rule at the time when members were asked to take part. Members who agreed under one rule are not shown under
+ * another.
+ */
+export const frozenDisclosure = described(
+  disclosureSchema,
+  'What members see of each other in this joint action. Later changes of the association’s rules don’t affect it.',
+);
+
+/** The fee at the time when members were asked to take part. */
+export const frozenFee = optional(
+  shareSchema,
+  'The association’s fee on this purchase, which goes into its reserve: "0.01" is 1 %. Members’ prices include it.',
+);
+
+const dayCount = Type.Integer({ minimum: 0, maximum: 3650 });
+
+/** The rules as a flat list, as people enter them. The log stores some of them in groups. */
+export const statedRulesSchema = named(
+  'AssociationRules',
+  'All rules that an association sets for itself.',
+  objectSchema({
+    directAwardLimit: described(
+      amountSchema,
+      'Up to this estimated value, one approval besides the proposer is enough for an award, regardless of `awardApprovals`.',
+    ),
+    awardApprovals: described(
+      Type.Integer({ minimum: 1, maximum: 20 }),
+      'How many people besides the proposer have to approve an award.',
+    ),
+    sealedBidsAbove: optional(
+      amountSchema,
+      'Above this total, a purchase needs sealed bids of invited suppliers. Zero means that no purchase needs them. A higher limit, or zero, takes effect once another person has confirmed it.',
+    ),
+    invoiceTolerance: described(
+      shareSchema,
+      'The share by which an invoice may exceed the accepted quantity at the awarded price without a second person’s approval.',
+    ),
+    costLimit: described(
+      amountSchema,
+      'Up to this amount, one person alone can record a cost of a shared asset or a joint sale. Above it, another person has to approve.',
+    ),
+    purchaseFee: optional(
+      shareSchema,
+      'The fee that members pay the association on bulk purchases, into its reserve: "0.01" is 1 %. It is fixed when a purchase is opened. Leave it out, or give "0", for no fee.',
+    ),
+    salesTax: optional(
+      shareSchema,
+      'The tax rate that the association adds to what it resells, such as "0.18", if it is registered for tax. It then gets back the tax that suppliers charge. Leave it out, or give "0", if it is not registered: suppliers’ tax is then a cost.',
+    ),
+    paymentDueDays: described(dayCount, 'Days from a charge to its due date.'),
+    graceDays: described(dayCount, 'The grace period: days from the due date until an unpaid debt counts as overdue.'),
+    disclosure: disclosureSchema,
+    paymentReference: described(
+      amountSchema,
+      'A payment of this value or more has the weight 1 in its payer’s reliability. A smaller one weighs less, in proportion.',
+    ),
+    reliabilityHalfLifeDays: described(
+      Type.Integer({ minimum: 1, maximum: 36_500 }),
+      'The age in days at which an observation counts half in reliability.',
+    ),
+    reliabilityMinimumObservations: described(
+      Type.Integer({ minimum: 1, maximum: 1000 }),
+      'The minimum number of observations for a published reliability.',
+    ),
+    minimumMembershipShare: described(
+      shareSchema,
+      'An enterprise counts as a member of a period if it was one on at least this share of the days, from 0 to 1.',
+    ),
+  }),
+);
+export type StatedRules = Static<typeof statedRulesSchema>;
+
+/** Rules to change. Those that are left out stay unchanged. */
+export const someRulesSchema = Type.Partial(statedRulesSchema);
+export type SomeRules = Static<typeof someRulesSchema>;
+
+const { reliabilityHalfLifeDays, reliabilityMinimumObservations, minimumMembershipShare, ...others } =
+  statedRulesSchema.properties;
+
+/** The rules of an association. A change makes a new version, and earlier decisions keep the version that they used. */
+export const ruleSettingsSchema = objectSchema({
+  ...others,
+  reliability: objectSchema({
+    halfLifeDays: reliabilityHalfLifeDays,
+    minimumObservations: reliabilityMinimumObservations,
+  }),
+  participation: objectSchema({ minimumMembershipShare }),
+});
+
+export const rulesSchema = objectSchema({ version: Type.Integer({ minimum: 1 }), ...ruleSettingsSchema.properties });
+
+export type RuleSettings = Static<typeof ruleSettingsSchema>;
+export type AssociationRules = Static<typeof rulesSchema>;
+
+/** Converts rules that somebody entered to the groups that the log stores. */
+export const settingsOf = ({
+  reliabilityHalfLifeDays: halfLifeDays,
+  reliabilityMinimumObservations: minimumObservations,
+  minimumMembershipShare,
+  ...others
+}: StatedRules): RuleSettings => ({
+  ...others,
+  reliability: { halfLifeDays, minimumObservations },
+  participation: { minimumMembershipShare },
+});
+
+/** Converts them back to a flat list. */
+export const statedRulesOf = ({ reliability, participation, ...others }: RuleSettings): StatedRules => ({
+  ...others,
+  reliabilityHalfLifeDays: reliability.halfLifeDays,
+  reliabilityMinimumObservations: reliability.minimumObservations,
+  minimumMembershipShare: participation.minimumMembershipShare,
+});
+
+/** The rules of a new association: two people for every award, quantities shown in bands, and 30 days to pay. */
+export const defaultRules = (currency: Currency): RuleSettings => ({
+  directAwardLimit: money(0, currency),
+  awardApprovals: 1,
+  invoiceTolerance: '0.02',
+  costLimit: money(100_000, currency),
+  paymentDueDays: 30,
+  graceDays: 30,
+  disclosure: 'BANDED',
+  paymentReference: money(100_000, currency),
+  reliability: { halfLifeDays: 365, minimumObservations: 3 },
+  participation: { minimumMembershipShare: '0.5' },
+});
+
+export const withRules = (rules: RuleSettings, some: SomeRules): RuleSettings =>
+  settingsOf({ ...statedRulesOf(rules), ...some });
+
+/** Whether more purchases than before would need no sealed bids. */
+export function needsFewerBids(before: SomeRules, after: SomeRules): boolean {
+  // Here a missing limit does not mean "unchanged": without a limit, or with zero, no purchase needs sealed bids.
+  const limit = ({ sealedBidsAbove }: SomeRules): number => sealedBidsAbove?.minor || Infinity;
+  return limit(after) > limit(before);
+}
+
+/** The refusal if a rule names an amount in another currency than the association's. */
+export function foreignAmount(rules: SomeRules, currency: Currency, fieldPrefix = ''): Refusal | undefined {
+  const amounts = ['directAwardLimit', 'sealedBidsAbove', 'costLimit', 'paymentReference'] as const;
+  const field = amounts.find((name) => (rules[name]?.currency ?? currency) !== currency);
+  return field && refusal('CURRENCY_MISMATCH', { currency, field: `${fieldPrefix}${field}` });
+}

@@ -1,0 +1,186 @@
+// Events and state of an association.
+import { Type } from '@sinclair/typebox';
+import {
+  defineEvent,
+  optional,
+  personal,
+  described,
+  type Currency,
+  type EventOf,
+  type Instant,
+  type PersonId,
+} from '@jointly/kernel';
+import { evolveByType, unchanged } from '../../framework/fold-table';
+import {
+  currencySchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  personIdSchema,
+  reasonSchema,
+} from '../../framework/schemas';
+import type { TitleEvent } from '../entry/events';
+import {
+  withConfirmedRole,
+  withRole,
+  grantedScopeSchema,
+  limitFields,
+  withoutRole,
+  roleSchema,
+  type RoleGrant,
+} from './roles';
+import { rulesSchema, someRulesSchema, type AssociationRules, type SomeRules } from './rules';
+
+export const AssociationFounded = defineEvent(
+  'AssociationFounded',
+  'An operator created an association with its currency, time zone and first rules.',
+  {
+    name: nameSchema,
+    currency: currencySchema,
+    /** The number of decimals of the currency, so that readers of the log need no list of currencies. */
+    currencyDigits: Type.Integer({ minimum: 0, maximum: 4 }),
+    timeZone: Type.String({ minLength: 1, maxLength: 64 }),
+    locale: optional(Type.String({ minLength: 2, maxLength: 35 })),
+    rules: rulesSchema,
+  },
+);
+
+export const RulesChanged = defineEvent('RulesChanged', 'A coordinator changed the association’s rules.', {
+  rules: rulesSchema,
+  confirmed: optional(Type.Literal(true), 'Set if another person confirmed a change that removes a control.'),
+});
+
+export const RulesProposed = defineEvent(
+  'RulesProposed',
+  'A coordinator proposed rules that remove a control. They take effect once another person has confirmed them.',
+  { ruleChangeId: optional(idSchema, 'Absent in events of earlier versions.'), rules: someRulesSchema },
+);
+
+export const RoleGranted = defineEvent(
+  'RoleGranted',
+  'A person was given a role in the association; an auditor with a scope and an end date. After the founding, each role takes a second person.',
+  {
+    personId: personIdSchema,
+    role: roleSchema,
+    scope: optional(grantedScopeSchema),
+    end: optional(instantSchema),
+    ...limitFields,
+    predecessorId: optional(personIdSchema, 'Whose same role ends when this one takes effect.'),
+    /** Set if another person has to confirm the role before it takes effect. */
+    awaitsConfirmation: optional(Type.Literal(true)),
+  },
+);
+
+export const RoleConfirmed = defineEvent(
+  'RoleConfirmed',
+  'Another person confirmed a role. It takes effect and replaces the same role given earlier.',
+  { personId: personIdSchema, role: roleSchema },
+);
+
+export const onlyProposed = optional(
+  Type.Literal(true),
+  'An unconfirmed role was rejected. A role that was confirmed before stays as it was.',
+);
+
+export const RoleRevoked = defineEvent('RoleRevoked', 'A person lost a role in the association.', {
+  personId: personIdSchema,
+  role: roleSchema,
+  onlyProposed,
+  reason: optional(personal(reasonSchema, 'personId')),
+});
+
+/** The account belongs to the association and to no person, so it is not encrypted. Members are shown it. */
+export const paymentAccountFields = {
+  provider: described(nameSchema, 'The bank or the mobile money service.'),
+  number: described(nameSchema, 'The number of the account, or the telephone number.'),
+  holder: described(nameSchema, 'In whose name it is.'),
+};
+
+export const PaymentAccountProposed = defineEvent(
+  'PaymentAccountProposed',
+  'A coordinator or treasurer proposed the account to which members pay. Another person has to confirm it.',
+  { paymentAccountId: idSchema, ...paymentAccountFields },
+);
+
+export const PaymentAccountConfirmed = defineEvent(
+  'PaymentAccountConfirmed',
+  'Another person confirmed the account to which members pay. It replaces the previous one.',
+  { paymentAccountId: idSchema },
+);
+
+export const PaymentAccountRejected = defineEvent(
+  'PaymentAccountRejected',
+  'Another person rejected a proposed account for members’ payments.',
+  { paymentAccountId: idSchema },
+);
+
+export const associationEvents = [
+  ...[AssociationFounded, RulesChanged, RulesProposed, RoleGranted, RoleConfirmed, RoleRevoked],
+  ...[PaymentAccountProposed, PaymentAccountConfirmed, PaymentAccountRejected],
+];
+
+export type AssociationEvent = EventOf<typeof associationEvents> | TitleEvent;
+
+export interface ActiveAssociation {
+  readonly status: 'ACTIVE';
+  readonly currency: Currency;
+  /** The name in the IANA time zone database. */
+  readonly timeZone: string;
+  readonly rules: AssociationRules;
+  /** Earlier rules, the oldest first, each with the time at which it was replaced. */
+  readonly formerRules: readonly { readonly until: Instant; readonly rules: AssociationRules }[];
+  /** Includes roles that have ended, and roles that nobody has confirmed yet. */
+  readonly grants: readonly RoleGrant[];
+  /** Changed rules that remove a control, until another person has decided on them. Unchanged rules are left out. */
+  readonly proposedRules?:
+    | { readonly ruleChangeId?: string; readonly rules: SomeRules; readonly by: PersonId }
+    | undefined;
+  /** A proposed account for members' payments, until another person has decided on it. */
+  readonly proposedAccount?: { readonly paymentAccountId: string; readonly proposedBy: PersonId };
+}
+
+const withoutProposedAccount = ({ proposedAccount: _, ...association }: ActiveAssociation): ActiveAssociation =>
+  association;
+
+export type AssociationState = { readonly status: 'ABSENT' } | ActiveAssociation;
+
+export const noAssociation: AssociationState = { status: 'ABSENT' };
+
+/** The rules that were in force at that time. */
+export const rulesAt = ({ rules, formerRules }: ActiveAssociation, at: Instant): AssociationRules =>
+  formerRules.find(({ until }) => at < until)?.rules ?? rules;
+
+export const evolveAssociation = evolveByType<AssociationState, AssociationEvent>({
+  AssociationFounded: {
+    creates: ({ data: { currency, timeZone, rules } }) => ({
+      status: 'ACTIVE',
+      currency,
+      timeZone,
+      rules,
+      formerRules: [],
+      grants: [],
+    }),
+  },
+  TitleCorrected: unchanged,
+  RulesChanged: ({ formerRules, proposedRules: _, ...association }, { data: { rules }, recordedAt: until }) => ({
+    ...association,
+    rules,
+    formerRules: [...formerRules, { until, rules: association.rules }],
+  }),
+  RulesProposed: (association, { data, metadata: { actor: by } }) => ({
+    ...association,
+    proposedRules: { ...data, by },
+  }),
+  RoleGranted: (association, { data, metadata }) => ({
+    ...association,
+    grants: withRole(association.grants, data, metadata.actor),
+  }),
+  RoleConfirmed: (association, { data }) => ({ ...association, grants: withConfirmedRole(association.grants, data) }),
+  RoleRevoked: (association, { data }) => ({ ...association, grants: withoutRole(association.grants, data) }),
+  PaymentAccountProposed: (association, { data: { paymentAccountId }, metadata }) => ({
+    ...association,
+    proposedAccount: { paymentAccountId, proposedBy: metadata.actor },
+  }),
+  PaymentAccountConfirmed: withoutProposedAccount,
+  PaymentAccountRejected: withoutProposedAccount,
+});

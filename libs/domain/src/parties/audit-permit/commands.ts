@@ -1,0 +1,41 @@
+// Auditors look at the log, and each look is recorded.
+import type { Static } from '@sinclair/typebox';
+import { accept, defineCommand, type Aggregate, type Policy } from '@jointly/kernel';
+import type { AssociationLookups } from '../../authority';
+import { withAssociation } from '../../framework/lookups';
+import { refusal } from '../../framework/refusals';
+import { objectSchema } from '../../framework/schemas';
+import { auditPermitStream } from '../../framework/streams';
+import { permitOf } from '../association/roles';
+import { evolveAuditPermit, lookFields, type AuditPermitEvent, type AuditPermitState } from './state';
+
+const input = objectSchema(lookFields);
+type Input = Static<typeof input>;
+
+const isPermitted: Policy<Input, AuditPermitState, AssociationLookups> = ({ actor, now, data }, _, { association }) => {
+  const permit = association.state.status === 'ACTIVE' && permitOf(association.state.grants, actor, now);
+  if (!permit) return refusal('NOT_PERMITTED', { who: 'an auditor with a valid permit' });
+  // A permit can be limited to some joint actions. What the auditor looks at (`about`) must then be one of them.
+  const { actions } = permit.scope;
+  // A checkpoint reveals no event, and auditors keep checkpoints from the beginning, so every auditor may have it.
+  const isWithin = !actions || data.at === 'CHECKPOINT' || actions.includes(data.about ?? '');
+  return isWithin ? undefined : refusal('OUTSIDE_PERMIT');
+};
+
+/** Sent before each answer to an auditor, so that every access is recorded. */
+export const InspectLog = defineCommand<Input, AuditPermitState, AssociationLookups, AuditPermitEvent>({
+  type: 'InspectLog',
+  description: 'An auditor looks at the log, within the scope of the permit and until it ends.',
+  stream: ({ association, actor }) => auditPermitStream(association, actor),
+  lookups: withAssociation,
+  input,
+  policies: [isPermitted],
+  decide: ({ actor, data }) => accept({ type: 'LogInspected', data: { personId: actor, ...data } }),
+});
+
+export const auditPermit: Aggregate<AuditPermitState, AuditPermitEvent> = {
+  category: 'auditPermit',
+  initial: {},
+  evolve: evolveAuditPermit,
+  commands: [InspectLog],
+};

@@ -1,0 +1,31 @@
+// Records each look of an auditor at the log. Every auditor has one such stream.
+import { defineEvent, optional, described, enumSchema, type EventOf } from '@jointly/kernel';
+import { evolveByType, unchanged } from '../../framework/fold-table';
+import { idSchema, personIdSchema } from '../../framework/schemas';
+
+/** The fields of a request by an auditor, in the command and in its event. */
+export const lookFields = {
+  at: described(
+    enumSchema('AuditedPart', 'The part of an association’s log that an auditor looks at.', {
+      HISTORY: 'What happened to a thing or a person, event by event.',
+      FIGURES: 'A calculated figure, and the events that it follows from.',
+      CHECKPOINT: 'The number of events and the root of their hash tree.',
+    }),
+    'The part of the log.',
+  ),
+  about: optional(idSchema, 'The thing or person that it is about. Absent for the association as a whole.'),
+};
+
+export const LogInspected = defineEvent('LogInspected', 'An auditor looked at the log under a permit.', {
+  personId: personIdSchema,
+  ...lookFields,
+});
+
+export const auditPermitEvents = [LogInspected];
+
+export type AuditPermitEvent = EventOf<typeof auditPermitEvents>;
+
+/** The permit itself is in the association's stream. This stream only records its use. */
+export type AuditPermitState = Record<never, never>;
+
+export const evolveAuditPermit = evolveByType<AuditPermitState, AuditPermitEvent>({ LogInspected: unchanged });

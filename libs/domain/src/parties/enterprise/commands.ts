@@ -1,0 +1,146 @@
+// Enters enterprises, admits them as members, and ends memberships.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  optional,
+  described,
+  type Aggregate,
+  type StreamState,
+  type Policy,
+  recordAs,
+} from '@jointly/kernel';
+import { clusterExists, requiresRole, type AssociationLookups, type ClusterLookups } from '../../authority';
+import { withAssociation } from '../../framework/lookups';
+import { refusal } from '../../framework/refusals';
+import {
+  clusterIdSchema,
+  enterpriseIdSchema,
+  keyedHashSchema,
+  nameSchema,
+  reasonSchema,
+  objectSchema,
+} from '../../framework/schemas';
+import { associationStream, clusterStream, enterpriseStream, legalIdentityStream } from '../../framework/streams';
+import type { LegalIdentityState } from '../legal-identity/state';
+import { GiveMandate, TakeMandateBack } from './elected';
+import { AppointDelegate, ConfirmMandate, EndMandate, isRegistered } from './mandates';
+import { LocatePlot } from './plots';
+import {
+  enterpriseKindSchema,
+  enterpriseSizeSchema,
+  evolveEnterprise,
+  isMember,
+  memberNumberSchema,
+  noEnterprise,
+  type EnterpriseEvent,
+  type EnterpriseState,
+} from './state';
+
+const registerEnterpriseInput = objectSchema({
+  enterpriseId: described(enterpriseIdSchema, 'The enterprise record that owns the reserved registration number.'),
+  legalIdentity: described(keyedHashSchema, 'The keyed hash of its registration number.'),
+  name: described(nameSchema, 'Its name. Stored encrypted, because an artisan’s is a personal name.'),
+  kind: enterpriseKindSchema,
+  size: enterpriseSizeSchema,
+  clusterId: described(clusterIdSchema, 'The cluster it belongs to.'),
+  sector: described(nameSchema, 'The trade of the enterprise.'),
+  village: optional(nameSchema, 'Its village or town. Stored encrypted.'),
+  memberNumber: optional(
+    memberNumberSchema,
+    'The number that the association gives it if it has no registration number.',
+  ),
+});
+type RegisterEnterpriseInput = Static<typeof registerEnterpriseInput>;
+type RegisterEnterpriseLookups = AssociationLookups &
+  ClusterLookups & { readonly legalIdentity: StreamState<LegalIdentityState> };
+type RegisterEnterpriseRule = Policy<RegisterEnterpriseInput, EnterpriseState, RegisterEnterpriseLookups>;
+
+const ownsItsLegalIdentity: RegisterEnterpriseRule = ({ data }, _state, { legalIdentity }) => {
+  const owner = legalIdentity.state.enterpriseId;
+  if (owner === undefined) return refusal('LEGAL_IDENTITY_NOT_RESERVED');
+  return owner === data.enterpriseId ? undefined : refusal('ALREADY_REGISTERED');
+};
+
+const isNew: RegisterEnterpriseRule = (_command, { status }) =>
+  status === 'ABSENT' ? undefined : refusal('ALREADY_REGISTERED');
+
+/** The second step of a registration, after the registration number was reserved for this record. */
+export const RegisterEnterprise = defineCommand<
+  RegisterEnterpriseInput,
+  EnterpriseState,
+  RegisterEnterpriseLookups,
+  EnterpriseEvent
+>({
+  type: 'RegisterEnterprise',
+  description: 'A coordinator enters an enterprise. Only a keyed hash of its registration number is stored.',
+  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
+  lookups: ({ association, data }) => ({
+    association: associationStream(association),
+    cluster: clusterStream(association, data.clusterId),
+    legalIdentity: legalIdentityStream(association, data.legalIdentity),
+  }),
+  input: registerEnterpriseInput,
+  policies: [requiresRole('COORDINATOR'), clusterExists, ownsItsLegalIdentity, isNew],
+  // The event needs no hash, since the stream of the legal identity is named after it.
+  decide: ({ data: { legalIdentity: _hash, ...data } }) => accept({ type: 'EnterpriseRegistered', data }),
+});
+
+const admission = objectSchema({ enterpriseId: enterpriseIdSchema });
+const ending = objectSchema({
+  enterpriseId: enterpriseIdSchema,
+  reason: described(reasonSchema, 'Why the membership ends. Stored encrypted.'),
+});
+type MembershipRule = Policy<unknown, EnterpriseState, AssociationLookups>;
+
+const isNoMember: MembershipRule = (_command, enterprise) =>
+  isMember(enterprise) ? refusal('ALREADY_A_MEMBER') : undefined;
+
+const isAMember: MembershipRule = (_command, enterprise) =>
+  isMember(enterprise) ? undefined : refusal('NOT_A_MEMBER');
+
+/** A former member gets back its old record with its history. */
+export const AdmitMember = defineCommand<
+  Static<typeof admission>,
+  EnterpriseState,
+  AssociationLookups,
+  EnterpriseEvent
+>({
+  type: 'AdmitMember',
+  description: 'A coordinator admits an enterprise as a member, for the first time or again.',
+  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
+  lookups: withAssociation,
+  input: admission,
+  policies: [requiresRole('COORDINATOR'), isRegistered, isNoMember],
+  decide: recordAs('MemberAdmitted'),
+});
+
+/** Mandates stay in force, since a former member still pays what it owes. */
+export const EndMembership = defineCommand<Static<typeof ending>, EnterpriseState, AssociationLookups, EnterpriseEvent>(
+  {
+    type: 'EndMembership',
+    description: 'A coordinator ends a membership. What the enterprise owes stays owed.',
+    stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
+    lookups: withAssociation,
+    input: ending,
+    policies: [requiresRole('COORDINATOR'), isRegistered, isAMember],
+    decide: recordAs('MembershipEnded'),
+  },
+);
+
+export const enterprise: Aggregate<EnterpriseState, EnterpriseEvent> = {
+  category: 'enterprise',
+  initial: noEnterprise,
+  evolve: evolveEnterprise,
+  commands: [
+    RegisterEnterprise,
+    AdmitMember,
+    EndMembership,
+    AppointDelegate,
+    ConfirmMandate,
+    EndMandate,
+    GiveMandate,
+    TakeMandateBack,
+    LocatePlot,
+  ],
+};

@@ -1,0 +1,26 @@
+import type { EnterpriseId, NewFact } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import { noFacts, type FactTable } from '../../framework/fact-table';
+import type { EnterpriseEvent, EnterpriseState } from './state';
+
+/** Who was a member, and when. Participation is measured against the members. */
+export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
+  EnterpriseRegistered: noFacts,
+  MemberAdmitted: (before, { data }) => membership(before, data.enterpriseId, true),
+  MembershipEnded: (before, { data }) => membership(before, data.enterpriseId, false),
+  DelegateAppointed: noFacts,
+  MandateConfirmed: noFacts,
+  MandateEnded: noFacts,
+  PlotLocated: noFacts,
+  EntryCorrected: noFacts,
+  EntryErased: noFacts,
+};
+
+/**
+ * A consortium itself is not counted as a member, since its members are. Membership belongs to no joint action, so
+ * `action` names the enterprise.
+ */
+const membership = (before: EnterpriseState, enterprise: EnterpriseId, active: boolean): NewFact[] =>
+  requireExisting(before).kind === 'CONSORTIUM'
+    ? []
+    : [{ fact: 'membership', enterprise, active, action: { kind: 'enterprise', id: enterprise } }];

@@ -1,0 +1,184 @@
+// Who may act for an enterprise. The enterprise decides this itself, through a delegate or on a paper that a second
+// person confirmed.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  newIdOf,
+  optional,
+  described,
+  type Command,
+  type Policy,
+  recordAs,
+} from '@jointly/kernel';
+import {
+  enterpriseRefusal,
+  isClusterAgent,
+  personIsKnown,
+  roleRefusal,
+  hasThisLogin,
+  loginRefusal,
+  loginHashField,
+  confirmingRefusal,
+  type AssociationLookups,
+  type PersonLookups,
+} from '../../authority';
+import { evidenceSchema } from '../../parts/evidence';
+import { requireExisting } from '../../framework/existing';
+import { withAssociation, withPerson } from '../../framework/lookups';
+import { decisionRefusal } from '../../parts/another-person';
+import { refusal, noSuch } from '../../framework/refusals';
+import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { enterpriseStream } from '../../framework/streams';
+import { isMandateInForce, mandateScopesSchema, type EnterpriseEvent, type EnterpriseState } from './state';
+
+/** The enterprise must exist and not be erased. */
+export const isRegistered: Policy<unknown, EnterpriseState, unknown> = (_command, enterprise) =>
+  enterpriseRefusal(enterprise);
+
+const appointDelegateInput = objectSchema({
+  enterpriseId: enterpriseIdSchema,
+  personId: personIdSchema,
+  identity: loginHashField,
+  scopes: described(mandateScopesSchema, 'What the person may do for the enterprise.'),
+  start: optional(instantSchema, 'When the mandate starts. Absent for now.'),
+  end: optional(instantSchema, 'When the mandate ends. Absent for no end.'),
+  evidence: optional(
+    evidenceSchema,
+    'The mandate that the enterprise signed, if a coordinator records it. One signed list can serve for several enterprises.',
+  ),
+});
+type AppointDelegateInput = Static<typeof appointDelegateInput>;
+type AppointDelegateLookups = AssociationLookups & PersonLookups;
+type AppointDelegateRule = Policy<AppointDelegateInput, EnterpriseState, AppointDelegateLookups>;
+
+/** A cluster development agent (CDA) has to be impartial, and can't act for an enterprise. */
+const isNoAgent: AppointDelegateRule = ({ now, data }, _state, { association }) =>
+  isClusterAgent(association.state, { actor: data.personId, now }) ? refusal('CDA_IS_IMPARTIAL') : undefined;
+
+/**
+ * The mandate under which a delegate appoints another one. The new mandate can't cover more or last longer. The elected
+ * leader of a network can't appoint delegates.
+ */
+const ownMandate = (enterprise: EnterpriseState, { actor, now, data }: Command<AppointDelegateInput>) =>
+  requireExisting(enterprise).mandates.find(
+    (own) =>
+      own.personId === actor &&
+      !own.isElected &&
+      isMandateInForce(own, now) &&
+      data.scopes.every((scope) => own.scopes.includes(scope)) &&
+      (own.end === undefined || (data.end !== undefined && data.end <= own.end)),
+  );
+
+/**
+ * Either a delegate of the enterprise gives the mandate, or the enterprise signed a paper. Otherwise a coordinator
+ * could bind any enterprise without its consent.
+ */
+const isAuthorised: AppointDelegateRule = (command, enterprise, known) => {
+  // This mandate takes effect without a confirmation, so the new delegate's login is checked now.
+  if (ownMandate(enterprise, command)) return hasThisLogin(command, enterprise, known);
+  const refused = roleRefusal(known.association.state, command, ['COORDINATOR'], 'the enterprise’s own delegate');
+  return refused ?? (command.data.evidence ? undefined : refusal('EVIDENCE_NEEDED'));
+};
+
+const endsLater: AppointDelegateRule = ({ now, data: { start = now, end } }) =>
+  end !== undefined && (end <= start || end <= now) ? refusal('ENDS_IN_THE_PAST') : undefined;
+
+/** The id of the mandate that this command gives. */
+export const newMandateId = newIdOf('mandate');
+
+export const AppointDelegate = defineCommand<
+  AppointDelegateInput,
+  EnterpriseState,
+  AppointDelegateLookups,
+  EnterpriseEvent
+>({
+  type: 'AppointDelegate',
+  description:
+    'An enterprise’s delegate passes the mandate on, or a coordinator records a mandate that the enterprise signed. The signed one takes effect once another person has confirmed it.',
+  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
+  lookups: withPerson,
+  input: appointDelegateInput,
+  policies: [isRegistered, isAuthorised, personIsKnown, isNoAgent, endsLater],
+  decide: (command, enterprise) => {
+    const { identity: _, evidence, ...mandate } = command.data;
+    const own = ownMandate(enterprise, command);
+    const consent = own
+      ? { how: 'DELEGATE' as const, mandateId: own.mandateId }
+      : { how: 'RECORDED_ON_BEHALF' as const, evidence: evidence! };
+    const data = { start: command.now, ...mandate, mandateId: newMandateId(command.id), consent };
+    return accept({ type: 'DelegateAppointed', data });
+  },
+});
+
+const confirmMandateInput = objectSchema({
+  enterpriseId: enterpriseIdSchema,
+  mandateId: described(idSchema, 'The mandate.'),
+  personId: personIdSchema,
+  identity: loginHashField,
+});
+type ConfirmMandateInput = Static<typeof confirmMandateInput>;
+type ConfirmMandateRule = Policy<ConfirmMandateInput, EnterpriseState, AppointDelegateLookups>;
+
+const deciderIsNotProposer: ConfirmMandateRule = ({ actor, data }, enterprise) => {
+  const mandate = requireExisting(enterprise).mandates.get(data.mandateId);
+  // Until the mandate is confirmed, `awaits` is the person who recorded it.
+  const isWaiting = mandate?.awaits !== undefined && !mandate.endedAt && mandate.personId === data.personId;
+  const refused = decisionRefusal(actor, isWaiting ? { by: mandate.awaits } : undefined, noSuch('proposal'));
+  return refused ?? (data.personId === actor ? refusal('OWN_MATTER') : undefined);
+};
+
+export const ConfirmMandate = defineCommand<
+  ConfirmMandateInput,
+  EnterpriseState,
+  AppointDelegateLookups,
+  EnterpriseEvent
+>({
+  type: 'ConfirmMandate',
+  description:
+    'Another person confirms that the enterprise signed a mandate, and the identity of its holder. The mandate takes effect.',
+  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
+  lookups: withPerson,
+  input: confirmMandateInput,
+  policies: [
+    isRegistered,
+    (command, enterprise, { association }) => confirmingRefusal(association.state, enterprise, command),
+    deciderIsNotProposer,
+    personIsKnown,
+    // The login must be right. It is not checked for somebody with a role, since two people have done so before.
+    (command, _enterprise, known) => loginRefusal(known.association.state, command, known),
+  ],
+  decide: ({ data: { enterpriseId, mandateId } }) =>
+    accept({ type: 'MandateConfirmed', data: { enterpriseId, mandateId } }),
+});
+
+const endMandateInput = objectSchema({
+  enterpriseId: enterpriseIdSchema,
+  mandateId: described(idSchema, 'The mandate.'),
+});
+type EndMandateInput = Static<typeof endMandateInput>;
+type EndMandateRule = Policy<EndMandateInput, EnterpriseState, AssociationLookups>;
+
+/** An unconfirmed mandate can be rejected by everybody who could confirm it. */
+const itsHolderOrACoordinator: EndMandateRule = (command, enterprise, known) => {
+  const mandate = requireExisting(enterprise).mandates.get(command.data.mandateId);
+  if (mandate?.personId === command.actor) return undefined;
+  return mandate?.awaits === undefined
+    ? roleRefusal(known.association.state, command, ['COORDINATOR'], 'its holder')
+    : confirmingRefusal(known.association.state, enterprise, command);
+};
+
+const hasNotEnded: EndMandateRule = ({ data }, enterprise) => {
+  const mandate = requireExisting(enterprise).mandates.get(data.mandateId);
+  return mandate && mandate.endedAt === undefined ? undefined : noSuch('mandate', 'mandateId');
+};
+
+export const EndMandate = defineCommand<EndMandateInput, EnterpriseState, AssociationLookups, EnterpriseEvent>({
+  type: 'EndMandate',
+  description: 'A coordinator or its holder ends a mandate. What was done under it stays valid.',
+  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
+  lookups: withAssociation,
+  input: endMandateInput,
+  policies: [isRegistered, itsHolderOrACoordinator, hasNotEnded],
+  decide: recordAs('MandateEnded'),
+});

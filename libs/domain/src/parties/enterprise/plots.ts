@@ -1,0 +1,56 @@
+// Where the plots of an enterprise are, so that a buyer can see where a harvest grew.
+import type { Static } from '@sinclair/typebox';
+import { accept, defineCommand, optional, described, type Policy } from '@jointly/kernel';
+import { roleRefusal, type AssociationLookups } from '../../authority';
+import { requireExisting } from '../../framework/existing';
+import { withAssociation } from '../../framework/lookups';
+import { refusal } from '../../framework/refusals';
+import { enterpriseIdSchema, plotSchema, objectSchema, textSchema } from '../../framework/schemas';
+import { enterpriseStream } from '../../framework/streams';
+import { isRegistered } from './mandates';
+import { actsFor, type EnterpriseEvent, type EnterpriseState } from './state';
+
+const degreesSchema = textSchema(40);
+
+const locating = objectSchema({
+  enterpriseId: enterpriseIdSchema,
+  plot: described(plotSchema, 'The code of the plot, as deliveries name it.'),
+  latitude: optional(degreesSchema, 'Its latitude in degrees, such as "13.7412" or "13,7412". Absent to remove it.'),
+  longitude: optional(degreesSchema, 'Its longitude, such as "-84.4531".'),
+});
+type Rule = Policy<Static<typeof locating>, EnterpriseState, AssociationLookups>;
+
+/** Degrees with a point and an ordinary minus. Undefined if the text is no number up to `maxDegrees`. */
+function degreesIn(text: string, maxDegrees: number): string | undefined {
+  const plain = text.trim().replace(',', '.').replace('−', '-').replace(/°$/, '');
+  return /^-?\d{1,3}(\.\d{1,10})?$/.test(plain) && Math.abs(Number(plain)) <= maxDegrees ? plain : undefined;
+}
+
+const isOnEarth: Rule = ({ data: { latitude, longitude } }) => {
+  if (latitude === undefined && longitude === undefined) return undefined;
+  // If only one of them is given, the other is refused.
+  if (degreesIn(latitude ?? '', 90) === undefined) return refusal('NO_PLACE', { field: 'latitude' });
+  return degreesIn(longitude ?? '', 180) === undefined ? refusal('NO_PLACE', { field: 'longitude' }) : undefined;
+};
+
+const mayLocate: Rule = (command, enterprise, { association }) =>
+  actsFor(requireExisting(enterprise), command.actor, command.now)
+    ? undefined
+    : roleRefusal(association.state, command, ['COORDINATOR', 'INSPECTOR'], 'its delegate');
+
+export const LocatePlot = defineCommand<Static<typeof locating>, EnterpriseState, AssociationLookups, EnterpriseEvent>({
+  type: 'LocatePlot',
+  description:
+    'A delegate, a coordinator or an inspector records where a plot of an enterprise is. Recording it again replaces the earlier place. Stored encrypted.',
+  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
+  lookups: withAssociation,
+  input: locating,
+  policies: [isRegistered, mayLocate, isOnEarth],
+  decide: ({ data: { latitude, longitude, ...plotIds } }) => {
+    const place = latitude !== undefined && {
+      latitude: degreesIn(latitude, 90)!,
+      longitude: degreesIn(longitude!, 180)!,
+    };
+    return accept({ type: 'PlotLocated', data: { ...plotIds, ...place } });
+  },
+});

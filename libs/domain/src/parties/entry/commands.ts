@@ -1,0 +1,209 @@
+// Corrects names and titles, and erases personal data.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  optional,
+  described,
+  streamId,
+  type Command,
+  type EnterpriseId,
+  type StreamState,
+  type PersonId,
+  type Policy,
+  type StreamId,
+} from '@jointly/kernel';
+import { administersPeople, requiresRole, type AssociationLookups, type PlatformLookups } from '../../authority';
+import { isSettled } from '../../accounts/balances';
+import type { AccountState } from '../../accounts/state';
+import type { ConsortiumState } from '../../kinds/consortium/state/consortium';
+import { withAssociation } from '../../framework/lookups';
+import { refusal, noSuch } from '../../framework/refusals';
+import { emailSchema, idSchema, keyedHashSchema, nameSchema, phoneSchema, objectSchema } from '../../framework/schemas';
+import {
+  accountStream,
+  associationStream,
+  consortiumStream,
+  identityStream,
+  associationBook,
+  platformStream,
+} from '../../framework/streams';
+import { isInForce } from '../association/roles';
+import { newContactId } from '../contact/commands';
+import { contactSchema, type ContactEvent } from '../contact/state';
+import { isMember, type EnterpriseState } from '../enterprise/state';
+import type { IdentityState } from '../identity/state';
+import { personDetails } from '../person/details';
+import type { PersonState } from '../person/state';
+import type { SupplierState } from '../supplier/state';
+import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
+
+type Entry = PersonState | EnterpriseState | SupplierState;
+interface OfEntry {
+  readonly id: string;
+}
+type EntryCommand = Pick<Command<OfEntry>, 'association' | 'data'>;
+
+/** Streams whose entries have a title and no personal name, by the beginning of their ids. */
+const titledCategories = new Map([
+  ['cluster', 'cluster'],
+  ['network', 'network'],
+  ['purchase', 'bulkPurchase'],
+  ['asset', 'sharedAsset'],
+  ['sale', 'jointSale'],
+  ['campaign', 'campaign'],
+  ['consortium', 'consortium'],
+]);
+
+/** The stream of an association, a cluster, a network or a joint action; undefined for anything else. */
+export function titledStream({ association, data: { id } }: EntryCommand): StreamId | undefined {
+  if (id === association) return associationStream(association);
+  const category = titledCategories.get(id.slice(0, id.indexOf('_')));
+  return category === undefined ? undefined : streamId(category, association, id);
+}
+
+/** The ids of enterprises and suppliers begin with the category of their stream. All others are people's. */
+const partyStream = ({ association, data: { id } }: EntryCommand): StreamId =>
+  streamId(/^(enterprise|supplier)(?=_)/.exec(id)?.[0] ?? 'person', association, id);
+
+const notFound = noSuch('entry', 'id');
+
+interface HasStatus {
+  readonly status: string;
+}
+const isThere: Policy<OfEntry, HasStatus, unknown> = (_command, { status }) =>
+  status === 'ABSENT' ? notFound : undefined;
+
+const correction = objectSchema({
+  id: described(
+    idSchema,
+    'The id of what is corrected: a person, an enterprise, a supplier, a cluster, a network, a purchase, an asset, a sale, a campaign, a consortium or the association.',
+  ),
+  name: optional(nameSchema, 'The correct name or title.'),
+  phone: optional(phoneSchema, 'The correct telephone number of the person or supplier.'),
+  email: optional(emailSchema, 'The correct e-mail address of the person or supplier.'),
+  removes: optional(Type.Array(contactSchema, { maxItems: 2 }), 'What the person can’t be reached by any more.'),
+  ...personDetails,
+  village: optional(nameSchema, 'The enterprise’s correct village or town.'),
+  identity: optional(keyedHashSchema, 'The keyed hash of the person’s login.'),
+});
+type Correction = Static<typeof correction>;
+type CorrectionRule<Lookups = unknown> = Policy<Correction, HasStatus, Lookups>;
+
+const isNotErased: CorrectionRule = (_command, { status }) => (status === 'ERASED' ? notFound : undefined);
+
+const personalFields = ['phone', 'email', 'removes', 'identity', ...Object.keys(personDetails)];
+
+const onlyPeopleHaveContacts: CorrectionRule = ({ data }) => {
+  const { phone: _, email: __, ...others } = data;
+  const checkedData = data.id.startsWith('supplier_') ? others : data;
+  return !data.id.startsWith('person_') && personalFields.some((field) => field in checkedData)
+    ? refusal('NO_CONTACT')
+    : undefined;
+};
+
+type IdentityLookups = { readonly identity: StreamState<IdentityState> };
+
+const loginIsFree: CorrectionRule<IdentityLookups> = ({ data: { id } }, _state, { identity: { state } }) =>
+  (state.personId ?? id) === id ? undefined : refusal('IDENTITY_TAKEN');
+
+export const CorrectEntry = defineCommand<
+  Correction,
+  HasStatus,
+  AssociationLookups & IdentityLookups,
+  EntryEvent | TitleEvent | ContactEvent
+>({
+  type: 'CorrectEntry',
+  description:
+    'A coordinator corrects a wrong name, title, telephone number, e-mail address or login. The old value stays on record. A new telephone number, e-mail address or login replaces the old one once another person has confirmed it.',
+  stream: (command) => titledStream(command) ?? partyStream(command),
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    // A lookup needs an id. No login has the key "none".
+    identity: identityStream(association, data.identity ?? 'none'),
+  }),
+  input: correction,
+  policies: [requiresRole('COORDINATOR'), isThere, isNotErased, onlyPeopleHaveContacts, loginIsFree],
+  decide: (command) => {
+    const { id: subjectId, phone, email, removes = [], ...corrected } = command.data;
+    if (titledStream(command)) {
+      const { name: title } = corrected;
+      return title === undefined ? accept() : accept({ type: 'TitleCorrected', data: { subjectId, title } });
+    }
+    const { id: _, ...allFields } = command.data;
+    // Nobody signs in by a supplier's contacts, so one person is enough.
+    if (subjectId.startsWith('supplier_')) return accept({ type: 'EntryCorrected', data: { subjectId, ...allFields } });
+    const personId = subjectId as PersonId;
+    const proposed = { personId, contactId: newContactId(command.id) };
+    const events: (EntryEvent | ContactEvent)[] = removes.map((contact) => ({
+      type: 'ContactRemoved',
+      data: { personId, contact },
+    }));
+    if (Object.keys(corrected).length > 0) events.push({ type: 'EntryCorrected', data: { subjectId, ...corrected } });
+    if (phone !== undefined) events.push({ type: 'ContactProposed', data: { ...proposed, phone } });
+    if (email !== undefined) events.push({ type: 'ContactProposed', data: { ...proposed, email } });
+    return accept(...events);
+  },
+});
+
+const erasure = objectSchema({
+  id: described(idSchema, 'The id of the person, enterprise or supplier.'),
+  reason: erasureReasonSchema,
+  // The API fills this in. Clients can't.
+  books: optional(Type.Array(idSchema, { maxItems: 1000 }), 'The consortia that have books of their own.'),
+});
+type Erasure = Static<typeof erasure>;
+type Lookups = AssociationLookups & PlatformLookups & Readonly<Record<string, StreamState>>;
+type ErasureRule = Policy<Erasure, Entry, Lookups>;
+
+const oneselfOrWhoAdministers: ErasureRule = (command, entry, known) =>
+  command.actor === command.data.id ? undefined : administersPeople('the person')(command, entry, known);
+
+const hasLeft: ErasureRule = (_command, entry) => {
+  // Only suppliers have this status.
+  if (entry.status === 'ACTIVE') return refusal('SUPPLIER_ACTIVE');
+  return 'membership' in entry && isMember(entry) ? refusal('STILL_A_MEMBER') : undefined;
+};
+
+/** Otherwise the association could depend on somebody who can no longer sign in. */
+const holdsNoRole: ErasureRule = ({ data, now }, _entry, { association }) => {
+  // People are registered before the association is founded, and have no roles until then.
+  if (association.state.status === 'ABSENT') return undefined;
+  const heldGrants = association.state.grants.filter((grant) => grant.personId === data.id && isInForce(grant, now));
+  if (heldGrants.length === 0) return undefined;
+  const roles = heldGrants.map(({ role }) => role.toLowerCase().replaceAll('_', ' ')).join(', ');
+  return refusal('HOLDS_ROLES', { roles });
+};
+
+const booksIn = ({ books = [] }: Erasure): readonly string[] => [associationBook, ...books];
+
+/** A party that still has to pay or be paid, in any book, must stay known by name until then. */
+const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
+  if (status === 'ERASED') return undefined;
+  const accounts = booksIn(data).map((book) => known[`account ${book}`]!.state as AccountState);
+  if (!accounts.every(isSettled)) return refusal('ACCOUNT_OPEN');
+  const consortia = (data.books ?? []).map((book) => known[book]!.state as ConsortiumState);
+  const holdsShares = consortia.some((one) => one.status !== 'ABSENT' && one.shares.has(data.id as EnterpriseId));
+  return holdsShares ? refusal('HOLDS_SHARES') : undefined;
+};
+
+/**
+ * Records the erasure. Afterwards a process destroys the subject's key. An enterprise's registration number stays
+ * reserved for its record, so that nobody can return without their history.
+ */
+export const EraseEntry = defineCommand<Erasure, Entry, Lookups, EntryEvent>({
+  type: 'EraseEntry',
+  description:
+    'A coordinator erases the name and contact details of a person without a role, of an enterprise that is not a member, or of an inactive supplier. This can’t be undone. What they did stays, under their id.',
+  stream: partyStream,
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    platform: platformStream(),
+    ...Object.fromEntries(booksIn(data).map((book) => [`account ${book}`, accountStream(association, data.id, book)])),
+    ...Object.fromEntries((data.books ?? []).map((book) => [book, consortiumStream(association, book)])),
+  }),
+  input: erasure,
+  policies: [oneselfOrWhoAdministers, isThere, hasLeft, holdsNoRole, isSettledEverywhere],
+  decide: ({ data: { id: subjectId, reason } }, { status }) =>
+    status === 'ERASED' ? accept() : accept({ type: 'EntryErased', data: { subjectId, reason } }),
+});

@@ -1,0 +1,98 @@
+// Connects logins with people.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  refuse,
+  described,
+  type Aggregate,
+  type EventOf,
+  type StreamState,
+  type Policy,
+} from '@jointly/kernel';
+import { lookUpPerson } from '../../framework/lookups';
+import { personIsKnown, type PersonLookups } from '../../authority';
+import { refusal } from '../../framework/refusals';
+import { idSchema, keyedHashSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { defineProcessManager } from '../../accounts/settlement/process-manager';
+import { identityStream, personStream, signInStream } from '../../framework/streams';
+import type { LoginConfirmed } from '../person/state';
+import { hasValidCodes, isStillTheirs, type SignInSheet, type SignInState } from '../sign-in/state';
+import { evolveIdentity, unlinked, type IdentityEvent, type IdentityState } from './state';
+
+const input = objectSchema({
+  identity: described(keyedHashSchema, 'The keyed hash of the login’s issuer and subject.'),
+  personId: personIdSchema,
+});
+type Input = Static<typeof input>;
+
+/**
+ * The system sends this command when a person's login changes, so no permission is checked. A login can belong to
+ * another person only after it was released.
+ */
+export const LinkIdentity = defineCommand<Input, IdentityState, PersonLookups, IdentityEvent>({
+  type: 'LinkIdentity',
+  description:
+    'The system connects a login to the person that it is recorded for, and disconnects it from anybody else.',
+  stream: ({ association, data }) => identityStream(association, data.identity),
+  lookups: lookUpPerson,
+  input,
+  policies: [],
+  decide: ({ data: { identity, personId } }, login, { person }) => {
+    const isTheirs = person.state.login?.identity === identity;
+    if (login.personId === personId)
+      return isTheirs ? accept() : accept({ type: 'IdentityReleased', data: { personId } });
+    if (!isTheirs) return accept();
+    return login.personId === undefined
+      ? accept({ type: 'IdentityLinked', data: { personId } })
+      : refuse(refusal('IDENTITY_TAKEN'));
+  },
+});
+
+/**
+ * Releases the old login, which may belong to another person, and links the new one. Without an old login, the same
+ * command is sent twice, which changes nothing.
+ */
+export const loginProcess = defineProcessManager<EventOf<typeof LoginConfirmed>>('logins', {
+  LoginConfirmed: ({ data: { personId, identity, formerly = identity } }) =>
+    [formerly, identity].map((one) => ({ type: 'LinkIdentity', data: { identity: one, personId } })),
+});
+
+const signInInput = objectSchema({ ...input.properties, sheetId: described(idSchema, 'The sheet with the code.') });
+type SigningIn = Static<typeof signInInput>;
+type SheetsLookups = PersonLookups & { readonly signIn: StreamState<SignInState> };
+
+const sheetOf = ({ sheets }: SignInState, { data }: { readonly data: SigningIn }): SignInSheet | undefined =>
+  sheets.find(({ sheetId, personIds }) => sheetId === data.sheetId && personIds.includes(data.personId));
+
+const codeIsGood: Policy<SigningIn, IdentityState, SheetsLookups> = (command, _login, { signIn, person }) => {
+  const sheet = sheetOf(signIn.state, command);
+  const isValid = sheet && hasValidCodes(sheet, command.now) && isStillTheirs(sheet, person.state);
+  return isValid ? undefined : refusal('CODE_NOT_GOOD');
+};
+
+/** The installation sends this command after somebody has entered a valid code. Each code is a login of its own. */
+export const SignIn = defineCommand<SigningIn, IdentityState, SheetsLookups, IdentityEvent>({
+  type: 'SignIn',
+  description: 'A person signs in by a one-time code.',
+  stream: ({ association, data }) => identityStream(association, data.identity),
+  lookups: ({ association, data }) => ({
+    signIn: signInStream(association),
+    person: personStream(association, data.personId),
+  }),
+  input: signInInput,
+  policies: [codeIsGood, personIsKnown],
+  decide: (command, login, { signIn }) => {
+    if (login.personId !== undefined) return refuse(refusal('CODE_USED'));
+    const { personId, sheetId } = command.data;
+    const codeFrom = sheetOf(signIn.state, command)!.handedOut!.by;
+    return accept({ type: 'SignedIn', data: { personId, sheetId, codeFrom } });
+  },
+});
+
+export const identity: Aggregate<IdentityState, IdentityEvent> = {
+  category: 'identity',
+  initial: unlinked,
+  evolve: evolveIdentity,
+  commands: [LinkIdentity, SignIn],
+};

@@ -1,0 +1,36 @@
+// Reserves registration numbers, so that each enterprise has only one record.
+import type { Static } from '@sinclair/typebox';
+import { accept, defineCommand, described, type Aggregate } from '@jointly/kernel';
+import { requiresRole, type AssociationLookups } from '../../authority';
+import { withAssociation } from '../../framework/lookups';
+import { enterpriseIdSchema, keyedHashSchema, objectSchema } from '../../framework/schemas';
+import { legalIdentityStream } from '../../framework/streams';
+import { evolveLegalIdentity, unreserved, type LegalIdentityEvent, type LegalIdentityState } from './state';
+
+const input = objectSchema({
+  legalIdentity: described(keyedHashSchema, 'The keyed hash of the registration number.'),
+  enterpriseId: enterpriseIdSchema,
+});
+type Input = Static<typeof input>;
+
+/**
+ * The first step of a registration. A number that is reserved already is not refused: the state names the record that
+ * owns it, and the caller continues with that record. So an interrupted registration can be completed.
+ */
+export const ReserveLegalIdentity = defineCommand<Input, LegalIdentityState, AssociationLookups, LegalIdentityEvent>({
+  type: 'ReserveLegalIdentity',
+  description: 'A coordinator reserves a registration number for one enterprise record.',
+  stream: ({ association, data }) => legalIdentityStream(association, data.legalIdentity),
+  lookups: withAssociation,
+  input,
+  policies: [requiresRole('COORDINATOR')],
+  decide: ({ data: { enterpriseId } }, reserved) =>
+    reserved.enterpriseId === undefined ? accept({ type: 'LegalIdentityReserved', data: { enterpriseId } }) : accept(),
+});
+
+export const legalIdentity: Aggregate<LegalIdentityState, LegalIdentityEvent> = {
+  category: 'legalIdentity',
+  initial: unreserved,
+  evolve: evolveLegalIdentity,
+  commands: [ReserveLegalIdentity],
+};

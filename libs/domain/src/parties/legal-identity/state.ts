@@ -1,0 +1,25 @@
+// The events and the state of a registration number: the enterprise that has it.
+import { defineEvent, type EnterpriseId, type EventOf } from '@jointly/kernel';
+import { evolveByType } from '../../framework/fold-table';
+import { enterpriseIdSchema } from '../../framework/schemas';
+
+export const LegalIdentityReserved = defineEvent(
+  'LegalIdentityReserved',
+  'A registration number was reserved for one enterprise record for good, so that an enterprise keeps its history when it registers again.',
+  { enterpriseId: enterpriseIdSchema },
+);
+
+export const legalIdentityEvents = [LegalIdentityReserved];
+
+export type LegalIdentityEvent = EventOf<typeof legalIdentityEvents>;
+
+export interface LegalIdentityState {
+  /** The record for which the number is reserved. */
+  readonly enterpriseId?: EnterpriseId;
+}
+
+export const unreserved: LegalIdentityState = {};
+
+export const evolveLegalIdentity = evolveByType<LegalIdentityState, LegalIdentityEvent>({
+  LegalIdentityReserved: (_unreserved, { data: { enterpriseId } }) => ({ enterpriseId }),
+});

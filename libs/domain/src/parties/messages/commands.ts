@@ -1,0 +1,109 @@
+// The commands about messages: a server sends them, and each person chooses how to get them.
+import type { Static, TProperties } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  newIdOf,
+  type Aggregate,
+  type Command,
+  type Decision,
+  type StreamState,
+} from '@jointly/kernel';
+import { personIsKnown } from '../../authority';
+import { objectSchema } from '../../framework/schemas';
+import { messagesStream, personStream } from '../../framework/streams';
+import { systemOnly } from '../../framework/system-only';
+import type { PersonState } from '../person/state';
+import {
+  evolveMessages,
+  isOpen,
+  MessageClaimed,
+  MessageRefused,
+  MessagesBegun,
+  MessageSent,
+  messageChoice,
+  nextTry,
+  noMessages,
+  type MessageEvent,
+  type MessagesState,
+} from './state';
+
+const newMessageId = newIdOf('message');
+
+type DataOf<Event extends MessageEvent['type']> = Extract<MessageEvent, { type: Event }>['data'];
+
+/** A command of the servers that send. It is decided on the stream of the person, or on that of the installation. */
+const serverCommand = <Data extends object>(
+  type: string,
+  description: string,
+  fields: TProperties,
+  decide: (command: Command<Data>, state: MessagesState) => Decision<MessageEvent>,
+) =>
+  defineCommand<Data, MessagesState, Record<string, never>, MessageEvent>({
+    type,
+    description,
+    stream: ({ association, data }) =>
+      messagesStream(association, (data as { readonly personId?: string }).personId ?? 'main'),
+    input: objectSchema(fields),
+    policies: [systemOnly],
+    decide,
+  });
+
+export const BeginMessages = serverCommand<DataOf<'MessagesBegun'>>(
+  'BeginMessages',
+  'The installation begins to send messages.',
+  MessagesBegun.schema.properties,
+  ({ data }) => accept({ type: 'MessagesBegun', data }),
+);
+
+const { messageId: _, ...claimFields } = MessageClaimed.schema.properties;
+
+/** If several servers claim the same message, only one of them gets an event and sends it. */
+export const ClaimMessage = serverCommand<Omit<DataOf<'MessageClaimed'>, 'messageId'>>(
+  'ClaimMessage',
+  'A server takes over sending a message to a person.',
+  claimFields,
+  ({ id, data, now }, { last }) => {
+    const openMessage = last && isOpen(last, now) ? last : undefined;
+    if (openMessage && now < nextTry(openMessage)) return accept();
+    return accept({ type: 'MessageClaimed', data: { ...data, messageId: openMessage?.messageId ?? newMessageId(id) } });
+  },
+);
+
+export const RecordMessageSent = serverCommand<DataOf<'MessageSent'>>(
+  'RecordMessageSent',
+  'A server records that a message was accepted for delivery.',
+  MessageSent.schema.properties,
+  ({ data }) => accept({ type: 'MessageSent', data }),
+);
+
+export const RecordMessageRefused = serverCommand<DataOf<'MessageRefused'>>(
+  'RecordMessageRefused',
+  'A server records that a person’s address does not exist.',
+  MessageRefused.schema.properties,
+  ({ data }) => accept({ type: 'MessageRefused', data }),
+);
+
+const choice = objectSchema(messageChoice);
+
+export const ChooseMessages = defineCommand<
+  Static<typeof choice>,
+  MessagesState,
+  { readonly person: StreamState<PersonState> },
+  MessageEvent
+>({
+  type: 'ChooseMessages',
+  description: 'A person chooses how messages reach them, at which hour, and in which language.',
+  stream: ({ association, actor }) => messagesStream(association, actor),
+  lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
+  input: choice,
+  policies: [personIsKnown],
+  decide: ({ actor: personId, data }) => accept({ type: 'MessagesChosen', data: { personId, ...data } }),
+});
+
+export const messages: Aggregate<MessagesState, MessageEvent> = {
+  category: 'messages',
+  initial: noMessages,
+  evolve: evolveMessages,
+  commands: [BeginMessages, ClaimMessage, RecordMessageSent, ChooseMessages, RecordMessageRefused],
+};

@@ -1,0 +1,82 @@
+// The leader of a larger network acts for the enterprises of the networks in it, as far as their own leaders can.
+import { accept, defineCommand, earliest, partId, type StreamState } from '@jointly/kernel';
+import { idSchema, objectSchema } from '../../framework/schemas';
+import { networkStream } from '../../framework/streams';
+import { systemOnly } from '../../framework/system-only';
+import type { Branch, Leadership, Network, NetworkEvent, NetworkState } from './state';
+
+/** The election of a leader that no other person has confirmed yet. */
+export const waitingElection = ({ leadership, awaits }: Network): Leadership | undefined =>
+  leadership && awaits.has(leadership.electionId) ? leadership : undefined;
+
+/** The leader whose election another person has confirmed. One person alone can't give anybody a mandate. */
+export const confirmedLeader = (network: Network): Leadership | undefined =>
+  waitingElection(network) ? network.previous : network.leadership;
+
+/** What both leaders may do. Undefined if that is nothing. */
+function sharedLeadership(upper: Leadership | undefined, own: Leadership | undefined): Leadership | undefined {
+  const scopes = upper?.scopes.filter((scope) => own?.scopes.includes(scope)) ?? [];
+  if (!upper || !own || scopes.length === 0) return undefined;
+  // The largest amount that a leader can commit an enterprise to. The lower one of the two applies.
+  const [lowerLimit] = [upper.most, own.most].flatMap((one) => one ?? []).sort((a, b) => a.minor - b.minor);
+  return {
+    electionId: partId('election', upper.electionId, own.electionId),
+    personId: upper.personId,
+    start: upper.start,
+    scopes,
+    ...(lowerLimit && { most: lowerLimit }),
+    end: earliest(upper.end, own.end),
+  };
+}
+
+/**
+ * What changes for a branch (a network in a larger one) when it or the leader of the larger network changes. `own` is
+ * the branch's leader, and `upper` is that of the larger network.
+ */
+export function branchFollowedEvent(
+  { networkId, parentId, branches }: Network,
+  branchId: string,
+  { own, enterpriseIds }: Pick<Branch, 'own' | 'enterpriseIds'>,
+  upper: Leadership | undefined,
+): NetworkEvent {
+  const before = branches.get(branchId);
+  const leadership = sharedLeadership(upper, own);
+  const isSame = leadership?.electionId === before?.leadership?.electionId;
+  // Under the same two leaders, only the mandates of enterprises that left the branch end. Otherwise all of them end.
+  const ended = before?.leadership && {
+    electionId: before.leadership.electionId,
+    enterpriseIds: before.enterpriseIds.filter((id) => !isSame || !enterpriseIds.includes(id)),
+  };
+  const leaders = { ...(own && { own }), ...(leadership && { leadership }), ...(ended && { ended }) };
+  const ids = { networkId, branchId, ...(parentId !== undefined && { parentId }) };
+  return { type: 'BranchFollowed', data: { ...ids, enterpriseIds: [...enterpriseIds], ...leaders } };
+}
+
+/** The same for all branches, when the leader of the larger network changes. */
+export const branchFollowedEvents = (network: Network, upper: Leadership | undefined): NetworkEvent[] =>
+  [...network.branches].map(([id, branch]) => branchFollowedEvent(network, id, branch, upper));
+
+const input = objectSchema({ networkId: idSchema, branchId: idSchema });
+
+export const FollowBranch = defineCommand<
+  (typeof input)['static'],
+  NetworkState,
+  { readonly branch: StreamState<NetworkState> },
+  NetworkEvent
+>({
+  type: 'FollowBranch',
+  description: 'The system tells a larger network which enterprises are in one of its networks, and who leads them.',
+  stream: ({ association, data }) => networkStream(association, data.networkId),
+  lookups: ({ association, data }) => ({ branch: networkStream(association, data.branchId) }),
+  input,
+  policies: [systemOnly],
+  decide: ({ data: { branchId } }, network, { branch: { state } }) => {
+    if (network.status === 'ABSENT' || state.status === 'ABSENT') return accept();
+    const own = confirmedLeader(state);
+    const enterpriseIds = [...state.enterprises.filter((id) => !state.awaits.has(id))].sort();
+    const before = network.branches.get(branchId);
+    const isSame = before?.own?.electionId === own?.electionId && before?.enterpriseIds.join() === enterpriseIds.join();
+    const current = { enterpriseIds, ...(own && { own }) };
+    return isSame ? accept() : accept(branchFollowedEvent(network, branchId, current, confirmedLeader(network)));
+  },
+});

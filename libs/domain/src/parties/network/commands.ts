@@ -1,0 +1,265 @@
+// Networks of enterprises that act through an elected leader.
+import type { Static, TObject } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  newId,
+  newIdOf,
+  optional,
+  described,
+  type Aggregate,
+  type EnterpriseId,
+  type Policy,
+  type StreamState,
+  type PersonId,
+} from '@jointly/kernel';
+import {
+  isClusterAgent,
+  personIsKnown,
+  requiresMembership,
+  requiresOffice,
+  requiresRole,
+  hasThisLogin,
+  loginHashField,
+  type AssociationLookups,
+  type PersonLookups,
+} from '../../authority';
+import { commandsOn, type ActionRule } from '../../framework/commands-on';
+import { evidenceSchema } from '../../parts/evidence';
+import { requireExisting } from '../../framework/existing';
+import { withAssociation, withPerson } from '../../framework/lookups';
+import { moneyRefusal } from '../../parts/amounts';
+import { decisionRefusal } from '../../parts/another-person';
+import { refusal, noSuch } from '../../framework/refusals';
+import { idSchema, nameSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { networkStream, personStream } from '../../framework/streams';
+import { branchFollowedEvents, confirmedLeader, FollowBranch, waitingElection } from './branches';
+import {
+  evolveNetwork,
+  leadershipFields,
+  maxEnterprisesOfLeader,
+  noNetwork,
+  type Leadership,
+  type Network,
+  type NetworkEvent,
+  type NetworkState,
+} from './state';
+
+const formNetworkInput = objectSchema({
+  name: nameSchema,
+  parentId: optional(idSchema, 'The larger network that it belongs to, if any.'),
+});
+type ParentLookups = AssociationLookups & { readonly parent: StreamState<NetworkState> };
+
+/** The id of the network that this command forms. */
+export const newNetworkId = newIdOf('network');
+
+export const FormNetwork = defineCommand<Static<typeof formNetworkInput>, NetworkState, ParentLookups, NetworkEvent>({
+  type: 'FormNetwork',
+  description: 'A coordinator enters a network of enterprises or of other networks.',
+  stream: ({ association, id }) => networkStream(association, newNetworkId(id)),
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    // A lookup needs an id. No network has the id "none".
+    parent: networkStream(association, data.parentId ?? 'none'),
+  }),
+  input: formNetworkInput,
+  policies: [
+    requiresRole('COORDINATOR'),
+    ({ data }, _state, { parent }) =>
+      data.parentId !== undefined && parent.state.status === 'ABSENT' ? noSuch('network', 'parentId') : undefined,
+  ],
+  decide: ({ id, data }) => accept({ type: 'NetworkFormed', data: { networkId: newNetworkId(id), ...data } }),
+});
+
+const { command: networkCommand, memberCommand: memberNetworkCommand } = commandsOn<Network, NetworkEvent, 'networkId'>(
+  {
+    id: 'networkId',
+    idDescription: 'The network.',
+    stream: networkStream,
+    notFound: noSuch('network', 'networkId'),
+    // A network never ends.
+    isUnderway: () => undefined,
+  },
+);
+
+/** Names the larger network, if there is one, in events that it has to learn of. */
+const inParent = ({ parentId }: Pick<Network, 'parentId'>) => (parentId === undefined ? {} : { parentId });
+
+export const JoinNetwork = memberNetworkCommand({
+  type: 'JoinNetwork',
+  description:
+    'A member joins a network. The network’s present and later leaders can act for the member within their mandate, and so can leaders of the larger networks that it belongs to.',
+  mandate: 'COMMIT',
+  allowed: [requiresMembership],
+  rules: [
+    ({ enterprises }, { data }) => (enterprises.has(data.enterpriseId) ? refusal('IN_NETWORK_ALREADY') : undefined),
+    ({ enterprises }) =>
+      enterprises.size < maxEnterprisesOfLeader ? undefined : refusal('NETWORK_FULL', { most: maxEnterprisesOfLeader }),
+  ],
+  decide: ({ data }, network) => {
+    // The leader gets a mandate at once. If the member joined by a signed list, that list must be confirmed first.
+    const leadership = data.consent.how === 'DELEGATE' ? confirmedLeader(network) : undefined;
+    return accept({
+      type: 'NetworkJoined',
+      data: { ...data, ...inParent(network), ...(leadership && { leadership }) },
+    });
+  },
+});
+
+/** Whether this enterprise is the only one whose signed list still waits for confirmation. */
+const isLastToConfirm = ({ awaits, leadership }: Network, enterpriseId: EnterpriseId): boolean =>
+  awaits.has(enterpriseId) && awaits.keySeq().every((id) => id === enterpriseId || id === leadership?.electionId);
+
+export const LeaveNetwork = memberNetworkCommand({
+  type: 'LeaveNetwork',
+  description: 'A member leaves a network. Its leader can no longer act for the member.',
+  mandate: 'COMMIT',
+  rules: [({ enterprises }, { data }) => (enterprises.has(data.enterpriseId) ? undefined : refusal('NOT_IN_NETWORK'))],
+  decide: ({ data }, network) => {
+    // The leader has no mandate of a member whose signed list still waits for confirmation.
+    const leadership = network.awaits.has(data.enterpriseId) ? undefined : confirmedLeader(network);
+    return accept({
+      type: 'NetworkLeft',
+      data: {
+        ...data,
+        ...inParent(network),
+        ...(leadership && { electionId: leadership.electionId }),
+        ...(isLastToConfirm(network, data.enterpriseId) && { nothingToConfirm: true }),
+      },
+    });
+  },
+});
+
+type ElectionTerms = Omit<Leadership, 'electionId' | 'start'>;
+type LeaderLookups = AssociationLookups & PersonLookups;
+
+/** A cluster development agent (CDA) must be impartial, and so can't lead a network. */
+const leaderIsNoAgent: ActionRule<Network, ElectionTerms, LeaderLookups> = (_network, { data, now }, { association }) =>
+  isClusterAgent(association.state, { actor: data.personId, now }) ? refusal('CDA_IS_IMPARTIAL') : undefined;
+
+const endsLater: ActionRule<Network, ElectionTerms> = (_network, { data, now }) =>
+  data.end > now ? undefined : refusal('ENDS_IN_THE_PAST');
+
+/** `most` is the largest amount that the leader can commit an enterprise to at once. */
+const isValidAmount: ActionRule<Network, ElectionTerms, LeaderLookups> = (_network, { data }, { association }) =>
+  moneyRefusal(requireExisting(association.state), data.most, 'most');
+
+/** The person who records the election can't be the one who was elected. */
+const recorderIsNotElected: ActionRule<Network, ElectionTerms> = (_network, { data, actor }) =>
+  data.personId === actor ? refusal('SAME_PERSON') : undefined;
+
+/** Ends an election, and the mandates that it gave. */
+const dismissalEvents = (network: Network, leadership: Leadership | undefined): NetworkEvent[] => {
+  const { networkId, enterprises } = network;
+  if (!leadership) return [];
+  const ended = { networkId, electionId: leadership.electionId, enterpriseIds: [...enterprises] };
+  return [{ type: 'LeaderDismissed', data: { ...ended, ...inParent(network) } }];
+};
+
+export const ElectLeader = networkCommand({
+  type: 'ElectLeader',
+  description:
+    'A coordinator records whom a network elected as its leader, by the signed minutes. Once another person has confirmed it, the new leader replaces the previous one.',
+  fields: { ...leadershipFields, evidence: described(evidenceSchema, 'The signed minutes of the election.') },
+  lookups: withPerson,
+  allowed: [requiresRole('COORDINATOR'), personIsKnown],
+  rules: [recorderIsNotElected, leaderIsNoAgent, endsLater, isValidAmount],
+  decide: ({ id, now: start, data: { evidence, networkId, ...terms } }, network, _known: LeaderLookups) => {
+    const leadership = { electionId: newId('election', id), start, ...terms };
+    const { personId } = terms;
+    return accept<NetworkEvent>(...dismissalEvents(network, waitingElection(network)), {
+      type: 'LeaderElected',
+      data: { networkId, leadership, personId, evidence },
+    });
+  },
+});
+
+const confirmationFields = {
+  personId: optional(personIdSchema, 'Whom it elected, if that is confirmed too.'),
+  identity: loginHashField,
+};
+type Confirming = Static<TObject<typeof confirmationFields>>;
+
+/**
+ * What a confirmation covers: everything that was recorded from signed lists, and the election only if its leader is
+ * named.
+ */
+const waitingIn = ({ awaits, leadership }: Network, { personId }: Confirming) =>
+  awaits.filter((_by, id) => id !== leadership?.electionId || leadership.personId === personId);
+
+/** Whoever recorded a list can confirm only those that others recorded. */
+const deciderIsNotProposer: ActionRule<Network, Confirming> = (network, { actor, data }) => {
+  const waiting = waitingIn(network, data);
+  const electionBy = waiting.get(network.leadership?.electionId ?? '');
+  const by = electionBy ?? waiting.find((recorder) => recorder !== actor) ?? waiting.first();
+  return decisionRefusal(actor, by && { by }, nothingWaits);
+};
+const nothingWaits = noSuch('proposal');
+
+/** One signed list may cover a whole network, so one confirmation is enough. */
+export const ConfirmNetwork = networkCommand({
+  type: 'ConfirmNetwork',
+  description: 'Another person confirms signed lists: the enterprises of a network, and whom it elected.',
+  fields: confirmationFields,
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    person: personStream(association, data.personId ?? ('none' as PersonId)),
+  }),
+  allowed: [requiresOffice],
+  rules: [deciderIsNotProposer, (network, command, known: LeaderLookups) => hasThisLogin(command, network, known)],
+  decide: ({ data, actor }, network) => {
+    const { networkId, leadership: elected, enterprises, awaits } = network;
+    const waitingLists = waitingIn(network, data).filter((recorder) => recorder !== actor);
+    const isElection = elected !== undefined && waitingLists.has(elected.electionId);
+    const leadership = isElection ? elected : confirmedLeader(network);
+    // A new leader gets mandates of all enterprises, and the present one only of those that are confirmed now.
+    const unconfirmed = enterprises.filter((id) => awaits.has(id) && !waitingLists.has(id));
+    const enterpriseIds = [
+      ...(isElection ? enterprises.subtract(unconfirmed) : enterprises.filter((id) => waitingLists.has(id))),
+    ];
+    const othersWait = unconfirmed.size > 0 && { othersWait: true as const };
+    const leader = leadership && { leadership };
+    const confirmation = { networkId, enterpriseIds, ...inParent(network), ...leader, ...othersWait };
+    return accept<NetworkEvent>(
+      ...(isElection ? dismissalEvents(network, network.previous) : []),
+      { type: 'NetworkConfirmed', data: confirmation },
+      ...(isElection ? branchFollowedEvents(network, elected) : []),
+    );
+  },
+});
+
+const byCoordinator = requiresRole('COORDINATOR');
+
+/** An unconfirmed election can be rejected by everybody who could confirm it. */
+const mayDismiss: Policy<{ readonly electionId?: string }, unknown, AssociationLookups> = (command, state, known) =>
+  command.data.electionId === undefined ? byCoordinator(command, state, known) : requiresOffice(command, state, known);
+
+export const DismissLeader = networkCommand({
+  type: 'DismissLeader',
+  description:
+    'A coordinator records that a network has no leader any more. Everybody who could confirm an election can also reject it here.',
+  fields: {
+    electionId: optional(idSchema, 'The election to reject. The present leader then stays. Absent to have no leader.'),
+  },
+  allowed: [mayDismiss],
+  rules: [
+    ({ leadership }) => (leadership ? undefined : refusal('NO_LEADER')),
+    (network, { data: { electionId } }) =>
+      electionId === undefined || waitingElection(network)?.electionId === electionId ? undefined : nothingWaits,
+  ],
+  decide: ({ data: { electionId } }, network) => {
+    const rejected = dismissalEvents(network, waitingElection(network));
+    if (electionId !== undefined) return accept(...rejected);
+    // Without a leader, the mandates of enterprises in its smaller networks end too.
+    const dismissed = dismissalEvents(network, confirmedLeader(network));
+    return accept(...rejected, ...dismissed, ...branchFollowedEvents(network, undefined));
+  },
+});
+
+export const network: Aggregate<NetworkState, NetworkEvent> = {
+  category: 'network',
+  initial: noNetwork,
+  evolve: evolveNetwork,
+  commands: [FormNetwork, JoinNetwork, LeaveNetwork, ElectLeader, ConfirmNetwork, DismissLeader, FollowBranch],
+};

@@ -1,0 +1,57 @@
+// Gives and ends the mandates of network leaders.
+import { partId, type EnterpriseId } from '@jointly/kernel';
+import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import type { Leadership, NetworkEvent } from './state';
+
+/**
+ * A leader gets one mandate from each enterprise in the network, like any delegate. So each action of the leader names
+ * the enterprise that it is for, and counts for that one only.
+ */
+export const networkMandatesProcess = defineProcessManager<NetworkEvent>('network-mandates', {
+  NetworkConfirmed: ({ data }) => [...mandatesGiven(data), ...parentUpdate(data)],
+  LeaderDismissed: ({ data }) => [...mandatesEnded(data), ...parentUpdate(data)],
+  NetworkJoined: ({ data }) => [
+    ...mandatesGiven({ ...data, enterpriseIds: [data.enterpriseId] }),
+    ...parentUpdate(data),
+  ],
+  NetworkLeft: ({ data: { enterpriseId, electionId, ...data } }) => [
+    ...(electionId === undefined ? [] : [endsMandate(enterpriseId, electionId)]),
+    ...parentUpdate(data),
+  ],
+  BranchFollowed: ({ data }) => [
+    ...(data.ended ? mandatesEnded(data.ended) : []),
+    ...mandatesGiven(data),
+    // If this network is itself in a larger one, that one follows the same branch too.
+    ...parentUpdate({ ...data, networkId: data.branchId }),
+  ],
+});
+
+interface LedEnterprises {
+  readonly leadership?: Leadership;
+  readonly enterpriseIds: readonly EnterpriseId[];
+}
+
+const mandatesGiven = ({ leadership, enterpriseIds }: LedEnterprises): Reaction[] =>
+  leadership ? enterpriseIds.map((id) => givesMandate(id, leadership)) : [];
+
+const mandatesEnded = ({ electionId, enterpriseIds }: { readonly electionId: string } & LedEnterprises): Reaction[] =>
+  enterpriseIds.map((id) => endsMandate(id, electionId));
+
+/** A branch is a network in a larger one, the parent. The parent reads the present state of its branch. */
+const parentUpdate = ({ parentId, networkId: branchId }: { readonly parentId?: string; readonly networkId: string }) =>
+  parentId === undefined ? [] : [{ type: 'FollowBranch', data: { networkId: parentId, branchId } }];
+
+const mandateOf = (enterpriseId: EnterpriseId, electionId: string) => ({
+  enterpriseId,
+  mandateId: partId('mandate', electionId, enterpriseId),
+});
+
+const givesMandate = (enterpriseId: EnterpriseId, { electionId, ...terms }: Leadership): Reaction => ({
+  type: 'GiveMandate',
+  data: { ...mandateOf(enterpriseId, electionId), ...terms },
+});
+
+const endsMandate = (enterpriseId: EnterpriseId, electionId: string): Reaction => ({
+  type: 'TakeMandateBack',
+  data: mandateOf(enterpriseId, electionId),
+});

@@ -1,0 +1,202 @@
+import { Type, type Static } from '@sinclair/typebox';
+import { Map, Set } from 'immutable';
+import {
+  defineEvent,
+  optional,
+  described,
+  type EnterpriseId,
+  type EventOf,
+  type RecordedEvent,
+  type PersonId,
+} from '@jointly/kernel';
+import { consentSchema, evidenceAbout } from '../../parts/evidence';
+import { evolveByType, unchanged } from '../../framework/fold-table';
+import {
+  amountSchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  objectSchema,
+  personIdSchema,
+} from '../../framework/schemas';
+import { mandateScopesSchema } from '../enterprise/state';
+import type { TitleEvent } from '../entry/events';
+
+/** The most enterprises that one leader can act for, since a change of the leader lists all of them in one event. */
+export const maxEnterprisesOfLeader = 500;
+const enterpriseIds = Type.Array(enterpriseIdSchema, { maxItems: maxEnterprisesOfLeader });
+
+/** What a leader may do for the enterprises of the network. */
+export const leadershipFields = {
+  personId: described(personIdSchema, 'The leader.'),
+  scopes: described(mandateScopesSchema, 'What the leader may do for the network’s enterprises.'),
+  most: optional(
+    amountSchema,
+    'The largest amount that the leader can commit an enterprise to at once. Absent for no limit.',
+  ),
+  end: described(instantSchema, 'When the leader’s term ends.'),
+};
+const leadershipSchema = objectSchema({ electionId: idSchema, start: instantSchema, ...leadershipFields });
+export type Leadership = Static<typeof leadershipSchema>;
+
+/** The larger network that it belongs to, which learns of the change. */
+const parentId = optional(idSchema);
+
+export const NetworkFormed = defineEvent(
+  'NetworkFormed',
+  'A coordinator entered a network of enterprises or of other networks.',
+  { networkId: idSchema, name: nameSchema, parentId },
+);
+
+export const NetworkJoined = defineEvent(
+  'NetworkJoined',
+  'An enterprise joined a network, whose leader gets a mandate of the enterprise. A signed list takes effect once another person has confirmed it.',
+  {
+    networkId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    consent: consentSchema,
+    leadership: optional(leadershipSchema),
+    parentId,
+  },
+);
+
+export const NetworkLeft = defineEvent(
+  'NetworkLeft',
+  'An enterprise left a network. What its leader did for it stays valid.',
+  {
+    networkId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    consent: consentSchema,
+    /** The election of the network's leader, whose mandate of this enterprise ends. */
+    electionId: optional(idSchema),
+    nothingToConfirm: optional(
+      Type.Literal(true),
+      'Set if it was the last enterprise whose signed list waited for confirmation.',
+    ),
+    parentId,
+  },
+);
+
+export const LeaderElected = defineEvent(
+  'LeaderElected',
+  'A network elected a leader, with scopes, a maximum amount and an end date. This takes effect once another person has confirmed it.',
+  {
+    networkId: idSchema,
+    leadership: leadershipSchema,
+    personId: personIdSchema,
+    evidence: evidenceAbout('personId'),
+  },
+);
+
+export const NetworkConfirmed = defineEvent(
+  'NetworkConfirmed',
+  'Another person confirmed signed lists: the enterprises of a network, or whom it elected. The leader now has a mandate of these enterprises.',
+  {
+    networkId: idSchema,
+    leadership: optional(leadershipSchema),
+    enterpriseIds,
+    othersWait: optional(
+      Type.Literal(true),
+      'Set if other enterprises still wait, whose signed lists this person recorded.',
+    ),
+    parentId,
+  },
+);
+
+export const LeaderDismissed = defineEvent(
+  'LeaderDismissed',
+  'A network’s leader ceased to lead it before the end of the term, or an election was rejected.',
+  { networkId: idSchema, electionId: idSchema, enterpriseIds, parentId },
+);
+
+export const BranchFollowed = defineEvent(
+  'BranchFollowed',
+  'A larger network learned who is in one of its networks and who leads it. Its own leader acts for these enterprises as far as theirs can.',
+  {
+    networkId: idSchema,
+    branchId: idSchema,
+    parentId,
+    enterpriseIds,
+    own: optional(leadershipSchema, 'The leader of the smaller network.'),
+    leadership: optional(leadershipSchema, 'What the leader of the larger network may do for these enterprises.'),
+    ended: optional(objectSchema({ electionId: idSchema, enterpriseIds }), 'Earlier mandates that end.'),
+  },
+);
+
+export const networkEvents = [
+  NetworkFormed,
+  NetworkJoined,
+  NetworkLeft,
+  LeaderElected,
+  NetworkConfirmed,
+  LeaderDismissed,
+  BranchFollowed,
+] as const;
+
+export type NetworkEvent = EventOf<typeof networkEvents> | TitleEvent;
+
+/** A network in a larger one, as the larger one knows it. */
+export type Branch = Pick<
+  RecordedEvent<EventOf<[typeof BranchFollowed]>>['data'],
+  'enterpriseIds' | 'own' | 'leadership'
+>;
+
+export interface Network {
+  readonly status: 'FORMED';
+  readonly networkId: string;
+  readonly parentId?: string;
+  readonly branches: Map<string, Branch>;
+  readonly enterprises: Set<EnterpriseId>;
+  /** Whom it elected last. Present even if the leader's term has ended. */
+  readonly leadership?: Leadership;
+  /** Who still leads it, while the election of the next leader waits for confirmation. */
+  readonly previous?: Leadership;
+  /** What was recorded from signed lists and nobody else has confirmed yet: enterprises, and an election by its id. */
+  readonly awaits: Map<string, PersonId>;
+}
+
+export type NetworkState = { readonly status: 'ABSENT' } | Network;
+
+export const noNetwork: NetworkState = { status: 'ABSENT' };
+
+export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
+  NetworkFormed: {
+    creates: ({ data: { name: _, ...formed } }) => ({
+      status: 'FORMED',
+      ...formed,
+      branches: Map(),
+      enterprises: Set(),
+      awaits: Map(),
+    }),
+  },
+  NetworkJoined: ({ enterprises, awaits, ...network }, { data: { enterpriseId, consent }, metadata }) => ({
+    ...network,
+    enterprises: enterprises.add(enterpriseId),
+    awaits: consent.how === 'RECORDED_ON_BEHALF' ? awaits.set(enterpriseId, metadata.actor) : awaits,
+  }),
+  TitleCorrected: unchanged,
+  NetworkLeft: ({ enterprises, awaits, ...network }, { data: { enterpriseId } }) => ({
+    ...network,
+    enterprises: enterprises.delete(enterpriseId),
+    awaits: awaits.delete(enterpriseId),
+  }),
+  LeaderElected: ({ leadership: previous, ...network }, { data: { leadership }, metadata }) => ({
+    ...network,
+    ...(previous && { previous }),
+    leadership,
+    awaits: network.awaits.set(leadership.electionId, metadata.actor),
+  }),
+  NetworkConfirmed: (network, { data: { enterpriseIds, leadership } }) => ({
+    ...network,
+    awaits: network.awaits.deleteAll([...enterpriseIds, ...(leadership ? [leadership.electionId] : [])]),
+  }),
+  LeaderDismissed: ({ leadership, previous, ...network }, { data: { electionId } }) => {
+    const remaining = [leadership, previous].find((one) => one && one.electionId !== electionId);
+    return { ...network, ...(remaining && { leadership: remaining }), awaits: network.awaits.delete(electionId) };
+  },
+  BranchFollowed: ({ branches, ...network }, { data: { branchId, enterpriseIds, own, leadership } }) => ({
+    ...network,
+    branches: branches.set(branchId, { enterpriseIds, ...(own && { own }), ...(leadership && { leadership }) }),
+  }),
+});

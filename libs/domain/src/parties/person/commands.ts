@@ -1,0 +1,138 @@
+// Enters people, confirms their corrected logins, and signs them out.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  newId,
+  optional,
+  described,
+  type Aggregate,
+  type CommandId,
+  type PersonId,
+  type Policy,
+  recordAs,
+} from '@jointly/kernel';
+import {
+  administersPeople,
+  requiresOffice,
+  loginHashField,
+  type AssociationLookups,
+  type PlatformLookups,
+} from '../../authority';
+import { withAssociation } from '../../framework/lookups';
+import { decisionRefusal } from '../../parts/another-person';
+import { refusal, noSuch } from '../../framework/refusals';
+import {
+  emailSchema,
+  keyedHashSchema,
+  nameSchema,
+  personIdSchema,
+  phoneSchema,
+  objectSchema,
+} from '../../framework/schemas';
+import { associationStream, personStream, platformStream } from '../../framework/streams';
+import { ConfirmContact, ConfirmFirstContacts, RejectContact } from '../contact/commands';
+import { CorrectEntry, EraseEntry } from '../entry/commands';
+import { personDetails } from './details';
+import { evolvePerson, noPerson, type PersonEvent, type PersonState } from './state';
+
+const registerPersonInput = objectSchema({
+  name: described(nameSchema, 'Their name.'),
+  phone: optional(
+    phoneSchema,
+    'Their telephone number, as people write it; it is kept as it is dialled from anywhere: "+251911223344".',
+  ),
+  email: optional(emailSchema, 'Their e-mail address.'),
+  ...personDetails,
+  identity: optional(keyedHashSchema, 'The keyed hash of their login. Absent for somebody who does not sign in.'),
+});
+type RegisterPersonInput = Static<typeof registerPersonInput>;
+type Lookups = AssociationLookups & PlatformLookups;
+
+/** Operators enter people only before an association is founded. Afterwards this is refused. */
+const isNoOperatorAfterFounding: Policy<RegisterPersonInput, PersonState, Lookups> = (
+  { actor },
+  _state,
+  { association, platform },
+) =>
+  association.state.status === 'ACTIVE' && platform.state.operators.includes(actor)
+    ? refusal('ASSOCIATION_EXISTS')
+    : undefined;
+
+/** The id of the person that this command registers. */
+export const newPersonId = (command: CommandId): PersonId => newId('person', command) as PersonId;
+
+export const RegisterPerson = defineCommand<RegisterPersonInput, PersonState, Lookups, PersonEvent>({
+  type: 'RegisterPerson',
+  description: 'A coordinator enters a person who acts for a party.',
+  stream: ({ association, id }) => personStream(association, newPersonId(id)),
+  lookups: ({ association }) => ({ association: associationStream(association), platform: platformStream() }),
+  input: registerPersonInput,
+  policies: [isNoOperatorAfterFounding, administersPeople()],
+  // The id is derived from the command, so an existing person with this id was registered by this very command.
+  decide: ({ id, data }, { status }) =>
+    status === 'ABSENT' ? accept({ type: 'PersonRegistered', data: { personId: newPersonId(id), ...data } }) : accept(),
+});
+
+/** If this is refused, the message names 'the person' among those who may do it. */
+const oneselfOrWhoAdministers: Policy<{ readonly personId: PersonId }, PersonState, Lookups> = (
+  command,
+  state,
+  known,
+) => (command.actor === command.data.personId ? undefined : administersPeople('the person')(command, state, known));
+
+const isRegistered: Policy<unknown, PersonState, Lookups> = (_command, { status }) =>
+  status === 'ABSENT' ? noSuch('person', 'personId') : undefined;
+
+const confirmation = objectSchema({ personId: personIdSchema, identity: loginHashField });
+type ConfirmsLogin = Policy<Static<typeof confirmation>, PersonState, AssociationLookups>;
+
+/** `corrected` is the new login that waits for confirmation, with the person who entered it. */
+const deciderIsNotProposer: ConfirmsLogin = ({ actor }, { corrected }) =>
+  decisionRefusal(actor, corrected, noSuch('proposal'));
+
+/**
+ * The person who confirms the login must have learned it from its owner. Otherwise the person who entered it could sign
+ * in as the owner.
+ */
+const isTheirs: ConfirmsLogin = ({ data }, { corrected }) =>
+  corrected!.identity === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE');
+
+export const ConfirmLogin = defineCommand<Static<typeof confirmation>, PersonState, AssociationLookups, PersonEvent>({
+  type: 'ConfirmLogin',
+  description: 'Another person confirms the correction of a login.',
+  stream: ({ association, data }) => personStream(association, data.personId),
+  lookups: withAssociation,
+  input: confirmation,
+  policies: [requiresOffice, deciderIsNotProposer, isTheirs],
+  decide: ({ data }, { login }) =>
+    accept({ type: 'LoginConfirmed', data: { ...data, ...(login && { formerly: login.identity }) } }),
+});
+
+const signOutInput = objectSchema({ personId: personIdSchema });
+
+export const SignOutEverywhere = defineCommand<Static<typeof signOutInput>, PersonState, Lookups, PersonEvent>({
+  type: 'SignOutEverywhere',
+  description: 'A person signs out on all devices. A coordinator can do this for somebody who lost their phone.',
+  stream: ({ association, data }) => personStream(association, data.personId),
+  lookups: ({ association }) => ({ association: associationStream(association), platform: platformStream() }),
+  input: signOutInput,
+  policies: [oneselfOrWhoAdministers, isRegistered],
+  decide: recordAs('SignedOutEverywhere'),
+});
+
+export const person: Aggregate<PersonState, PersonEvent> = {
+  category: 'person',
+  initial: noPerson,
+  evolve: evolvePerson,
+  commands: [
+    RegisterPerson,
+    CorrectEntry,
+    ConfirmLogin,
+    ConfirmContact,
+    RejectContact,
+    ConfirmFirstContacts,
+    EraseEntry,
+    SignOutEverywhere,
+  ],
+};

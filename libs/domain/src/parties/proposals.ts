@@ -1,0 +1,191 @@
+import {
+  parseStreamId,
+  type DomainEvent,
+  type RecordedEvent,
+  type JsonObject,
+  type JsonValue,
+  type PersonId,
+} from '@jointly/kernel';
+import type { WordEvent } from '../authority/unconfirmed-commands';
+import { termsOf, type ProposalsOf } from '../framework/proposals';
+import type { AssociationEvent } from './association/state';
+import type { ClusterEvent } from '../programme/state';
+import { contactIn, type Contact } from './contact/state';
+import type { EnterpriseEvent } from './enterprise/state';
+import type { NetworkEvent } from './network/state';
+import type { PersonEvent } from './person/state';
+
+type PartyEvent = AssociationEvent | ClusterEvent | PersonEvent | EnterpriseEvent | NetworkEvent | WordEvent;
+
+const roleProposalId = ({ personId, role }: { readonly personId: string; readonly role: string }): string =>
+  `${personId}-${role}`;
+
+const loginProposalId = (personId: string): string => `${personId}-login`;
+
+const contactProposalId = ({ personId, contact }: { readonly personId: string; readonly contact: Contact }): string =>
+  `${personId}-${contact.toLowerCase()}`;
+
+// An association has at most one proposed account and one proposal of rules. A new one replaces the previous one.
+const accountProposalId = (): string => 'paymentAccount';
+const rulesProposalId = (): string => 'rules';
+const stageProposalId = ({ clusterId }: { readonly clusterId: string }): string => `${clusterId}-stage`;
+
+/**
+ * What a coordinator recorded alone and a second person confirms: roles, stages of clusters, corrected logins, new
+ * telephone numbers and e-mail addresses, and what enterprises agreed to on a signed paper. `opened` has the events
+ * that make a proposal. The other tables have the events that end one, with its id or the field that contains it.
+ */
+export const partyProposals: ProposalsOf<PartyEvent> = {
+  opened: {
+    EntryCorrected: ({ subjectId, identity }) => {
+      if (identity === undefined) return undefined;
+      const personId = subjectId as PersonId;
+      const confirming = { approve: 'ConfirmLogin', data: { personId } };
+      return { id: loginProposalId(personId), kind: 'LOGIN', personId, amount: null, ...confirming };
+    },
+    ContactProposed: (data) => {
+      const { personId, contactId } = data;
+      const contact = contactIn(data);
+      return {
+        id: contactProposalId({ personId, contact }),
+        kind: 'CONTACT',
+        personId,
+        amount: null,
+        approve: 'ConfirmContact',
+        reject: 'RejectContact',
+        data: { personId, contact, contactId },
+      };
+    },
+    RoleGranted: ({ awaitsConfirmation, personId, role, end, clusterIds, actionIds, predecessorId }) =>
+      awaitsConfirmation && {
+        id: roleProposalId({ personId, role }),
+        kind: 'ROLE',
+        personId,
+        amount: null,
+        terms: termsOf({ role, end, clusterIds, actionIds, predecessorId }),
+        approve: 'ConfirmRole',
+        reject: 'RevokeRole',
+        // A role that was confirmed before stays as it was.
+        data: { personId, role, onlyProposed: true },
+      },
+    PaymentAccountProposed: ({ paymentAccountId: id, ...account }) => ({
+      id: accountProposalId(),
+      kind: 'PAYMENT_ACCOUNT',
+      subjectId: id,
+      amount: null,
+      terms: termsOf(account),
+      approve: 'ConfirmPaymentAccount',
+      reject: 'RejectPaymentAccount',
+      data: { paymentAccountId: id },
+    }),
+    RulesProposed: ({ rules, ...change }) => ({
+      id: rulesProposalId(),
+      kind: 'RULES',
+      amount: null,
+      terms: termsOf(rules),
+      approve: 'ConfirmRules',
+      reject: 'RejectRules',
+      data: change,
+    }),
+    ClusterStageProposed: ({ clusterId, stageId, to }) => ({
+      id: stageProposalId({ clusterId }),
+      kind: 'STAGE',
+      subjectId: clusterId,
+      amount: null,
+      terms: termsOf({ stage: to }),
+      approve: 'ConfirmClusterStage',
+      reject: 'RejectClusterStage',
+      data: { clusterId, stageId },
+    }),
+    NetworkJoined: ({ consent, networkId: id }) =>
+      consent.how === 'RECORDED_ON_BEHALF'
+        ? { id, kind: 'NETWORK', networkId: id, amount: null, approve: 'ConfirmNetwork', data: { networkId: id } }
+        : undefined,
+    LeaderElected: ({ networkId, personId, leadership: { electionId: id, scopes, most, end } }) => ({
+      id,
+      kind: 'NETWORK',
+      networkId,
+      personId,
+      amount: null,
+      terms: termsOf({ scopes, most, end }),
+      approve: 'ConfirmNetwork',
+      reject: 'DismissLeader',
+      data: { networkId, personId, electionId: id },
+    }),
+    DelegateAppointed: ({ consent, mandateId: id, enterpriseId, personId, scopes, start, end }) =>
+      consent.how !== 'RECORDED_ON_BEHALF'
+        ? undefined
+        : {
+            id,
+            kind: 'MANDATE',
+            enterpriseId,
+            personId,
+            amount: null,
+            terms: termsOf({ scopes, start, end }),
+            approve: 'ConfirmMandate',
+            reject: 'EndMandate',
+            data: { enterpriseId, mandateId: id, personId },
+          },
+    WordRecorded: ({ wordId: id, enterpriseId, command, said: fields }, { stream }) => {
+      const { category, id: actionId } = parseStreamId(stream);
+      const kind = category.charAt(0).toUpperCase() + category.slice(1);
+      // Each kind names its joint action by a field of its own: `purchaseId`, `assetId`.
+      const actionField = Object.fromEntries(Object.entries(fields).filter(([, value]) => value === actionId));
+      const others = Object.entries(fields).filter(([field]) => field !== 'enterpriseId' && !(field in actionField));
+      return {
+        id,
+        kind: 'WORD',
+        subjectId: actionId,
+        enterpriseId,
+        amount: null,
+        ...actionField,
+        terms: termsOf({ command, ...Object.fromEntries<JsonValue>(others) }),
+        approve: `Confirm${kind}Word`,
+        reject: `TurnDown${kind}Word`,
+        data: { ...actionField, enterpriseId, wordId: id },
+      };
+    },
+  },
+  approved: {
+    RoleConfirmed: roleProposalId,
+    RulesChanged: ({ confirmed }) => confirmed && rulesProposalId(),
+    ClusterStageChanged: ({ clusterId, stageId }) => stageId && stageProposalId({ clusterId }),
+    PaymentAccountConfirmed: accountProposalId,
+    LoginConfirmed: ({ personId }) => loginProposalId(personId),
+    // A contact without `contactId` was confirmed with the person's role or mandate, not by a proposal.
+    ContactConfirmed: (data) => (data.contactId === undefined ? undefined : contactProposalId(data)),
+    // It confirms the signed lists that others recorded and, if the election waited too, the leader.
+    NetworkConfirmed: ({ networkId, leadership, othersWait }) => [
+      ...(othersWait ? [] : [networkId]),
+      ...(leadership ? [leadership.electionId] : []),
+    ],
+    MandateConfirmed: 'mandateId',
+  },
+  // Any other change of the rules or the stage ends the proposal.
+  lapsed: {
+    RulesChanged: rulesProposalId,
+    ClusterStageChanged: stageProposalId,
+    NetworkLeft: ({ networkId, nothingToConfirm }) => (nothingToConfirm ? networkId : undefined),
+  },
+  rejected: {
+    RoleRevoked: roleProposalId,
+    ClusterStageRejected: stageProposalId,
+    PaymentAccountRejected: accountProposalId,
+    LeaderDismissed: 'electionId',
+    MandateEnded: 'mandateId',
+    WordTurnedDown: 'wordId',
+    ContactRejected: contactProposalId,
+    ContactRemoved: contactProposalId,
+    EntryErased: ({ subjectId: personId }) => [
+      loginProposalId(personId),
+      contactProposalId({ personId, contact: 'PHONE' }),
+      contactProposalId({ personId, contact: 'EMAIL' }),
+    ],
+  },
+};
+
+/** The id of the commitment from a signed paper that this event makes binding, if it does. */
+export function confirmedPaperCommandId({ data }: RecordedEvent<DomainEvent>): string | undefined {
+  const consent = data['consent'] as JsonObject | undefined;
+  return consent?.['how'] === 'CONFIRMED_ON_BEHALF' ? (consent['wordId'] as string) : undefined;
+}

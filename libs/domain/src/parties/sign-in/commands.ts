@@ -1,0 +1,153 @@
+// People without a login of their own sign in with one-time codes. Two people each hand out one half of a code.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  defineCommand,
+  later,
+  newIdOf,
+  described,
+  type Aggregate,
+  type StreamState,
+  type Policy,
+  recordAs,
+} from '@jointly/kernel';
+import { personIsKnown, requiresRole, type AssociationLookups } from '../../authority';
+import { withAssociation } from '../../framework/lookups';
+import { decisionRefusal } from '../../parts/another-person';
+import { refusal, noSuch } from '../../framework/refusals';
+import { idSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { personStream, signInStream } from '../../framework/streams';
+import type { Role } from '../association/roles';
+import { systemOnly } from '../../framework/system-only';
+import { contactSchema } from '../contact/state';
+import { isContactConfirmed, type PersonState } from '../person/state';
+import { evolveSignIns, hasValidCodes, isStillTheirs, mostOnSheet, type SignInEvent, type SignInState } from './state';
+
+/** How long codes are valid. */
+const validFor = days(3);
+
+export const newSheetId = newIdOf('sheet');
+
+const preparation = objectSchema({
+  personIds: described(
+    Type.Array(personIdSchema, { minItems: 1, maxItems: mostOnSheet, uniqueItems: true }),
+    `Who is to sign in, ${mostOnSheet} people at most.`,
+  ),
+});
+
+export const PrepareSignInSheet = defineCommand<
+  Static<typeof preparation>,
+  SignInState,
+  AssociationLookups,
+  SignInEvent
+>({
+  type: 'PrepareSignInSheet',
+  description:
+    'A coordinator or a treasurer prepares a sheet of one-time codes for people to sign in with. Once another person has approved the sheet, each of the two hands out one half of every code.',
+  stream: ({ association }) => signInStream(association),
+  lookups: withAssociation,
+  input: preparation,
+  policies: [requiresRole('COORDINATOR', 'TREASURER')],
+  decide: ({ id, data }) => accept({ type: 'SignInSheetPrepared', data: { sheetId: newSheetId(id), ...data } }),
+});
+
+const aSheet = objectSchema({ sheetId: described(idSchema, 'The sheet.') });
+type OnSheet = Static<typeof aSheet>;
+
+/** Each of the two people gets half of every code, since a person with a whole code could sign in as its owner. */
+const isForAnotherToApprove: Policy<OnSheet, SignInState, unknown> = ({ actor, data }, { sheets }) => {
+  const sheet = sheets.find(({ sheetId }) => sheetId === data.sheetId);
+  const decided = sheet?.handedOut && refusal('ALREADY_DECIDED', { status: 'approved', field: 'sheetId' });
+  return decisionRefusal(actor, sheet && { by: sheet.preparedBy, decided }, noSuch('sheet', 'sheetId'));
+};
+
+export const mayApproveSheets: readonly Role[] = [
+  'COORDINATOR',
+  'TREASURER',
+  'VERIFIER',
+  'INSPECTOR',
+  'AWARD_COMMITTEE',
+  'COMMISSION',
+  'MEDIATOR',
+];
+
+const onSheet = {
+  stream: ({ association }: { readonly association: Parameters<typeof signInStream>[0] }) => signInStream(association),
+  lookups: withAssociation,
+  input: aSheet,
+  policies: [requiresRole(...mayApproveSheets), isForAnotherToApprove],
+};
+
+export const ApproveSignInSheet = defineCommand<OnSheet, SignInState, AssociationLookups, SignInEvent>({
+  ...onSheet,
+  type: 'ApproveSignInSheet',
+  description: 'Another person approves a sheet. Each code can be used once, within three days.',
+  decide: ({ now, data }) =>
+    accept({ type: 'SignInSheetApproved', data: { ...data, expiresAt: later(now, validFor) } }),
+});
+
+export const RejectSignInSheet = defineCommand<OnSheet, SignInState, AssociationLookups, SignInEvent>({
+  ...onSheet,
+  type: 'RejectSignInSheet',
+  description: 'Another person rejects a sheet.',
+  decide: recordAs('SignInSheetRejected'),
+});
+
+type ActorLookups = { readonly person: StreamState<PersonState> };
+
+export const GiveOwnSignInCode = defineCommand<Record<string, never>, SignInState, ActorLookups, SignInEvent>({
+  type: 'GiveOwnSignInCode',
+  description:
+    'A person with a token of their own gets a one-time code to open the console in a browser. It is valid for three days.',
+  stream: ({ association }) => signInStream(association),
+  lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
+  input: objectSchema({}),
+  policies: [personIsKnown],
+  // The person who recorded how the actor signs in could have requested the code as the actor. So the event names them.
+  decide: ({ id, actor: personId, signInBy: codeFrom = personId, now }) =>
+    accept({
+      type: 'OwnSignInCodeGiven',
+      data: { sheetId: newSheetId(id), personId, codeFrom, expiresAt: later(now, validFor) },
+    }),
+});
+
+const sendCodeInput = objectSchema({ personId: personIdSchema, contact: contactSchema });
+type Sending = Static<typeof sendCodeInput>;
+
+/**
+ * Another person must have confirmed the contact. Otherwise a coordinator could enter a number of their own for
+ * somebody else, and sign in as that person.
+ */
+const isConfirmed: Policy<Sending, SignInState, ActorLookups> = ({ data }, _state, { person }) =>
+  isContactConfirmed(person.state, data.contact) ? undefined : noSuch('contact', 'contact');
+
+export const SendSignInCode = defineCommand<Sending, SignInState, ActorLookups, SignInEvent>({
+  type: 'SendSignInCode',
+  description:
+    'The installation sends a one-time code to a telephone number or an e-mail address that another person has confirmed. It is valid for a day.',
+  stream: ({ association }) => signInStream(association),
+  lookups: ({ association, data }) => ({ person: personStream(association, data.personId) }),
+  input: sendCodeInput,
+  policies: [systemOnly, personIsKnown, isConfirmed],
+  decide: ({ id, data: { personId, contact: sentTo }, now }, { sheets }, { person }) => {
+    const validCodes = sheets
+      .filter((sheet) => sheet.isOwn && hasValidCodes(sheet, now) && sheet.preparedBy === personId)
+      .filter((sheet) => isStillTheirs(sheet, person.state));
+    // Each message costs money. A person who has five valid codes gets no other, and no error.
+    if (validCodes.length >= 5) return accept();
+    const { by: codeFrom } = person.state.contacts!.known[sentTo]!;
+    const expiresAt = later(now, days(1));
+    return accept({
+      type: 'OwnSignInCodeGiven',
+      data: { sheetId: newSheetId(id), personId, codeFrom, expiresAt, sentTo },
+    });
+  },
+});
+
+export const signIn: Aggregate<SignInState, SignInEvent> = {
+  category: 'signIn',
+  initial: { sheets: [] },
+  evolve: evolveSignIns,
+  commands: [PrepareSignInSheet, ApproveSignInSheet, RejectSignInSheet, GiveOwnSignInCode, SendSignInCode],
+};

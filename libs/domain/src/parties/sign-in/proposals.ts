@@ -1,0 +1,26 @@
+import type { SignInEvent } from './state';
+import type { ProposalsOf } from '../../framework/proposals';
+
+/**
+ * What a second person decides on: a sheet of sign-in codes. `opened` turns an event into the proposal that it opens.
+ * The other tables list the events that end a proposal, each with the field that holds the proposal's id.
+ */
+export const signInProposals: ProposalsOf<SignInEvent> = {
+  opened: {
+    SignInSheetPrepared: ({ sheetId: id, personIds }) => ({
+      id,
+      kind: 'SIGN_IN',
+      amount: null,
+      terms: [{ field: 'people', value: String(personIds.length) }],
+      approve: 'ApproveSignInSheet',
+      reject: 'RejectSignInSheet',
+      data: { sheetId: id },
+    }),
+  },
+  approved: {
+    SignInSheetApproved: 'sheetId',
+  },
+  rejected: {
+    SignInSheetRejected: 'sheetId',
+  },
+};

@@ -1,0 +1,116 @@
+// The one-time codes with which people sign in. The log has the sheets that they are on, and never a code itself.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, optional, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
+import { evolveByType } from '../../framework/fold-table';
+import { idSchema, instantSchema, personIdSchema } from '../../framework/schemas';
+import { contactSchema, type Contact } from '../contact/state';
+import type { PersonState } from '../person/state';
+
+/** The largest number of people on one sheet. */
+export const mostOnSheet = 200;
+
+export const SignInSheetPrepared = defineEvent(
+  'SignInSheetPrepared',
+  'A coordinator prepared a sheet of one-time codes for people to sign in with. Nobody has the codes yet.',
+  {
+    sheetId: idSchema,
+    personIds: Type.Array(personIdSchema, { minItems: 1, maxItems: mostOnSheet }),
+  },
+);
+
+export const SignInSheetApproved = defineEvent(
+  'SignInSheetApproved',
+  'Another person approved the sheet. This person hands out one half of each code, and the person who prepared it the other half.',
+  { sheetId: idSchema, expiresAt: instantSchema },
+);
+
+export const SignInSheetRejected = defineEvent(
+  'SignInSheetRejected',
+  'Another person rejected the sheet, so its codes are not valid.',
+  { sheetId: idSchema },
+);
+
+export const OwnSignInCodeGiven = defineEvent(
+  'OwnSignInCodeGiven',
+  'A person got a one-time code to open the console: with a token of their own, or sent to their telephone or e-mail address.',
+  {
+    sheetId: idSchema,
+    personId: personIdSchema,
+    /** The person who recorded the owner's login or contact. A session by this code depends on that person too. */
+    codeFrom: personIdSchema,
+    expiresAt: instantSchema,
+    /** Where the code was sent; absent for a code that was requested with a token. */
+    sentTo: optional(contactSchema),
+  },
+);
+
+export const signInEvents = [SignInSheetPrepared, SignInSheetApproved, SignInSheetRejected, OwnSignInCodeGiven];
+
+export type SignInEvent = EventOf<typeof signInEvents>;
+
+export interface SignInSheet {
+  readonly sheetId: string;
+  readonly personIds: readonly PersonId[];
+  readonly preparedBy: PersonId;
+  /** The person who approved the sheet, and the end of its codes; absent before the approval. */
+  readonly handedOut?: { readonly by: PersonId; readonly expiresAt: Instant };
+  /** Set if the only person on the sheet requested the code with a token of their own, and gets the whole code. */
+  readonly isOwn?: true;
+  /** Where and when the code was sent; absent for a code that was not sent. */
+  readonly sent?: { readonly to: Contact; readonly at: Instant };
+}
+
+export interface SignInState {
+  /** Sheets that wait for another person or have valid codes, and expired ones with people who got no code since. */
+  readonly sheets: readonly SignInSheet[];
+}
+
+export const hasValidCodes = ({ handedOut }: SignInSheet, now: Instant): boolean =>
+  handedOut !== undefined && now < handedOut.expiresAt;
+
+/**
+ * Whether a code still signs in the person it was made for. A code that was sent to a telephone or an e-mail address
+ * does not once this contact is removed or replaced, or the person has signed out everywhere, as after a loss.
+ */
+export function isStillTheirs({ sent }: SignInSheet, { signedOutAt, contacts }: PersonState): boolean {
+  if (!sent) return true;
+  const contact = contacts?.known[sent.to];
+  return contact?.isConfirmed === true && sent.at >= (contact.since ?? '') && sent.at > (signedOutAt ?? '');
+}
+
+/**
+ * Takes the people who get a code now off the sheets whose codes have expired. Those who are left need another code if
+ * they have not signed in. An expired code that somebody requested for themselves is left out.
+ */
+const withoutRenewed = ({ sheets }: SignInState, now: Instant, renewed: readonly PersonId[]): readonly SignInSheet[] =>
+  sheets.flatMap((sheet) => {
+    if (!sheet.handedOut || hasValidCodes(sheet, now)) return [sheet];
+    const personIds = sheet.isOwn ? [] : sheet.personIds.filter((id) => !renewed.includes(id));
+    return personIds.length > 0 ? [{ ...sheet, personIds }] : [];
+  });
+
+export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
+  SignInSheetPrepared: (state, { data, metadata, occurredAt }) => ({
+    sheets: [...withoutRenewed(state, occurredAt, []), { ...data, preparedBy: metadata.actor }],
+  }),
+  OwnSignInCodeGiven: (state, { data: { sheetId, personId, codeFrom: by, expiresAt, sentTo }, occurredAt }) => {
+    const ownSheet = {
+      sheetId,
+      personIds: [personId],
+      preparedBy: personId,
+      handedOut: { by, expiresAt },
+      isOwn: true as const,
+    };
+    const sent = sentTo && { sent: { to: sentTo, at: occurredAt } };
+    return { sheets: [...withoutRenewed(state, occurredAt, [personId]), { ...ownSheet, ...sent }] };
+  },
+  SignInSheetApproved: (state, { data: { sheetId, expiresAt }, metadata: { actor: by }, occurredAt }) => {
+    const { personIds = [] } = state.sheets.find((sheet) => sheet.sheetId === sheetId) ?? {};
+    return {
+      sheets: withoutRenewed(state, occurredAt, personIds).map((sheet) =>
+        sheet.sheetId === sheetId ? { ...sheet, handedOut: { by, expiresAt } } : sheet,
+      ),
+    };
+  },
+  SignInSheetRejected: ({ sheets }, { data }) => ({ sheets: sheets.filter(({ sheetId }) => sheetId !== data.sheetId) }),
+});

@@ -1,0 +1,76 @@
+// Enters suppliers and support institutions, and deactivates them.
+import type { Static } from '@sinclair/typebox';
+import { accept, defineCommand, newIdOf, optional, described, type Aggregate, type Policy } from '@jointly/kernel';
+import { requiresRole, type AssociationLookups } from '../../authority';
+import { withAssociation } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import {
+  emailSchema,
+  nameSchema,
+  phoneSchema,
+  reasonSchema,
+  objectSchema,
+  supplierIdSchema,
+} from '../../framework/schemas';
+import { supplierStream } from '../../framework/streams';
+import { stakeholderSchema } from '../../programme/body';
+import { evolveSupplier, noSupplier, type SupplierEvent, type SupplierState } from './state';
+
+const registerSupplierInput = objectSchema({
+  name: described(nameSchema, 'Its name. Stored encrypted.'),
+  phone: optional(phoneSchema, 'Its telephone number. Reminders of deadlines go there. Stored encrypted.'),
+  email: optional(emailSchema, 'Its e-mail address. Stored encrypted.'),
+  institution: optional(
+    stakeholderSchema,
+    'The kind of a support institution, such as a chamber, a bank, a university or a municipality. Absent for others.',
+  ),
+});
+type RegisterSupplierInput = Static<typeof registerSupplierInput>;
+
+/** The id of the supplier that this command registers. */
+export const newSupplierId = newIdOf('supplier');
+
+export const RegisterSupplier = defineCommand<RegisterSupplierInput, SupplierState, AssociationLookups, SupplierEvent>({
+  type: 'RegisterSupplier',
+  description: 'A coordinator enters a supplier, or an institution that supports clusters.',
+  stream: ({ association, id }) => supplierStream(association, newSupplierId(id)),
+  lookups: withAssociation,
+  input: registerSupplierInput,
+  policies: [requiresRole('COORDINATOR')],
+  // The id is derived from the command, so an existing supplier with this id was registered by this very command.
+  decide: ({ id, data }, { status }) =>
+    status === 'ABSENT'
+      ? accept({ type: 'SupplierRegistered', data: { supplierId: newSupplierId(id), ...data } })
+      : accept(),
+});
+
+const deactivateSupplierInput = objectSchema({
+  supplierId: supplierIdSchema,
+  reason: optional(reasonSchema, 'Why the association stops buying from the supplier. Stored encrypted.'),
+});
+type DeactivateSupplierInput = Static<typeof deactivateSupplierInput>;
+
+const isRegistered: Policy<DeactivateSupplierInput, SupplierState, AssociationLookups> = (_command, { status }) =>
+  status === 'ABSENT' ? noSuch('supplier', 'supplierId') : undefined;
+
+export const DeactivateSupplier = defineCommand<
+  DeactivateSupplierInput,
+  SupplierState,
+  AssociationLookups,
+  SupplierEvent
+>({
+  type: 'DeactivateSupplier',
+  description: 'A coordinator deactivates a supplier.',
+  stream: ({ association, data }) => supplierStream(association, data.supplierId),
+  lookups: withAssociation,
+  input: deactivateSupplierInput,
+  policies: [requiresRole('COORDINATOR'), isRegistered],
+  decide: ({ data }, { status }) => (status === 'ACTIVE' ? accept({ type: 'SupplierDeactivated', data }) : accept()),
+});
+
+export const supplier: Aggregate<SupplierState, SupplierEvent> = {
+  category: 'supplier',
+  initial: noSupplier,
+  evolve: evolveSupplier,
+  commands: [RegisterSupplier, DeactivateSupplier],
+};

@@ -1,0 +1,41 @@
+// The events and the state of a supplier.
+import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
+import { evolveByType, unchanged } from '../../framework/fold-table';
+import { emailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } from '../../framework/schemas';
+import { stakeholderSchema } from '../../programme/body';
+import type { EntryEvent } from '../entry/events';
+
+export const SupplierRegistered = defineEvent(
+  'SupplierRegistered',
+  'A supplier or a support institution was entered.',
+  {
+    supplierId: idSchema,
+    name: personal(nameSchema, 'supplierId'),
+    phone: optional(personal(phoneSchema, 'supplierId')),
+    email: optional(personal(emailSchema, 'supplierId')),
+    institution: optional(stakeholderSchema),
+  },
+);
+
+export const SupplierDeactivated = defineEvent(
+  'SupplierDeactivated',
+  'A supplier was deactivated. Purchases that are under way continue.',
+  { supplierId: idSchema, reason: optional(personal(reasonSchema, 'supplierId')) },
+);
+
+export const supplierEvents = [SupplierRegistered, SupplierDeactivated];
+
+export type SupplierEvent = EventOf<typeof supplierEvents> | EntryEvent;
+
+export type SupplierState =
+  | { readonly status: 'ABSENT' }
+  | { readonly status: 'ACTIVE' | 'INACTIVE' | 'ERASED'; readonly supplierId: string };
+
+export const noSupplier: SupplierState = { status: 'ABSENT' };
+
+export const evolveSupplier = evolveByType<SupplierState, SupplierEvent>({
+  SupplierRegistered: { creates: ({ data: { supplierId } }) => ({ status: 'ACTIVE', supplierId }) },
+  SupplierDeactivated: (supplier) => ({ ...supplier, status: 'INACTIVE' }),
+  EntryCorrected: unchanged,
+  EntryErased: (supplier) => ({ ...supplier, status: 'ERASED' }),
+});

@@ -1,0 +1,61 @@
+import { systemActor } from '@jointly/kernel';
+import { PostObligation } from '../../accounts';
+import { etb, given, PurchaseStory, associationWith, stranger, supplierId, supplierRegistered } from '../../testing';
+import { EraseEntry } from '../entry/commands';
+import { DeactivateSupplier, RegisterSupplier } from './commands';
+
+const known = { association: associationWith() };
+const adama = { name: 'Adama Oilseed Traders' };
+
+describe('a supplier', () => {
+  it('is registered by a coordinator, once per command', () => {
+    const outcome = given().known(known).when(RegisterSupplier, adama);
+    outcome.then({
+      type: 'SupplierRegistered',
+      data: { supplierId: expect.stringMatching(/^supplier_[0-9a-f]{32}$/) as string, ...adama },
+    });
+    outcome.next.when(RegisterSupplier, adama).then();
+    given().known(known).when(RegisterSupplier, adama, { actor: stranger }).refuses('NOT_PERMITTED');
+  });
+
+  it('is deactivated, and a second time changes nothing', () => {
+    const data = { supplierId: 'supplier_adama', reason: 'Late three times.' };
+    const outcome = given(supplierRegistered('supplier_adama')).known(known).when(DeactivateSupplier, data);
+    outcome.then({ type: 'SupplierDeactivated', data });
+    outcome.next.when(DeactivateSupplier, data, { key: 'again' }).then();
+  });
+
+  it('that is unknown can’t be deactivated', () => {
+    given().known(known).when(DeactivateSupplier, { supplierId: 'supplier_x' }).refuses('NOT_FOUND');
+  });
+
+  it('is erased by a coordinator once it is dealt with no more, and a second time changes nothing', () => {
+    const erasure = { id: 'supplier_adama', reason: 'NO_LONGER_NEEDED' as const };
+    const registered = supplierRegistered('supplier_adama');
+    const gone = { type: 'SupplierDeactivated', data: { supplierId: 'supplier_adama' } };
+    const start = given(registered, gone).known(known);
+    start.when(EraseEntry, erasure, { actor: stranger }).refuses('NOT_PERMITTED');
+    given(registered).known(known).when(EraseEntry, erasure).refuses('SUPPLIER_ACTIVE');
+    given().known(known).when(EraseEntry, erasure).refuses('NOT_FOUND');
+    const outcome = start.when(EraseEntry, erasure);
+    outcome.then({ type: 'EntryErased', data: { subjectId: 'supplier_adama', reason: 'NO_LONGER_NEEDED' } });
+    outcome.next.when(EraseEntry, erasure, { key: 'again' }).then();
+    outcome.next.when(DeactivateSupplier, { supplierId: 'supplier_adama', reason: 'Late.' }).then();
+  });
+
+  it('stays known by name until everything between it and the association is paid', () => {
+    const story = new PurchaseStory();
+    const [party, action] = [
+      { kind: 'SUPPLIER' as const, id: supplierId },
+      { kind: 'fair', id: 'fair_1' },
+    ];
+    story.does(PostObligation, { party, itemId: 'invoice_1', action, amount: etb(-1000) }, systemActor);
+    story.does(DeactivateSupplier, { supplierId });
+    const code = () => story.tries(EraseEntry, { id: supplierId, reason: 'NO_LONGER_NEEDED' }).refusal?.code;
+    expect(code()).toBe('ACCOUNT_OPEN');
+    const entered = story.enter(supplierId, 1000_00);
+    expect(code()).toBe('ACCOUNT_OPEN');
+    story.confirm(entered);
+    expect(code()).toBeUndefined();
+  });
+});

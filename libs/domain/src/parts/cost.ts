@@ -1,0 +1,39 @@
+// What the costs of shared assets and campaigns have in common.
+import { described, type PersonId } from '@jointly/kernel';
+import type { ActionRule } from '../framework/commands-on';
+import { refusal, noSuch } from '../framework/refusals';
+import { idSchema } from '../framework/schemas';
+import { decisionRefusal } from './another-person';
+
+/** A cost that one person recorded. It may wait for another person, and it can be voided. */
+export interface JudgedCost {
+  readonly by: PersonId;
+  readonly awaitsApproval?: true;
+  readonly voided?: true;
+}
+interface Costing {
+  readonly costs: { get(id: string): JudgedCost | undefined };
+}
+type CostRule = ActionRule<Costing, { readonly costId: string }>;
+
+export const costIdField = { costId: described(idSchema, 'The cost.') };
+
+const notFound = noSuch('cost', 'costId');
+
+export const isForAnotherToApprove: CostRule = ({ costs }, { actor, data: { costId } }) => {
+  const cost = costs.get(costId);
+  // Why nobody can decide on the cost any more. Undefined while it waits for approval.
+  const decided = cost?.voided
+    ? refusal('COST_VOIDED')
+    : cost?.awaitsApproval
+      ? undefined
+      : refusal('ALREADY_DECIDED', { status: 'approved', field: 'costId' });
+  return decisionRefusal(actor, cost && { by: cost.by, decided }, notFound);
+};
+
+/** The cost must exist and not be voided. */
+export const costStands: CostRule = ({ costs }, { data: { costId } }) => {
+  const cost = costs.get(costId);
+  if (!cost) return notFound;
+  return cost.voided ? refusal('COST_VOIDED') : undefined;
+};

@@ -1,0 +1,34 @@
+// Amounts in another currency than the association's, and the rates by which they count in its books.
+import { Type, type Static } from '@sinclair/typebox';
+import { named, optional, described, type Decimal } from '@jointly/kernel';
+import { unitPriceSchema } from './price';
+import { currencySchema, instantSchema, nameSchema, objectSchema } from '../framework/schemas';
+
+const rateSchema = Type.String({
+  title: 'Decimal',
+  pattern: unitPriceSchema.properties.amount.pattern!,
+  must: 'be a rate above zero, such as "57.25", with 6 decimals at most',
+});
+
+export const exchangeSchema = named(
+  'ExchangeRate',
+  'The rate by which amounts in another currency are compared and paid. It is fixed when it is recorded.',
+  objectSchema({
+    rate: described(rateSchema, 'What one unit of that currency costs in the association’s currency.'),
+    source: described(nameSchema, 'Who published the rate.'),
+    publishedAt: optional(instantSchema, 'When it was published.'),
+  }),
+);
+export type Exchange = Static<typeof exchangeSchema>;
+
+export const foreignCurrencySchema = named(
+  'ForeignCurrency',
+  'Another currency, with its rate.',
+  objectSchema({ currency: described(currencySchema, 'The currency, ISO 4217.'), ...exchangeSchema.properties }),
+);
+
+export type ForeignCurrency = Static<typeof foreignCurrencySchema>;
+
+/** An amount in major units of the books' currency. Without a rate, it is in that currency already. */
+export const toBookCurrency = (amount: Decimal, exchange: Pick<Exchange, 'rate'> | undefined): Decimal =>
+  amount.times(exchange?.rate ?? 1);

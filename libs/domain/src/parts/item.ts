@@ -1,0 +1,56 @@
+// What is bought or sold together, and which quantities of it are valid.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  Decimal,
+  named,
+  optional,
+  quantityOf,
+  quantityToDecimal,
+  described,
+  type Quantity,
+  type Refusal,
+} from '@jointly/kernel';
+import { refusal } from '../framework/refusals';
+import { nameSchema, objectSchema, textSchema } from '../framework/schemas';
+
+export const itemSchema = named(
+  'Item',
+  'What is bought or sold together.',
+  objectSchema({
+    name: described(nameSchema, 'Its name.'),
+    specification: optional(textSchema(2000), 'The required quality.'),
+    unit: described(textSchema(20), 'The unit of quantities, such as kg, l or piece.'),
+    unitDecimals: described(
+      Type.Integer({ minimum: 0, maximum: 6 }),
+      'The number of decimals of a quantity: 0 for pieces, 3 for kilograms measured to the gram.',
+    ),
+  }),
+);
+export type Item = Static<typeof itemSchema>;
+
+/** The refusal for a value that is no valid quantity of the item. With `zero`, 0 is valid too. */
+export function quantityRefusal(
+  { item }: { readonly item: Item },
+  quantity: Quantity | undefined,
+  field: string,
+  { zero = false } = {},
+): Refusal | undefined {
+  if (!quantity) return undefined;
+  if (quantity.unit !== item.unit) return refusal('WRONG_UNIT', { unit: item.unit, field });
+  const value = quantityToDecimal(quantity);
+  if (value.isZero() && !zero) return refusal('QUANTITY_NOT_POSITIVE', { field });
+  if (value.decimalPlaces() <= item.unitDecimals) return undefined;
+  return refusal('QUANTITY_TOO_FINE', { decimals: item.unitDecimals, field });
+}
+
+/**
+ * The largest quantity of one member, in the item's unit. A purchase has at most 2,000 members. Twice the sum of their
+ * quantities is still a valid quantity, as is needed for demands beside commitments or for deliveries with a tolerance.
+ * The limit applies to each member and not to the sum, so that a refusal reveals nothing about what others take.
+ */
+const largestShare = new Decimal(10).pow(11).div(2_000);
+
+export const largeQuantityRefusal = (quantity: Quantity | undefined, field: string): Refusal | undefined =>
+  !quantity || quantityToDecimal(quantity).lte(largestShare)
+    ? undefined
+    : refusal('QUANTITY_TOO_LARGE', { most: quantityOf(largestShare, quantity.unit), field });

@@ -1,0 +1,107 @@
+// Shows members how full a pool is, without revealing what any of them takes.
+import { Type } from '@sinclair/typebox';
+import { Map } from 'immutable';
+import {
+  days,
+  defineEvent,
+  later,
+  quantityToDecimal,
+  described,
+  type Deadline,
+  type Decimal,
+  type EnterpriseId,
+  type EventId,
+  type EventOf,
+  type RecordedEvent,
+  type Instant,
+  type Quantity,
+} from '@jointly/kernel';
+import type { Consent } from './evidence';
+
+/**
+ * How full a pool is, as all participants see it: one coarse step for everybody, updated one day after at least three
+ * firms without a common delegate changed their parts. So nobody can change it alone, and trying different quantities
+ * reveals nothing.
+ */
+export interface Progress {
+  /** The published step, in percent of the target. */
+  readonly told: number;
+  /**
+   * The enterprises that changed their part since then, with the delegate who did it. If it was recorded from a signed
+   * paper, the enterprise itself takes the place of the delegate.
+   */
+  readonly changedBy: Map<EnterpriseId, string>;
+  /** For how many enterprises each of these delegates did it. */
+  readonly persons: Map<string, number>;
+  /** When the next step is published. */
+  readonly dueAt?: Instant;
+}
+
+export const progressSchema = described(
+  Type.Integer({ minimum: 0, maximum: 800 }),
+  'How full the pool is, in percent of its target: 0, 25, 50, 75, 100, 200, 400 or 800. Members that have not committed yet count with their demand, so even a full pool needs every commitment. The step is updated a day after at least three enterprises changed their parts, so that it reveals no single part.',
+);
+
+/** Used by all kinds of joint action with a pool. */
+export const PoolProgressTold = defineEvent(
+  'PoolProgressTold',
+  'The published step of how full the pool is was updated.',
+  { progress: progressSchema },
+);
+
+export const noProgress: Progress = { told: 0, changedBy: Map(), persons: Map() };
+
+const fewestFirms = 3;
+
+interface PartChange {
+  readonly enterpriseId: EnterpriseId;
+  readonly consent: Consent;
+}
+
+/** Notes that a member changed its part. Several firms with one delegate count as one. */
+export function withChangedPart(progress: Progress, { data, metadata, occurredAt }: RecordedEvent): Progress {
+  const { enterpriseId, consent } = data as unknown as PartChange;
+  const person = consent.how === 'DELEGATE' ? metadata.actor : enterpriseId;
+  const earlier = progress.changedBy.get(enterpriseId);
+  const persons = (earlier === undefined ? progress.persons : without(progress.persons, earlier)).update(
+    person,
+    0,
+    (count) => count + 1,
+  );
+  const isDue = progress.dueAt === undefined && persons.size >= fewestFirms;
+  const changedBy = progress.changedBy.set(enterpriseId, person);
+  return { ...progress, changedBy, persons, ...(isDue && { dueAt: later(occurredAt, days(1)) }) };
+}
+
+function without(persons: Progress['persons'], person: string): Progress['persons'] {
+  const count = persons.get(person)!;
+  return count === 1 ? persons.delete(person) : persons.set(person, count - 1);
+}
+
+/** The steps stay coarse above 100 percent, since the target may be small. */
+const steps = [800, 400, 200, 100, 75, 50, 25];
+
+/**
+ * The step that a pool has reached. Each limit is up to 5 % higher than its name says, by an amount that follows from
+ * an event id which no member knows. So several members who act together can't find out exactly how much the others
+ * take.
+ */
+export function stepOf(pool: Decimal, target: Decimal, secret: EventId): number {
+  const shift = 1 + (0.05 * Number.parseInt(secret.slice(0, 8), 16)) / 2 ** 32;
+  return steps.find((step) => pool.gte(target.times(step / 100).times(shift))) ?? 0;
+}
+
+export const progressDeadline = 'progress';
+
+/** The deadline at which the next step is published. */
+export const progressDeadlines = ({ progress: { dueAt: due } }: { readonly progress: Progress }): Deadline[] =>
+  due === undefined ? [] : [{ name: progressDeadline, due }];
+
+export const progressPublished = (
+  pool: Decimal,
+  target: Quantity,
+  secret: EventId,
+): EventOf<typeof PoolProgressTold> => ({
+  type: 'PoolProgressTold',
+  data: { progress: stepOf(pool, quantityToDecimal(target), secret) },
+});

@@ -1,0 +1,21 @@
+import { Temporal } from 'temporal-polyfill';
+import { instant, type Instant, type Refusal } from '@jointly/kernel';
+import { refusal } from '../framework/refusals';
+
+/** The refusal for a time zone that is unknown or can't be used for dates. */
+export function timeZoneRefusal(timeZone: string): Refusal | undefined {
+  try {
+    new Intl.DateTimeFormat('en', { timeZone });
+    return undefined;
+  } catch (error) {
+    if (error instanceof RangeError) return refusal('UNKNOWN_TIME_ZONE');
+    throw error;
+  }
+}
+
+/** The same time of day so many calendar days or months later, also if the clocks change in between. */
+export const calendarLater = (
+  at: Instant,
+  time: { readonly days: number } | { readonly months: number },
+  timeZone: string,
+): Instant => instant(Temporal.Instant.from(at).toZonedDateTimeISO(timeZone).add(time).epochMilliseconds);

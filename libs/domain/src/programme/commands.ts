@@ -1,0 +1,58 @@
+// Clusters: enterprises of one trade in one territory.
+import type { Static } from '@sinclair/typebox';
+import { accept, defineCommand, newIdOf, described } from '@jointly/kernel';
+import { requiresRole, type AssociationLookups } from '../authority';
+import { commandsOn } from '../framework/commands-on';
+import { withAssociation } from '../framework/lookups';
+import { noSuch } from '../framework/refusals';
+import { nameSchema, objectSchema } from '../framework/schemas';
+import { clusterStream } from '../framework/streams';
+import { clusterStageSchema, type Cluster, type ClusterEvent, type ClusterState } from './state';
+
+const createClusterInput = objectSchema({
+  name: nameSchema,
+  sector: described(nameSchema, 'The trade of its enterprises.'),
+  territory: described(nameSchema, 'Where its enterprises are.'),
+  stage: clusterStageSchema,
+});
+type CreateClusterInput = Static<typeof createClusterInput>;
+
+/** The id of the cluster that this command creates. */
+export const newClusterId = newIdOf('cluster');
+
+export const CreateCluster = defineCommand<CreateClusterInput, ClusterState, AssociationLookups, ClusterEvent>({
+  type: 'CreateCluster',
+  description: 'A coordinator enters a cluster: a territory and a sector.',
+  stream: ({ association, id }) => clusterStream(association, newClusterId(id)),
+  lookups: withAssociation,
+  input: createClusterInput,
+  policies: [requiresRole('COORDINATOR')],
+  // The id is derived from the command, so an existing cluster with this id was created by this very command.
+  decide: ({ id, data }, { status }) =>
+    status === 'ABSENT' ? accept({ type: 'ClusterCreated', data: { clusterId: newClusterId(id), ...data } }) : accept(),
+});
+
+/**
+ * `clusterCommand` defines a command of a person who has a role, and `memberClusterCommand` one of a member, which its
+ * delegate sends or a coordinator records from a signed paper.
+ */
+export const { command: clusterCommand, memberCommand: memberClusterCommand } = commandsOn<
+  Cluster,
+  ClusterEvent,
+  'clusterId'
+>({
+  id: 'clusterId',
+  idDescription: 'The cluster.',
+  stream: clusterStream,
+  notFound: noSuch('cluster', 'clusterId'),
+  // Never refuses, since a cluster never ends.
+  isUnderway: () => undefined,
+});
+
+/** The record that a command names, such as a training, must exist. Its id begins with its kind. */
+export const isRecorded =
+  <Kind extends string>(kind: Kind) =>
+  ({ records }: Cluster, { data }: { readonly data: { readonly [Field in `${Kind}Id`]: string } }) => {
+    const field = `${kind}Id` as const;
+    return data[field].startsWith(kind) && records.has(data[field]) ? undefined : noSuch(kind, field);
+  };

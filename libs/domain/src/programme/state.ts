@@ -1,0 +1,135 @@
+// The events and the state of a cluster.
+import type { Static } from '@sinclair/typebox';
+import { Set } from 'immutable';
+import { defineEvent, optional, enumSchema, type EventOf, type PersonId } from '@jointly/kernel';
+import { evidenceAbout } from '../parts/evidence';
+import { evolveByType, unchanged } from '../framework/fold-table';
+import { idSchema, nameSchema } from '../framework/schemas';
+import type { TitleEvent } from '../parties/entry/events';
+import { bodyEvents } from './body';
+import { dutyEvents } from './duty';
+import { planEvents } from './plan';
+import { trainingEvents } from './training';
+
+export const clusterStageSchema = enumSchema('ClusterStage', 'The stage of a cluster.', {
+  PRE_CLUSTER: 'A group of firms that do not act together yet.',
+  UNDERPERFORMING: 'A cluster that stays below its potential.',
+  PERFORMING: 'A cluster whose firms act together.',
+});
+
+export const ClusterCreated = defineEvent(
+  'ClusterCreated',
+  'A coordinator entered a cluster: a territory and a sector.',
+  {
+    clusterId: idSchema,
+    name: nameSchema,
+    sector: nameSchema,
+    territory: nameSchema,
+    stage: clusterStageSchema,
+  },
+);
+
+export const ClusterStageChanged = defineEvent('ClusterStageChanged', 'The cluster reached another stage.', {
+  clusterId: idSchema,
+  from: clusterStageSchema,
+  to: clusterStageSchema,
+  /** The proposed change that a second person confirmed. Absent if one person changed the stage alone. */
+  stageId: optional(idSchema),
+});
+
+const proposalIds = { clusterId: idSchema, stageId: idSchema };
+
+export const ClusterStageProposed = defineEvent(
+  'ClusterStageProposed',
+  'A coordinator proposed another stage of a cluster, with evidence.',
+  { ...proposalIds, to: clusterStageSchema, evidence: evidenceAbout('clusterId') },
+);
+
+export const ClusterStageRejected = defineEvent(
+  'ClusterStageRejected',
+  'Another person rejected the proposed stage of a cluster.',
+  proposalIds,
+);
+
+export const clusterEvents = [
+  ClusterCreated,
+  ClusterStageChanged,
+  ClusterStageProposed,
+  ClusterStageRejected,
+  ...planEvents,
+  ...trainingEvents,
+  ...bodyEvents,
+  ...dutyEvents,
+] as const;
+
+export type ClusterEvent = EventOf<typeof clusterEvents> | TitleEvent;
+
+export type ClusterStage = Static<typeof clusterStageSchema>;
+
+export interface Cluster {
+  readonly status: 'CREATED';
+  readonly clusterId: string;
+  readonly stage: ClusterStage;
+  /** A change that waits for a second person. */
+  readonly proposedStage?: { readonly stageId: string; readonly to: ClusterStage; readonly by: PersonId };
+  /** Whether a second person ever confirmed its stage. Nobody can change it alone after that. */
+  readonly isStageConfirmed?: boolean;
+  /** The number of versions of its plan. */
+  readonly plans: number;
+  /** The ids of its figures, trainings, minutes and duties, without those that were voided or removed. */
+  readonly records: Set<string>;
+  /** The activities of its latest plan, by name. */
+  readonly activities: readonly string[];
+  /** Who would take part in what, see `readinessOf`. */
+  readonly ready: Set<string>;
+}
+
+export type ClusterState = { readonly status: 'ABSENT' } | Cluster;
+
+interface Readiness {
+  readonly enterpriseId: string;
+  readonly activity: string;
+}
+export const readinessOf = ({ enterpriseId, activity }: Readiness): string => `${enterpriseId} ${activity}`;
+
+const withRecord = (cluster: Cluster, id: string): Cluster => ({ ...cluster, records: cluster.records.add(id) });
+const withoutRecord = (cluster: Cluster, id: string): Cluster => ({ ...cluster, records: cluster.records.delete(id) });
+
+export const noCluster: ClusterState = { status: 'ABSENT' };
+
+export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
+  ClusterCreated: {
+    creates: ({ data: { clusterId, stage } }) => ({
+      ...{ status: 'CREATED', clusterId, stage, plans: 0, activities: [] },
+      ...{ records: Set<string>(), ready: Set<string>() },
+    }),
+  },
+  TitleCorrected: unchanged,
+  ClusterStageProposed: (cluster, { data: { stageId, to }, metadata }) => ({
+    ...cluster,
+    proposedStage: { stageId, to, by: metadata.actor },
+  }),
+  ClusterStageChanged: ({ proposedStage: _, ...cluster }, { data }) => ({
+    ...cluster,
+    stage: data.to,
+    isStageConfirmed: cluster.isStageConfirmed || data.stageId !== undefined,
+  }),
+  ClusterStageRejected: ({ proposedStage: _, ...cluster }) => cluster,
+  ClusterStudied: unchanged,
+  ClusterPlanAdopted: (cluster, { data: { version: plans, activities } }) => ({
+    ...{ ...cluster, plans },
+    activities: activities.map(({ name }) => name),
+  }),
+  ClusterReadinessStated: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.add(readinessOf(data)) }),
+  ClusterReadinessWithdrawn: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(readinessOf(data)) }),
+  ClusterDutyAgreed: (cluster, { data }) => withRecord(cluster, data.dutyId),
+  ClusterDutySettled: unchanged,
+  ClusterFigureReported: (cluster, { data }) => withRecord(cluster, data.figureId),
+  ClusterFigureVoided: (cluster, { data }) => withoutRecord(cluster, data.figureId),
+  ClusterBodySeated: unchanged,
+  ClusterMinutesRecorded: (cluster, { data }) => withRecord(cluster, data.minutesId),
+  ClusterMinutesVoided: (cluster, { data }) => withoutRecord(cluster, data.minutesId),
+  TrainingRecorded: (cluster, { data }) => withRecord(cluster, data.trainingId),
+  TrainingCorrected: unchanged,
+  TrainingRemoved: (cluster, { data }) => withoutRecord(cluster, data.trainingId),
+});

@@ -1,0 +1,269 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
+import {
+  commandId,
+  deadlineEventId,
+  decide,
+  inputRefusals,
+  EventRegistry,
+  instant,
+  nextDue,
+  parseStreamId,
+  systemActor,
+  type AnyAggregate,
+  type AnyCommandDefinition,
+  type AssociationId,
+  type Command,
+  type CommandDefinition,
+  type DomainEvent,
+  type EventMetadata,
+  type RecordedEvent,
+  type Instant,
+  type JsonObject,
+  type JsonValue,
+  type StreamState,
+  type NewFact,
+  type PersonId,
+  type Refusal,
+  type StreamId,
+  type KeyedHash,
+} from '@jointly/kernel';
+import { allAggregates, allCommands, allEvents, allProcesses } from '../catalogue/catalogue';
+import { factsOf } from '../catalogue/facts';
+import { LinkIdentity } from '../parties/identity/commands';
+import { printGolden } from './golden';
+
+/** The association and the person in most tests. */
+export const testAssociation = 'reop' as AssociationId;
+export const coordinator = 'person_coordinator' as PersonId;
+
+/** The time at which every test story begins. */
+export const morning: Instant = instant('2026-01-05T08:00:00Z');
+
+/** Settings of a command that differ from the defaults. */
+export interface Circumstances {
+  readonly occurredAt?: Instant | undefined;
+  readonly association?: AssociationId;
+  /** The idempotency key. A command with the same key is the same command. */
+  readonly key?: string;
+  /** The event that the command follows from. */
+  readonly cause?: RecordedEvent;
+}
+
+/** An event that a test adds. By default, the coordinator is its actor, and it happens now. */
+export interface Told extends DomainEvent {
+  readonly actor?: PersonId;
+  readonly at?: Instant;
+}
+
+/** The result of a command. */
+export interface Answer {
+  readonly refusal: Refusal | undefined;
+  /** The recorded events, including deadlines that were due before the command. */
+  readonly events: readonly RecordedEvent[];
+}
+
+/** The id of something that a command created, such as `idIn(answer, 'offerId')`. */
+export const idIn = ({ events }: Answer, field: string): string =>
+  events.findLast(({ data }) => field in data)!.data[field] as string;
+
+const registry = new EventRegistry(allEvents);
+
+/**
+ * A log and an executor in memory, for tests. It decides commands as the real executor does, and also carries out the
+ * commands that follow from events. All methods are synchronous.
+ */
+export class World {
+  readonly log: RecordedEvent[] = [];
+  private readonly folded = new Map<StreamId, StreamState>();
+  /** The states of an event's stream before and after the event. */
+  private readonly states = new Map<RecordedEvent, readonly [before: unknown, after: unknown]>();
+  /** The number of commands so far, from which their idempotency keys are made. */
+  private asked = 0;
+  /** The keys of commands that followed from events and recorded something. They are not carried out again. */
+  private readonly done = new Set<string>();
+
+  constructor(public now: Instant = morning) {}
+
+  state<State>(stream: StreamId): State {
+    return this.at(stream).state as State;
+  }
+
+  /** The facts that follow from these events. */
+  facts(events: readonly RecordedEvent[] = this.log): NewFact[] {
+    return events.flatMap((event) => {
+      const [before, after] = this.states.get(event)!;
+      return factsOf(before, event, after);
+    });
+  }
+
+  /** Adds events to a stream without a decision. They name a command that anybody may give, so they pass an audit. */
+  tell(stream: StreamId, ...events: readonly Told[]): void {
+    for (const { type, data, actor = coordinator, at = this.now } of events) {
+      const revision = this.at(stream).revision + 1;
+      const id = commandId(unkeyedHash, testAssociation, actor, stream, String(revision));
+      const by = { actor, command: LinkIdentity.type, commandId: id };
+      this.keep(happened(stream, revision, { type, data }, by, at));
+    }
+  }
+
+  /** Makes a command that is sent now. */
+  command(
+    definition: AnyCommandDefinition,
+    data: unknown,
+    actor: PersonId,
+    circumstances: Circumstances = {},
+  ): Command {
+    const { type, onBehalfOf } = definition;
+    const { occurredAt = this.now, association = testAssociation, key = String(this.asked++), cause } = circumstances;
+    const id = commandId(unkeyedHash, association, actor, type, key);
+    const caused = { correlationId: id, causationId: id };
+    const by = { actor, ...caused, ...(cause && { cause }) };
+    const command = { type, association, id, now: this.now, occurredAt, ...by, data: data as JsonObject };
+    const party = onBehalfOf?.(command);
+    return party === undefined ? command : { ...command, onBehalfOf: party };
+  }
+
+  /** Decides a command and carries out the commands that follow from its events. */
+  ask<Data, State, Lookups extends Record<string, StreamState>, E extends DomainEvent>(
+    definition: CommandDefinition<Data, State, Lookups, E>,
+    data: Data,
+    actor: PersonId,
+    occurredAt?: Instant,
+  ): Answer {
+    const answer = this.decide(definition, this.command(definition, data, actor, { occurredAt }));
+    for (const event of answer.events) this.settle(event);
+    return answer;
+  }
+
+  /** Records overdue deadlines, checks the command's rules, and appends its events. */
+  decide(definition: AnyCommandDefinition, command: Command): Answer {
+    const [malformed] = inputRefusals(definition.input, command.data);
+    if (malformed) return { refusal: malformed, events: [] };
+    const stream = definition.stream(command);
+    const passed = this.passDeadlines(stream);
+    const streams: Record<string, StreamId> = definition.lookups?.(command) ?? {};
+    const known = Object.fromEntries(Object.entries(streams).map(([name, other]) => [name, this.at(other)]));
+    const { events, refusal } = decide(definition, command, this.state(stream), known);
+    const { actor, onBehalfOf, id, occurredAt, cause } = command;
+    const caused = cause && { causationId: cause.eventId };
+    const party = onBehalfOf !== undefined && { onBehalfOf };
+    const by = { actor, command: definition.type, commandId: id, ...caused, ...party };
+    const added = events.map((event) => this.append(stream, event, by, occurredAt));
+    if (added.length > 0) this.replaceBySnapshot(stream);
+    return { refusal, events: [...passed, ...added] };
+  }
+
+  /** Records the deadlines of a stream that have passed. */
+  tick(stream: StreamId): void {
+    for (const event of this.passDeadlines(stream)) this.settle(event);
+  }
+
+  private passDeadlines(stream: StreamId): RecordedEvent[] {
+    const [aggregate, state] = [aggregateOf(stream), this.state(stream)];
+    const next = nextDue(aggregate, state, this.now);
+    if (!next) return [];
+    const events = aggregate.passDeadline!(state, next, this.now);
+    if (events.length === 0) throw new Error(`Passing ${next.name} records nothing, so it would stay due for ever.`);
+    const passed = events.map((event, index) => {
+      const deadline = index === 0 ? next.name : `${next.name}#${index}`;
+      return this.append(stream, event, { actor: systemActor, deadline }, next.due);
+    });
+    return [...passed, ...this.passDeadlines(stream)];
+  }
+
+  /** Lets all processes handle the whole log again, as after a restore. @returns the events that they add */
+  startOver(): readonly RecordedEvent[] {
+    const before = this.log.length;
+    for (const event of [...this.log]) this.settle(event);
+    return this.log.slice(before);
+  }
+
+  /** Carries out the commands that follow from an event, and those that follow from their events. */
+  private settle(cause: RecordedEvent): void {
+    for (const [index, { type, data }] of allProcesses.flatMap(({ react }) => react(cause)).entries()) {
+      const key = `${cause.eventId}:${index}`;
+      if (this.done.has(key)) continue;
+      const definition = allCommands.find((candidate) => candidate.type === type)!;
+      const { refusal, events } = this.decide(definition, this.command(definition, data, systemActor, { cause }));
+      if (refusal) throw new Error(`${type} was refused: ${refusal.message}`);
+      if (events.length > 0) this.done.add(key);
+      for (const next of events) this.settle(next);
+    }
+  }
+
+  private append(stream: StreamId, event: DomainEvent, by: By, occurredAt: Instant): RecordedEvent {
+    const next = happened(stream, this.at(stream).revision + 1, event, by, occurredAt);
+    return this.keep({ ...next, recordedAt: this.now });
+  }
+
+  /** Checks an event, folds it into the state of its stream, and adds it to the log. */
+  private keep(event: RecordedEvent): RecordedEvent {
+    registry.validate(event);
+    const { stream, revision } = event;
+    const aggregate = aggregateOf(stream);
+    const before = this.state(stream);
+    const after = aggregate.evolve(before, event);
+    this.folded.set(stream, { stream, revision, state: after });
+    this.states.set(event, [before, after]);
+    this.log.push(event);
+    printGolden(event); // only if GOLDEN_EVENT names its type
+    return event;
+  }
+
+  /** Replaces the state by its snapshot after every command. If a snapshot lacks something, a test fails. */
+  private replaceBySnapshot(stream: StreamId): void {
+    const { snapshot } = aggregateOf(stream);
+    const { state, ...known } = this.at(stream);
+    if (!snapshot) return;
+    const taken = JSON.parse(JSON.stringify(snapshot.toJson(state))) as JsonValue;
+    this.folded.set(stream, { ...known, state: snapshot.fromJson(taken) });
+  }
+
+  private at(stream: StreamId): StreamState {
+    return this.folded.get(stream) ?? { stream, revision: -1, state: aggregateOf(stream).initial };
+  }
+}
+
+/** A hash without a key, so that a test can know a command's id in advance. */
+export const unkeyedHash: KeyedHash = (text) => sha256(utf8ToBytes(text));
+
+type By = Partial<EventMetadata>;
+
+/** A domain event with the metadata that the log adds. Its personal fields are not encrypted. */
+export function happened<E extends DomainEvent>(
+  stream: StreamId,
+  revision: number,
+  event: E,
+  by: By = {},
+  at: Instant = morning,
+): RecordedEvent<E> {
+  // An event without a command counts as caused by a deadline, so it needs the name of one.
+  const { deadline = `${event.type}#${revision}` } = by;
+  const id = deadlineEventId(stream, deadline, at);
+  const caused = { correlationId: id, causationId: id, ...(!by.commandId && { deadline }) };
+  return {
+    ...event,
+    eventId: id,
+    stream,
+    association: parseStreamId(stream).association,
+    revision,
+    occurredAt: at,
+    recordedAt: at,
+    metadata: {
+      actor: coordinator,
+      authority: [],
+      ...caused,
+      clock: 'controlled',
+      salt: 'c2FsdHNhbHRzYWx0c2FsdA',
+      ...by,
+    },
+  };
+}
+
+function aggregateOf(stream: StreamId): AnyAggregate {
+  const { category } = parseStreamId(stream);
+  const aggregate = allAggregates.find((candidate) => candidate.category === category);
+  if (!aggregate) throw new Error(`No aggregate folds ${stream}.`);
+  return aggregate;
+}

@@ -1,0 +1,51 @@
+import { spawnSync } from 'node:child_process';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { makeDataDirectory, UnusableDataDirectory } from './data-directory';
+
+describe('The data directory', () => {
+  const base = mkdtempSync(join(tmpdir(), 'jointly-data-directory-'));
+  const file = join(base, 'file');
+  beforeAll(() => writeFileSync(file, ''));
+  afterAll(() => rmSync(base, { recursive: true }));
+
+  it('is made for its owner alone, and left as it is the next time', () => {
+    const directory = join(base, 'a', 'b');
+    makeDataDirectory(directory);
+    makeDataDirectory(directory);
+    expect(statSync(directory).mode & 0o777).toBe(0o700);
+  });
+
+  it('that others could read is closed to them', () => {
+    const directory = join(base, 'open');
+    mkdirSync(directory);
+    chmodSync(directory, 0o755);
+    makeDataDirectory(directory);
+    expect(statSync(directory).mode & 0o777).toBe(0o700);
+  });
+
+  it.each([
+    ['a file', file],
+    ['inside a file', join(file, 'x')],
+  ])('can’t be %s: one sentence names the setting', (_, directory) => {
+    expect(() => makeDataDirectory(directory)).toThrow(UnusableDataDirectory);
+    expect(() => makeDataDirectory(directory)).toThrow(/^Nothing can be kept in .* set JOINTLY_DATA_DIR to another/);
+  });
+
+  it.each(['keys', 'bids', 'sign-in', 'first-data'])(
+    'has no %s of another user, as a command of root leaves them',
+    (part) => {
+      const directory = join(base, `of-two-${part}`);
+      mkdirSync(directory);
+      mkdirSync(join(directory, part), 0o500);
+      for (const path of [base, directory]) chmodSync(path, 0o777);
+      const become = process.getuid?.() === 0 ? 'process.setuid(65534);' : '';
+      const script = `${become} require(${JSON.stringify(resolve('dist/libs/installation/src/data-directory.js'))}).makeDataDirectory(process.argv[1])`;
+      const { stderr } = spawnSync(process.execPath, ['-e', script, directory], { encoding: 'utf8' });
+      expect(stderr).toContain(
+        `EACCES: permission denied, access '${join(directory, part)}'. Let the user that the server runs as write all of it`,
+      );
+    },
+  );
+});

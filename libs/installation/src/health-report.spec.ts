@@ -1,0 +1,29 @@
+import { statusOf, healthy as running, type HealthReport } from './health-report';
+
+const well: HealthReport = {
+  ready: true,
+  log: running,
+  clock: running,
+  keys: running,
+  identityProvider: running,
+  projections: [{ name: 'purchases', ...running }],
+  processes: [{ name: 'timers', ...running }],
+  heaps: {},
+};
+
+describe('the health of a server, in a word', () => {
+  it('is ready, or not', () => {
+    expect(statusOf(well)).toBe('ready');
+    expect(statusOf({ ...well, ready: false })).toBe('not ready');
+    expect(statusOf({ ...well, processes: [{ name: 'timers', state: 'catching-up', lag: 7 }] })).toBe('ready');
+  });
+
+  it('is impaired where some part has something to tell', () => {
+    const error = 'The disk is full.';
+    expect(statusOf({ ...well, processes: [{ name: 'timers', state: 'retrying', lag: 0, error }] })).toBe('impaired');
+    expect(statusOf({ ...well, projections: [{ name: 'purchases', state: 'stopped', lag: 3, error }] })).toBe(
+      'impaired',
+    );
+    expect(statusOf({ ...well, keys: { ...running, error } })).toBe('impaired');
+  });
+});

@@ -1,0 +1,12 @@
+export * from './catalogue';
+export * from './first-data';
+export * from './first-operator';
+export * from './health-port';
+export * from './health-report';
+export * from './installation';
+export * from './read-models';
+export * from './read-only-disk';
+export * from './time-zone-data';
+export * from './tokens';
+export { MovableClock } from './run-processes';
+export * from './settings';

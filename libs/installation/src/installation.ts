@@ -1,0 +1,181 @@
+import { join } from 'node:path';
+import { CommandExecutor, LogRows, openSqliteFeed, openSqliteSnapshots, type EventStore } from '@jointly/event-store';
+import type { Contact } from '@jointly/domain';
+import { wallClock, type Clock } from '@jointly/kernel';
+import { consistencyTokens, createSealer, openLocalIssuer, SealedFiles, type Keys } from '@jointly/privacy';
+import { ControlledClock } from '@jointly/processes';
+import { requireWholeLog } from '@jointly/projections';
+import { readModels } from '@jointly/read-models';
+import type { Logger } from 'pino';
+import { openSharedFiles, storeEvidence } from '@jointly/papers';
+import { openChannels } from '@jointly/messages';
+import { tokenVerifier } from './tokens';
+import { openReadModels, type Load } from './read-models';
+import { embeddedLog, type InstallationSettings } from './settings';
+import { aggregates, registry } from './catalogue';
+import { makeDataDirectory } from './data-directory';
+import { FirstData } from './first-data';
+import { EmbeddedHealth } from './health';
+import { openClock } from './open-clock';
+import { openLog } from './open-log';
+import { requireOwnKeys } from './own-keys';
+import { otherPlace } from './place-of-papers';
+import { startProjectionsWorker } from './projections';
+import { runProcesses } from './run-processes';
+import { shareFirstData } from './share-first-data';
+
+export type Installation = Awaited<ReturnType<typeof openInstallation>>;
+
+/**
+ * Opens an installation: log, keys, read models, processes and tokens.
+ * @param listening the processes begin to read after this, since they may have much to catch up on
+ * @throws UnusableDataDirectory, BucketRefused, UnknownKey, the errors of openLog, ClockInDoubt,
+ * LogShortened, ProjectionsFailed
+ */
+export async function openInstallation(settings: InstallationSettings, log: Logger, listening?: Promise<void>) {
+  const inDataDir = (...path: string[]): string => join(settings.dataDir, ...path);
+  makeDataDirectory(settings.dataDir);
+  const { filesOf, bucket } = await openSharedFiles(settings);
+  if (settings.eventStoreUrl !== embeddedLog && !settings.papersDir) log.warn(papersNotShared);
+  /** A copy of what a server computed from the log. With it, a new server need not read the whole log. */
+  const firstData = (logKeys: Keys): FirstData | undefined =>
+    settings.eventStoreUrl === embeddedLog || !settings.papersDir
+      ? undefined
+      : new FirstData(filesOf('first-data'), logKeys.secrets.firstData, settings.dataDir);
+  // The log may be on a server that other API servers use too. This one then reads from a copy of its own.
+  const {
+    store,
+    feed,
+    directory: logDirectory,
+    keys,
+    clockAhead,
+    markOfPapers,
+  } = await openLog(settings, log, firstData);
+  // This reads only what is in the directory now. The copy of a log on a server may still be incomplete.
+  const localFeed = openSqliteFeed(logDirectory);
+  await requireOwnKeys(localFeed, keys.store);
+  // Other servers on the log can find this one's keys after this.
+  await keys.settled();
+  // A controlled clock continues at the time of the last event, so it needs the whole log.
+  const clock = await openClock(settings, settings.clock === 'wall' ? localFeed : feed, clockAhead);
+  await localFeed.close();
+  const snapshotsPath = inDataDir('snapshots.db');
+  const { executor, sealer, lostKeys, snapshots } = openExecutor({ store, keys, clock, snapshotsPath, log });
+  const readDirectory = inDataDir('read');
+  if (settings.eventStoreUrl === embeddedLog) await requireWholeLog(feed, readDirectory, readModels);
+  const projections = await startProjectionsWorker({ logDirectory, readDirectory, snapshotsPath });
+  // Queries wait for no particular revision of a stream, so the second argument is undefined.
+  const load: Load = (stream, asOf) => executor.load(stream, undefined, asOf);
+  const rows = new LogRows(logDirectory);
+  const channels = openChannels(settings);
+  const models = openReadModels(readDirectory, {
+    status: projections.status,
+    head: () => store.head(),
+    opener: sealer,
+    load,
+    // Queries use the machine's clock, even if commands refuse it.
+    clock: clock instanceof ControlledClock ? clock : wallClock,
+    signInCode: keys.secrets.signInCode,
+    contacts: Object.keys(channels) as Contact[],
+    bidLink: keys.secrets.bidLink,
+    bids: new SealedFiles(filesOf('bids'), keys.secrets.bids),
+    keepPaper: (association, bytes) => storeEvidence(filesOf('evidence'), association, bytes),
+    log: rows,
+    execute: (request) => executor.execute(request),
+    signingKey: keys.secrets.checkpoint,
+  });
+  const names = readModels.map(({ name }) => name);
+  /** Resolves when the read models contain everything that is in the log by now. */
+  const shown = async () => projections.status.waitFor(names, await store.head(), maxMoveMs);
+  const running = await runProcesses({
+    executor,
+    clock,
+    feed,
+    keys,
+    log,
+    path: inDataDir('processes.db'),
+    shown,
+    listening,
+  });
+  const sharing = shareFirstData({
+    data: firstData(keys),
+    isComplete: () =>
+      store.status().state === 'running' && projections.status.all().every(({ lagEvents }) => lagEvents === 0),
+    log,
+  });
+  const verifier = tokenVerifier(settings, await openLocalIssuer(settings.dataDir, keys));
+  const health = new EmbeddedHealth({
+    store,
+    clock,
+    verifier,
+    lostKeys,
+    keys: keys.store,
+    projections: projections.status,
+    processes: running.processes,
+  });
+  if (bucket) health.others.push(bucket);
+  const place = { files: filesOf('bids'), isShared: Boolean(settings.papersDir) };
+  const elsewhere = markOfPapers && (await otherPlace({ ...place, mark: markOfPapers, log }));
+  if (elsewhere) health.others.push({ health: elsewhere });
+  return {
+    executor,
+    /** Executes a command, and answers when its automatic consequences are done too. */
+    carryOut: running.carryOut,
+    keys,
+    filesOf,
+    tokens: consistencyTokens(keys.secrets.token, store.identity),
+    models,
+    channels,
+    identity: store.identity,
+    /** The time for everything in this installation. */
+    time: clock,
+    /** The clock of a demonstration, which can be moved. Undefined with real time. */
+    clock: running.movable,
+    verifier,
+    health,
+    /** Parts are closed in an order in which no part needs one that is closed already. */
+    async close(): Promise<void> {
+      await sharing.stop();
+      await running.stop();
+      await models.close();
+      rows.close();
+      await projections.stop();
+      await feed.close();
+      await store.close();
+      snapshots.close();
+      keys.store.close();
+    },
+  };
+}
+
+const papersNotShared =
+  'JOINTLY_PAPERS_DIR is not set, so papers and sealed bids are kept in the data directory; all other servers on this log must use the same place';
+
+/**
+ * The longest wait for the read models after the clock of a demonstration was moved. It may jump by months, so that
+ * many deadlines pass at once.
+ */
+const maxMoveMs = 60_000;
+
+interface ExecutorParts {
+  readonly store: EventStore;
+  readonly keys: Keys;
+  readonly clock: Clock;
+  readonly snapshotsPath: string;
+  readonly log: Logger;
+}
+
+/** Opens what decides commands. Each missing key is logged once. */
+function openExecutor({ store, keys, clock, snapshotsPath, log }: ExecutorParts) {
+  const lostKeys = new Set<string>();
+  const sealer = createSealer(keys.store, keys.secrets, (keyId) => {
+    if (!lostKeys.has(keyId))
+      log.error({ keyId }, 'a key that the log names is missing in keys/; what it encrypted is shown as null');
+    lostKeys.add(keyId);
+  });
+  const snapshots = openSqliteSnapshots(snapshotsPath, (err, stream) =>
+    log.warn({ err, stream }, 'a snapshot could not be used; the log is read instead'),
+  );
+  const executor = new CommandExecutor({ store, registry, aggregates, sealer, clock, snapshots });
+  return { executor, sealer, lostKeys, snapshots };
+}

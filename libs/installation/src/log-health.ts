@@ -1,0 +1,48 @@
+import type { EventStore, LogStatus, Position } from '@jointly/event-store';
+import type { PartHealth } from './health-report';
+
+/** The milliseconds that the log has to return its end. */
+const headPatience = 2_000;
+/** After this many attempts in a row without progress, the fault is reported. */
+const roundsTolerated = 5;
+
+/** Asks the log for its health, within the time that a health check allows. */
+export class LogProbe {
+  /** The end of the log at the last question. */
+  head: Position = 0n;
+  private asking: Promise<string | undefined> | undefined;
+
+  constructor(
+    private readonly log: Pick<EventStore, 'head' | 'status'>,
+    private readonly patience = headPatience,
+  ) {}
+
+  async check(): Promise<PartHealth & { readonly ready: boolean }> {
+    const silence = await this.whyNoAnswer();
+    const { state, failedAttempts, error, ...status } = this.log.status();
+    const lag = lagOf({ state, ...status });
+    if (silence !== undefined)
+      return { ready: false, state: 'retrying', lag, error: [silence, error].filter(Boolean).join(' ') };
+    const ready = state !== 'stopped' && failedAttempts < roundsTolerated;
+    return { ready, state, lag, ...(error !== undefined && { error }) };
+  }
+
+  /** Only one question is pending at a time, however often health is checked while the log does not answer. */
+  private async whyNoAnswer(): Promise<string | undefined> {
+    this.asking ??= this.log
+      .head()
+      .then(
+        (head) => void (this.head = head),
+        ({ message }: Error) => message,
+      )
+      .finally(() => (this.asking = undefined));
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<string>((resolve) => {
+      timer = setTimeout(resolve, this.patience, `The event log has given no answer for ${this.patience / 1_000} s.`);
+    });
+    return Promise.race([this.asking, timeout]).finally(() => clearTimeout(timer));
+  }
+}
+
+const lagOf = ({ state, progressAt }: Pick<LogStatus, 'state' | 'progressAt'>): number =>
+  state === 'running' ? 0 : Math.max(0, Math.round((Date.now() - progressAt) / 1_000));

@@ -1,0 +1,95 @@
+// Sends messages by e-mail, or through a gateway for telephones.
+import { createTransport } from 'nodemailer';
+import { Webhook } from 'standardwebhooks';
+import type { Contact } from '@jointly/domain';
+
+/** Where messages are handed over. A channel without its settings is not offered. */
+export interface ChannelSettings {
+  readonly smtpUrl?: string;
+  readonly mailFrom?: string;
+  readonly messageHookUrl?: string;
+  readonly messageHookSecret?: string;
+}
+
+/** A message as it is written. */
+export interface Letter {
+  /** The kind of message, by which a gateway chooses its approved template. */
+  readonly type: string;
+  readonly language: string;
+  readonly subject: string;
+  readonly text: string;
+  /** The parts of the text, to fill a template with. */
+  readonly parts: Readonly<Record<string, string>>;
+}
+
+/** The address of a letter does not exist. */
+export class AddressRefused extends Error {}
+
+/**
+ * Resolves when the letter was accepted for delivery. Throws if it was not, or if nobody knows. The id is the same
+ * whenever a letter is sent again, so that receivers recognise it.
+ */
+type Send = (to: string, id: string, letter: Letter) => Promise<unknown>;
+
+export type Channels = Readonly<Partial<Record<Contact, Send>>>;
+
+/** The channels that the settings of this installation define. */
+export const openChannels = ({
+  smtpUrl,
+  mailFrom: from,
+  messageHookUrl,
+  messageHookSecret,
+}: ChannelSettings): Channels => ({
+  ...(messageHookUrl && { PHONE: hookAt(messageHookUrl, new Webhook(messageHookSecret!)) }),
+  ...(smtpUrl && { EMAIL: mailBy(smtpUrl, from!) }),
+});
+
+/** The time in milliseconds after which a server that does not answer counts as failed. */
+const patience = 15_000;
+
+function mailBy(url: string, from: string): Send {
+  const mail = createTransport({
+    url,
+    pool: true,
+    // A password is never sent in the clear.
+    requireTLS: new URL(url).username !== '',
+    connectionTimeout: patience,
+  });
+  return (to, id, { subject, text, parts: { stop: stopLink } }) =>
+    mail
+      .sendMail({
+        from,
+        to,
+        subject,
+        text,
+        messageId: `<${id}@${from.replace(/^.*@|>$/g, '')}>`,
+        ...(stopLink && { list: { unsubscribe: stopLink } }),
+      })
+      .catch((error: Error & { readonly code?: string; readonly responseCode?: number }) => {
+        throw error.code === 'EENVELOPE' && error.responseCode! >= 500 ? new AddressRefused(error.message) : error;
+      });
+}
+
+/** One signed POST for each message, as Standard Webhooks says. */
+const hookAt =
+  (url: string, webhook: Webhook): Send =>
+  async (to, id, { type, language, text, parts }) => {
+    const now = new Date();
+    const body = JSON.stringify({ type, timestamp: now.toISOString(), data: { to, language, text, parts } });
+    const { ok, status } = await fetch(url, {
+      method: 'POST',
+      headers: {
+        'content-type': 'application/json',
+        // A POST fails on a connection that the receiver has just closed.
+        connection: 'close',
+        'webhook-id': id,
+        'webhook-timestamp': String(Math.floor(now.getTime() / 1_000)),
+        'webhook-signature': webhook.sign(id, now, body),
+      },
+      body,
+      redirect: 'error',
+      signal: AbortSignal.timeout(patience),
+    });
+    const Failure = status === 422 ? AddressRefused : Error;
+    if (!ok) throw new Failure(`The message hook answered with ${status}.`);
+  };

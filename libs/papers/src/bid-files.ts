@@ -1,0 +1,33 @@
+// Each invited supplier has a file from the invitation until the opening, whether it bids or not. So nobody can tell
+// from the files who has bid.
+import { areBidsSealed, type SentBid, type Tender } from '@jointly/domain';
+import { NamedError, type AssociationId } from '@jointly/kernel';
+import type { SealedFiles } from '@jointly/privacy';
+
+/** The largest paper that a bid can have. In base64, it fits into a sealed file. */
+export const maxScanBytes = 5 * 1_048_576;
+
+/** What a supplier sent last. */
+export interface SealedBid extends SentBid {
+  /** The bytes of the paper that came with it, in base64. */
+  readonly scan?: string;
+}
+
+/** The name of each invited supplier's file, by its id; none once the bids are opened. */
+export const bidFiles = (association: AssociationId, tender: Tender | undefined): Map<string, string> =>
+  new Map(areBidsSealed(tender) ? tender.supplierIds.map((id) => [id, `${association}.${tender.tenderId}.${id}`]) : []);
+
+/** A file of a sealed bid is not there. */
+export class BidsMissing extends NamedError {}
+
+/** Makes sure that no file is missing, since a bid may be lost with it. @throws BidsMissing */
+export async function requireAll(
+  { bids }: { readonly bids: SealedFiles<SealedBid> },
+  files: Map<string, string>,
+): Promise<void> {
+  const filesExist = await Promise.all([...files.values()].map((name) => bids.has(name)));
+  if (filesExist.includes(false)) throw new BidsMissing(bidsAreLost);
+}
+
+const bidsAreLost =
+  'Sealed bids are missing on this server. Its operator can copy the missing files of the folder bids/ from the last backup. If there is none, withdraw the invitation and invite the suppliers again.';

@@ -1,0 +1,4 @@
+export * from './bid-files';
+export * from './bucket';
+export * from './shared-files';
+export * from './papers';

@@ -1,0 +1,52 @@
+// Stores the photos and PDFs that support claims.
+import { createHash } from 'node:crypto';
+import type { Evidence } from '@jointly/domain';
+import { NamedError, type AssociationId } from '@jointly/kernel';
+import type { SharedFiles } from '@jointly/privacy';
+
+export const maxPaperBytes = 10 * 1_048_576;
+
+/** A file is neither a PDF nor a photo. */
+export class UnsupportedPaper extends NamedError {}
+
+/** References to papers that are stored here begin with this. */
+export const paperScheme = 'evidence:';
+/** For lists that many members signed. Each of them shows the telephone numbers of all. */
+export const listScheme = 'evidence-list:';
+
+/**
+ * Marks a paper that is stored here, so that only people who run the association can look at it. The reference to a
+ * paper that is stored elsewhere stays as it is.
+ */
+export const asSignedList = ({ uri, sha256 }: Evidence): Evidence =>
+  uri === `${paperScheme}${sha256}` ? { uri: `${listScheme}${sha256}`, sha256 } : { uri, sha256 };
+
+/** The type is recognised by the first bytes of the file, whatever the sender says. */
+const kinds: Readonly<Record<string, RegExp>> = {
+  'application/pdf': /^%PDF-/,
+  'image/jpeg': /^\xff\xd8\xff/,
+  'image/png': /^\x89PNG/,
+  'image/webp': /^RIFF[^]{4}WEBP/,
+  'image/heic': /^[^]{4}ftyp(heic|mif1)/,
+};
+
+export const paperTypes = Object.keys(kinds);
+
+export const paperTypeOf = (bytes: Buffer): string | undefined =>
+  paperTypes.find((kind) => kinds[kind]!.test(bytes.toString('latin1', 0, 16)));
+
+/** The reference to a paper. @throws UnsupportedPaper */
+export function evidenceOf(bytes: Buffer): Evidence {
+  if (!paperTypeOf(bytes)) throw new UnsupportedPaper('Evidence is a PDF or a photo: JPEG, PNG, WebP or HEIC.');
+  const sha256 = createHash('sha256').update(bytes).digest('hex');
+  return { uri: `${paperScheme}${sha256}`, sha256 };
+}
+
+/** Resolves once the paper is stored. @throws UnsupportedPaper */
+export async function storeEvidence(files: SharedFiles, association: AssociationId, bytes: Buffer): Promise<Evidence> {
+  const evidence = evidenceOf(bytes);
+  await files.write(paperFileName(association, evidence.sha256), bytes);
+  return evidence;
+}
+
+export const paperFileName = (association: AssociationId, sha256: string): string => `${association}/${sha256}`;

@@ -1,0 +1,29 @@
+import { join } from 'node:path';
+import { SharedFolder, type SharedFiles } from '@jointly/privacy';
+import { Bucket } from './bucket';
+
+export interface PaperSettings {
+  readonly papersDir?: string;
+  readonly dataDir: string;
+}
+
+/**
+ * What all servers of an installation share beside the log: papers, sealed bids, how often codes were guessed, and a
+ * copy of what was computed from the log, with which a new server starts.
+ */
+export type FilesOf = (kind: 'evidence' | 'bids' | 'sign-in' | 'first-data') => SharedFiles;
+
+/**
+ * Opens the directory or the bucket that `papersDir` names, or else the data directory.
+ * @throws BucketRefused
+ */
+export async function openSharedFiles({
+  papersDir,
+  dataDir,
+}: PaperSettings): Promise<{ readonly filesOf: FilesOf; readonly bucket?: Bucket }> {
+  if (!papersDir || !/^https?:/.test(papersDir))
+    return { filesOf: (kind) => new SharedFolder(join(papersDir ?? dataDir, kind)) };
+  const bucket = Bucket.at(papersDir);
+  await bucket.check();
+  return { filesOf: (kind) => bucket.folder(kind), bucket };
+}

@@ -1,0 +1,82 @@
+// Computes an association's balance sheet, and the income and costs of each joint action, from the accounts of its
+// books.
+import { idSchema } from '@jointly/domain';
+import { money, moneySchema, nullable, described, type Currency, type Money } from '@jointly/kernel';
+import { defineDocument, type DocumentOf } from '../shown';
+import type { LedgerDocument } from './documents';
+
+export const balanceSheetShape = defineDocument(
+  'BalanceSheet',
+  'The balance sheet of a book. `money`, `receivables`, `assets` and `unshared` add up to the same amount as the other six.',
+  {
+    money: described(moneySchema, 'The money in the bank, in cash and in mobile accounts.'),
+    receivables: described(moneySchema, 'What members and others owe.'),
+    assets: described(moneySchema, 'The value of assets after depreciation.'),
+    unshared: described(
+      moneySchema,
+      'What joint actions cost beyond what their members were charged. Negative if members were charged more.',
+    ),
+    payables: described(moneySchema, 'Debts to suppliers and others, including members’ credit and deposits.'),
+    tax: described(moneySchema, 'Debts to the tax office. Negative if it owes money.'),
+    grants: described(moneySchema, 'Grants for joint actions.'),
+    capital: described(moneySchema, 'Members’ capital in joint actions.'),
+    reserves: described(moneySchema, 'The reserves.'),
+    result: described(moneySchema, 'Earnings, less costs, losses and distributions.'),
+  },
+);
+export type BalanceSheet = DocumentOf<typeof balanceSheetShape>;
+
+/**
+ * Groups the accounts by their names, such as `bank`, `party:…` or `asset:…`. Debts and capital have negative balances,
+ * so their sign is changed.
+ */
+export function balanceSheetOf(accounts: readonly LedgerDocument[], currency: Currency): BalanceSheet {
+  const sum = (name: RegExp, sign = 1, isCounted = (_minor: number): boolean => true): Money =>
+    money(
+      accounts.reduce(
+        (all, { account, balance: { minor } }) => (name.test(account) && isCounted(minor) ? all + sign * minor : all),
+        0,
+      ),
+      currency,
+    );
+  return {
+    money: sum(/^(bank|cash|mobile)$/),
+    receivables: sum(/^party:/, 1, (minor) => minor > 0),
+    assets: sum(/^asset:/),
+    unshared: sum(/^action:/),
+    payables: sum(/^party:/, -1, (minor) => minor < 0),
+    tax: sum(/^tax$/, -1),
+    grants: sum(/^grant:/, -1),
+    capital: sum(/^capital:/, -1),
+    reserves: sum(/^reserve/, -1),
+    result: sum(/^(use|income|cost|surplus|loss)\b/, -1),
+  };
+}
+
+export const resultShape = defineDocument(
+  'IncomeAndCosts',
+  'What a joint action, or the book itself, earned and cost.',
+  {
+    actionId: nullable(idSchema, 'The joint action. Null for gains and losses that belong to none.'),
+    income: described(moneySchema, 'Charges for use, and other income.'),
+    costs: described(moneySchema, 'Costs, including depreciation and write-offs.'),
+  },
+);
+export type IncomeAndCosts = DocumentOf<typeof resultShape>;
+
+/** Returns income and costs for each joint action, from the changes of the accounts within a period. */
+export function resultsOf(accounts: readonly LedgerDocument[]): IncomeAndCosts[] {
+  const results = new Map<string | null, IncomeAndCosts>();
+  for (const { account, balance } of accounts) {
+    // Such as `cost:<kind>:<id>`.
+    const [group, , actionId = null] = account.split(':');
+    // A surplus that was shared out is no cost.
+    if (!/^(use|income|cost|loss)$/.test(group!)) continue;
+    const nothing = money(0, balance.currency);
+    const result = results.get(actionId) ?? { actionId, income: nothing, costs: nothing };
+    const isIncome = group === 'use' || group === 'income';
+    const [side, sign] = isIncome ? (['income', -1] as const) : (['costs', 1] as const);
+    results.set(actionId, { ...result, [side]: money(result[side].minor + sign * balance.minor, balance.currency) });
+  }
+  return [...results.values()];
+}

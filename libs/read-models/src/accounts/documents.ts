@@ -1,0 +1,159 @@
+// What the read model of accounts stores and the API shows: items, entries in the books, and statements.
+import { Type } from '@sinclair/typebox';
+import { idSchema, instantSchema } from '@jointly/domain';
+import { moneySchema, nullable, optional, described, enumSchema, type CommandId, type Instant } from '@jointly/kernel';
+import { bookId, sealedText, defineDocument, type DocumentOf } from '../shown';
+
+export const ledgerShape = defineDocument(
+  'LedgerAccount',
+  'An account of the books: that of a party, the bank, a joint action, or losses. All accounts together add up to zero.',
+  {
+    account: described(Type.String(), 'Its name, such as bank, loss, party:… or income:…'),
+    balance: described(moneySchema, 'Its balance. Above zero, the association has the money or is owed it.'),
+  },
+);
+export type LedgerDocument = DocumentOf<typeof ledgerShape>;
+
+const itemKindSchema = enumSchema('AccountItemKind', 'The kind of an account item.', {
+  CHARGE: 'A member owes its part of a cost, a use or a contribution.',
+  INVOICE: 'The association owes a supplier.',
+  CREDIT: 'The association owes a member, such as its part of a surplus.',
+  ADVANCED: 'An amount is owed to no named party, such as a cost without a supplier.',
+  PAYMENT_IN: 'Money was received.',
+  PAYMENT_OUT: 'Money was paid out.',
+  DEPOSIT: 'Money was received in advance, for one joint action.',
+  ADVANCE: 'Money was paid out in advance, for one joint action.',
+  WRITE_OFF: 'Money that will not be paid any more was written off.',
+  TRANSFER: 'Money moved within the books: between bank and cash box, into a reserve, or as depreciation.',
+  CORRECTION: 'A debt was cancelled, or a correction was taken back.',
+  REVERSAL: 'A payment or a write-off was reversed.',
+});
+export type AccountItemKind = keyof (typeof itemKindSchema)['words'];
+
+/** One side of a double entry. A positive amount is a debit: a charge raises what a member owes. */
+export interface EntryRow {
+  /** Null for the association's own book. */
+  readonly book: string | null;
+  readonly account: string;
+  readonly at: Instant;
+  readonly kind: AccountItemKind;
+  readonly itemId: string;
+  readonly actionId: string | null;
+  readonly minor: number;
+  readonly currency: string;
+}
+
+/** The open amount and the due date of an item from a point in time on. */
+export interface StandingRow {
+  /** Null for the association's own book. */
+  readonly book: string | null;
+  readonly item: string;
+  readonly at: Instant;
+  readonly open: number;
+  readonly dueAt: Instant | null;
+}
+
+const kind = described(itemKindSchema, 'What it is.');
+const actionId = nullable(idSchema, 'The joint action it is for.');
+
+export const statementLineShape = defineDocument('StatementLine', 'A line of an account, with the balance after it.', {
+  at: described(instantSchema, 'When.'),
+  kind,
+  itemId: described(idSchema, 'The item of the line.'),
+  actionId,
+  amount: described(moneySchema, 'The amount. A charge raises what a member owes, a payment lowers it.'),
+  balance: described(moneySchema, 'What the party owes after it. Negative if it has credit.'),
+});
+export interface StatementLine extends DocumentOf<typeof statementLineShape> {
+  /** The number of the event that posted it. Pages of a statement are ordered by it. */
+  readonly since: number;
+}
+
+export const itemStatusSchema = enumSchema('AccountItemStatus', 'Whether an item counts.', {
+  ENTERED: 'One person entered it. It has no effect yet.',
+  POSTED: 'It counts.',
+  REJECTED: 'It was rejected.',
+});
+
+export const itemShape = defineDocument(
+  'AccountItem',
+  'An account item: a debt, a payment, a write-off, or the reversal of one.',
+  {
+    id: described(idSchema, 'Its id.'),
+    kind,
+    partyId: described(
+      idSchema,
+      'The enterprise or supplier whose account it is on. There is none on the book’s own account.',
+    ),
+    bookId,
+    actionId,
+    bookingId: optional(idSchema, 'The booking that it is for, where it is about the use of an asset.'),
+    inFavourOf: described(
+      enumSchema('AccountSide', 'Who is entitled to an amount.', {
+        ASSOCIATION: 'The association. The party owes the amount or has received it.',
+        PARTY: 'The party. It is owed the amount or has paid it.',
+      }),
+      'Who is entitled to the open amount.',
+    ),
+    amount: described(moneySchema, 'The amount, less what was taken back of it.'),
+    open: described(moneySchema, 'The amount that is neither settled nor used.'),
+    dueAt: nullable(instantSchema, 'When it is due, if it is a debt.'),
+    standing: described(
+      enumSchema('AccountItemStanding', 'The state of an account item.', {
+        DUE: 'An amount is open and not overdue.',
+        OVERDUE: 'An amount is open, and the due date has passed.',
+        SETTLED: 'It is fully settled.',
+      }),
+      'Its present state.',
+    ),
+    settledAt: nullable(instantSchema, 'When it was fully settled.'),
+    lapsedAt: nullable(instantSchema, 'When its grace period ended with an open amount. It stays owed.'),
+    status: described(itemStatusSchema, 'Whether it counts.'),
+    disputeId: nullable(idSchema, 'The open dispute about it. Until the dispute is over, the item is not overdue.'),
+    undoesId: nullable(idSchema, 'The item that it takes back.'),
+    settlesId: nullable(
+      idSchema,
+      'For a payment or a write-off: the item that it was entered for. Null if none was named.',
+    ),
+    paidAt: nullable(instantSchema, 'When the payment was made.'),
+    invoiceNumber: nullable(
+      Type.String(),
+      'The number of the invoice that it is from. Null if there is none, or if it is from several.',
+    ),
+    isReserved: described(
+      Type.Boolean(),
+      'Whether it was paid in advance for its joint action, and the party’s part of that is not settled yet. Until then, it pays nothing else and can’t be paid back.',
+    ),
+    paymentReference: nullable(
+      Type.String(),
+      'For an amount that the party owes: 8 digits that the payment should name, so that it is found on the bank statement. Blanks do not matter.',
+    ),
+    isPrepayment: described(
+      Type.Boolean(),
+      'Whether it asks the member for money before a purchase is ordered, or reduces what was asked.',
+    ),
+    reference: nullable(sealedText, 'For a payment: the reference on the bank statement. Null if it was erased.'),
+    enteredById: nullable(idSchema, 'The person who entered it. Null if it follows from a joint action.'),
+    decidedById: nullable(idSchema, 'The person who confirmed or rejected it.'),
+    reason: nullable(sealedText, 'Why it was entered, or rejected.'),
+  },
+);
+/** Three fields are left out: `standing` depends on the time of the query, and the others follow from the id. */
+export interface ItemDocument extends Omit<
+  DocumentOf<typeof itemShape>,
+  'standing' | 'paymentReference' | 'isPrepayment'
+> {
+  /** The last command of a person or a process that changed it; null if there was none. */
+  readonly changedBy: CommandId | null;
+  /** The number of the first event about it. */
+  readonly since: number;
+}
+
+export type ItemStatus = ItemDocument['status'];
+export type ItemStanding = 'DUE' | 'OVERDUE' | 'SETTLED';
+
+/** The status of an item at a point in time. */
+export const standingOf = ({ open, dueAt, disputeId }: ItemDocument, asOf: Instant): ItemStanding => {
+  if (open.minor === 0) return 'SETTLED';
+  return dueAt !== null && dueAt < asOf && disputeId === null ? 'OVERDUE' : 'DUE';
+};

@@ -1,0 +1,139 @@
+// Keeps the account items up to date: who owes what, what is still open, and who decided.
+import type { AccountEvent } from '@jointly/domain';
+import { money, sealedAt } from '@jointly/kernel';
+import type { Recorded } from '@jointly/projections';
+import { documentKey } from '../documents';
+import type { AccountItemKind, ItemDocument } from './documents';
+import type { AccountTables } from './tables';
+
+type EventOfType<Type extends AccountEvent['type']> = Recorded<Extract<AccountEvent, { type: Type }>>;
+
+/** The name that a treasurer uses for this kind of item. */
+export function kindOf({
+  kind,
+  amount,
+  undoes,
+  party,
+  bound: isForOneAction,
+}: EventOfType<'ItemEntered' | 'ItemPosted'>['data']): AccountItemKind {
+  const isDebit = amount.minor > 0;
+  if (undoes !== undefined) return kind === 'OBLIGATION' ? 'CORRECTION' : 'REVERSAL';
+  if (kind === 'WRITE_OFF' || kind === 'TRANSFER') return kind;
+  if (kind === 'PAYMENT' && isForOneAction) return isDebit ? 'ADVANCE' : 'DEPOSIT';
+  if (kind === 'PAYMENT') return isDebit ? 'PAYMENT_OUT' : 'PAYMENT_IN';
+  if (isDebit) return 'CHARGE';
+  // `BOOK` is the owner of the book. Its account has the costs that name no supplier.
+  return party.kind === 'BOOK' ? 'ADVANCED' : party.kind === 'SUPPLIER' ? 'INVOICE' : 'CREDIT';
+}
+
+const documentOf = (event: EventOfType<'ItemEntered' | 'ItemPosted'>): ItemDocument => {
+  const { itemId: id, party, book: bookId = null, amount, action, undoes, paidAt, dueAt, bound, document } = event.data;
+  const nothing = money(0, amount.currency);
+  return {
+    id,
+    kind: kindOf(event.data),
+    partyId: party.id,
+    bookId,
+    actionId: action?.id ?? null,
+    // The other parts of joint actions, such as joint runs, are not shown.
+    ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
+    disputeId: null,
+    undoesId: undoes ?? null,
+    settlesId: null,
+    inFavourOf: amount.minor > 0 ? 'ASSOCIATION' : 'PARTY',
+    amount: money(Math.abs(amount.minor), amount.currency),
+    // `updateOpenAmounts` sets it as soon as the item is posted.
+    open: nothing,
+    settledAt: null,
+    lapsedAt: null,
+    dueAt: undoes === undefined ? (dueAt ?? null) : null,
+    paidAt: paidAt ?? null,
+    invoiceNumber: document ?? null,
+    isReserved: bound === true,
+    status: 'POSTED',
+    reference: null,
+    reason: null,
+    enteredById: null,
+    decidedById: null,
+    since: event.sequence,
+    changedBy: event.metadata.commandId ?? null,
+  };
+};
+
+export function enterItem(event: EventOfType<'ItemEntered'>, { items }: AccountTables): void {
+  const { itemId, reference, reason, meantFor } = event.data;
+  items.put(documentKey(event.association, itemId), {
+    ...documentOf(event),
+    status: 'ENTERED',
+    enteredById: event.metadata.actor,
+    settlesId: meantFor ?? null,
+    reference: reference ? sealedAt(reference, event) : null,
+    reason: reason ? sealedAt(reason, event) : null,
+  });
+}
+
+/**
+ * An item takes effect when it is posted. A reversal reduces the amount of the item that it reverses, and restores what
+ * that one had reduced.
+ */
+export function postItem(event: EventOfType<'ItemPosted'>, { items }: AccountTables): void {
+  const { itemId, undoes, amount } = event.data;
+  const key = documentKey(event.association, itemId);
+  const enteredItem = items.get(key);
+  items.put(
+    key,
+    enteredItem ? { ...enteredItem, status: 'POSTED', decidedById: event.metadata.actor } : documentOf(event),
+  );
+  let [undoneId, change] = [undoes, -Math.abs(amount.minor)];
+  while (undoneId !== undefined) {
+    const known = items.getOrThrow(documentKey(event.association, undoneId));
+    const amountLeft = money(known.amount.minor + change, amount.currency);
+    items.put(documentKey(event.association, undoneId), { ...known, amount: amountLeft });
+    [undoneId, change] = [known.undoesId ?? undefined, -change];
+  }
+}
+
+export function rejectItem(event: EventOfType<'ItemRejected'>, { items }: AccountTables): void {
+  items.update(documentKey(event.association, event.data.itemId), (known) => ({
+    ...known,
+    status: 'REJECTED',
+    decidedById: event.metadata.actor,
+    changedBy: event.metadata.commandId ?? null,
+    reason: sealedAt(event.data.reason, event),
+  }));
+}
+
+/**
+ * Updates the open amounts of the items that the event may have changed. `standing` lists them. A write-off has no open
+ * amount, since nobody owes it.
+ */
+export function updateOpenAmounts(
+  {
+    association,
+    data,
+    occurredAt,
+    metadata,
+  }: EventOfType<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
+  tables: AccountTables,
+): void {
+  const happenedAt = 'paidAt' in data && data.paidAt !== undefined ? data.paidAt : occurredAt;
+  for (const { itemId, open: unmatched, dueAt } of data.standing) {
+    const open = tables.items.getOrThrow(documentKey(association, itemId)).kind === 'WRITE_OFF' ? 0 : unmatched;
+    tables.standings.append({ book: data.book ?? null, item: itemId, at: occurredAt, open, dueAt: dueAt ?? null });
+    tables.items.update(documentKey(association, itemId), (known) => ({
+      ...known,
+      open: money(open, known.open.currency),
+      dueAt: dueAt ?? null,
+      changedBy: metadata.commandId ?? null,
+      settledAt: open > 0 ? null : (known.settledAt ?? happenedAt),
+    }));
+  }
+}
+
+/** Advances and deposits for this joint action are no longer reserved for it. `standing` contains all of them. */
+export function freeAdvances(event: EventOfType<'AdvancesFreed'>, tables: AccountTables): void {
+  const { action, standing } = event.data;
+  updateOpenAmounts(event, tables);
+  for (const { itemId } of standing.filter((item) => item.action?.id === action.id))
+    tables.items.update(documentKey(event.association, itemId), (known) => ({ ...known, isReserved: false }));
+}

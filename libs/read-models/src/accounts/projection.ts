@@ -1,0 +1,38 @@
+// Computes the read model of accounts from their events.
+import type { AccountEvent } from '@jointly/domain';
+import { defineProjection, type Recorded } from '@jointly/projections';
+import { applyFold, documentKey, documentsUnchanged, type FoldsInto } from '../documents';
+import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts } from './items';
+import { enterIntoBooks } from './books';
+import { tables, type AccountTables } from './tables';
+
+const folds: FoldsInto<AccountTables, AccountEvent> = {
+  ItemEntered: enterItem,
+  ItemPosted: (event, tables) => {
+    postItem(event, tables);
+    updateOpenAmounts(event, tables);
+    enterIntoBooks(event, tables);
+  },
+  ItemRejected: (event, tables) => {
+    rejectItem(event, tables);
+    updateOpenAmounts(event, tables);
+  },
+  AdvancesFreed: freeAdvances,
+  ItemDisputed: (event, tables) => {
+    const { itemId, disputeId = null } = event.data;
+    updateOpenAmounts(event, tables);
+    tables.items.update(documentKey(event.association, itemId), (known) => ({ ...known, disputeId }));
+  },
+  ReductionReplaced: documentsUnchanged,
+  ObligationLapsed: ({ association, data, occurredAt: lapsedAt }, { items }) =>
+    items.update(documentKey(association, data.itemId), (known) => ({ ...known, lapsedAt })),
+};
+
+/** The read model of accounts: every item with its history, and every entry in the books. */
+export const accounts = defineProjection({
+  name: 'accounts',
+  foldVersion: 10,
+  categories: ['account'],
+  tables,
+  fold: (event: Recorded<AccountEvent>, tables) => applyFold(folds, event, tables),
+});
