@@ -5,12 +5,12 @@ import type { Clock, JsonObject, Refusal } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
 import { UnreadableTable, type Rows } from '@jointly/tables';
 import { tableIn, textIn } from '@jointly/bank-statements';
-import { asSignedList, evidenceOf, maxScanBytes } from '@jointly/papers';
+import { asSignedList, evidenceOf, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import { type EvidenceFiles } from '../papers/evidence-files';
 import { costOfList } from '../../core/graphql/cost';
 import { domainData } from '../../core/graphql/input';
 import type { WorkBudget } from '../../core/graphql/work-budget';
-import { Fault } from '../../core/http/fault';
+import { Fault, readKnown } from '../../core/http/fault';
 import type { MessagePages } from '../messages/message-pages';
 import type { Bidding, BidLink } from '../tender/bidding';
 import { inputOf, type Reading } from './form';
@@ -246,7 +246,7 @@ const bytesOf = async (file: File): Promise<Uint8Array> => new Uint8Array(await 
 
 /** An unsuitable document is reported beside the form, like every other error. */
 function asFault(error: unknown): Fault {
-  if (error instanceof Fault) return error;
+  if (error instanceof Fault || error instanceof UnsupportedPaper) return readKnown(error)!;
   throw error;
 }
 
