@@ -7,26 +7,39 @@ import { caughtUp, type Health } from '../journeys/caught-up';
 import { Client } from '../journeys/client';
 import { freshDirectory, SpawnedServer } from '../journeys/spawned-server';
 
-const unpacked = (file: string): Buffer => brotliDecompressSync(readFileSync(join(__dirname, file)));
+/** The released commits, each with a time just after the last event of its data. Each has a folder here. */
+const clocks = { '8a6b21a3': '2026-01-28T06:00:00.000Z', f4bd5063: '2026-01-29T14:00:00.000Z' };
 
-/** The API of commit 8a6b21a3, without its descriptions. */
-export const releasedSchema = (): GraphQLSchema => buildSchema(unpacked('schema.graphql.br').toString());
+export type Release = keyof typeof clocks;
 
-/** A copy of a data directory that commit 8a6b21a3 wrote; its read models are left out, since they are made of its log. */
-export function releasedData(): string {
+export const releases = Object.keys(clocks) as Release[];
+
+const fileOf = (release: Release, name: string): Buffer => readFileSync(join(__dirname, release, name));
+
+/** The API of a release, without its descriptions. */
+export const releasedSchema = (release: Release): GraphQLSchema =>
+  buildSchema(brotliDecompressSync(fileOf(release, 'schema.graphql.br')).toString());
+
+/** A copy of a data directory that a release wrote, without read models and sealed bids. */
+export function releasedData(release: Release): string {
   const directory = freshDirectory();
-  execFileSync('tar', ['-x', '-C', directory, '--strip-components=1'], { input: unpacked('data.tar.br') });
+  const input = brotliDecompressSync(fileOf(release, 'data.tar.br'));
+  execFileSync('tar', ['-x', '-C', directory, '--strip-components=1'], { input });
   return directory;
 }
 
 /** Starts a server on that data, and waits until it has read its whole log. */
-export async function releasedServer(directory = releasedData()): Promise<{ server: SpawnedServer; health: Health }> {
-  const settings = { JOINTLY_CLOCK_START: '2026-01-28T06:00:00.000Z', JOINTLY_WORK_PER_PERSON: '1000000' };
+export async function releasedServer(
+  release: Release,
+  directory = releasedData(release),
+): Promise<{ server: SpawnedServer; health: Health }> {
+  const settings = { JOINTLY_CLOCK_START: clocks[release], JOINTLY_WORK_PER_PERSON: '1000000' };
   const server = await SpawnedServer.here(directory, settings);
   return { server, health: await caughtUp(server) };
 }
 
 interface Question {
+  readonly release: Release;
   readonly name: string;
   readonly as: string;
   readonly association: string;
@@ -34,17 +47,20 @@ interface Question {
   readonly answer: object;
 }
 
-/** Questions about that data, with the answers of commit 8a6b21a3. */
-export const questions = JSON.parse(readFileSync(join(__dirname, 'answers.json'), 'utf8')) as Question[];
+/** Questions about that data, with the answers of the release. */
+export const questionsOf = (release: Release): Question[] =>
+  (JSON.parse(fileOf(release, 'answers.json').toString()) as Question[]).map((one) => ({ ...one, release }));
 
 /** Where a server's answer differs from the released one. */
 export async function differencesAt(server: SpawnedServer, question: Question): Promise<string[]> {
   const client = await Client.of(server, question.as, question.association);
   const { body } = await client.inTurn(question.query);
-  return differences(`answer ${question.name}`, question.answer, body);
+  return differences(question.release, `answer ${question.name}`, question.answer, body);
 }
 
 interface Corrected {
+  /** Whose result it corrects; `*` stands for all releases. By default, the first. */
+  readonly release?: Release | '*';
   /** What an answer or a schema differs in; `*` stands for any text. */
   readonly at: string;
   /** The right value. */
@@ -55,22 +71,26 @@ interface Corrected {
 const corrected = JSON.parse(readFileSync(join(__dirname, 'accepted.json'), 'utf8')) as Corrected[];
 
 /** Whether a result differs from the released one on purpose: `accepted.json` says so, with the reason. */
-export const isCorrected = (at: string, now: unknown): boolean =>
+export const isCorrected = (release: Release, at: string, now: unknown): boolean =>
   corrected.some((one) => {
     const pattern = one.at.split('*').map((part) => part.replace(/[\\^$.|?+()[\]{}]/g, '\\$&'));
     return (
+      [release, '*'].includes(one.release ?? releases[0]!) &&
       new RegExp(`^${pattern.join('.*')}$`).test(at) &&
       (!('now' in one) || JSON.stringify(one.now) === JSON.stringify(now))
     );
   });
 
 /** Where an answer lacks what the released one had, or says something else. New fields are no difference. */
-function differences(at: string, was: unknown, is: unknown): string[] {
-  const [before, now] = [was, is] as Readonly<Record<string, unknown>>[];
+function differences(release: Release, at: string, was: unknown, is: unknown): string[] {
+  const unlessCorrected = (now: unknown, says: string): string[] =>
+    isCorrected(release, at, now) ? [] : [`${at} ${says}`];
   if (was === null || typeof was !== 'object')
-    return was === is || isCorrected(at, is) ? [] : [`${at} was ${JSON.stringify(was)} and is ${JSON.stringify(is)}`];
-  if (is === null || typeof is !== 'object' || (Array.isArray(was) && was.length !== (is as []).length))
-    return isCorrected(at, is) ? [] : [`${at} is ${JSON.stringify(is)}`];
+    return was === is ? [] : unlessCorrected(is, `was ${JSON.stringify(was)} and is ${JSON.stringify(is)}`);
+  if (is === null || typeof is !== 'object') return unlessCorrected(is, `is ${JSON.stringify(is)}`);
+  if (Array.isArray(was) && Array.isArray(is) && was.length !== is.length)
+    return unlessCorrected(is.length, `had ${was.length} entries and has ${is.length}`);
+  const [before, now] = [was, is] as Readonly<Record<string, unknown>>[];
   const step = (key: string): string => (Array.isArray(was) ? `${at}[${key}]` : `${at}.${key}`);
-  return Object.keys(before!).flatMap((key) => differences(step(key), before![key], now![key]));
+  return Object.keys(before!).flatMap((key) => differences(release, step(key), before![key], now![key]));
 }

@@ -7,32 +7,47 @@ import { jointly } from '../journeys/command-line';
 import { freshDirectory, type SpawnedServer } from '../journeys/spawned-server';
 import { eventsAfter } from '../journeys/starting-over';
 import { failuresIn } from './failures';
-import { differencesAt, isCorrected, questions, releasedData, releasedSchema, releasedServer } from './release';
+import {
+  differencesAt,
+  isCorrected,
+  questionsOf,
+  releasedData,
+  releasedSchema,
+  releasedServer,
+  releases,
+  type Release,
+} from './release';
 
 const root = join(__dirname, '../..');
 const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
 
+/** Where every field is asked. The data of f4bd5063 has what was new in that release in one association. */
+const askedWhole: Record<Release, readonly string[]> = {
+  '8a6b21a3': ['reop', 'atuntaqui', 'adiyaman', 'bosawas', 'pressers', 'samara', 'medina'],
+  f4bd5063: ['reop'],
+};
+
 /** Where the API does not keep what another schema promised. */
-const broken = (promised: GraphQLSchema): string[] =>
+const broken = (release: Release, promised: GraphQLSchema): string[] =>
   findBreakingChanges(promised, schema)
-    .filter(({ type, description }) => !isCorrected(`schema ${type}`, description))
+    .filter(({ type, description }) => !isCorrected(release, `schema ${type}`, description))
     .map(({ description }) => description);
 
-describe('The API of commit 8a6b21a3', () => {
+describe.each(releases)('The API of commit %s', (release) => {
   it('is kept: what has to go is marked @deprecated first, with what to use instead', () => {
-    expect(broken(releasedSchema())).toEqual([]);
+    expect(broken(release, releasedSchema(release))).toEqual([]);
   });
 
   it('is compared: a field that is missing would be found', () => {
-    expect(broken(buildSchema('type Query { gone: Int }'))).toEqual(['Query.gone was removed.']);
+    expect(broken(release, buildSchema('type Query { gone: Int }'))).toEqual(['Query.gone was removed.']);
   });
 });
 
-describe('The data of commit 8a6b21a3', () => {
+describe.each(releases)('The data of commit %s', (release) => {
   let server: SpawnedServer;
   let health: Awaited<ReturnType<typeof releasedServer>>['health'];
 
-  beforeAll(async () => ({ server, health } = await releasedServer()));
+  beforeAll(async () => ({ server, health } = await releasedServer(release)));
   afterAll(() => server.discard());
 
   it('opens whole: every projection and process goes through its log', () => {
@@ -48,7 +63,7 @@ describe('The data of commit 8a6b21a3', () => {
     expect(fresh.format === released.format ? fresh : released).toEqual(released);
   });
 
-  it.each(questions)('gives the same answer: $name', async (question) => {
+  it.each(questionsOf(release))('gives the same answer: $name', async (question) => {
     expect(await differencesAt(server, question)).toEqual([]);
   });
 
@@ -59,22 +74,40 @@ describe('The data of commit 8a6b21a3', () => {
 
   it('has no field that answers INTERNAL, whoever asks', async () => {
     const failures: string[] = [];
-    for (const association of ['reop', 'atuntaqui', 'adiyaman', 'bosawas', 'pressers', 'samara', 'medina'])
-      failures.push(...(await failuresIn(server, association, schema)));
+    for (const association of askedWhole[release]) failures.push(...(await failuresIn(server, association, schema)));
     expect(failures).toEqual([]);
   });
 });
 
-describe('The data of commit 8a6b21a3 without processes.db', () => {
+describe.each(releases)('The data of commit %s without processes.db', (release) => {
   it('gets no new event, parks no process, and gives the same answers', async () => {
-    const directory = releasedData();
+    const directory = releasedData(release);
     rmSync(join(directory, 'processes.db'));
     const { length } = await eventsAfter(directory);
-    const { server, health } = await releasedServer(directory);
+    const { server, health } = await releasedServer(release, directory);
     expect(health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
     expect((await eventsAfter(directory)).slice(length)).toEqual([]);
-    for (const question of questions) expect(await differencesAt(server, question)).toEqual([]);
+    for (const question of questionsOf(release)) expect(await differencesAt(server, question)).toEqual([]);
     await server.stop();
+  });
+});
+
+describe('An audit export that commit f4bd5063 wrote', () => {
+  it('still verifies, with the key and the checkpoint that the auditor kept', async () => {
+    const directory = releasedData('f4bd5063');
+    const [file, key, checkpoint] = ['reop.ndjson', 'log.key', 'kept.txt'].map((name) =>
+      join(directory, 'export', name),
+    );
+    const { code, out } = await jointly(directory, [
+      'audit',
+      'verify',
+      file!,
+      '--key',
+      key!,
+      '--checkpoint',
+      checkpoint!,
+    ]);
+    expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
   });
 });
 
