@@ -185,6 +185,26 @@ export const commonRefusals = {
   ALREADY_VERIFIED: ['This baseline is verified already. No second verification is needed.', 'baselineId', 'REFRESH'],
   WRONG_BASELINE: 'A baseline with the basis {basis} needs {figures}. Give only that.',
   NOT_CONFIRMED: 'This needs a confirmed purchase or booking: {why}.',
+
+  CONFLICT_OF_INTEREST: [
+    'You stated a personal interest in a supplier, so you have no part in this choice. Ask another officer.',
+    'ASK_SOMEBODY',
+  ],
+  ALREADY_APPROVED: [
+    'This is approved already, by you or by everybody needed. If an approval is missing, another person has to give it.',
+    'ASK_SOMEBODY',
+  ],
+  INVOICE_RECORDED: ['An invoice of this supplier with this number is recorded already.', 'number', 'REFRESH'],
+  WRONG_TOTAL: [
+    'The lines add up to {sum} with tax, and the total can differ from that only by rounding. Check the lines and the total.',
+    'total',
+  ],
+  INVOICE_VOIDED: ['This invoice was voided. Record the corrected one.', 'invoiceId', 'REFRESH'],
+  ABOVE_INVOICE: [
+    'The credit note is larger than the rest of the invoice. Void the invoice, or enter a smaller amount.',
+    'lines',
+  ],
+  CREDITED: ['There is a credit note for this invoice. Void the credit note first.', 'invoiceId', 'REFRESH'],
 } as const satisfies RefusalTable;
 
 export const refusal = refusals({ ...commandRefusals, ...commonRefusals });

@@ -1,10 +1,37 @@
 // What the baselines of purchases and shared assets have in common. A baseline is what members would pay alone.
+import type { Static } from '@sinclair/typebox';
 import type { Map } from 'immutable';
-import { newIdOf, type Instant, type PersonId } from '@jointly/kernel';
+import { enumSchema, newIdOf, type Instant, type PersonId } from '@jointly/kernel';
 import type { Delegates } from '../authority/delegates';
 import type { ActionRule } from '../framework/commands-on';
 import { refusal, noSuch } from '../framework/refusals';
 import { decisionRefusal } from './another-person';
+
+/** `baselineClass` says how reliable each basis is. */
+export const baselineBasisSchema = enumSchema('BaselineBasis', 'What a saving is measured against.', {
+  STANDALONE: 'What a member would pay alone for its own quantity, by an independent quote or price list.',
+  LAST_PAID: 'What each member paid last.',
+  WEIGHTED_AVG: 'What each member paid on average over a year, weighted by quantity.',
+  BENCHMARK: 'A price list of a third party.',
+  BUDGET: 'A budgeted price. It is never used in headline figures.',
+});
+export type BaselineBasis = Static<typeof baselineBasisSchema>;
+
+/** HARD: a market price or a price that the member paid. SOFT: a price list or a plan. */
+export const baselineClass: Readonly<Record<BaselineBasis, 'HARD' | 'SOFT'>> = {
+  STANDALONE: 'HARD',
+  LAST_PAID: 'HARD',
+  WEIGHTED_AVG: 'HARD',
+  BENCHMARK: 'SOFT',
+  BUDGET: 'SOFT',
+};
+
+/** The most days between the price and the opening of the purchase. There is no limit for SOFT bases. */
+export const oldestDays: Readonly<Partial<Record<BaselineBasis, number>>> = {
+  STANDALONE: 30,
+  LAST_PAID: 365,
+  WEIGHTED_AVG: 365,
+};
 
 /** The id of the baseline that this command declares. */
 export const newBaselineId = newIdOf('baseline');

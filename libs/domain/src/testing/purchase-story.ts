@@ -9,7 +9,8 @@ import {
   type StreamId,
 } from '@jointly/kernel';
 import * as purchases from '../kinds/bulk-purchase';
-import type { BulkPurchaseState, OfferCharge, Purchase, Terms, Tier } from '../kinds/bulk-purchase';
+import type { Tier } from '../parts/tiers';
+import type { BulkPurchaseState, OfferCharge, Purchase, Terms } from '../kinds/bulk-purchase';
 import type { Item } from '../parts/item';
 import { bulkPurchaseStream } from '../framework/streams';
 import { committee, delegateOf, inspector, secondTreasurer, supplierId, treasurer, verifier } from './cast';

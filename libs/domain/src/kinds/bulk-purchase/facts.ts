@@ -3,7 +3,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { amountAt } from '../../parts/price';
-import { baselineClass } from './rules/baseline';
+import { baselineClass } from '../../parts/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { memberCostWith } from './state/evolve/settlement';
 import type { FrozenBaseline } from './events/schemas';

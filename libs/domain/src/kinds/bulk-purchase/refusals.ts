@@ -71,17 +71,9 @@ export const purchaseRefusals = {
     'Another offer costs less, with freight and all charges. Choose that one, or say why you choose this one.',
     'reason',
   ],
-  CONFLICT_OF_INTEREST: [
-    'You stated a personal interest in a supplier, so you have no part in this choice. Ask another officer.',
-    'ASK_SOMEBODY',
-  ],
   ALREADY_AWARDED: 'An offer has been awarded already. No second one can be awarded, and the terms can’t change.',
   MEMBERS_ARE_COMMITTED:
     'Members are committed under these terms, so the terms can’t change. Award another offer, or cancel the purchase and open a new one.',
-  ALREADY_APPROVED: [
-    'This is approved already, by you or by everybody needed. If an approval is missing, another person has to give it.',
-    'ASK_SOMEBODY',
-  ],
   NOT_AWARDED: ['No award is approved, and none waits for a decision. Wait until an award is proposed.', 'WAIT'],
 
   NOT_COMMITTED: ['The enterprise has no commitment in this purchase.', 'enterpriseId', 'REFRESH'],
@@ -122,12 +114,6 @@ export const purchaseRefusals = {
   DELIVERY_COMPLETE: 'The delivery is complete already. If more goods arrive, record them.',
   DELIVERY_INCOMPLETE: 'The delivery is not complete. Complete it before you share costs.',
 
-  INVOICE_RECORDED: ['An invoice of this supplier with this number is recorded already.', 'number', 'REFRESH'],
-  WRONG_TOTAL: [
-    'The lines add up to {sum} with tax, and the total can differ from that only by rounding. Check the lines and the total.',
-    'total',
-  ],
-  INVOICE_VOIDED: ['This invoice was voided. Record the corrected one.', 'invoiceId', 'REFRESH'],
   NOTHING_TO_ALLOCATE: 'No cost is left to decide on: every invoice is shared or waits for approval.',
   RESERVE_SHORT: [
     'This needs {excess}, but the association’s free reserve is {reserve}. If the association has more money that its books do not contain yet, enter it as a transfer from RESERVE to BANK. Otherwise, accept the rest as the association’s loss.',
@@ -145,11 +131,6 @@ export const purchaseRefusals = {
     'Only the awarded supplier can invoice goods. Other suppliers can invoice freight, duty and other charges.',
     'lines',
   ],
-  ABOVE_INVOICE: [
-    'The credit note is larger than the rest of the invoice. Void the invoice, or enter a smaller amount.',
-    'lines',
-  ],
-  CREDITED: ['There is a credit note for this invoice. Void the credit note first.', 'invoiceId', 'REFRESH'],
 } as const satisfies RefusalTable;
 
 export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...purchaseRefusals });

@@ -1,6 +1,7 @@
 import { addMoney, money, subtractMoney, type Money } from '@jointly/kernel';
 import { associationBook } from '../../framework/streams';
 import type { AccountEvent, Action } from '../../accounts/events';
+import { postOwnShare } from '../../parts/own-share';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
 import {
@@ -47,17 +48,8 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
     DeliveryCompleted: ({ data }) => continuePurchase(data),
     CostsAllocated: ({ data }) => {
       const { purchaseId, allocationId, borneByAssociation: borne, fromReserve, tax, fee } = data;
-      const lost = fromReserve ? subtractMoney(borne, fromReserve) : borne;
-      // Takes the amount from the account `against` and adds it to the account `to`, debits positive.
-      const transfer = (name: string, amount: Money | undefined, against: string, to: string): Reaction[] =>
-        amount
-          ? postTransfer({ itemId: `${allocationId}_${name}`, action: purchase(purchaseId), amount, against, to })
-          : [];
       return [
-        ...transfer('excess', fromReserve, 'action', 'reserve'),
-        ...transfer('loss', lost, 'action', 'loss'),
-        ...transfer('tax', tax, 'tax', 'action'),
-        ...transfer('fee', fee, 'reserve', 'action'),
+        ...postOwnShare(purchase(purchaseId), allocationId, { borne, fromReserve, tax, fee }),
         ...continuePurchase(data),
       ];
     },

@@ -15,15 +15,22 @@ import { requiresRole } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../parts/evidence';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
-import { isMemberBasis, oldestDays } from '../rules/baseline';
+import type { Tier } from '../../../parts/tiers';
+import { isMemberBasis } from '../rules/baseline';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { baselineFields } from '../events';
 import { refusal } from '../refusals';
 import { currencyRefusal, scheduleRefusal, type PurchaseRule } from '../rules/purchase';
-import { memberPriceSchema, type BaselineBasis, type MemberPrice, type Tier } from '../events/schemas';
+import { memberPriceSchema, type MemberPrice } from '../events/schemas';
 import type { Baseline, Purchase } from '../state/purchase';
 import { purchaseCommand } from './purchase-command';
-import { isForAnotherToVerify, isQuotedAlready, newBaselineId } from '../../../parts/baseline';
+import {
+  isForAnotherToVerify,
+  isQuotedAlready,
+  newBaselineId,
+  oldestDays,
+  type BaselineBasis,
+} from '../../../parts/baseline';
 
 const declaration = {
   ...baselineFields,

@@ -12,12 +12,14 @@ import { outlookOf, type FailureReason, type Outlook } from '../rules/outlook';
 import { awardedOffer } from '../rules/pool';
 import { toMoney } from '../rules/bounds';
 import { answersUntil, unpaidMembers } from '../rules/prepayment';
-import { landedTotal, unitPriceAt } from '../rules/pricing';
+import { unitPriceAt } from '../../../parts/tiers';
+import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
+import { landedTotal } from '../rules/pricing';
 import { refusal } from '../refusals';
 import { spendingRefusal } from '../../../parts/spending';
 import { nameSchema } from '../../../framework/schemas';
 import type { PurchaseRule } from '../rules/purchase';
-import { maxMembersPerAppend, contractEvents, appendCount } from '../rules/sharing';
+import { contractEvents } from '../rules/sharing';
 import type { Purchase } from '../state/purchase';
 import { purchaseCommand } from './purchase-command';
 

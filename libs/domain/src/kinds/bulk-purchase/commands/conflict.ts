@@ -1,13 +1,8 @@
 // Officers with an interest in a supplier do not take part in the award.
 import { accept, described, recordAs } from '@jointly/kernel';
-import { requiresRole } from '../../../authority';
-import { decisionRefusal } from '../../../parts/another-person';
-import { noSuch } from '../../../framework/refusals';
 import { personIdSchema, reasonSchema } from '../../../framework/schemas';
-import type { PurchaseRule } from '../rules/purchase';
+import { isStatedByAnother, officersWhoChoose } from '../../../parts/conflict';
 import { purchaseCommand } from './purchase-command';
-
-const officersWhoChoose = requiresRole('COORDINATOR', 'AWARD_COMMITTEE', 'CDA');
 
 export const StateConflictOfInterest = purchaseCommand({
   type: 'StateConflictOfInterest',
@@ -17,11 +12,6 @@ export const StateConflictOfInterest = purchaseCommand({
   allowed: [officersWhoChoose],
   decide: ({ actor, data }) => accept({ type: 'ConflictOfInterestStated', data: { ...data, personId: actor } }),
 });
-
-const isStatedByAnother: PurchaseRule<{ readonly personId: string }> = ({ conflicts }, { actor, data }) => {
-  const person = conflicts.find((one) => one === data.personId);
-  return decisionRefusal(actor, person && { by: person }, noSuch('conflict of interest', 'personId'));
-};
 
 export const EndConflictOfInterest = purchaseCommand({
   type: 'EndConflictOfInterest',

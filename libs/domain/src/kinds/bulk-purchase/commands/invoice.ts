@@ -33,7 +33,7 @@ import { refusal } from '../refusals';
 import { everyMemberIsRecorded, isOrdered, positiveAmountRefusal, type PurchaseRule } from '../rules/purchase';
 import { newInvoiceLineSchema, type InvoiceLine } from '../events/schemas';
 import { purchaseCommand } from './purchase-command';
-import { hasDocument } from '../../../accounts/balances';
+import { usedNumberRefusal } from '../../../parts/supplier-invoice';
 import type { Purchase } from '../state/purchase';
 import { isAboveContract } from '../rules/contract';
 import { mostLines } from '../rules/share-costs';
@@ -73,13 +73,8 @@ const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase,
     ? noSuch('supplier', 'supplierId')
     : undefined;
 
-/** A supplier uses each invoice number once, over all purchases. The number of a voided invoice can be used again. */
-const isNotRecorded: PurchaseRule<InvoiceInput, AccountLookups> = ({ invoices }, { data }, { account }) => {
-  const isInPurchase = invoices.some(
-    (other) => !other.voided && other.supplierId === data.supplierId && other.number === data.number,
-  );
-  return isInPurchase || hasDocument(account.state, data.number) ? refusal('INVOICE_RECORDED') : undefined;
-};
+const isNotRecorded: PurchaseRule<InvoiceInput, AccountLookups> = ({ invoices }, { data }, known) =>
+  usedNumberRefusal(data.number, invoices.filter(({ supplierId }) => supplierId === data.supplierId).values(), known);
 
 const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { data }) =>
   data.supplierId === purchase.confirmation!.supplierId || data.lines.every(({ kind }) => kind !== 'GOODS')

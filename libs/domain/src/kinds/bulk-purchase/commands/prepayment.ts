@@ -6,7 +6,7 @@ import type { BulkPurchaseEvent } from '../events';
 import { refusal } from '../refusals';
 import { prepaymentReturnEvents, unpaidMembers } from '../rules/prepayment';
 import type { PurchaseRule } from '../rules/purchase';
-import { maxMembersPerAppend } from '../rules/sharing';
+import { maxMembersPerAppend } from '../../../parts/appends';
 import { isUndecided } from './confirmation';
 import { purchaseCommand } from './purchase-command';
 

@@ -4,14 +4,9 @@ import { defineEvent, moneySchema, optional, personal, quantitySchema, described
 import { evidenceAbout } from '../../../parts/evidence';
 import { exchangeSchema } from '../../../parts/exchange';
 import { idSchema, instantSchema, nameSchema, personIdSchema, reasonSchema } from '../../../framework/schemas';
-import {
-  baselineBasisSchema,
-  memberPriceSchema,
-  paymentTimeSchema,
-  offerChargeSchema,
-  scheduleSchema,
-  termsVersionSchema,
-} from './schemas';
+import { baselineBasisSchema } from '../../../parts/baseline';
+import { paymentTimeSchema, scheduleSchema } from '../../../parts/tiers';
+import { memberPriceSchema, offerChargeSchema, termsVersionSchema } from './schemas';
 
 /** The fields of a baseline, in the command, the event and the purchase. */
 export const baselineFields = {

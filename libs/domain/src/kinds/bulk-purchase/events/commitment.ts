@@ -10,7 +10,8 @@ import {
   oneOfSchema,
   reasonSchema,
 } from '../../../framework/schemas';
-import { frozenBaselineSchema, partsSchema, termsVersionSchema } from './schemas';
+import { partsSchema } from '../../../parts/appends';
+import { frozenBaselineSchema, termsVersionSchema } from './schemas';
 
 /** The fields of a commitment, in the command, the event and the member's part of the purchase. */
 export const commitmentFields = {

@@ -129,41 +129,12 @@ export type Terms = Static<typeof termsSchema>;
 
 export const termsVersionSchema = Type.Integer({ minimum: 1 });
 
-/** From `from` units on, every unit of the order costs `unitPrice`, not only those above `from`. */
-export const tierSchema = named(
-  'Tier',
-  'One tier of a price list. Its price applies to the whole quantity bought.',
-  objectSchema({
-    from: described(quantityValueSchema, 'The quantity from which the price applies.'),
-    unitPrice: described(unitPriceSchema, 'The price of every unit from that quantity on.'),
-  }),
-);
-export type Tier = Static<typeof tierSchema>;
-export const scheduleSchema = Type.Array(tierSchema, { minItems: 1, maxItems: 30 });
-
 export const offerChargeSchema = named(
   'OfferCharge',
   'A charge for the whole order, in addition to the goods.',
   objectSchema({ kind: described(costKindSchema, 'What it is for.'), amount: described(moneySchema, 'The amount.') }),
 );
 export type OfferCharge = Static<typeof offerChargeSchema>;
-
-export const paymentTimeSchema = enumSchema('PaymentTime', 'When a supplier wants its money.', {
-  BEFORE_LOADING: 'Before it loads the goods.',
-  ON_DELIVERY: 'When the goods arrive.',
-  IN_30_DAYS: 'Within 30 days after the delivery.',
-  IN_60_DAYS: 'Within 60 days after the delivery.',
-});
-
-/** `baselineClass` says how reliable each basis is. */
-export const baselineBasisSchema = enumSchema('BaselineBasis', 'What a saving is measured against.', {
-  STANDALONE: 'What a member would pay alone for its own quantity, by an independent quote or price list.',
-  LAST_PAID: 'What each member paid last.',
-  WEIGHTED_AVG: 'What each member paid on average over a year, weighted by quantity.',
-  BENCHMARK: 'A price list of a third party.',
-  BUDGET: 'A budgeted price. It is never used in headline figures.',
-});
-export type BaselineBasis = Static<typeof baselineBasisSchema>;
 
 /** The prices of a baseline with the basis LAST_PAID or WEIGHTED_AVG. */
 export const memberPriceSchema = named(
@@ -194,12 +165,6 @@ export const declineReasonSchema = enumSchema('DeclineReason', 'Why an invitatio
   ENFORCEMENT: 'Nobody would enforce the agreement.',
   OTHER: 'Another reason.',
 });
-
-/**
- * An event such as `CostsAllocated` is followed by an event for each member. A store accepts only a limited size at
- * once, so all of them may need several appends. This is the number of appends.
- */
-export const partsSchema = Type.Integer({ minimum: 1 });
 
 export const rejectionReasonSchema = enumSchema('RejectionReason', 'Why goods were rejected.', {
   DAMAGED: 'They were damaged.',

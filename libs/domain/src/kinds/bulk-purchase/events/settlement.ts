@@ -11,7 +11,8 @@ import {
   personIdSchema,
   reasonSchema,
 } from '../../../framework/schemas';
-import { allocatedLineSchema, invoiceLineSchema, partsSchema, rejectionReasonSchema } from './schemas';
+import { partsSchema } from '../../../parts/appends';
+import { allocatedLineSchema, invoiceLineSchema, rejectionReasonSchema } from './schemas';
 
 /** The part of an invoice's total that is tax which the association gets back. Nobody bears it. */
 const recovered = optional(moneySchema);

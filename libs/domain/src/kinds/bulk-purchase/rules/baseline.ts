@@ -1,26 +1,11 @@
 // What a member would pay alone, by each verified baseline.
 import { quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import { baselineClass, type BaselineBasis } from '../../../parts/baseline';
 import type { UnitPrice } from '../../../parts/price';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { unitPriceAt } from './pricing';
-import type { BaselineBasis, FrozenBaseline } from '../events/schemas';
+import { unitPriceAt } from '../../../parts/tiers';
+import type { FrozenBaseline } from '../events/schemas';
 import type { Baseline, Purchase } from '../state/purchase';
-
-/** HARD: a market price or a price that the member paid. SOFT: a price list or a plan. */
-export const baselineClass: Readonly<Record<BaselineBasis, 'HARD' | 'SOFT'>> = {
-  STANDALONE: 'HARD',
-  LAST_PAID: 'HARD',
-  WEIGHTED_AVG: 'HARD',
-  BENCHMARK: 'SOFT',
-  BUDGET: 'SOFT',
-};
-
-/** The most days between the price and the opening of the purchase. There is no limit for SOFT bases. */
-export const oldestDays: Readonly<Partial<Record<BaselineBasis, number>>> = {
-  STANDALONE: 30,
-  LAST_PAID: 365,
-  WEIGHTED_AVG: 365,
-};
 
 /** Whether the basis has a price for each member instead of one price list. */
 export const isMemberBasis = (basis: BaselineBasis): boolean => basis === 'LAST_PAID' || basis === 'WEIGHTED_AVG';

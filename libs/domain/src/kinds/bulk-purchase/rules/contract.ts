@@ -3,7 +3,7 @@ import { Decimal, quantityToDecimal } from '@jointly/kernel';
 import { exactAmount } from '../../../parts/price';
 import type { Purchase } from '../state/purchase';
 import { awardedOffer } from './pool';
-import { unitPriceAt } from './pricing';
+import { unitPriceAt } from '../../../parts/tiers';
 import { acceptedIn } from './sharing';
 import { netOfAll } from './tax';
 

@@ -5,7 +5,7 @@ import type { Commitment, Purchase } from '../state/purchase';
 import { unallocatedInvoices } from './allocation';
 import { isInvoicedInFull } from './contract';
 import { outlookOf } from './outlook';
-import { maxMembersPerAppend } from './sharing';
+import { maxMembersPerAppend } from '../../../parts/appends';
 
 /** How long members can answer if the price rose above their maximum, since others had not paid. */
 export const daysToAnswer = 2;

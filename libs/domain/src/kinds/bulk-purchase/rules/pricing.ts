@@ -1,8 +1,8 @@
 import { Decimal, moneyToDecimal, quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
-import { roundedPart } from './tax';
+import { roundedPart } from '../../../parts/tax';
 import { pricePerUnit, priceTimes, type UnitPrice } from '../../../parts/price';
-import type { Tier } from '../events/schemas';
+import { unitPriceAt, type Tier } from '../../../parts/tiers';
 import type { Offer, Purchase } from '../state/purchase';
 
 /** A joint quantity and the number of members that buy it. */
@@ -18,12 +18,6 @@ export interface PoolCost {
   readonly byQuantity: Decimal;
   readonly byHead: Decimal;
 }
-
-/**
- * The price of the highest tier that the quantity reaches; it applies to every unit. Undefined below the first tier.
- */
-export const unitPriceAt = (tiers: readonly Tier[], quantity: Decimal): UnitPrice | undefined =>
-  tiers.findLast(({ from }) => quantity.gte(from))?.unitPrice;
 
 /** Whether the quantity reaches the first tier of an offer and its minimum order. */
 export const canBeOrdered = ({ tiers, minimumOrder }: Offer, quantity: Decimal): boolean =>

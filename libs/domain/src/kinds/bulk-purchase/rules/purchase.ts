@@ -6,7 +6,7 @@ import type { ActionRule } from '../../../framework/commands-on';
 import { quantityRefusal } from '../../../parts/item';
 import type { UnitPrice } from '../../../parts/price';
 import { refusal } from '../refusals';
-import type { Tier } from '../events/schemas';
+import type { Tier } from '../../../parts/tiers';
 import type { Purchase } from '../state/purchase';
 
 /** A rule about the purchase itself. */
@@ -25,8 +25,6 @@ export const isInvited: PurchaseRule<{ readonly enterpriseId: EnterpriseId }> = 
   invitations.has(data.enterpriseId) ? undefined : refusal('NOT_INVITED');
 
 /** An officer with a personal interest in a supplier has no part in the choice. */
-export const hasNoConflict: PurchaseRule<unknown> = ({ conflicts }, { actor }) =>
-  conflicts.includes(actor) ? refusal('CONFLICT_OF_INTEREST') : undefined;
 
 /** The command must name the current version of the terms. */
 export const isAboutTermsInForce: PurchaseRule<{ readonly termsVersion: number }> = ({ termsVersion }, { data }) =>

@@ -6,7 +6,8 @@ import type { BulkPurchaseEvent } from '../events';
 import type { Purchase } from '../state/purchase';
 import { allocationOf, unallocatedInvoices } from './allocation';
 import { isAboveContract } from './contract';
-import { allocationEvents, maxMembersPerAppend, countLines, appendCount } from './sharing';
+import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
+import { allocationEvents, countLines } from './sharing';
 import { outputTax } from './tax';
 
 /** The most lines times members in one decision, so that later commands do not wait long. */

@@ -11,6 +11,7 @@ import {
   type Quantity,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
+import { maxMembersPerAppend } from '../../../parts/appends';
 import { allocationOf, type MemberAllocation } from './allocation';
 import type { BulkPurchaseEvent } from '../events';
 import { outlookOf, type Outlook } from './outlook';
@@ -24,17 +25,6 @@ import type { CostAllocation, Purchase, Sharing } from '../state/purchase';
  * without the others'.
  */
 export type MemberEvents = readonly BulkPurchaseEvent[];
-
-/**
- * The number of members' events in one append, given the number of lines in each. A store accepts 900 KiB at once; an
- * event needs about 1 KiB, and each line less than a third of that. This must never change, since a sharing that is in
- * progress continues by it.
- */
-export const maxMembersPerAppend = (lines = 0): number => Math.max(1, Math.floor(1500 / (lines + 4)));
-
-/** The number of appends for these events. */
-export const appendCount = (events: MemberEvents, size = maxMembersPerAppend()): number =>
-  Math.max(1, Math.ceil(events.length / size));
 
 /**
  * The next events of a sharing in progress. They depend only on data that can't change meanwhile, so they are the same

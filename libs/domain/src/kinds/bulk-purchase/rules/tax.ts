@@ -1,15 +1,9 @@
 // Sales tax on invoices and on members' charges.
-import { addMoney, Decimal, money, sumMoney, type Currency, type Money } from '@jointly/kernel';
+import { addMoney, money, sumMoney, type Currency, type Money } from '@jointly/kernel';
 import type { AssociationRules } from '../../../parties/association/rules';
+import { taxOn } from '../../../parts/tax';
 import type { InvoiceLine } from '../events/schemas';
 import type { Invoice, Purchase } from '../state/purchase';
-
-/** In whole minor units, rounded half up. */
-export const roundedPart = (minor: Decimal | number, rate = '0'): Decimal =>
-  new Decimal(minor).times(rate).toDecimalPlaces(0, Decimal.ROUND_HALF_UP);
-
-export const taxOn = ({ minor, currency }: Money, rate?: string): Money =>
-  money(roundedPart(minor, rate).toNumber(), currency);
 
 type Line = Pick<InvoiceLine, 'amount' | 'taxRate' | 'tax'>;
 

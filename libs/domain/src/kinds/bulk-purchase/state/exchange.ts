@@ -1,7 +1,8 @@
 // Converts offers in another currency into the purchase's currency.
 import { Decimal, money, moneyToDecimal, type Currency } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
-import type { OfferCharge, Tier } from '../events/schemas';
+import type { Tier } from '../../../parts/tiers';
+import type { OfferCharge } from '../events/schemas';
 
 interface Priced {
   readonly tiers: readonly Tier[];

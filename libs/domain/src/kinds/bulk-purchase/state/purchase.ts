@@ -7,15 +7,9 @@ import type { Item } from '../../../parts/item';
 import type { Progress } from '../../../parts/progress';
 import type { UnitPrice } from '../../../parts/price';
 import type { Tender } from '../tender/tender';
-import type {
-  BaselineBasis,
-  FrozenBaseline,
-  InvoiceLine,
-  MemberPrice,
-  OfferCharge,
-  Terms,
-  Tier,
-} from '../events/schemas';
+import type { BaselineBasis } from '../../../parts/baseline';
+import type { Tier } from '../../../parts/tiers';
+import type { FrozenBaseline, InvoiceLine, MemberPrice, OfferCharge, Terms } from '../events/schemas';
 
 export interface Invitation {
   readonly response: 'NONE' | 'JOINED' | 'DECLINED';

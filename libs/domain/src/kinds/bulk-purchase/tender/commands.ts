@@ -26,7 +26,8 @@ import { baselineIsVerified, demandIsClosed, nothingAwarded } from '../commands/
 import { purchaseCommand } from '../commands/purchase-command';
 import { bidTimes, offerFields, type BulkPurchaseEvent } from '../events';
 import { refusal } from '../refusals';
-import { hasNoConflict, hasDemand, type PurchaseRule } from '../rules/purchase';
+import { hasNoConflict } from '../../../parts/conflict';
+import { hasDemand, type PurchaseRule } from '../rules/purchase';
 import type { Purchase } from '../state/purchase';
 import { answerFields, invitationFields, mostSuppliers } from './events';
 import { isOpeningAgreed, canBeOpened, areBidsSealed, noOpenedBids, bidsAreNotSealed, tenderNotFound } from './rules';

@@ -1,0 +1,19 @@
+// A decision about all members leaves one event for each of them, which may take several appends.
+import { Type } from '@sinclair/typebox';
+
+/**
+ * An event such as `CostsAllocated` is followed by an event for each member. A store accepts only a limited size at
+ * once, so all of them may need several appends. This is the number of appends.
+ */
+export const partsSchema = Type.Integer({ minimum: 1 });
+
+/**
+ * The number of members' events in one append, given the number of lines in each. A store accepts 900 KiB at once; an
+ * event needs about 1 KiB, and each line less than a third of that. This must never change, since a sharing that is in
+ * progress continues by it.
+ */
+export const maxMembersPerAppend = (lines = 0): number => Math.max(1, Math.floor(1500 / (lines + 4)));
+
+/** The number of appends for these events. */
+export const appendCount = (events: readonly unknown[], size = maxMembersPerAppend()): number =>
+  Math.max(1, Math.ceil(events.length / size));

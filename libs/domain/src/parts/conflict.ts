@@ -1,0 +1,24 @@
+// Officers with an interest in a supplier take no part in choosing it.
+import type { PersonId } from '@jointly/kernel';
+import { requiresRole } from '../authority';
+import type { ActionRule } from '../framework/commands-on';
+import { noSuch, refusal } from '../framework/refusals';
+import { decisionRefusal } from './another-person';
+
+interface WithConflicts {
+  readonly conflicts: readonly PersonId[];
+}
+
+export const officersWhoChoose = requiresRole('COORDINATOR', 'AWARD_COMMITTEE', 'CDA');
+
+export const hasNoConflict: ActionRule<WithConflicts, unknown> = ({ conflicts }, { actor }) =>
+  conflicts.includes(actor) ? refusal('CONFLICT_OF_INTEREST') : undefined;
+
+/** Nobody ends their own conflict of interest. */
+export const isStatedByAnother: ActionRule<WithConflicts, { readonly personId: string }> = (
+  { conflicts },
+  { actor, data },
+) => {
+  const person = conflicts.find((one) => one === data.personId);
+  return decisionRefusal(actor, person && { by: person }, noSuch('conflict of interest', 'personId'));
+};
