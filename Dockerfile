@@ -4,7 +4,8 @@ WORKDIR /jointly
 COPY package.json package-lock.json ./
 # The package's own script would build it, and its sources are not there yet.
 RUN npm ci --ignore-scripts && npm rebuild better-sqlite3
-COPY .swcrc bundle.mjs ./
+COPY .swcrc ./
+COPY scripts scripts
 COPY apps apps
 COPY libs libs
 RUN npm run --silent build && npm prune --omit=dev

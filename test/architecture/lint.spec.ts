@@ -1,13 +1,8 @@
 import { plant, runTool, type Tree } from './tree';
 
-/** What ESLint says about a file. */
-interface Linted {
-  readonly filePath: string;
-  readonly messages: readonly { readonly ruleId: string | null; readonly message: string }[];
-}
-
-/** What oxlint says, which checks the rules that need types. */
-interface Typed {
+/** What oxlint reports. */
+interface Report {
+  readonly number_of_files: number;
   readonly diagnostics: readonly { readonly filename: string; readonly code: string }[];
 }
 
@@ -15,7 +10,7 @@ const events = `type Event = { type: 'Opened' } | { type: 'Closed' };\n`;
 const aSwitch = (more: string) => `switch (event.type) { case 'Opened': return 1; ${more} }`;
 
 const forbidden: readonly (readonly [risk: string, rule: string, file: string, source: string])[] = [
-  ['any', '@typescript-eslint/no-explicit-any', 'apps/api/any.ts', 'export const x: any = 1;'],
+  ['any', 'typescript(no-explicit-any)', 'apps/api/any.ts', 'export const x: any = 1;'],
   [
     'a promise nobody waits for',
     'typescript(no-floating-promises)',
@@ -32,7 +27,7 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
     (name) =>
       [
         `${name} of @nestjs/cqrs`,
-        'no-restricted-imports',
+        'eslint(no-restricted-imports)',
         `apps/api/${name}.ts`,
         `import { ${name} } from '@nestjs/cqrs';\nexport const x = ${name};`,
       ] as const,
@@ -40,43 +35,60 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
   ...['kernel', 'domain', 'indicators'].flatMap(
     (pure) =>
       [
-        [`new Date() in ${pure}`, 'no-restricted-syntax', `libs/${pure}/src/date.ts`, 'export const x = new Date();'],
-        [`Date.now in ${pure}`, 'no-restricted-syntax', `libs/${pure}/src/now.ts`, 'export const x = Date.now;'],
+        [
+          `new Date() in ${pure}`,
+          'jointly(no-clock-or-chance)',
+          `libs/${pure}/src/date.ts`,
+          'export const x = new Date();',
+        ],
+        [`Date.now in ${pure}`, 'jointly(no-clock-or-chance)', `libs/${pure}/src/now.ts`, 'export const x = Date.now;'],
         [
           `Math.random in ${pure}`,
-          'no-restricted-syntax',
+          'jointly(no-clock-or-chance)',
           `libs/${pure}/src/dice.ts`,
           'export const x = Math.random();',
         ],
-        [`node: in ${pure}`, 'no-restricted-imports', `libs/${pure}/src/node.ts`, "export * from 'node:path';"],
-        [`process in ${pure}`, 'no-restricted-globals', `libs/${pure}/src/env.ts`, 'export const x = process.env;'],
+        [`node: in ${pure}`, 'eslint(no-restricted-imports)', `libs/${pure}/src/node.ts`, "export * from 'node:path';"],
+        [
+          `process in ${pure}`,
+          'eslint(no-restricted-globals)',
+          `libs/${pure}/src/env.ts`,
+          'export const x = process.env;',
+        ],
       ] as const,
   ),
   [
     'a default in an evolve function',
-    'no-restricted-syntax',
+    'jointly(no-default-in-evolve)',
     'libs/domain/src/evolve-function.ts',
     `${events}export function evolveTerms(event: Event): number { ${aSwitch('default: return 2;')} }`,
   ],
   [
     'a default in an evolve method',
-    'no-restricted-syntax',
+    'jointly(no-default-in-evolve)',
     'libs/domain/src/evolve-method.ts',
     `${events}export const a = { evolve(event: Event): number { ${aSwitch('default: return 2;')} } };`,
   ],
   [
     'a default in an evolve constant',
-    'no-restricted-syntax',
+    'jointly(no-default-in-evolve)',
     'libs/domain/src/evolve-constant.ts',
     `${events}export const evolve = (event: Event): number => { ${aSwitch('default: return 2;')} };`,
   ],
-  ['the console', 'no-console', 'apps/api/console.ts', "console.log('x');"],
-  ['a file over 300 lines', 'max-lines', 'libs/privacy/src/long.ts', 'export {};\n'.repeat(301)],
+  [
+    'a module of Node with a slash in its name',
+    'eslint(no-restricted-imports)',
+    'libs/domain/src/files.ts',
+    "export * from 'node:fs/promises';",
+  ],
+  ['a name that a script does not have', 'eslint(no-undef)', 'test/script.cjs', 'module.exports = missing;'],
+  ['the console', 'eslint(no-console)', 'apps/api/console.ts', "console.log('x');"],
+  ['a file over 300 lines', 'eslint(max-lines)', 'libs/privacy/src/long.ts', 'export {};\n'.repeat(301)],
   [
     'a rule put aside without a reason',
-    'house/reasoned-disable',
+    'jointly(reasoned-disable)',
     'apps/api/mute.ts',
-    '// eslint-disable-next-line no-console\nconsole.log(1);',
+    '// oxlint-disable-next-line no-console\nconsole.log(1);',
   ],
   ...[
     'it.only',
@@ -89,11 +101,11 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
     'it.only.each([1])',
   ].map(
     (call, at) =>
-      [call, 'no-restricted-syntax', `test/silenced${at}.spec.ts`, `${call}('x', () => undefined);`] as const,
+      [call, 'jointly(no-silenced-test)', `test/silenced${at}.spec.ts`, `${call}('x', () => undefined);`] as const,
   ),
   ...['fit', 'xit', 'fdescribe', 'xdescribe', 'xtest'].map(
     (call) =>
-      [call, 'no-restricted-syntax', `libs/kernel/src/${call}.spec.ts`, `${call}('x', () => undefined);`] as const,
+      [call, 'jointly(no-silenced-test)', `libs/kernel/src/${call}.spec.ts`, `${call}('x', () => undefined);`] as const,
   ),
 ];
 
@@ -101,49 +113,38 @@ const allowed: Readonly<Record<string, string>> = {
   'libs/kernel/src/clock.ts': 'export const now = (): number => Date.now();\n',
   'libs/kernel/src/instant.ts': "export const date = new Date('2026-01-01');\n",
   'libs/projections/src/fold.ts': `${events}export const fold = (event: Event): number => { ${aSwitch('default: return 2;')} };\n`,
+  'apps/api/injected.ts': `import { Injectable } from '@nestjs/common';\nimport { QueryBus } from '@nestjs/cqrs';\n@Injectable()\nexport class A { constructor(readonly bus: QueryBus) {} }\n`,
   'apps/cli/print.ts': "console.log('x');\n",
   'apps/api/mute-with-reason.ts':
-    '// eslint-disable-next-line no-console -- the one line before the logger exists\nconsole.log(1);\n',
+    '// oxlint-disable-next-line no-console -- the one line before the logger exists\nconsole.log(1);\n',
   'libs/kernel/src/fine.spec.ts':
     "import { join } from 'node:path';\nit('joins', () => expect(join('a', 'b')).toBe('a/b'));\n",
 };
 
-describe('What the house refuses to read', () => {
+describe('The linter', () => {
+  const files = { ...Object.fromEntries(forbidden.map(([, , file, source]) => [file, source])), ...allowed };
   let tree: Tree;
-  let report: readonly Linted[];
-  let typed: Typed;
+  let report: Report;
 
   beforeAll(async () => {
-    tree = await plant({ ...Object.fromEntries(forbidden.map(([, , file, source]) => [file, source])), ...allowed });
-    report = await runTool<Linted[]>(tree.path, 'eslint/bin/eslint.js', '--format', 'json', 'apps', 'libs', 'test');
-    typed = await runTool<Typed>(
-      tree.path,
-      'oxlint/bin/oxlint',
-      '--type-aware',
-      '--format',
-      'json',
-      'apps',
-      'libs',
-      'test',
-    );
+    tree = await plant(files);
+    report = await runTool(tree.path, 'oxlint/bin/oxlint', '--type-aware', '--format', 'json', 'apps', 'libs', 'test');
   });
 
   afterAll(() => tree.remove());
 
-  const complaints = (file: string) => {
-    const linted = report.find(({ filePath }) => filePath.endsWith(`/${file}`));
-    if (!linted) throw new Error(`${file} was not linted.`);
-    return [
-      ...linted.messages.map(({ ruleId, message }) => ruleId ?? message),
-      ...typed.diagnostics.filter(({ filename }) => filename === file).map(({ code }) => code),
-    ];
-  };
+  const complaints = (file: string) =>
+    report.diagnostics.filter(({ filename }) => filename === file).map(({ code }) => code);
 
-  it.each(forbidden)('%s: %s', (_risk, rule, file) => {
+  it('reads every file', () => {
+    expect(report.number_of_files).toBe(Object.keys(files).length);
+  });
+
+  it.each(forbidden)('refuses %s with %s', (_risk, rule, file) => {
     expect(complaints(file)).toContain(rule);
   });
 
-  it.each(Object.keys(allowed))('nothing about %s', (file) => {
+  it.each(Object.keys(allowed))('accepts %s', (file) => {
     expect(complaints(file)).toEqual([]);
   });
 });

@@ -14,13 +14,14 @@ export interface Tree {
 const configuration = [
   'package.json',
   'tsconfig.json',
-  'eslint.config.mjs',
+  'scripts/lint-rules.mjs',
   '.oxlintrc.json',
   '.dependency-cruiser.cjs',
 ];
 
 export async function plant(files: Readonly<Record<string, string>>): Promise<Tree> {
   const path = await mkdtemp(join(tmpdir(), 'jointly-architecture-'));
+  await mkdir(join(path, 'scripts'));
   for (const name of configuration) await copyFile(join(root, name), join(path, name));
   await symlink(join(root, 'node_modules'), join(path, 'node_modules'), 'dir');
   for (const [name, source] of Object.entries(files)) {

@@ -19,7 +19,7 @@ export function describePages(title: string, tests: () => void): void {
   if (executablePath) return describe(title, tests);
   const missing = 'no Chromium or Chrome found; install one, or run: npx playwright-core install --with-deps chromium';
   process.stderr.write(`Skipped: ${title} (${missing})\n`);
-  // eslint-disable-next-line no-restricted-syntax -- a machine without a browser can't open pages, and has just said so
+  // oxlint-disable-next-line jointly/no-silenced-test -- a machine without a browser can't open pages, and has just said so
   describe.skip(title, tests);
 }
 

@@ -23,7 +23,7 @@ export function itWith(needed: readonly (keyof typeof makers)[], title: string, 
   const missing = needed.filter((maker) => !makers[maker]());
   if (missing.length === 0) return it(title, test);
   process.stderr.write(`Skipped, for want of ${missing.join(' and ')}: ${title}\n`);
-  // eslint-disable-next-line no-restricted-syntax -- a machine without the tool can't make the fault, and has just said so
+  // oxlint-disable-next-line jointly/no-silenced-test -- a machine without the tool can't make the fault, and has just said so
   it.skip(`${title} (for want of ${missing.join(' and ')})`, test);
 }
 

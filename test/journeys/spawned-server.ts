@@ -8,6 +8,7 @@ import { text } from 'node:stream/consumers';
 import { openLocalIssuer, type LocalIssuer } from '@jointly/privacy';
 import { serve, type Seed } from '../../apps/api/src/serve';
 import { readSettings } from '../../apps/api/src/core/settings/settings';
+import { keepLog } from '../jest/keep-log';
 import { startOver } from './starting-over';
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: { start: string } };
@@ -31,8 +32,9 @@ export const spawnServer = (
   const [command, ...args] = [...under, process.execPath, ...startArguments];
   const child = spawn(command!, args, {
     env: { PATH: process.env.PATH, ...standard, ...settings },
-    stdio: ['ignore', 'pipe', errors],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  if (errors === 'inherit') child.stderr.on('data', keepLog);
   stops.push(() => child.kill('SIGKILL'));
   return child;
 };
@@ -42,8 +44,8 @@ export const freshDirectory = (): string => mkdtempSync(join(tmpdir(), 'jointly-
 /** What a server says that ends instead of starting. */
 export async function startFails(settings: Record<string, string>, under: readonly string[] = []): Promise<string> {
   const child = spawnServer(settings, 'pipe', under);
-  child.stdout!.on('data', (line) => void (String(line).includes('"listening"') && child.kill('SIGKILL')));
-  const [said, [code]] = await Promise.all([text(child.stderr!), once(child, 'exit')]);
+  child.stdout.on('data', (line) => void (String(line).includes('"listening"') && child.kill('SIGKILL')));
+  const [said, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
   if (code !== 1) throw new Error('The server started.');
   return said;
 }
@@ -59,8 +61,9 @@ interface Running {
 async function inOwnProcess(settings: Record<string, string>, under: readonly string[]): Promise<Running> {
   const child = spawnServer(settings, 'inherit', under);
   const url = await new Promise<string>((found, failed) => {
-    createInterface({ input: child.stdout! }).on('line', (line) => {
+    createInterface({ input: child.stdout }).on('line', (line) => {
       if (line.startsWith('{"listening":')) found((JSON.parse(line) as { listening: string }).listening);
+      else keepLog(`${line}\n`);
     });
     child.once('exit', (code) => failed(new Error(`The server ended with ${code}.`)));
   });

@@ -44,7 +44,7 @@ it('A server ends when the `jointly start` that runs it is killed', async () => 
   const command = spawnServer({ JOINTLY_DATA_DIR: directory }, 'inherit', start);
   const killed: boolean[] = [];
   // The output ends when the last process that writes to it has ended.
-  for await (const line of command.stdout!)
+  for await (const line of command.stdout)
     if (String(line).includes('"listening"')) killed.push(command.kill('SIGKILL'));
   expect(killed).toEqual([true]);
   rmSync(directory, { recursive: true });
@@ -54,7 +54,7 @@ describe('A server that is the first process of a container', () => {
   itWith(['a namespace of processes'], 'can be stopped while it starts', async () => {
     const directory = freshDirectory();
     const container = spawnServer({ JOINTLY_DATA_DIR: directory }, 'inherit', ['unshare', '--pid', '--fork']);
-    const said = text(container.stdout!);
+    const said = text(container.stdout);
     const ended = once(container, 'exit');
     const children = `/proc/${container.pid}/task/${container.pid}/children`;
     while (container.exitCode === null) {

@@ -1,5 +1,6 @@
 const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
+const { serverLog, takeLog } = require('./server-log.cjs');
 
 const { exit } = process;
 
@@ -18,7 +19,16 @@ module.exports = class extends TestEnvironment {
     super(...args);
     // Node keeps the context that Jest has just made, with a copy of `process` that leads to the previous test file.
     delete this.global.process;
-    this.global = Object.assign(globalThis, { loadOnce: require });
+    this.global = Object.assign(globalThis, { loadOnce: require, serverLog });
+    require('pino').destination = () => serverLog;
+    takeLog();
+  }
+
+  /** The servers' log is shown only where something fails. */
+  handleTestEvent({ name, test }) {
+    if (name !== 'test_fn_failure' && name !== 'hook_failure') return;
+    const log = takeLog();
+    if (log) process.stderr.write(`Servers logged this before "${test?.name ?? 'a hook'}" failed:\n${log}\n`);
   }
 
   getVmContext() {

@@ -1,6 +1,6 @@
 const { join, relative } = require('node:path');
 
-const root = join(__dirname, '..');
+const root = join(__dirname, '../..');
 
 /** The built file of a source file; a package's file is used as it is. */
 const built = (path) =>

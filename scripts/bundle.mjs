@@ -31,14 +31,18 @@ const unused = [
 const withOriginalFolders = (folder) => ({
   name: 'original-folders',
   setup: (bundle) =>
-    bundle.onLoad({ filter: /\/dist\/(apps|libs)\/.*\.js$/ }, async ({ path }) => {
+    bundle.onLoad({ filter: /[\\/]dist[\\/](apps|libs)[\\/].*\.js$/ }, async ({ path }) => {
       const own = `require('node:path').join(__dirname, ${JSON.stringify(relative(folder, dirname(path)))})`;
       return { contents: (await readFile(path, 'utf8')).replaceAll('__dirname', own) };
     }),
 });
 
-const bundle = (file) =>
-  build({
+const banner = 'const bundleUrl = require("node:url").pathToFileURL(__filename).href;';
+
+/** Replaces a compiled file by its bundle, unless it is one already. */
+export async function bundle(file) {
+  if ((await readFile(file, 'utf8')).startsWith(banner)) return;
+  await build({
     entryPoints: [file],
     outfile: file,
     allowOverwrite: true,
@@ -48,11 +52,9 @@ const bundle = (file) =>
     minifyWhitespace: true,
     mainFields: ['main'],
     define: { 'import.meta.url': 'bundleUrl' },
-    banner: { js: 'const bundleUrl = require("node:url").pathToFileURL(__filename).href;' },
+    banner: { js: banner },
     external: ['better-sqlite3', '@graphql-yoga/render-graphiql', ...loadedLater, ...unused],
     plugins: [withOriginalFolders(resolve(dirname(file)))],
     logLevel: 'warning',
   });
-
-const files = ['apps/api/src/main.js', 'libs/installation/src/projections.worker.js', 'apps/console/src/respond.js'];
-await Promise.all(files.map((file) => bundle(`dist/${file}`)));
+}

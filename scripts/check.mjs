@@ -14,12 +14,7 @@ const checks = [
   ...(changed.length > 0
     ? [['npx', '--no-install', 'oxfmt', '--check', '--no-error-on-unmatched-pattern', ...changed]]
     : []),
-  ...(code.length > 0
-    ? [
-        ['npx', '--no-install', 'eslint', '--max-warnings', '0', '--no-warn-ignored', ...code],
-        ['npx', '--no-install', 'oxlint', '--type-aware', ...code],
-      ]
-    : []),
+  ...(code.length > 0 ? [['npx', '--no-install', 'oxlint', '--type-aware', ...code]] : []),
 ];
 for (const [tool, ...args] of checks) {
   const { status } = spawnSync(tool, args, { stdio: 'inherit' });

@@ -2,7 +2,7 @@ const { createHash } = require('node:crypto');
 const { default: Sequencer } = require('@jest/test-sequencer');
 
 /**
- * Runs the test files in a random order: `npx jest --testSequencer ./test/any-order.cjs --showSeed`. With `--seed` it
+ * Runs the test files in a random order: `npx jest --testSequencer ./test/jest/any-order.cjs --showSeed`. With `--seed` it
  * repeats an order.
  */
 module.exports = class extends Sequencer {

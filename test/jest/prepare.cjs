@@ -1,15 +1,7 @@
 const { execFileSync } = require('node:child_process');
-const { chmodSync, existsSync, mkdtempSync, readdirSync, statfsSync, statSync } = require('node:fs');
+const { chmodSync, existsSync, mkdtempSync, statfsSync } = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join } = require('node:path');
-
-const changedAt = (path) => statSync(path).mtimeMs;
-
-const isBuilt = () =>
-  existsSync('dist') &&
-  ['apps', 'libs'].every((folder) =>
-    readdirSync(folder, { recursive: true }).every((path) => changedAt(join(folder, path)) < changedAt('dist')),
-  );
 
 const roomIn = (path) => {
   const { bavail, bsize } = statfsSync(path);
@@ -20,11 +12,11 @@ const roomIn = (path) => {
 const fastPlace = () => (existsSync('/dev/shm') && roomIn('/dev/shm') > 2 ** 31 ? '/dev/shm' : tmpdir());
 
 /**
- * Tests run the built code, so it is built first if something has changed. All tests write their files into one folder,
+ * Tests run the built code, so what has changed is compiled first. All tests write their files into one folder,
  * which remove-files.cjs removes at the end.
  */
 module.exports = () => {
-  if (!isBuilt()) execFileSync('npm', ['run', '--silent', 'build'], { stdio: 'inherit' });
+  execFileSync(process.execPath, ['scripts/build.mjs', '--no-bundle'], { stdio: 'inherit' });
   const folder = mkdtempSync(join(fastPlace(), 'jointly-test-'));
   // Some tests run the product as another user.
   chmodSync(folder, 0o755);

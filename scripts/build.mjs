@@ -1,0 +1,15 @@
+// Builds the product into dist/. `node scripts/build.mjs test` also compiles the programs in test/, such as the benches.
+import { chmodSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { compile, outputOf } from './compile.mjs';
+
+const entries = ['apps/api/src/main.ts', 'libs/installation/src/projections.worker.ts', 'apps/console/src/respond.tsx'];
+
+const { values, positionals } = parseArgs({ options: { 'no-bundle': { type: 'boolean' } }, allowPositionals: true });
+
+await compile(['apps', 'libs', ...positionals], entries);
+chmodSync('dist/apps/cli/src/main.js', 0o755);
+if (!values['no-bundle']) {
+  const { bundle } = await import('./bundle.mjs');
+  await Promise.all(entries.map(outputOf).map(bundle));
+}

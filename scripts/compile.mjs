@@ -1,0 +1,71 @@
+// Compiles each source file into dist/. Only the files that have changed since the last build are compiled again.
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
+
+/** The version of each source file that dist/ was built from. */
+const record = 'dist/sources.json';
+
+const isSource = (path) => /\.(tsx?|json)$/.test(path) && !/(\.spec\.ts|\.d\.ts|tsconfig\.json)$/.test(path);
+
+export const outputOf = (source) => join('dist', source.replace(/\.tsx?$/, '.js'));
+
+function versionOf(path) {
+  const { mtimeMs, size } = statSync(path);
+  return `${mtimeMs} ${size}`;
+}
+
+const sourcesIn = (folder) =>
+  readdirSync(folder, { recursive: true })
+    .filter(isSource)
+    .map((path) => join(folder, path).replaceAll(sep, '/'));
+
+/** Other settings or packages make all of dist/ out of date. */
+function lastBuild() {
+  const settings = ['.swcrc', 'package-lock.json', 'scripts/compile.mjs', 'scripts/bundle.mjs'].map(versionOf).join();
+  const last = existsSync(record) ? JSON.parse(readFileSync(record, 'utf8')) : {};
+  if (last.settings === settings) return last;
+  rmSync('dist', { recursive: true, force: true });
+  return { settings, versions: {} };
+}
+
+export async function compileFile(source) {
+  const output = outputOf(source);
+  mkdirSync(dirname(output), { recursive: true });
+  if (source.endsWith('.json')) return writeFileSync(output, readFileSync(source));
+  const { transformFile } = await import('@swc/core');
+  const options = { configFile: resolve('.swcrc'), swcrc: false, outputPath: resolve(output) };
+  const { code, map } = await transformFile(resolve(source), options);
+  if (map === undefined) return writeFileSync(output, code);
+  writeFileSync(`${output}.map`, map);
+  writeFileSync(output, `${code}\n//# sourceMappingURL=${basename(output)}.map`);
+}
+
+function removeOutput(source) {
+  for (const file of [outputOf(source), `${outputOf(source)}.map`]) rmSync(file, { force: true });
+}
+
+/**
+ * @param folders where the sources are
+ * @param entries the sources whose output is later replaced by a bundle: any change makes that bundle out of date
+ * @returns whether anything has changed
+ */
+export async function compile(folders, entries) {
+  const { settings, versions } = lastBuild();
+  const present = Object.fromEntries(folders.flatMap(sourcesIn).map((source) => [source, versionOf(source)]));
+  const removed = Object.keys(versions).filter((source) => !present[source] && !existsSync(source));
+  const changed = Object.keys(present).filter((source) => present[source] !== versions[source]);
+  if (removed.length + changed.length === 0) return false;
+
+  const save = () => writeFileSync(record, JSON.stringify({ settings, versions }));
+  // If this build fails halfway, the next one starts from what is certain.
+  for (const source of [...removed, ...changed, ...entries]) delete versions[source];
+  mkdirSync('dist', { recursive: true });
+  save();
+  removed.forEach(removeOutput);
+  const results = await Promise.allSettled([...new Set([...changed, ...entries])].map(compileFile));
+  const failure = results.find(({ status }) => status === 'rejected');
+  if (failure) throw failure.reason;
+  Object.assign(versions, present);
+  save();
+  return true;
+}

@@ -1,0 +1,37 @@
+// The project's own rules for oxlint. .oxlintrc.json says where each one applies.
+
+/** A rule that refuses the code that any of the selectors finds. */
+const refuse = (message, selectors) => ({
+  create: (context) =>
+    Object.fromEntries(selectors.map((selector) => [selector, (node) => context.report({ node, message })])),
+});
+
+const reasonedDisable = {
+  create: (context) => ({
+    Program() {
+      for (const { value, loc } of context.sourceCode.getAllComments())
+        if (/^\s*(es|ox)lint-disable/.test(value) && !/\s--\s+\S/.test(value))
+          context.report({ loc, message: 'Say why beside it: oxlint-disable… -- reason.' });
+    },
+  }),
+};
+
+export default {
+  meta: { name: 'jointly' },
+  rules: {
+    'no-clock-or-chance': refuse('The domain takes the time, ids and chance from the command.', [
+      "NewExpression[callee.name='Date'][arguments.length=0]",
+      "MemberExpression[object.name='Date'][property.name='now']",
+      "MemberExpression[object.name='Math'][property.name='random']",
+    ]),
+    'no-default-in-evolve': refuse('Write one case for each event. With a default, a forgotten event would compile.', [
+      ':matches(FunctionDeclaration, VariableDeclarator)[id.name=/evolve/i] SwitchCase[test=null]',
+      ':matches(Property, MethodDefinition)[key.name=/evolve/i] SwitchCase[test=null]',
+    ]),
+    'no-silenced-test': refuse('Every test runs, always.', [
+      'MemberExpression[object.name=/^(it|test|describe)$/][property.name=/^(only|skip|todo|failing)$/]',
+      'CallExpression[callee.name=/^(fit|xit|xtest|fdescribe|xdescribe)$/]',
+    ]),
+    'reasoned-disable': reasonedDisable,
+  },
+};
