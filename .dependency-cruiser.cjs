@@ -15,6 +15,7 @@ const mayImport = {
   terminal: ['event-store'],
   contacts: [],
   tables: [],
+  languages: [],
   'bank-statements': ['kernel', 'domain', 'tables'],
   messages: ['domain'],
   papers: ['kernel', 'domain', 'event-store', 'privacy'],

@@ -1,0 +1,36 @@
+// Each file in ../texts is a language. A file is read when its language is first needed.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type english from '../texts/en.json';
+
+export type Key = keyof typeof english;
+
+/** Messages in ICU MessageFormat, by their keys. */
+export type Texts = Readonly<Record<string, string>>;
+
+const folder = join(__dirname, '../texts');
+
+let tags: readonly string[] | undefined;
+
+/** The names of the files, such as "en" and "pt-BR". */
+export const languageTags = (): readonly string[] =>
+  (tags ??= readdirSync(folder)
+    .flatMap((file) => /^([a-z]{2,3}(?:-\w+)*)\.json$/.exec(file)?.[1] ?? [])
+    .sort());
+
+/** The language whose file fits a tag best: "fr" for "fr-SN". Undefined if there is no file in this language. */
+export function findLanguage(tag: string | null | undefined): string | undefined {
+  const wanted = tag?.toLowerCase() ?? '';
+  const related = languageTags().filter((one) => one.split('-')[0] === wanted.split('-')[0]);
+  return related.findLast((one) => `${wanted}-`.startsWith(`${one.toLowerCase()}-`)) ?? related[0];
+}
+
+/** Reads the file of a language. Editors on Windows put a byte-order mark before the text. */
+export function textsOf(language: string): Texts {
+  const file = join(folder, `${language}.json`);
+  try {
+    return JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')) as Texts;
+  } catch (cause) {
+    throw new Error(`${file} can’t be read. It has to be valid JSON in UTF-8.`, { cause });
+  }
+}

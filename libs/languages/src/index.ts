@@ -1,0 +1,2 @@
+export { findLanguage, languageTags, textsOf, type Key, type Texts } from './files';
+export { translatorFor, type NameIn, type Refusal, type Translate, type Values } from './translator';

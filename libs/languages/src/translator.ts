@@ -1,0 +1,83 @@
+import { directionOf, type Direction } from './direction';
+import { findLanguage, textsOf, type Key } from './files';
+import { Messages } from './messages';
+
+/** The values of a message's placeholders. A plural needs a number. */
+export type Values = Readonly<Record<string, string | number>>;
+
+/** The names that follow a prefix in keys: `NameIn<'role'>` is "AUDITOR", "TREASURER" and so on. */
+export type NameIn<Prefix extends string, Of = Key> = Of extends `${Prefix}.${infer Name}` ? Name : never;
+
+/** A refusal as the API returns it. */
+export interface Refusal {
+  readonly code: string;
+  /** The sentence in English. */
+  readonly message: string;
+  /** The values in the message, such as amounts and dates. */
+  readonly values?: readonly { readonly name: string; readonly text: string }[];
+}
+
+/** Gives the texts of one language. What the language lacks is given in English. */
+export interface Translate {
+  (key: Key, values?: Values): string;
+  /** The name of the language's file, such as "fr". */
+  readonly language: string;
+  /** The language's name in itself, such as "Français". */
+  readonly languageName: string;
+  /** Decides how figures and dates are written, such as "fr-FR". */
+  readonly locale: string;
+  readonly direction: Direction;
+  /** A message with elements. A value can be an element, and a tag such as `<b>` takes a function that makes one. */
+  rich<Element>(key: Key, values: RichValues<Element>): string | Element | (string | Element)[];
+  /** The text of a key that may not exist, such as one that ends in a value from the API. */
+  optional(key: string, values?: Values): string | undefined;
+  /** The texts of some names after a prefix, in the given order, such as the options of a field. */
+  labels<Prefix extends string, Name extends NameIn<Prefix>>(
+    prefix: Prefix,
+    names: readonly Name[],
+  ): Record<Name, string>;
+  refusal(refusal: Refusal): string;
+}
+
+type RichValues<Element> = Readonly<
+  Record<string, string | number | Element | ((content: (string | Element)[]) => Element)>
+>;
+
+const translators = new Map<string, Translate>();
+let englishMessages: Messages | undefined;
+const english = (): Messages => (englishMessages ??= new Messages('en', textsOf('en')));
+
+/** The texts in the language of a tag such as "fr-SN", or in English if there is no file for it. */
+export function translatorFor(tag: string | null | undefined): Translate {
+  const language = findLanguage(tag) ?? 'en';
+  if (!translators.has(language)) translators.set(language, translator(language));
+  return translators.get(language)!;
+}
+
+function translator(language: string): Translate {
+  const own = language === 'en' ? english() : new Messages(language, textsOf(language));
+  const format = (key: string, values?: object) => own.tryFormat(key, values) ?? english().format(key, values);
+  const t = (key: string, values?: Values) => format(key, values) as string;
+  return Object.assign((key: Key, values?: Values) => t(key, values), {
+    language,
+    languageName: own.text('language.name') ?? new Intl.DisplayNames(language, { type: 'language' }).of(language)!,
+    locale: own.locale,
+    direction: directionOf(own.locale),
+    rich: format as Translate['rich'],
+    optional: t,
+    labels: (prefix: string, names: readonly string[]) =>
+      Object.fromEntries(names.map((name) => [name, t(`${prefix}.${name}`)])) as never,
+    refusal: (refusal: Refusal) => sentenceOf(refusal, own),
+  });
+}
+
+/**
+ * `formError.CODE` is what pages say where the API's sentence names its fields, or where the API was not asked.
+ * `refusal.CODE` translates the API's sentence, so it is not used in English.
+ */
+function sentenceOf({ code, message, values = [] }: Refusal, own: Messages): string {
+  const named = Object.fromEntries(values.map(({ name, text }) => [name, text]));
+  const translated = own === english() ? undefined : own.tryFormat(`refusal.${code}`, named);
+  const onPages = (messages: Messages) => messages.tryFormat(`formError.${code}`, named);
+  return (onPages(own) ?? translated ?? onPages(english()) ?? message) as string;
+}
