@@ -50,6 +50,8 @@ export { itemSchema, type Item } from './parts/item';
 export { progressSchema } from './parts/progress';
 export * from './parts/price';
 export * from './framework/proposals';
+export * from './framework/changes';
+export { changesOf } from './catalogue/changes';
 export { confirmedPaperCommandId } from './parties/proposals';
 export * from './kinds/campaign';
 export * from './kinds/quality-mark';

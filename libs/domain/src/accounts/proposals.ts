@@ -51,6 +51,26 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
       };
     },
   },
+  changes: {
+    ItemEntered: {
+      leftOut: ['partyId', 'against', 'to'],
+      adds: (entry) => {
+        const { kind, undoes, amount, against = 'bank' } = entry;
+        const payment = kind === 'PAYMENT' && {
+          direction: amount.minor > 0 ? 'OUT' : 'IN',
+          through: against.toUpperCase(),
+        };
+        const party = entry.party.kind === 'BOOK' ? undefined : entry.party;
+        return {
+          party,
+          kind: undoes ? 'REVERSAL' : kind,
+          amount: absoluteAmount(amount),
+          ...payment,
+          ...accountsOf(entry),
+        };
+      },
+    },
+  },
   approved: {
     ItemPosted: 'itemId',
   },

@@ -17,6 +17,7 @@ import {
   type Quantity,
 } from '@jointly/kernel';
 import type { UnitPrice } from '../parts/price';
+import type { ChangesByEvent, ChangesOf } from './changes';
 
 export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   AWARD: 'The award of an offer in a purchase, or a contract with a buyer in a sale.',
@@ -56,7 +57,7 @@ export interface Proposal {
   readonly reject?: string;
   /** The input of both commands, except the reason. */
   readonly data: JsonObject;
-  /** Further terms, for the person who decides. */
+  /** Some details as text, for released programs. New kinds of proposals need none: see `changes`. */
   readonly terms?: { field: string; value: string }[];
   /** The person who proposed it; absent if that person recorded the event. */
   readonly proposedById?: PersonId;
@@ -100,10 +101,14 @@ export function lookUp<E extends DomainEvent, Answer>(
   return typeof entry === 'string' ? (event.data as Record<string, Answer>)[entry] : entry?.(event.data, event);
 }
 
-/** The proposals of one kind of joint action. */
-export interface ProposalsOf<E extends DomainEvent> {
+/** The proposals of one kind of joint action. `State` is the state of a stream in which one waits. */
+export interface ProposalsOf<E extends DomainEvent, State = never> {
   /** The events that open a proposal. */
   readonly opened: ByEvent<E, Proposal | undefined>;
+  /** For events that open one: where the list of its changes differs from the event's fields. */
+  readonly changes?: ChangesByEvent<E, State>;
+  /** The same for members' commands that are recorded from signed papers, by the command's type. */
+  readonly changesOfPapers?: Readonly<Record<string, Pick<ChangesOf<JsonObject, State>, 'effects' | 'before'>>>;
   /** The events by which a second person approves one. */
   readonly approved: ByEvent<E, Ended | PartlyApproved>;
   readonly rejected?: ByEvent<E, Ended>;
@@ -124,12 +129,14 @@ export interface ProposalsOf<E extends DomainEvent> {
 export type AnyProposals = { readonly [Part in keyof ProposalsOf<never>]?: object };
 
 /** Combines the tables of several kinds. */
-export function mergeProposals(all: readonly AnyProposals[]): Required<ProposalsOf<DomainEvent>> {
+export function mergeProposals(all: readonly AnyProposals[]): Required<ProposalsOf<DomainEvent, unknown>> {
   const tables = all as readonly Partial<ProposalsOf<DomainEvent>>[];
-  const table = <Part extends 'opened' | 'approved' | 'rejected' | 'lapsed' | 'calledOff'>(part: Part) =>
-    Object.assign({}, ...tables.map((one) => one[part])) as Required<ProposalsOf<DomainEvent>>[Part];
+  const table = <Part extends Exclude<keyof AnyProposals, 'byTwoPeople'>>(part: Part) =>
+    Object.assign({}, ...tables.map((one) => one[part])) as Required<ProposalsOf<DomainEvent, unknown>>[Part];
   return {
     opened: table('opened'),
+    changes: table('changes'),
+    changesOfPapers: table('changesOfPapers'),
     approved: table('approved'),
     rejected: table('rejected'),
     lapsed: table('lapsed'),

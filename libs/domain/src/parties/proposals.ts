@@ -8,6 +8,7 @@ import {
 } from '@jointly/kernel';
 import type { WordEvent } from '../authority/unconfirmed-commands';
 import { termsOf, type ProposalsOf } from '../framework/proposals';
+import { partyChanges } from './changes';
 import type { AssociationEvent } from './association/state';
 import type { ClusterEvent } from '../programme/state';
 import { contactIn, type Contact } from './contact/state';
@@ -146,6 +147,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       };
     },
   },
+  changes: partyChanges,
   approved: {
     RoleConfirmed: roleProposalId,
     RulesChanged: ({ confirmed }) => confirmed && rulesProposalId(),

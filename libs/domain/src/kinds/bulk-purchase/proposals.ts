@@ -1,4 +1,8 @@
+import { money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import type { BulkPurchaseEvent } from './events';
+import { agreedAndInvoiced } from './rules/contract';
+import type { Purchase } from './state/purchase';
+import { contactsOf, type Values } from '../../framework/changes';
 import { termsOf, type Proposal, type ProposalsOf } from '../../framework/proposals';
 
 type InvoiceData = Pick<
@@ -16,13 +20,27 @@ const invoiceProposal = ({ purchaseId, invoiceId, supplierId, total: amount }: I
   reject: 'VoidInvoice',
 });
 
+/** All invoices of the awarded supplier beside what was agreed, both without tax. Nothing was agreed with others. */
+function comparedWithAgreement({ supplierId }: InvoiceData, purchase: Purchase): Values {
+  if (supplierId !== purchase.confirmation?.supplierId) return { isAwardedSupplier: false };
+  const sums = agreedAndInvoiced(purchase);
+  const [agreed, invoiced] = [sums.agreed.round().toNumber(), sums.invoiced.toNumber()];
+  const amount = (minor: number) => money(minor, purchase.currency);
+  return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed) };
+}
+
+function commitmentOf({ enterpriseId }: JsonObject, { commitments }: Purchase): Values {
+  const { quantity, maximumLandedUnitPrice } = commitments.get(enterpriseId as EnterpriseId) ?? {};
+  return { quantity, maximumLandedUnitPrice };
+}
+
 /**
  * What a second person decides on in a purchase: the award of an offer, the invitation of suppliers, bids on paper,
  * baselines and invoices. `opened` turns an event into the proposal that it opens. The other tables list the events
  * that end a proposal, each with the field that holds the proposal's id. The list of proposals, the `decide` mutation
  * and the audit are made from this table.
  */
-export const purchaseProposals: ProposalsOf<BulkPurchaseEvent> = {
+export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   opened: {
     AwardProposed: ({ purchaseId, offerId: id, estimatedValue: amount }) => ({
       id,
@@ -67,6 +85,32 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent> = {
     // Less was accepted than the invoice charges for, so another person is asked. The person who recorded the invoice
     // counts as the proposer, and can't approve it.
     InvoiceQuestioned: ({ recordedBy: proposedById, ...invoice }) => ({ ...invoiceProposal(invoice), proposedById }),
+  },
+  changes: {
+    AwardProposed: {
+      effects: ({ offerId }, { offers }) => {
+        const { offerId: _, termsVersion: _version, expired: _expired, ...terms } = offers.get(offerId)!;
+        return terms;
+      },
+    },
+    // The links to bid go to these contacts.
+    SuppliersInvited: {
+      leftOut: ['supplierIds'],
+      adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...contactsOf(id) })) }),
+    },
+    PaperBidEntered: { leftOut: ['termsVersion', 'paper'] },
+    InvoiceRecorded: { effects: comparedWithAgreement },
+    InvoiceQuestioned: {
+      leftOut: ['recordedBy'],
+      effects: (invoice, purchase) => {
+        const { number, lines, recovered, dueAt } = purchase.invoices.get(invoice.invoiceId)!;
+        return { number, lines, recovered, dueAt, ...comparedWithAgreement(invoice, purchase) };
+      },
+    },
+  },
+  changesOfPapers: {
+    MakeCommitment: { before: commitmentOf },
+    WithdrawFromPurchase: { before: commitmentOf },
   },
   approved: {
     // A large award needs several approvals.

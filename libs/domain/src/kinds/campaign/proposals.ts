@@ -1,4 +1,5 @@
 import type { CampaignEvent } from './events';
+import type { Campaign } from './state';
 import { partId } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
 
@@ -14,7 +15,7 @@ export const salesProposalId = ({ campaignId, enterpriseId, amount }: Sales): st
   partId('sales', campaignId, `${enterpriseId} ${amount.minor}`);
 
 /** What a second person decides on in a campaign. */
-export const campaignProposals: ProposalsOf<CampaignEvent> = {
+export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
   opened: {
     CampaignBudgetProposed: ({ campaignId, budgetId: id, total: amount }) => ({
       id,
@@ -49,6 +50,13 @@ export const campaignProposals: ProposalsOf<CampaignEvent> = {
             approve: 'VerifyCampaignSales',
             data: { campaignId, enterpriseId, amount: { ...amount } },
           },
+  },
+  changes: {
+    CampaignBudgetProposed: { leftOut: ['replaces'], before: (_, { lines }) => ({ lines }) },
+    CampaignCostRecorded: {
+      effects: ({ line }, { lines }) => ({ budgeted: lines.find(({ name }) => name === line)?.amount }),
+    },
+    CampaignSalesReported: { leftOut: ['replaces'], before: ({ replaces }) => ({ amount: replaces }) },
   },
   approved: {
     CampaignBudgetApproved: 'budgetId',

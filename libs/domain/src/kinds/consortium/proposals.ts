@@ -1,8 +1,9 @@
 import type { ConsortiumEvent } from './events';
+import type { Consortium } from './state/consortium';
 import type { ProposalsOf } from '../../framework/proposals';
 
 /** What a second person decides on in a consortium. */
-export const consortiumProposals: ProposalsOf<ConsortiumEvent> = {
+export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
   opened: {
     VotesReported: ({ consortiumId, reportId: id, votesFor, votesAgainst, abstained }) => ({
       id,
@@ -17,6 +18,15 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent> = {
       approve: 'ConfirmVotes',
       reject: 'RejectVotes',
     }),
+  },
+  changes: {
+    // A motion that passes is carried out.
+    VotesReported: {
+      leftOut: ['itemId'],
+      effects: ({ meetingId, itemId }, { meetings }) => ({
+        motion: meetings.get(meetingId)?.items.get(itemId)?.motion,
+      }),
+    },
   },
   approved: {
     // In an election, a count can be confirmed before those for the other candidates. The result then follows later.

@@ -1,11 +1,25 @@
+import { money } from '@jointly/kernel';
 import type { JointSaleEvent } from './events';
+import type { Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
+
+/** What all members earned in the sale, beside what traders would have paid them. */
+function gainIn({ credits, currency }: Sale) {
+  const total = (part: 'proceeds' | 'costs' | 'due' | 'alone') =>
+    money(
+      credits.reduce((sum, { share }) => sum + (share?.[part].minor ?? 0), 0),
+      currency,
+    );
+  const [earned, atTheGate] = [total('due'), total('alone')];
+  const gain = money(earned.minor - atTheGate.minor, currency);
+  return { proceeds: total('proceeds'), costs: total('costs'), earned, atTheGate, gain };
+}
 
 /**
  * What a second person decides on in a joint sale. `opened` has the events that make a proposal. The other tables have
  * the events that end one, with its id or the field that contains it.
  */
-export const saleProposals: ProposalsOf<JointSaleEvent> = {
+export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   opened: {
     SaleContractProposed: ({ saleId, contractId: id, estimatedValue: amount }) => ({
       id,
@@ -26,6 +40,14 @@ export const saleProposals: ProposalsOf<JointSaleEvent> = {
         approve: 'VerifySaleGain',
         data: { saleId, shareId },
       },
+  },
+  changes: {
+    SaleContractProposed: { before: (_, { contract }) => ({ buyerId: contract?.buyerId, prices: contract?.prices }) },
+    // The proceeds are shared already. What waits is the gain.
+    SaleProceedsShared: {
+      leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost'],
+      effects: (_, sale) => gainIn(sale),
+    },
   },
   approved: {
     SaleContracted: 'contractId',

@@ -1,4 +1,6 @@
 import type { SharedAssetEvent } from './events';
+import type { Asset } from './state/asset';
+import { useToCorrect } from './commands/use-correction';
 import { priceOf } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 
@@ -19,11 +21,17 @@ const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Prop
   data: { assetId, bookingId, enterpriseId },
 });
 
+/** The asset's rules for every booking, which the event repeats. The approval does not change them. */
+const standingTerms = [
+  ...(['member', 'quotaPeriod', 'rulesVersion', 'cutOffAt', 'noShowAt', 'lateReleaseOutcome'] as const),
+  ...(['returnGraceHours', 'paymentDueDays', 'reference'] as const),
+];
+
 /**
  * What a second person decides on in a shared asset. `opened` has the events that make a proposal. The other tables
  * have the events that end one, with its id or the field that contains it.
  */
-export const assetProposals: ProposalsOf<SharedAssetEvent> = {
+export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
   opened: {
     HireBaselineDeclared: ({ assetId, baselineId: id }) => ({
       id,
@@ -68,6 +76,43 @@ export const assetProposals: ProposalsOf<SharedAssetEvent> = {
         data: { assetId, runId: id },
         ...(supplierId !== undefined && { supplierId }),
       },
+  },
+  changes: {
+    HireBaselineDeclared: { leftOut: ['declaredBy'] },
+    BookingRequested: { leftOut: standingTerms },
+    BookingPromoted: {
+      leftOut: ['requestedBy'],
+      effects: ({ bookingId }, { bookings }) => {
+        const { start, end, expectedCharge } = bookings.get(bookingId)!;
+        return { start, end, expectedCharge };
+      },
+    },
+    AcquisitionRecorded: {
+      before: (_, { acquisition }) => {
+        const { price, salvage, lifeYears } = acquisition ?? {};
+        return { price, salvage, lifeYears };
+      },
+    },
+    RunCostStated: {
+      leftOut: ['replaces'],
+      effects: ({ runId }, { runs }) => ({ estimatedCost: runs.get(runId)?.estimatedCost }),
+      before: ({ replaces }) => ({ cost: replaces?.cost }),
+    },
+  },
+  changesOfPapers: {
+    ConfirmBooking: {
+      effects: ({ bookingId }, { bookings }) => {
+        const { start, end } = bookings.get(bookingId as string) ?? {};
+        return { start, end };
+      },
+    },
+    CorrectUse: {
+      effects: ({ wordId }, asset, now) => ({ bill: useToCorrect(asset, wordId as string, now)?.correctedAmount }),
+      before: ({ wordId }, asset, now) => {
+        const { start, end, amount } = useToCorrect(asset, wordId as string, now) ?? {};
+        return { start, end, bill: amount };
+      },
+    },
   },
   approved: {
     HireBaselineVerified: 'baselineId',

@@ -1,5 +1,5 @@
 // Events and state of an association.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static, type TObject } from '@sinclair/typebox';
 import {
   defineEvent,
   optional,
@@ -96,6 +96,8 @@ export const paymentAccountFields = {
   holder: described(nameSchema, 'In whose name it is.'),
 };
 
+type AccountDetails = Static<TObject<typeof paymentAccountFields>>;
+
 export const PaymentAccountProposed = defineEvent(
   'PaymentAccountProposed',
   'A coordinator or treasurer proposed the account to which members pay. Another person has to confirm it.',
@@ -136,7 +138,9 @@ export interface ActiveAssociation {
     | { readonly ruleChangeId?: string; readonly rules: SomeRules; readonly by: PersonId }
     | undefined;
   /** A proposed account for members' payments, until another person has decided on it. */
-  readonly proposedAccount?: { readonly paymentAccountId: string; readonly proposedBy: PersonId };
+  readonly proposedAccount?: { readonly paymentAccountId: string; readonly proposedBy: PersonId } & AccountDetails;
+  /** The account that members pay to. */
+  readonly paymentAccount?: AccountDetails;
 }
 
 const withoutProposedAccount = ({ proposedAccount: _, ...association }: ActiveAssociation): ActiveAssociation =>
@@ -177,10 +181,13 @@ export const evolveAssociation = evolveByType<AssociationState, AssociationEvent
   }),
   RoleConfirmed: (association, { data }) => ({ ...association, grants: withConfirmedRole(association.grants, data) }),
   RoleRevoked: (association, { data }) => ({ ...association, grants: withoutRole(association.grants, data) }),
-  PaymentAccountProposed: (association, { data: { paymentAccountId }, metadata }) => ({
+  PaymentAccountProposed: (association, { data, metadata }) => ({
     ...association,
-    proposedAccount: { paymentAccountId, proposedBy: metadata.actor },
+    proposedAccount: { ...data, proposedBy: metadata.actor },
   }),
-  PaymentAccountConfirmed: withoutProposedAccount,
+  PaymentAccountConfirmed: ({ proposedAccount, ...association }) => {
+    const { provider, number, holder } = proposedAccount!;
+    return { ...association, paymentAccount: { provider, number, holder } };
+  },
   PaymentAccountRejected: withoutProposedAccount,
 });

@@ -11,7 +11,7 @@ import { netOfAll } from './tax';
  * What was agreed with the awarded supplier, and what it invoiced, in minor units. The agreed amount is the price of the
  * accepted goods, or of the ordered ones while more are expected, with the charges in the offer.
  */
-function agreedAndInvoiced(purchase: Purchase): { readonly agreed: Decimal; readonly invoiced: Decimal } {
+export function agreedAndInvoiced(purchase: Purchase): { readonly agreed: Decimal; readonly invoiced: Decimal } {
   const { confirmation, accepted, invoices, item } = purchase;
   const { supplierId, tiers, charges } = awardedOffer(purchase)!;
   const ordered = quantityToDecimal(confirmation!.quantity);

@@ -1,0 +1,45 @@
+// Lists what a proposal changes, from the event that opened it and the declaration of its kind.
+import type { TObject } from '@sinclair/typebox';
+import { parseStreamId, type Instant, type JsonObject, type RecordedEvent } from '@jointly/kernel';
+import { listChanges, type FieldChange, type Schemas, type Values } from '../framework/changes';
+import { lookUp } from '../framework/proposals';
+import { allCommands, allEvents, allProposals } from './catalogue';
+
+/** They say that the proposal waits and how it was recorded. The proposal shows its paper itself. */
+const aboutRecording = ['awaitsApproval', 'awaitsConfirmation', 'consent', 'evidence', 'proposedBy'];
+
+/** These are listed by name, also if the proposal is about them. */
+const isNamed = (id: string): boolean => /^(person|enterprise|supplier|cluster|network)_/.test(id);
+
+/**
+ * What the approval of the proposal that this event opened changes.
+ * @param present the state of the event's stream while the proposal waits. Without it, there are no old values.
+ */
+export function changesOf(event: RecordedEvent, present?: { state: unknown; now: Instant }): FieldChange[] {
+  const { data } = event;
+  const ofPaper = event.type === 'WordRecorded' ? allProposals.changesOfPapers[data['command'] as string] : undefined;
+  const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...ofPaper };
+  const fields = Object.entries(data).filter(([field]) => !leftOut.includes(field) && !aboutRecording.includes(field));
+  const inState = (values: typeof before): Values =>
+    (present && values?.({ ...data, ...(ofPaper && (data['said'] as JsonObject)) }, present.state, present.now)) ?? {};
+  const after = { ...Object.fromEntries(fields), ...adds?.(data), ...inState(effects) };
+  const names = namesOfProposal(event);
+  return listChanges(inState(before), after, schemasOf(event)).filter(
+    ({ after: [first] }) => first?.type !== 'REFERENCE' || !names.has(first.value),
+  );
+}
+
+/** The ids that only say which proposal it is, and in which joint action. */
+function namesOfProposal(event: RecordedEvent): ReadonlySet<unknown> {
+  const { id, data } = lookUp(allProposals.opened, event)!;
+  const ids = [id, parseStreamId(event.stream).id, ...Object.values(data)];
+  return new Set(ids.filter((one) => typeof one === 'string' && !isNamed(one)));
+}
+
+/** The fields of the event, of its inner objects, and of the command that it recorded from a paper. */
+function schemasOf({ type, data }: RecordedEvent): Schemas {
+  const { properties } = allEvents.find((one) => one.type === type)!.schema as TObject;
+  const inner = Object.values(properties).map((schema) => schema.properties as Schemas | undefined);
+  const recorded = allCommands.find((one) => one.type === data['command'])?.input.properties;
+  return Object.assign({}, ...inner, recorded, properties) as Schemas;
+}

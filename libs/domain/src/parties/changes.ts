@@ -1,0 +1,88 @@
+// What the proposals about people, enterprises, networks, clusters and rules change.
+import type { Instant } from '@jointly/kernel';
+import type { WordEvent } from '../authority/unconfirmed-commands';
+import { contactsOf, EntryDetail, type ChangesByEvent, type Values } from '../framework/changes';
+import type { Cluster, ClusterEvent } from '../programme/state';
+import { isInForce } from './association/roles';
+import { statedRulesOf } from './association/rules';
+import type { ActiveAssociation, AssociationEvent } from './association/state';
+import type { EnterpriseEvent } from './enterprise/state';
+import type { Network, NetworkEvent } from './network/state';
+import type { PersonEvent } from './person/state';
+
+/** The present values of the fields that a proposal has. */
+const replacedBy = (proposed: Values, present: Values): Values =>
+  Object.fromEntries(Object.keys(proposed).map((field) => [field, present[field]]));
+
+/** The same role of the same person, if it is in force. */
+function heldRole({ personId, role }: Values, { grants }: ActiveAssociation, now: Instant): Values {
+  const held = grants.find((grant) => grant.personId === personId && grant.role === role && isInForce(grant, now));
+  // The purpose of an audit is sealed into its own event, and can't be opened here.
+  const { purpose: _, ...scope } = held?.scope ?? {};
+  return { scope, end: held?.end, clusterIds: held?.clusterIds, actionIds: held?.actionIds };
+}
+
+const ofAssociation: ChangesByEvent<AssociationEvent, ActiveAssociation> = {
+  // Whoever confirms a role or a mandate also confirms where its holder's sign-in codes go.
+  RoleGranted: { adds: ({ personId }) => contactsOf(personId), before: heldRole },
+  RulesProposed: {
+    leftOut: ['rules'],
+    adds: ({ rules }) => rules,
+    before: ({ rules }, association) => replacedBy(rules, statedRulesOf(association.rules)),
+  },
+  PaymentAccountProposed: { before: (_, { paymentAccount }) => ({ ...paymentAccount }) },
+};
+
+const ofCluster: ChangesByEvent<ClusterEvent, Cluster> = {
+  ClusterStageProposed: {
+    leftOut: ['to'],
+    adds: ({ to }) => ({ stage: to }),
+    before: (_, { stage }) => ({ stage }),
+  },
+};
+
+/** One confirmation covers all enterprises that were recorded from signed lists. */
+const joining = (_: unknown, { enterprises, awaits }: Network): Values => ({
+  enterpriseIds: [...enterprises].filter((id) => awaits.has(id)).sort(),
+});
+
+const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
+  NetworkJoined: {
+    leftOut: ['enterpriseId', 'leadership'],
+    effects: (data, network) => {
+      const { leadership, previous, awaits } = network;
+      // The present leader gets a mandate of these enterprises.
+      const { electionId: _, ...terms } =
+        (leadership && awaits.has(leadership.electionId) ? previous : leadership) ?? {};
+      return { ...joining(data, network), leader: terms };
+    },
+  },
+  LeaderElected: {
+    leftOut: ['leadership'],
+    adds: ({ leadership }) => leadership,
+    effects: joining,
+    before: (_, { previous }) => ({ ...previous, electionId: undefined }),
+  },
+};
+
+const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | WordEvent, unknown> = {
+  // Only the login waits. It is stored as a hash, and the person who confirms it enters it again.
+  EntryCorrected: {
+    leftOut: ['subjectId', 'name', 'phone', 'email', 'otherPhones', 'sex', 'yearOfBirth', 'village', 'identity'],
+    adds: ({ subjectId }) => ({ personId: subjectId, hasNewLogin: true }),
+  },
+  ContactProposed: {
+    before: ({ personId, phone }) => {
+      const detail = phone === undefined ? 'email' : 'phone';
+      return { [detail]: new EntryDetail(personId, detail) };
+    },
+  },
+  DelegateAppointed: { adds: ({ personId }) => contactsOf(personId) },
+  WordRecorded: {
+    leftOut: ['said'],
+    // The version of the terms only makes sure that they have not changed since the paper was signed.
+    adds: ({ said }) => ({ ...said, termsVersion: undefined }),
+  },
+};
+
+export const partyChanges = { ...ofAssociation, ...ofCluster, ...ofNetwork, ...ofOthers };
