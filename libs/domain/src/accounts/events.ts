@@ -124,6 +124,7 @@ const item = {
   ),
   payer: optional(partySchema, 'Who paid for the party, such as a guarantor. The payer keeps what is not needed.'),
   paidAt: optional(instantSchema, 'When the payment was made.'),
+  datedAt: optional(instantSchema, 'The accounting date. If absent, it is `paidAt`, or else the time of the event.'),
   dueAt: optional(instantSchema, 'When a debt is due. For a reversal: the new due date of what is open again.'),
 };
 

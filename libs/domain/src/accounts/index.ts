@@ -6,6 +6,7 @@ export { FreeAdvances } from './commands/matchable';
 export { paymentReferenceOf, paymentReferencesIn } from './payment-reference';
 export { PostObligation, PostTransfer } from './commands/posting';
 export { EnterTransfer } from './commands/transfer';
+export { accountingDateOf } from './dates';
 export * from './events';
 export * from './facts';
 export { creditOf, freeReserve, isSettled, netOf } from './balances';

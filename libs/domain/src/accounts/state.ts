@@ -4,6 +4,7 @@ import { Map, OrderedMap, Set } from 'immutable';
 import type { Currency, Instant, Money, PersonId } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../framework/get-or-throw';
 import { evolveByType } from '../framework/fold-table';
+import { accountingDateOf } from './dates';
 import type { AccountEvent, RecordedAccountEvent, Action, ItemKind, MatchChange, Party } from './events';
 
 /** An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. */
@@ -33,6 +34,8 @@ export interface Item {
   /** Set if a guarantor settled it for the party. */
   readonly guaranteed?: true;
   readonly paidAt?: Instant;
+  /** The accounting date. It is absent only while the item is being posted. */
+  readonly datedAt?: Instant;
   /**
    * Present if a member owes it, so that it counts for the member's reliability. It counts in full from the amount
    * `reference` on.
@@ -123,15 +126,19 @@ export const openAccount = (
 
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemEntered: {
-    creates: ({ data, metadata }, state) => {
+    creates: ({ data, metadata, occurredAt }, state) => {
       const { party: _, book: __, partyId: ___, reference: ____, reason: _____, evidence: ______, ...item } = data;
       const account = openAccount(state, data);
-      return { ...account, entered: account.entered.set(data.itemId, { ...item, enteredBy: metadata.actor }) };
+      // An entry keeps its date, however late it is confirmed.
+      const dated = !item.paidAt && { datedAt: accountingDateOf({ data, occurredAt }) };
+      const entry = { ...item, ...dated, enteredBy: metadata.actor };
+      return { ...account, entered: account.entered.set(data.itemId, entry) };
     },
   },
   ItemPosted: {
-    creates: ({ data, recordedAt: boundAt }, state) => {
-      const account = withPosting(openAccount(state, data), data);
+    creates: ({ data, occurredAt, recordedAt: boundAt }, state) => {
+      const datedAt = accountingDateOf({ data, occurredAt });
+      const account = withPosting(openAccount(state, data), { ...data, datedAt });
       return data.bound ? { ...account, items: updateOrThrow(account.items, data.itemId, { boundAt }) } : account;
     },
   },

@@ -35,7 +35,10 @@ export interface EntryRow {
   /** Null for the association's own book. */
   readonly book: string | null;
   readonly account: string;
+  /** When it was posted. */
   readonly at: Instant;
+  /** The accounting date. */
+  readonly datedAt: Instant;
   readonly kind: AccountItemKind;
   readonly itemId: string;
   readonly actionId: string | null;
@@ -53,11 +56,25 @@ export interface StandingRow {
   readonly dueAt: Instant | null;
 }
 
+/** A change of an item's open amount, with the accounting date from which it counts. */
+export interface OpenChangeRow {
+  /** Null for the association's own book. */
+  readonly book: string | null;
+  readonly item: string;
+  readonly datedAt: Instant;
+  readonly minor: number;
+}
+
+const datedAt = described(
+  instantSchema,
+  'The accounting date: when it counts in the books, such as the time of a payment or the date of an invoice.',
+);
 const kind = described(itemKindSchema, 'What it is.');
 const actionId = nullable(idSchema, 'The joint action it is for.');
 
 export const statementLineShape = defineDocument('StatementLine', 'A line of an account, with the balance after it.', {
-  at: described(instantSchema, 'When.'),
+  at: described(instantSchema, 'When it was recorded.'),
+  datedAt,
   kind,
   itemId: described(idSchema, 'The item of the line.'),
   actionId,
@@ -116,6 +133,8 @@ export const itemShape = defineDocument(
       'For a payment or a write-off: the item that it was entered for. Null if none was named.',
     ),
     paidAt: nullable(instantSchema, 'When the payment was made.'),
+    datedAt,
+    recordedAt: described(instantSchema, 'When it was posted or, until it is confirmed, entered.'),
     invoiceNumber: nullable(
       Type.String(),
       'The number of the invoice that it is from. Null if there is none, or if it is from several.',
@@ -145,6 +164,8 @@ export interface ItemDocument extends Omit<
 > {
   /** The last command of a person or a process that changed it; null if there was none. */
   readonly changedBy: CommandId | null;
+  /** The latest accounting date on which its open amount rose. Nothing can settle that amount earlier. */
+  readonly openedAt: Instant;
   /** The number of the first event about it. */
   readonly since: number;
 }

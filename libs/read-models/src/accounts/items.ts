@@ -1,9 +1,10 @@
 // Keeps the account items up to date: who owes what, what is still open, and who decided.
-import type { AccountEvent } from '@jointly/domain';
+import { accountingDateOf, type AccountEvent } from '@jointly/domain';
 import { money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { documentKey } from '../documents';
 import type { AccountItemKind, ItemDocument } from './documents';
+import { dateOpenAmounts } from './open-by-date';
 import type { AccountTables } from './tables';
 
 type EventOfType<Type extends AccountEvent['type']> = Recorded<Extract<AccountEvent, { type: Type }>>;
@@ -48,6 +49,9 @@ const documentOf = (event: EventOfType<'ItemEntered' | 'ItemPosted'>): ItemDocum
     lapsedAt: null,
     dueAt: undoes === undefined ? (dueAt ?? null) : null,
     paidAt: paidAt ?? null,
+    datedAt: accountingDateOf(event),
+    openedAt: accountingDateOf(event),
+    recordedAt: event.recordedAt,
     invoiceNumber: document ?? null,
     isReserved: bound === true,
     status: 'POSTED',
@@ -80,10 +84,9 @@ export function postItem(event: EventOfType<'ItemPosted'>, { items }: AccountTab
   const { itemId, undoes, amount } = event.data;
   const key = documentKey(event.association, itemId);
   const enteredItem = items.get(key);
-  items.put(
-    key,
-    enteredItem ? { ...enteredItem, status: 'POSTED', decidedById: event.metadata.actor } : documentOf(event),
-  );
+  const times = { datedAt: accountingDateOf(event), recordedAt: event.recordedAt };
+  const confirmed = { status: 'POSTED', decidedById: event.metadata.actor, ...times } as const;
+  items.put(key, enteredItem ? { ...enteredItem, ...confirmed } : documentOf(event));
   let [undoneId, change] = [undoes, -Math.abs(amount.minor)];
   while (undoneId !== undefined) {
     const known = items.getOrThrow(documentKey(event.association, undoneId));
@@ -108,14 +111,11 @@ export function rejectItem(event: EventOfType<'ItemRejected'>, { items }: Accoun
  * amount, since nobody owes it.
  */
 export function updateOpenAmounts(
-  {
-    association,
-    data,
-    occurredAt,
-    metadata,
-  }: EventOfType<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
+  event: EventOfType<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
   tables: AccountTables,
 ): void {
+  const { association, data, occurredAt, metadata } = event;
+  dateOpenAmounts(event, tables);
   const happenedAt = 'paidAt' in data && data.paidAt !== undefined ? data.paidAt : occurredAt;
   for (const { itemId, open: unmatched, dueAt } of data.standing) {
     const open = tables.items.getOrThrow(documentKey(association, itemId)).kind === 'WRITE_OFF' ? 0 : unmatched;

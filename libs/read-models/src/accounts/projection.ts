@@ -31,7 +31,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 10,
+  foldVersion: 11,
   categories: ['account'],
   tables,
   fold: (event: Recorded<AccountEvent>, tables) => applyFold(folds, event, tables),

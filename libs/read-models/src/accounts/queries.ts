@@ -21,40 +21,68 @@ export interface ItemFilter {
   readonly changedBy?: CommandId;
 }
 
-/** The book and the period. Without a book it is the association's own; without a period it is everything until now. */
+/**
+ * The book and the period. Without a book it is the association's own; without a period it is everything until now. A
+ * period includes its start and not its end.
+ */
 export interface InBook {
   readonly book?: string;
+  /** The period in which entries were recorded. */
   readonly from?: Instant;
   readonly until?: Instant;
+  /** The period of their accounting dates. */
+  readonly datedFrom?: Instant;
+  readonly datedUntil?: Instant;
 }
 
 /** Which lines of an account a statement shows, and in which order. */
 export interface StatementRequest extends InBook {
   /** Whether the statement begins with the latest line. Otherwise it begins with the earliest. */
   readonly latestFirst?: boolean;
+  /** Whether lines and balances follow the accounting dates. A period of accounting dates implies it. */
+  readonly byDate?: boolean;
+}
+
+/** The condition for entries within a period. */
+function isWithin({ from, until, datedFrom, datedUntil }: InBook) {
+  const limits = [
+    from && sql`at >= ${from}`,
+    until && sql`at < ${until}`,
+    datedFrom && sql`"datedAt" >= ${datedFrom}`,
+    datedUntil && sql`"datedAt" < ${datedUntil}`,
+  ].flatMap((limit) => limit ?? []);
+  return sql<boolean>`${sql.join([sql`1`, ...limits], sql` AND `)}`;
 }
 
 /** Queries on accounts. A party is a member enterprise or a supplier, named by its id. */
 export class AccountQueries {
   constructor(private readonly database: Kysely<SchemaOf<typeof accounts>>) {}
 
-  /** Returns the lines in the order of posting or, with `latestFirst`, in reverse, each with the balance after it. */
+  /** Returns the lines in the order of posting or of their dates, each with the balance after it. */
   async statement(
     association: AssociationId,
     party: string,
     { first, after }: PageRequest,
-    { from, until, latestFirst = false, ...book }: StatementRequest = {},
+    request: StatementRequest = {},
   ): Promise<Page<StatementLine>> {
-    const all = this.entries(association, book)
+    const { book, datedFrom, datedUntil, latestFirst = false } = request;
+    const isByDate = request.byDate === true || (datedFrom ?? datedUntil) !== undefined;
+    const order = isByDate ? sql`"datedAt", sequence` : sql`sequence`;
+    const all = this.entries(association, book === undefined ? {} : { book })
       .where('account', '=', `party:${party}`)
-      .select(['sequence', 'at', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
-      .select(sql<number>`sum(minor) over (order by sequence)`.as('balance'));
-    let query = this.database.selectFrom(all.as('lines')).selectAll();
-    if (after !== undefined) query = query.where('sequence', latestFirst ? '<' : '>', after);
-    if (from !== undefined) query = query.where('at', '>=', from);
-    if (until !== undefined) query = query.where('at', '<', until);
-    const found = await query
-      .orderBy('sequence', latestFirst ? 'desc' : 'asc')
+      .select(['sequence', 'at', 'datedAt', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
+      .select(sql<number>`sum(minor) over (order by ${order})`.as('balance'));
+    let query = this.database.selectFrom(all.as('lines')).selectAll().where(isWithin(request));
+    if (after !== undefined) {
+      const last = all
+        .clearSelect()
+        .select(isByDate ? ['datedAt', 'sequence'] : ['sequence'])
+        .where('sequence', '=', after);
+      query = query.where(sql<boolean>`(${order}) ${latestFirst ? sql`<` : sql`>`} ${last}`);
+    }
+    const direction = latestFirst ? 'desc' : 'asc';
+    const found = await (isByDate ? query.orderBy('datedAt', direction) : query)
+      .orderBy('sequence', direction)
       .limit(first + 1)
       .execute();
     return pageOf(
@@ -86,14 +114,35 @@ export class AccountQueries {
     return { balances, sequence: Math.max(0, ...found.map(({ last }) => last)) };
   }
 
-  private entries(association: AssociationId, { book, from, until }: InBook) {
-    let query = this.database
+  private entries(association: AssociationId, { book, ...period }: InBook) {
+    return this.database
       .selectFrom('entries')
       .where('association', '=', association)
-      .where('book', 'is', book ?? null);
-    if (from !== undefined) query = query.where('at', '>=', from);
-    if (until !== undefined) query = query.where('at', '<', until);
-    return query;
+      .where('book', 'is', book ?? null)
+      .where(isWithin(period));
+  }
+
+  /** The items that are open by the entries with an accounting date before `datedUntil`, the earliest due first. */
+  async openItemsByDate(association: AssociationId, datedUntil: Instant, maxItems: number, book?: string) {
+    const openAmounts = this.database
+      .selectFrom('openChanges')
+      .where('association', '=', association)
+      .where('book', 'is', book ?? null)
+      .where('datedAt', '<', datedUntil)
+      .groupBy('item')
+      .select(({ fn }) => ['item', fn.sum<number>('minor').as('open')]);
+    const found = await this.database
+      .selectFrom(openAmounts.as('stood'))
+      .innerJoin('items', (join) => join.on('items.key', '=', sql`${`${association}/`} || stood.item`))
+      .where('stood.open', '>', 0)
+      .select(['items.document', 'stood.open'])
+      .orderBy(sql`items.document ->> 'dueAt'`)
+      .limit(maxItems)
+      .execute();
+    return found.map(({ open, ...row }): ItemDocument => {
+      const item = parseDocument<ItemDocument>(row);
+      return { ...item, open: money(open, item.open.currency) };
+    });
   }
 
   /** The items that were open at a time, in the order of their due dates. */

@@ -1,17 +1,22 @@
 // The database tables of the read model of accounts. Every table also has the columns `association` and `sequence`.
 import { documents, rows, type Writers } from '@jointly/projections';
-import type { EntryRow, ItemDocument, StandingRow } from './documents';
+import type { EntryRow, ItemDocument, OpenChangeRow, StandingRow } from './documents';
 
 export const tables = {
   /** The lines of the books in double entry. */
   entries: rows<EntryRow>({
-    columns: ['book', 'account', 'at', 'kind', 'itemId', 'actionId', 'minor', 'currency'],
+    columns: ['book', 'account', 'at', 'datedAt', 'kind', 'itemId', 'actionId', 'minor', 'currency'],
     indexes: [['association', 'book', 'account', 'sequence']],
   }),
   /** The open amount and the due date of each item, after each change. */
   standings: rows<StandingRow>({
     columns: ['book', 'item', 'at', 'open', 'dueAt'],
     indexes: [['association', 'book', 'item', 'at']],
+  }),
+  /** The same changes by accounting date. The open amount of an item at a date is the sum of its rows until then. */
+  openChanges: rows<OpenChangeRow>({
+    columns: ['book', 'item', 'datedAt', 'minor'],
+    indexes: [['association', 'book', 'item']],
   }),
   /**
    * An item is a debt, a payment, a write-off, a transfer, or the reversal of one. `since` is the number of the first

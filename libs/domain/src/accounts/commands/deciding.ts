@@ -70,7 +70,9 @@ export const ConfirmItem = accountCommand({
     let account = requireExisting(state);
     /** @param settles the item that is settled before others */
     const post = (posted: NewItem, settles?: string): AccountEvent => {
-      const posting = postingOf(account, posted, now, settles);
+      // The instalments of a loan have the date of its payment.
+      const dated = posted !== item && { datedAt: item.paidAt! };
+      const posting = postingOf(account, { ...posted, ...dated }, now, settles);
       account = withPosting(account, posting);
       return { type: 'ItemPosted', data: posting };
     };

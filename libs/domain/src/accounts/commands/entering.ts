@@ -9,6 +9,7 @@ import {
   described,
   subtractMoney,
   enumSchema,
+  type Instant,
   type Money,
   type Refusal,
 } from '@jointly/kernel';
@@ -21,6 +22,7 @@ import type { AssociationState } from '../../parties/association/state';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, nameSchema, reasonSchema, objectSchema } from '../../framework/schemas';
 import { bookOf } from '../../framework/streams';
+import { dateField, dateRefusal } from '../dates';
 import type { Action, Party } from '../events';
 import { reversalOf } from '../matching';
 import { advancedFor, freeCredit } from '../balances';
@@ -195,6 +197,9 @@ interface OnItem {
   readonly itemId: string;
 }
 
+const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state) =>
+  dateRefusal(data.datedAt, now, itemIn(state, data.itemId)?.datedAt);
+
 const isOverdue: AccountRule<OnItem> = ({ data, now }, state) => {
   const item = itemIn(state, data.itemId);
   if (!item || item.undoes !== undefined || item.kind === 'WRITE_OFF') return noSuch('item', 'itemId');
@@ -211,17 +216,19 @@ export const WriteOff = accountCommand({
   fields: {
     itemId: described(idSchema, 'The debt, or the lost advance, to write off.'),
     reason: described(reasonSchema, 'Why it will not be paid.'),
+    ...dateField,
   },
-  rules: [isOverdue],
-  decide: ({ id, data: { itemId: meantFor, reason } }, state) => {
+  rules: [isOverdue, isDatedAfterItem],
+  decide: ({ id, data: { itemId: meantFor, reason, datedAt } }, state) => {
     const { whose, items, currency } = requireExisting(state);
     const { minor, open, action, bound, kind } = getOrThrow(items, meantFor);
     const amount = money(-Math.sign(minor) * open, currency);
     const item = { itemId: newItemId(id), kind: 'WRITE_OFF' as const, amount, meantFor, reason };
+    const dated = datedAt && { datedAt };
     // A lost advance becomes a cost of its joint action. Other losses are the book's.
     const isAdvance = kind === 'PAYMENT' && action;
     const copied = { ...(action && { action }), ...(isAdvance && { against: 'cost' }), ...(bound && { bound }) };
-    return accept({ type: 'ItemEntered', data: { ...whose, partyId: whose.party.id, ...item, ...copied } });
+    return accept({ type: 'ItemEntered', data: { ...whose, partyId: whose.party.id, ...item, ...copied, ...dated } });
   },
 });
 
@@ -246,8 +253,9 @@ export const ReverseItem = accountCommand({
       instantSchema,
       'The new due date of what is open again, if the association made the mistake. Absent for the old due dates.',
     ),
+    ...dateField,
   },
-  rules: [canBeReversed],
+  rules: [canBeReversed, isDatedAfterItem],
   decide: ({ id, data: { itemId: undoes, ...rest } }, state) => {
     const item = reversalOf(requireExisting(state), newItemId(id), undoes);
     return accept({ type: 'ItemEntered', data: { ...rest, partyId: rest.party.id, ...item } });

@@ -9,6 +9,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { amountSchema, idSchema, instantSchema, nameSchema } from '../../framework/schemas';
 import { systemCommand, type SystemCommandData } from './following';
 import { whoseIn } from './account-command';
+import { dateField, dateOfPosting } from '../dates';
 import { ledgerAccountSchema, type AccountEvent, type Action } from '../events';
 import { reversalOf, postingOf } from '../matching';
 import {
@@ -54,6 +55,7 @@ const obligation = {
    * first.
    */
   corrects: optional(Type.Literal(true)),
+  ...dateField,
 };
 
 type Obligation = SystemCommandData<typeof obligation>;
@@ -67,7 +69,8 @@ export const PostObligation = systemCommand({
   description: 'The system records a debt from a joint action, in either direction, or corrects one.',
   fields: obligation,
   lookups: withAssociation,
-  decide: ({ now, data: given, cause }, state, { association }: AssociationLookups) => {
+  decide: (command, state, { association }: AssociationLookups) => {
+    const { now, data: given, cause } = command;
     const data = withReplacement(given, state);
     const amount = data.amount ?? (isPostedAlready(state, given, cause) ? undefined : restOf(state, data));
     if (!amount) return accept(...replacementEvents(state, given));
@@ -80,7 +83,7 @@ export const PostObligation = systemCommand({
     // Correcting several items takes several events. The first has the id of the command, and the others are numbered.
     const nextId = () => (events.length === 0 ? data.itemId : `${data.itemId}_${events.length + 1}`);
     const post = (item: NewItem, itemId = nextId()): void => {
-      const posting = postingOf(account, { ...item, itemId, ...document }, now);
+      const posting = postingOf(account, { ...item, itemId, ...document, ...dateOfPosting(command) }, now);
       events.push({ type: 'ItemPosted', data: posting });
       account = withPosting(account, posting);
       left -= item.amount.minor;
@@ -209,10 +212,17 @@ export const PostTransfer = systemCommand({
   type: 'PostTransfer',
   description:
     'The system moves an amount within the book because of a joint action: an asset’s loss of value, or an amount from or into the reserve.',
-  fields: { itemId: idSchema, amount: moneySchema, against: ledgerAccountSchema, to: ledgerAccountSchema },
+  fields: {
+    itemId: idSchema,
+    amount: moneySchema,
+    against: ledgerAccountSchema,
+    to: ledgerAccountSchema,
+    ...dateField,
+  },
   lookups: () => ({}),
-  decide: ({ now, data }, state) => {
-    const { party: _, book: __, ...transfer } = data;
+  decide: (command, state) => {
+    const { now, data } = command;
+    const { party: _, book: __, ...transfer } = { ...data, ...dateOfPosting(command) };
     if (transfer.amount.minor === 0 || isPosted(state, transfer.itemId)) return accept();
     const account = openAccount(state, { ...whoseIn(data), amount: transfer.amount });
     return accept({ type: 'ItemPosted', data: postingOf(account, { kind: 'TRANSFER', ...transfer }, now) });

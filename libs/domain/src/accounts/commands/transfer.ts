@@ -5,6 +5,7 @@ import { bookField, withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { reasonSchema, objectSchema } from '../../framework/schemas';
 import { ownAccountStream, associationBook } from '../../framework/streams';
+import { dateField, dateRefusal } from '../dates';
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state';
 import { amountRefusal, newItemId } from './entering';
@@ -29,11 +30,14 @@ const transfer = objectSchema({
   to: described(ownAccountSchema, 'The account that the money goes to.'),
   reason: described(reasonSchema, 'What it is for.'),
   ...bookField,
+  ...dateField,
 });
 type Transfer = (typeof transfer)['static'];
 type Rule = Policy<Transfer, AccountState, AssociationLookups>;
 
 const isValidAmount: Rule = ({ data }, _state, { association }) => amountRefusal(association.state, data.amount);
+
+const isNotInFuture: Rule = ({ data, now }) => dateRefusal(data.datedAt, now);
 
 const isToAnotherAccount: Rule = ({ data: { from, to } }) => (from === to ? refusal('SAME_ACCOUNT') : undefined);
 
@@ -55,7 +59,7 @@ export const EnterTransfer = defineCommand<Transfer, AccountState, AssociationLo
   stream: ({ association, data: { book = associationBook } }) => ownAccountStream(association, book),
   lookups: withAssociation,
   input: transfer,
-  policies: [...mayKeepBooks, isValidAmount, isToAnotherAccount, keepsMoneyOfConsortium],
+  policies: [...mayKeepBooks, isValidAmount, isNotInFuture, isToAnotherAccount, keepsMoneyOfConsortium],
   decide: ({ id, data: { from, to, ...entered } }) => {
     const { book: partyId = associationBook } = entered;
     const moved = { against: from.toLowerCase(), to: to.toLowerCase() };

@@ -24,6 +24,8 @@ interface Owed {
   readonly against?: string;
   /** Absent if it is due at once. */
   readonly dueAt?: Instant | undefined;
+  /** The accounting date, such as the date of an invoice. Absent for the time of the event that is reacted to. */
+  readonly datedAt?: Instant | undefined;
   /** An earlier item. If the amount corrects it downwards, this is taken off that item first. */
   readonly undoes?: string | undefined;
   /** Set if a guarantor pays for the party. */
@@ -42,9 +44,13 @@ export const postDebt = (party: Party, { dueAt, undoes, ...item }: Owed): Reacti
   return item.amount.minor === 0 ? [] : [reactionWith('PostObligation', party, { ...item, ...optionalFields })];
 };
 
-const reactionWith = (type: string, party: Party, item: Pick<Owed, 'action'>): Reaction => ({
+const reactionWith = (
+  type: string,
+  party: Party,
+  { datedAt, ...item }: Pick<Owed, 'action' | 'datedAt'>,
+): Reaction => ({
   type,
-  data: { party, ...item },
+  data: { party, ...item, ...(datedAt && { datedAt }) },
 });
 
 /** Posts an amount that the party is owed. */
@@ -54,10 +60,10 @@ export const postCredit = (party: Party, { amount, ...item }: Owed): Reaction[] 
 /** Cancels the item that it `undoes`, or the part of it above the amount that it `leaves`. */
 export const postCancellation = (
   party: Party,
-  item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes'> & { readonly leaves?: Money },
+  item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes' | 'datedAt'> & { readonly leaves?: Money },
 ): Reaction[] => [reactionWith('PostObligation', party, item)];
 
-interface Transfer extends Pick<Owed, 'itemId' | 'action' | 'amount'> {
+interface Transfer extends Pick<Owed, 'itemId' | 'action' | 'amount' | 'datedAt'> {
   readonly against: string;
   readonly to: string;
 }

@@ -1,0 +1,128 @@
+import { EnterTransfer, ReverseItem, WriteOff } from '@jointly/domain';
+import { etb, idIn, memberId, PurchaseStory, testAssociation, treasurer } from '@jointly/domain/testing';
+import { days, later, type Instant } from '@jointly/kernel';
+import fc from 'fast-check';
+import { lookAt } from '../testing/look-at';
+import type { AccountQueries } from './queries';
+
+const member = memberId(1);
+const party = { kind: 'MEMBER', id: member } as const;
+
+/** The member is billed 9,500.00 on day 10. */
+function billed() {
+  const story = new PurchaseStory({ wants: ['100', '200'] }).order();
+  const start = story.world.now;
+  story.wait(10).charge();
+  const read = <Result>(query: (accounts: AccountQueries) => Promise<Result>) =>
+    lookAt(story, ({ accounts }) => query(accounts));
+  return { story, read, day: (count: number): Instant => later(start, days(count)) };
+}
+
+const balanceOf = async (accounts: AccountQueries, name: string, period: object) =>
+  (await accounts.balances(testAssociation, period)).find(({ account }) => account === name)?.balance.minor ?? 0;
+
+const openOf = async (accounts: AccountQueries, datedUntil: Instant) =>
+  (await accounts.openItemsByDate(testAssociation, datedUntil, 100)).filter(({ partyId }) => partyId === member);
+
+describe('Accounting dates', () => {
+  it('count a payment on the day on which it was made, and keep the time at which it was recorded', async () => {
+    const { story, read, day } = billed();
+    story.wait(5).pay(member, 9_500_00, { paidAt: day(12) });
+    await read(async (accounts) => {
+      expect(await balanceOf(accounts, 'bank', { datedUntil: day(13) })).toBe(9_500_00);
+      expect(await balanceOf(accounts, 'bank', { until: day(13) })).toBe(0);
+      expect(await balanceOf(accounts, 'bank', { datedFrom: day(13) })).toBe(0);
+      const { entries } = await accounts.items(testAssociation, { first: 10 }, { party: member });
+      expect(entries.at(-1)).toMatchObject({ datedAt: day(12), recordedAt: day(15) });
+    });
+  });
+
+  it('order a statement, its balances and its pages', async () => {
+    const { story, read, day } = billed();
+    story.wait(5).pay(member, 1_000_00, { paidAt: day(12) });
+    story.pay(member, 500_00, { paidAt: day(3) });
+    await read(async (accounts) => {
+      const balances = async (request: object): Promise<number[]> => {
+        const one = await accounts.statement(testAssociation, member, { first: 1 }, request);
+        const after = one.entries[0]!.since;
+        const rest = await accounts.statement(testAssociation, member, { first: 9, after }, request);
+        return [...one.entries, ...rest.entries].map(({ balance }) => balance.minor / 100);
+      };
+      expect(await balances({})).toEqual([9_500, 8_500, 8_000]);
+      expect(await balances({ byDate: true })).toEqual([-500, 9_000, 8_000]);
+      expect(await balances({ byDate: true, latestFirst: true })).toEqual([8_000, 9_000, -500]);
+      expect(await balances({ datedFrom: day(4) })).toEqual([9_000, 8_000]);
+    });
+  });
+
+  it('show a payment as credit until the date of the bill that it settles', async () => {
+    const { story, read, day } = billed();
+    story.wait(5).pay(member, 500_00, { paidAt: day(3) });
+    await read(async (accounts) => {
+      expect(await openOf(accounts, day(4))).toMatchObject([{ kind: 'PAYMENT_IN', open: etb(500) }]);
+      expect(await openOf(accounts, day(11))).toMatchObject([{ kind: 'CHARGE', open: etb(9_000) }]);
+    });
+  });
+
+  it('keep the day of an entry that is confirmed later, or the day that the treasurer gives', async () => {
+    const { story, read, day } = billed();
+    const transfer = { amount: etb(1), from: 'BANK', to: 'CASH', reason: 'For the market.' } as const;
+    const entries = [transfer, { ...transfer, datedAt: day(2) }].map((one) =>
+      story.does(EnterTransfer, one, treasurer),
+    );
+    story.wait(5);
+    for (const entry of entries) story.confirm(entry);
+    await read(async (accounts) => {
+      expect(await balanceOf(accounts, 'cash', { datedUntil: day(3) })).toBe(100);
+      expect(await balanceOf(accounts, 'cash', { datedUntil: day(11) })).toBe(200);
+    });
+  });
+
+  it('are refused in the future, and before the item that is reversed or written off', () => {
+    const { story, day } = billed();
+    const [bill] = Object.keys(story.openOn(member));
+    const payment = idIn(story.wait(60).pay(member, 1_00, { paidAt: day(12) }), 'itemId');
+    const entry = (itemId: string, on: number) => ({ party, itemId, reason: 'A mistake.', datedAt: day(on) });
+    const transfer = { amount: etb(1), from: 'BANK', to: 'CASH', reason: 'Change.', datedAt: day(71) } as const;
+    const answers = [
+      story.tries(ReverseItem, entry(payment, 11), treasurer),
+      story.tries(WriteOff, entry(bill!, 9), treasurer),
+      story.tries(ReverseItem, entry(payment, 71), treasurer),
+      story.tries(EnterTransfer, transfer, treasurer),
+      story.tries(ReverseItem, entry(payment, 12), treasurer),
+    ];
+    expect(answers.map(({ refusal }) => refusal && `${refusal.code} ${refusal.field}`)).toEqual([
+      'TOLD_OUT_OF_ORDER datedAt',
+      'TOLD_OUT_OF_ORDER datedAt',
+      'OCCURRED_IN_THE_FUTURE datedAt',
+      'OCCURRED_IN_THE_FUTURE datedAt',
+      undefined,
+    ]);
+  });
+
+  it('give open items that add up to the member’s balance on every day, whatever is paid and bounces', async () => {
+    const payment = fc.record({
+      minor: fc.integer({ min: 1, max: 7_000_00 }),
+      on: fc.integer({ min: 0, max: 20 }),
+      bouncesAfter: fc.option(fc.integer({ min: 0, max: 9 })),
+    });
+    const holds = fc.asyncProperty(fc.array(payment, { minLength: 3, maxLength: 7 }), async (payments) => {
+      const { story, read, day } = billed();
+      story.wait(20);
+      const ids = payments.map(({ minor, on }) => idIn(story.pay(member, minor, { paidAt: day(on) }), 'itemId'));
+      for (const [index, { on, bouncesAfter }] of payments.entries()) {
+        const bounce = { party, itemId: ids[index]!, reason: 'Bounced.', datedAt: day(on + (bouncesAfter ?? 0)) };
+        if (bouncesAfter !== null) story.confirm(story.does(ReverseItem, bounce, treasurer));
+      }
+      await read(async (accounts) => {
+        for (let count = 0; count <= 31; count++) {
+          const items = await openOf(accounts, day(count));
+          const open = items.map((item) => (item.inFavourOf === 'PARTY' ? -1 : 1) * item.open.minor);
+          const balance = await balanceOf(accounts, `party:${member}`, { datedUntil: day(count) });
+          expect(open.reduce((sum, minor) => sum + minor, 0)).toBe(balance);
+        }
+      });
+    });
+    await fc.assert(holds, { seed: 52, numRuns: 12, endOnFailure: true });
+  }, 120_000);
+});
