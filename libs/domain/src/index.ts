@@ -22,6 +22,7 @@ export * from './parts/evidence';
 export * from './framework/existing';
 export * from './framework/fact-table';
 export * from './catalogue/facts';
+export * from './invoices';
 export * from './kinds/funding';
 export * from './kinds/joint-sale';
 export { bookOfCommand } from './framework/lookups';

@@ -8,6 +8,7 @@ import { fundingKind } from '../kinds/funding/kind';
 import { sharingOutKind } from '../kinds/sharing-out/kind';
 import { disputeKind } from '../kinds/dispute/kind';
 import { accountKind } from '../accounts/kind';
+import { invoiceKind } from '../invoices/kind';
 
 /**
  * Every kind of joint action, and what several kinds share, such as accounts. All lists of kinds are made from this
@@ -25,4 +26,5 @@ export const kinds = [
   sharingOutKind,
   disputeKind,
   accountKind,
+  invoiceKind,
 ];

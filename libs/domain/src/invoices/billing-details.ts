@@ -1,0 +1,97 @@
+// What invoices state about the seller and the buyer: a legal name, an address and a tax number.
+import {
+  accept,
+  defineCommand,
+  defineEvent,
+  described,
+  optional,
+  personal,
+  streamId,
+  type Aggregate,
+  type EventOf,
+} from '@jointly/kernel';
+import { mayKeepBooks } from '../accounts/commands/account-command';
+import {
+  enterpriseRefusal,
+  requiresRole,
+  type AssociationLookups,
+  type MemberLookups,
+  type PolicyOn,
+} from '../authority';
+import { bookField, bookOfCommand, withAssociation, withEnterprise } from '../framework/lookups';
+import { enterpriseIdSchema, idSchema, nameSchema, objectSchema, textSchema } from '../framework/schemas';
+import { actsFor } from '../parties/enterprise/state';
+
+const category = 'billingDetails';
+
+const addressSchema = textSchema(400);
+const taxNumberSchema = textSchema(60);
+
+export const BillingDetailsSet = defineEvent(
+  'BillingDetailsSet',
+  'The legal name, address and tax number for invoices were set. They replace the earlier ones on invoices that are issued later.',
+  {
+    partyId: described(idSchema, 'The enterprise, or the book that issues invoices.'),
+    /** One of these two names the party again, as the command did, so that an audit can check the right to set them. */
+    enterpriseId: optional(enterpriseIdSchema),
+    ...bookField,
+    legalName: optional(personal(nameSchema, 'partyId')),
+    address: optional(personal(addressSchema, 'partyId')),
+    taxNumber: optional(personal(taxNumberSchema, 'partyId')),
+  },
+);
+export type BillingDetailsEvent = EventOf<typeof BillingDetailsSet>;
+
+/** No decision depends on the details. */
+type NoState = Record<never, never>;
+
+const details = {
+  legalName: optional(nameSchema, 'The name on invoices. Absent for the name in the register.'),
+  address: optional(addressSchema, 'The postal address, on one or several lines. Absent for none.'),
+  taxNumber: optional(taxNumberSchema, 'The tax or VAT number. Absent for none.'),
+};
+
+const ofSeller = objectSchema({ ...bookField, ...details });
+
+export const SetSellerDetails = defineCommand<
+  (typeof ofSeller)['static'],
+  NoState,
+  AssociationLookups,
+  BillingDetailsEvent
+>({
+  type: 'SetSellerDetails',
+  description:
+    'A treasurer or coordinator sets the legal name, address and tax number of the association, or of a consortium, for the invoices that it issues from now on.',
+  input: ofSeller,
+  stream: ({ association, data }) => streamId(category, association, bookOfCommand(data)),
+  lookups: withAssociation,
+  policies: mayKeepBooks,
+  decide: ({ data }) => accept({ type: 'BillingDetailsSet', data: { partyId: bookOfCommand(data), ...data } }),
+});
+
+const ofBuyer = objectSchema({ enterpriseId: enterpriseIdSchema, ...details });
+
+const isDelegateOrOfficer: PolicyOn<MemberLookups> = (command, state, known) =>
+  actsFor(known.enterprise.state, command.actor, command.now)
+    ? undefined
+    : requiresRole('TREASURER', 'COORDINATOR')(command, state, known);
+
+const isRegistered: PolicyOn<MemberLookups> = (_command, _state, known) => enterpriseRefusal(known.enterprise.state);
+
+export const SetBuyerDetails = defineCommand<(typeof ofBuyer)['static'], NoState, MemberLookups, BillingDetailsEvent>({
+  type: 'SetBuyerDetails',
+  description:
+    'A delegate, a treasurer or a coordinator sets an enterprise’s legal name, address and tax number for the invoices that it gets from now on.',
+  input: ofBuyer,
+  stream: ({ association, data }) => streamId(category, association, data.enterpriseId),
+  lookups: withEnterprise,
+  policies: [isDelegateOrOfficer, isRegistered],
+  decide: ({ data }) => accept({ type: 'BillingDetailsSet', data: { partyId: data.enterpriseId, ...data } }),
+});
+
+export const billingDetails: Aggregate<NoState, BillingDetailsEvent> = {
+  category,
+  initial: {},
+  evolve: () => ({}),
+  commands: [SetSellerDetails, SetBuyerDetails],
+};

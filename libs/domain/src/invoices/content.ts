@@ -1,0 +1,88 @@
+// What a member's invoice states. A kind of joint action bills a member with an event that has `enterpriseId` and this
+// content as `memberInvoice`. The number, the day of issue and both parties' details are added for it.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  Decimal,
+  described,
+  enumSchema,
+  money,
+  moneySchema,
+  optional,
+  partId,
+  type Currency,
+  type DomainEvent,
+  type EnterpriseId,
+  type Money,
+} from '@jointly/kernel';
+import { idSchema, instantSchema, nameSchema, objectSchema, textSchema } from '../framework/schemas';
+
+/** The categories of the streams whose events can bill members. */
+export const billingCategories = ['bulkPurchase', 'orderRound'];
+
+const decimalText = Type.String({ title: 'Decimal', pattern: '^-?\\d{1,13}(\\.\\d{1,6})?$' });
+
+export const billedKindSchema = enumSchema('InvoiceLineKind', 'What a line of a member’s invoice is for.', {
+  GOODS: 'Goods.',
+  FREIGHT: 'Transport.',
+  DUTY: 'Customs duty.',
+  INSURANCE: 'Insurance.',
+  FEE: 'A fee.',
+  OTHER: 'Another cost.',
+  RELIEF: 'A change of the amount above the member’s maximum price, which the association bears.',
+});
+
+export const billedLineSchema = objectSchema({
+  kind: billedKindSchema,
+  code: optional(nameSchema, 'The article’s code.'),
+  name: optional(nameSchema, 'The name of the goods.'),
+  quantity: optional(decimalText, 'The quantity. Negative if the line takes goods off an earlier invoice.'),
+  unit: optional(textSchema(20), 'The unit of the quantity.'),
+  unitPrice: optional(decimalText, 'The price of one unit without tax, in major units.'),
+  minor: described(Type.Integer(), 'The amount without tax, in minor units.'),
+  taxRate: optional(decimalText, 'The rate of tax, such as "0.21". Absent if no tax is added.'),
+});
+export type BilledLine = Static<typeof billedLineSchema>;
+
+/** The tax at one rate, and the sum of the lines at that rate. Both are in minor units. */
+const billedTaxSchema = objectSchema({ rate: decimalText, net: Type.Integer(), tax: Type.Integer() });
+export type BilledTax = Static<typeof billedTaxSchema>;
+
+export const memberInvoiceSchema = objectSchema({
+  billingId: described(idSchema, 'The billing. Its invoices are numbered in the order of their events.'),
+  corrects: optional(idSchema, 'The earlier billing whose invoice to this member is corrected.'),
+  deliveredAt: instantSchema,
+  dueAt: instantSchema,
+  lines: Type.Array(billedLineSchema, { minItems: 1, maxItems: 500 }),
+  taxes: Type.Array(billedTaxSchema, { maxItems: 500 }),
+  total: described(moneySchema, 'The sum of lines and taxes. Below zero for a credit note.'),
+  lastOf: optional(Type.Integer({ minimum: 1 }), 'Only on the last invoice of a billing: how many it has.'),
+});
+export type MemberInvoice = Static<typeof memberInvoiceSchema>;
+
+export const memberInvoiceId = (billingId: string, enterpriseId: string): string =>
+  partId('memberInvoice', billingId, enterpriseId);
+
+/** The member that an event bills, and the content of the invoice. Undefined for all other events. */
+export function billIn({ data }: DomainEvent<string, object>) {
+  const { enterpriseId, memberInvoice } = data as { enterpriseId: EnterpriseId; memberInvoice?: MemberInvoice };
+  return memberInvoice && { enterpriseId, ...memberInvoice };
+}
+
+/** The tax on these lines. It is rounded once for each rate, halves away from zero. The lowest rate comes first. */
+export function taxesOf(lines: readonly BilledLine[]): BilledTax[] {
+  const nets = new Map<string, number>();
+  for (const { taxRate, minor } of lines) {
+    if (taxRate === undefined) continue;
+    const rate = new Decimal(taxRate).toFixed();
+    nets.set(rate, (nets.get(rate) ?? 0) + minor);
+  }
+  // Adding zero turns -0 into 0.
+  const taxOn = (net: number, rate: string): number =>
+    new Decimal(net).times(rate).toDecimalPlaces(0, Decimal.ROUND_HALF_UP).toNumber() + 0;
+  return [...nets]
+    .map(([rate, net]) => ({ rate, net, tax: taxOn(net, rate) }))
+    .sort((one, other) => Number(one.rate) - Number(other.rate));
+}
+
+export const totalOf = (lines: readonly BilledLine[], taxes: readonly BilledTax[], currency: Currency): Money =>
+  money(lines.reduce((sum, { minor }) => sum + minor, 0) + taxes.reduce((sum, { tax }) => sum + tax, 0), currency);
