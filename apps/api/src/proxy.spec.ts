@@ -6,7 +6,7 @@ import { TokenVerifier } from '@jointly/installation';
 import { maxPaperBytes } from '@jointly/papers';
 import { WorkBudget } from './core/graphql/work-budget';
 import { createLogger } from './core/http/log';
-import { createServer } from './server';
+import { bareServer } from './testing/bare-server';
 
 const { publicKey } = generateKeyPairSync('ed25519');
 const verifier = new TokenVerifier(async () => publicKey, { issuer: 'urn:test', audience: 'jointly' });
@@ -31,7 +31,7 @@ const health = { report: () => Promise.reject(new Error('nobody asks')) };
 const parts = { log: createLogger('silent'), bodyLimit: 10_000, budget: new WorkBudget(100), verifier, health };
 
 it('A server waits for the largest paper from a phone that sends 35 kB a second', async () => {
-  const server = await createServer({ ...parts, providers: [Nothing] });
+  const server = await bareServer({ ...parts, providers: [Nothing] });
   const { requestTimeout } = server.getHttpServer() as { requestTimeout: number };
   await server.close();
   expect((requestTimeout / 1_000) * 35_000).toBeGreaterThanOrEqual(maxPaperBytes);
@@ -40,7 +40,7 @@ it('A server waits for the largest paper from a phone that sends 35 kB a second'
 it('A server knows who asks from the proxy next to it, and from nobody else', async () => {
   const forwarded = { 'x-forwarded-for': '198.51.100.7, 203.0.113.9' };
   const addressSeen = async (behindProxy: boolean) => {
-    const one = await createServer({ ...parts, behindProxy, providers: [Nothing], controllers: [WhoAsks] });
+    const one = await bareServer({ ...parts, behindProxy, providers: [Nothing], controllers: [WhoAsks] });
     await one.init();
     const { body } = await one.inject({ url: '/address', headers: forwarded });
     await one.close();

@@ -5,7 +5,6 @@ import { localIssuerName } from '@jointly/privacy';
 import { NamedError } from '@jointly/kernel';
 import {
   appointFirstOperator,
-  MovableClock,
   openHealthPort,
   openInstallation,
   outdatedTimeZones,
@@ -13,25 +12,11 @@ import {
   type Installation,
   type Page,
 } from '@jointly/installation';
-import { apiProviders } from './api';
-import { CalendarFeedController } from './features/calendar-feed/feed.controller';
-import { consolePages, openConsole } from './features/console/pages';
-import { Sessions } from './features/console/sessions';
-import { WrongCodes } from './features/console/wrong-codes';
-import { EvidenceController } from './features/papers/evidence.controller';
-import { evidencePath, EvidenceFiles } from './features/papers/evidence-files';
-import { WorkBudget } from './core/graphql/work-budget';
-import { Letters } from './features/messages/letters';
-import { MessagePages } from './features/messages/message-pages';
+import { AppModule } from './app.module';
 import { Messenger } from './features/messages/messenger';
-import { GraphiqlController } from './core/http/graphiql.controller';
-import type { Logger } from 'pino';
 import { createLogger } from './core/http/log';
-import { ClockController, clockPath } from './features/operations/clock.controller';
 import { createServer } from './server';
-import { MarkCheckController } from './features/quality-mark/check.controller';
 import type { Settings } from './core/settings/settings';
-import { Bidding } from './features/tender/bidding';
 
 /** The port is taken, or the user may not use it. */
 export class CannotListen extends NamedError {
@@ -58,14 +43,23 @@ export async function serve(settings: Settings, seed?: Seed): Promise<RunningSer
   let startProcesses!: () => void;
   const listening = new Promise<void>((resolve) => (startProcesses = resolve));
   const installation = await openInstallation(settings, log, listening);
-  const { executor, keys, health } = installation;
+  const { executor, keys, verifier } = installation;
   const issuer = settings.authIssuer ?? localIssuerName;
   await appointFirstOperator(executor, keys.secrets, { issuer, subject: settings.operatorSubject });
-  const { server, messenger } = await assemble(installation, settings, log, seed);
+  const app = {
+    ...AppModule.forRoot({ installation, settings, log }),
+    providers: [...((await seed?.(installation)) ?? [])],
+  };
+  const server = await createServer(app, {
+    log,
+    verifier,
+    bodyLimit: settings.bodyLimit,
+    behindProxy: settings.publicUrl !== undefined,
+    origins: settings.corsOrigins ? settings.corsOrigins.split(',') : [],
+  });
   const close = async (): Promise<void> => {
     // The processes can only be stopped once they have started.
     startProcesses();
-    await messenger.stop();
     await server.close();
     await installation.close();
   };
@@ -74,11 +68,7 @@ export async function serve(settings: Settings, seed?: Seed): Promise<RunningSer
     throw error;
   });
   startProcesses();
-  // `contacts` are the ways in which this installation can send messages, such as e-mail.
-  if (installation.models.contacts.length > 0) {
-    messenger.start();
-    health.others.push(messenger);
-  }
+  server.get(Messenger).start();
   return {
     url: await server.getUrl(),
     async close() {
@@ -86,78 +76,6 @@ export async function serve(settings: Settings, seed?: Seed): Promise<RunningSer
       await close();
     },
   };
-}
-
-/** Creates the server and the messenger. Neither is started yet. */
-async function assemble(installation: Installation, settings: Settings, log: Logger, seed?: Seed) {
-  const { executor, keys, verifier, health, clock: movableClock } = installation;
-  const { bodyLimit, corsOrigins, workPerPerson } = settings;
-  const budget = new WorkBudget(workPerPerson);
-  const sessions = new Sessions({
-    budget,
-    wrongCodes: new WrongCodes(installation.filesOf('sign-in'), keys.secrets),
-    executor,
-    secrets: keys.secrets,
-    clock: installation.time,
-    associations: () => installation.models.directory.associationIds(),
-    // Only demonstrations have a clock that can be moved. There, a sign-in code can be used again.
-    codesLast: movableClock !== undefined,
-  });
-  const papers = new EvidenceFiles({
-    files: installation.filesOf('evidence'),
-    secrets: keys.secrets,
-    clock: installation.time,
-    // `name` returns the plain text of any sealed value, not only of names.
-    open: installation.models.name,
-    budget,
-  });
-  const sendsMessages = installation.models.contacts.length > 0;
-  const letters = new Letters({
-    ...installation,
-    // The settings require a public address if messages are sent.
-    origin: settings.publicUrl ?? '',
-    // Loaded when the first letter is written.
-    get console() {
-      return openConsole();
-    },
-    graphql: () => server.getHttpAdapter().getInstance().graphql,
-  });
-  const seedProviders = seed ? await seed(installation) : [];
-  const server = await createServer({
-    log,
-    bodyLimit,
-    behindProxy: settings.publicUrl !== undefined,
-    origins: corsOrigins ? corsOrigins.split(',') : [],
-    budget,
-    open: installation.models.name,
-    verifier,
-    health,
-    pages: consolePages({
-      budget,
-      sessions,
-      clock: installation.time,
-      publicUrl: settings.publicUrl,
-      papers,
-      ...(sendsMessages && { messages: new MessagePages({ ...installation, log, budget, letters }) }),
-      bidding: new Bidding(installation.models, budget),
-    }),
-    providers: [
-      ...apiProviders(installation),
-      { provide: EvidenceFiles, useValue: papers },
-      { provide: WorkBudget, useValue: budget },
-      ...seedProviders,
-      ...(movableClock ? [{ provide: MovableClock, useValue: movableClock }] : []),
-    ],
-    controllers: [
-      CalendarFeedController,
-      EvidenceController,
-      MarkCheckController,
-      ...(settings.graphiql === 'on' ? [GraphiqlController] : []),
-      ...(movableClock ? [ClockController] : []),
-    ],
-    guarded: [evidencePath, ...(movableClock ? [clockPath] : [])],
-  });
-  return { server, messenger: new Messenger({ ...installation, log, letters }) };
 }
 
 /**

@@ -11,7 +11,7 @@ import { checkArguments } from './core/graphql/validate';
 import { createLogger } from './core/http/log';
 import { WorkBudget } from './core/graphql/work-budget';
 import { GraphiqlController } from './core/http/graphiql.controller';
-import { createServer } from './server';
+import { bareServer } from './testing/bare-server';
 
 const { privateKey, publicKey } = generateKeyPairSync('ed25519');
 const verifier = new TokenVerifier(async () => publicKey, { issuer: 'urn:test', audience: 'jointly' });
@@ -85,7 +85,7 @@ describe('the HTTP side', () => {
         }),
     };
     const log = createLogger('debug', { write: (line) => void lines.push(line) });
-    server = await createServer({
+    server = await bareServer({
       log,
       bodyLimit: 10_000,
       budget: new WorkBudget(100),
@@ -125,7 +125,7 @@ describe('the HTTP side', () => {
     const log = createLogger('silent');
     const health = { report: () => Promise.reject(new Error('nobody asks')) };
     const budget = new WorkBudget(0.5);
-    const small = await createServer({ log, bodyLimit: 10_000, budget, verifier, health, providers: [ThingResolver] });
+    const small = await bareServer({ log, bodyLimit: 10_000, budget, verifier, health, providers: [ThingResolver] });
     await small.init();
     const answers = [];
     for (let n = 0; n < 2; n++)

@@ -3,27 +3,19 @@ import 'reflect-metadata';
 import { randomUUID } from 'node:crypto';
 import compress from '@fastify/compress';
 import etag from '@fastify/etag';
-import { Module, type Provider, type Type } from '@nestjs/common';
+import type { DynamicModule } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
-import { CqrsModule } from '@nestjs/cqrs';
-import { GraphQLModule } from '@nestjs/graphql';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import fastify, { LogController, type FastifyInstance, type FastifyPluginAsync } from 'fastify';
+import fastify, { LogController, type FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
-import { Health, type TokenVerifier } from '@jointly/installation';
+import type { TokenVerifier } from '@jointly/installation';
 import { maxPaperBytes, paperTypes } from '@jointly/papers';
 import { requireBearer } from './core/auth/bearer';
-import { graphqlOptions, graphqlPath } from './core/graphql/options';
-import type { WorkBudget } from './core/graphql/work-budget';
+import { graphqlPath } from './core/graphql/options';
 import { takeInTurn } from './core/http/admission';
 import { manageConnections } from './core/http/connections';
-import { HealthController } from './core/http/health.controller';
 import { logResponses, nestLogger } from './core/http/log';
-import { Metrics } from './core/http/metrics';
 import { requireAcceptable, removeNullExtensions } from './core/http/respond';
-import type { Open, Reading } from './core/graphql/document-fields';
-import type { Linked } from './core/graphql/links';
-import { LinkedThings } from './core/queries/linked-things';
 
 /** What the HTTP server needs from the installation. */
 export interface ServerParts {
@@ -33,33 +25,14 @@ export interface ServerParts {
   readonly origins?: readonly string[];
   /** Whether a proxy forwards all requests, and adds the client's address. */
   readonly behindProxy?: boolean;
-  readonly budget: WorkBudget;
   readonly verifier: TokenVerifier;
-  readonly health: Health;
-  /** Resolvers, the handlers of commands and queries, and the values that they need. */
-  readonly providers: readonly Provider[];
-  readonly controllers?: readonly Type[];
-  /** Returns the plain text of a sealed value. Not needed if no document contains one. */
-  readonly open?: Open;
-  /** The pages of the console. */
-  readonly pages?: FastifyPluginAsync;
-  /** Paths besides GraphQL that need a token. */
-  readonly guarded?: readonly string[];
 }
 
 /** Creates the server. It does not listen yet. */
-export async function createServer(parts: ServerParts): Promise<NestFastifyApplication> {
-  const metrics = new Metrics(parts.health);
-  const http = httpServer(parts);
-  metrics.observe(http);
-  const adapter = new FastifyAdapter(http as never);
-  const logger = nestLogger(parts.log);
-  let things: LinkedThings | undefined;
-  const linked: Linked = (context, type, id) =>
-    (things ??= server.get<LinkedThings>(LinkedThings)).load(context, type, id);
-  const reading = { open: parts.open ?? (() => null), linked };
-  const server = await NestFactory.create<NestFastifyApplication>(rootModule(parts, metrics, reading), adapter, {
-    logger,
+export async function createServer(app: DynamicModule, parts: ServerParts): Promise<NestFastifyApplication> {
+  const adapter = new FastifyAdapter(httpServer(parts) as never);
+  const server = await NestFactory.create<NestFastifyApplication>(app, adapter, {
+    logger: nestLogger(parts.log),
     bodyParser: false,
     abortOnError: false,
   });
@@ -71,14 +44,7 @@ export async function createServer(parts: ServerParts): Promise<NestFastifyAppli
 /** The milliseconds that a request may take to arrive. The largest document, 10 MB, needs this long at 35 kB per second. */
 const maxRequestMs = 300_000;
 
-function httpServer({
-  log,
-  bodyLimit,
-  verifier,
-  pages,
-  behindProxy = false,
-  guarded = [],
-}: ServerParts): FastifyInstance {
+function httpServer({ log, bodyLimit, verifier, behindProxy = false }: ServerParts): FastifyInstance {
   const http = fastify({
     loggerInstance: log,
     logController: new LogController({ disableRequestLogging: true }),
@@ -108,23 +74,8 @@ function httpServer({
   takeInTurn(http);
   requireAcceptable(http, graphqlPath);
   removeNullExtensions(http, graphqlPath);
-  requireBearer(http, verifier, [graphqlPath, ...guarded]);
+  requireBearer(http, verifier, graphqlPath);
   logResponses(http);
   manageConnections(http);
-  if (pages) void http.register(pages);
   return http;
-}
-
-function rootModule(
-  { budget, health, providers, controllers = [] }: ServerParts,
-  metrics: Metrics,
-  reading: Reading,
-): Type {
-  @Module({
-    imports: [CqrsModule.forRoot(), GraphQLModule.forRoot(graphqlOptions(reading, budget))],
-    controllers: [HealthController, ...controllers],
-    providers: [{ provide: Health, useValue: health }, { provide: Metrics, useValue: metrics }, ...providers],
-  })
-  class Jointly {}
-  return Jointly;
 }

@@ -1,13 +1,20 @@
 import { NestFactory } from '@nestjs/core';
 import { GraphQLSchemaBuilderModule, GraphQLSchemaFactory } from '@nestjs/graphql';
+import type { Type } from '@nestjs/common';
 import { lexicographicSortSchema, printSchema } from 'graphql';
-import { resolvers } from '../api';
+import { AppModule } from '../app.module';
+import { payloadResolvers } from '../core/graphql/payload';
 import { queryInPayloads } from '../core/graphql/query-in-payloads';
+
+/** The classes that a module lists. Modules and providers that are made at a start have no resolvers. */
+const classesIn = (module: Type, list: 'imports' | 'providers'): Type[] =>
+  ((Reflect.getMetadata(list, module) ?? []) as unknown[]).filter((one): one is Type => typeof one === 'function');
 
 /** The schema as text, in an order that does not depend on the order of the code. */
 export async function schemaText(): Promise<string> {
+  const providers = classesIn(AppModule, 'imports').flatMap((module) => classesIn(module, 'providers'));
   const builder = await NestFactory.createApplicationContext(GraphQLSchemaBuilderModule, { logger: ['error'] });
-  const schema = await builder.get(GraphQLSchemaFactory).create(resolvers);
+  const schema = await builder.get(GraphQLSchemaFactory).create([...providers, ...payloadResolvers]);
   await builder.close();
   return `${printSchema(lexicographicSortSchema(queryInPayloads(schema)))}\n`;
 }

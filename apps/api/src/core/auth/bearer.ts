@@ -1,3 +1,4 @@
+import { RouteConfig } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { BadToken, type TokenHolder, type TokenVerifier } from '@jointly/installation';
 import { sendFault } from '../http/respond';
@@ -8,15 +9,24 @@ declare module 'fastify' {
     /** Set on every request to a protected path before its body is read. */
     holder: TokenHolder | null;
   }
+  interface FastifyContextConfig {
+    needsToken?: boolean;
+  }
 }
 
-/** Answers 401 to requests to `paths` without a valid bearer token, before their body is read. */
-export function requireBearer(server: FastifyInstance, verifier: TokenVerifier, paths: readonly string[]): void {
-  const guarded = new Set(paths);
+/** Marks a controller's route that is only for holders of a bearer token. */
+export const NeedsToken = (): MethodDecorator => RouteConfig({ needsToken: true });
+
+/**
+ * Answers 401 to requests without a valid bearer token, at `graphqlPath` and at routes with `@NeedsToken()`. This is a
+ * hook and not a guard, since Nest runs guards only after the body was read.
+ */
+export function requireBearer(server: FastifyInstance, verifier: TokenVerifier, graphqlPath: string): void {
   server.decorateRequest('holder', null);
   server.addHook('onRequest', (request, reply, done) => {
+    const { url, config } = request.routeOptions;
     // Before a cross-origin request, a browser asks for permission without its token.
-    if (request.method === 'OPTIONS' || !guarded.has(request.routeOptions.url ?? '')) return done();
+    if (request.method === 'OPTIONS' || !(url === graphqlPath || config.needsToken)) return done();
     const token = bearerOf(request);
     // A token that was verified before needs no asynchronous check.
     const known = token === undefined ? undefined : verifier.known(token);

@@ -1,11 +1,12 @@
+import { Inject, Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { associationId, parseStreamId, type AssociationId, type PersonId, type StreamId } from '@jointly/kernel';
-import type { CommandExecutor, Position } from '@jointly/event-store';
+import type { Position } from '@jointly/event-store';
 import { identityStream, personStream, type IdentityState, type PersonState } from '@jointly/domain';
-import type { Secrets } from '@jointly/privacy';
-import type { TokenHolder } from '@jointly/installation';
+import type { TokenHolder, Installation } from '@jointly/installation';
 import { filterAsync } from '../queries/filter-async';
 import { Fault } from '../http/fault';
+import { INSTALLATION } from '../installation/tokens';
 
 /** The sender of a request, and the association that the request names. */
 interface Sender {
@@ -39,15 +40,11 @@ export const associationUnknown = (): Fault =>
  * Finds the person behind a token in an association. This is read from the log and not from a read model: the identity
  * stream of the login names the person, and the person's stream shows whether they were erased.
  */
+@Injectable()
 export class Viewers {
   private readonly streams = new LRUCache<string, StreamId>({ max: cachedStreams });
 
-  constructor(
-    private readonly executor: Pick<CommandExecutor, 'load' | 'head'>,
-    private readonly secrets: Pick<Secrets, 'identityKey'>,
-    /** All associations of the installation. */
-    private readonly associations: () => Promise<readonly AssociationId[]>,
-  ) {}
+  constructor(@Inject(INSTALLATION) private readonly installation: Installation) {}
 
   /**
    * The person and their association: the one that the request names, or the only one that the holder belongs to.
@@ -69,7 +66,9 @@ export class Viewers {
 
   /** The associations that registered the holder. */
   async associationsOf(holder: TokenHolder): Promise<AssociationId[]> {
-    return filterAsync(await this.associations(), (association) => this.personOf(holder, association));
+    return filterAsync(await this.installation.models.directory.associationIds(), (association) =>
+      this.personOf(holder, association),
+    );
   }
 
   /** Undefined if the holder does not belong to the association, or if there is no such association. */
@@ -79,12 +78,18 @@ export class Viewers {
 
   private async signedIn(holder: TokenHolder, association: AssociationId): Promise<SignedIn | undefined> {
     const stream = this.identityStreamOf(holder, association);
-    const asOf = await this.executor.head();
+    const asOf = await this.installation.executor.head();
     // Both states are read as of `asOf`, so no revision of the stream is required (`undefined`).
     // `codeFrom` is the person who handed out the code, if this login came from a sign-in code.
-    const { personId: person, codeFrom } = (await this.executor.load<IdentityState>(stream, undefined, asOf)).state;
+    const { personId: person, codeFrom } = (
+      await this.installation.executor.load<IdentityState>(stream, undefined, asOf)
+    ).state;
     if (!person) return undefined;
-    const { state } = await this.executor.load<PersonState>(personStream(association, person), undefined, asOf);
+    const { state } = await this.installation.executor.load<PersonState>(
+      personStream(association, person),
+      undefined,
+      asOf,
+    );
     const { status, login } = state;
     // After a login was corrected, the old one still names the person for a moment. It has no `signInBy` then.
     const signInBy = codeFrom ?? (login?.identity === parseStreamId(stream).id ? login.by : undefined);
@@ -95,7 +100,10 @@ export class Viewers {
     const key = JSON.stringify([association, issuer, subject]);
     const known = this.streams.get(key);
     if (known) return known;
-    const stream = identityStream(association, this.secrets.identityKey(association, issuer, subject));
+    const stream = identityStream(
+      association,
+      this.installation.keys.secrets.identityKey(association, issuer, subject),
+    );
     this.streams.set(key, stream);
     return stream;
   }

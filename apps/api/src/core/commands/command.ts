@@ -1,5 +1,8 @@
 import { CommandHandler, type ICommandHandler } from '@nestjs/cqrs';
+import { Inject } from '@nestjs/common';
 import type { CommandRequest, Outcome } from '@jointly/event-store';
+import type { Installation } from '@jointly/installation';
+import { INSTALLATION } from '../installation/tokens';
 
 /** A command on Nest's command bus. */
 export class DomainCommand {
@@ -9,10 +12,10 @@ export class DomainCommand {
 /** Handles all commands: decides, records, and waits for the consequences. */
 @CommandHandler(DomainCommand)
 export class DomainCommandHandler implements ICommandHandler<DomainCommand, Outcome> {
-  constructor(private readonly carryOut: (request: CommandRequest) => Promise<Outcome>) {}
+  constructor(@Inject(INSTALLATION) private readonly installation: Installation) {}
 
   /** @throws UnknownCommand if no aggregate declares its type, and the errors of the executor */
   execute({ request }: DomainCommand): Promise<Outcome> {
-    return this.carryOut(request);
+    return this.installation.carryOut(request);
   }
 }

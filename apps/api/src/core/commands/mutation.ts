@@ -11,7 +11,7 @@ import { occurredAtField, envelope, type Envelope } from '../graphql/mutation.gr
 import type { RequestContext } from '../graphql/context';
 import { payloadType, type PayloadField } from '../graphql/payload';
 import type { Ask } from '../queries/queries';
-import { followingFrom, partNamedIn, reportedForPart, type NamedPart } from './parts';
+import { followingFrom, partNamedIn, reportedForPart, type NamedPart, type Part } from './parts';
 import { Mutations, type Answer, type MutationHandler, type RunOptions } from './mutations';
 
 /** `founds` is the input field with the id of the association that the mutation founds. */
@@ -20,6 +20,8 @@ interface MutationOptions extends Pick<RunOptions, 'founds'> {
   readonly returns?: readonly PayloadField[];
   /** The payload's field with the id of the created thing, and how that id is derived from the command's. */
   readonly creates?: readonly [field: string, id: NonNullable<RunOptions['created']>];
+  /** The part that the input names, such as a delivery. It does not ask for what follows, such as the purchase. */
+  readonly part?: Part;
   /** For mutations that do more than send their data as one command. */
   readonly handle?: MutationHandler;
   /** Changes values that people write in many ways, such as telephone numbers, to one form before they are checked. */
@@ -43,13 +45,12 @@ export const isOffered = (command: string): boolean => offeredCommands.has(comma
  */
 export function mutation(
   command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater'>,
-  { returns, creates, handle, founds, normalize }: MutationOptions = {},
+  { returns, creates, part: about, handle, founds, normalize }: MutationOptions = {},
 ): Type<object> {
   const { type, description, input: schema } = command;
   const name = fieldName(type);
   offeredCommands.add(type);
-  // If the input names a part, such as a delivery, it does not ask for ids that follow from it, such as the purchase's.
-  const part = partNamedIn(schema);
+  const part = about && partNamedIn(schema, about);
   const { properties } = part?.asked ?? schema;
   const fields = { ...envelope.properties, ...(command.mayBeRecordedLater && occurredAtField), ...properties };
   const Input = inputType(class {}, `${type}Input`, Schema.Object(fields, { description }));

@@ -1,5 +1,6 @@
 // Carries out the commands of a mutation.
-import type { CommandBus } from '@nestjs/cqrs';
+import { CommandBus } from '@nestjs/cqrs';
+import { Inject, Injectable } from '@nestjs/common';
 import {
   NamedError,
   parseStreamId,
@@ -13,22 +14,17 @@ import {
   type Refusal,
   type StreamId,
 } from '@jointly/kernel';
-import {
-  MalformedCommand,
-  type CommandExecutor,
-  type CommandRequest,
-  type Outcome,
-  type Position,
-} from '@jointly/event-store';
+import { MalformedCommand, type CommandRequest, type Outcome, type Position } from '@jointly/event-store';
 import { isOnlyUnconfirmed } from '@jointly/domain';
-import type { ConsistencyTokens, Keys } from '@jointly/privacy';
-import type { TokenHolder } from '@jointly/installation';
-import type { AssociationPerson, Viewers } from '../auth/viewers';
+import type { Keys } from '@jointly/privacy';
+import type { TokenHolder, Installation } from '@jointly/installation';
+import { Viewers, type AssociationPerson } from '../auth/viewers';
 import { domainData } from '../graphql/input';
 import { envelope, userError, type Envelope, type UserError } from '../graphql/mutation.graphql';
 import type { RequestContext } from '../graphql/context';
-import type { Metrics } from '../http/metrics';
-import type { Ask, Queries } from '../queries/queries';
+import { Metrics } from '../http/metrics';
+import { Queries, type Ask } from '../queries/queries';
+import { INSTALLATION } from '../installation/tokens';
 import { DomainCommand } from './command';
 
 /**
@@ -102,15 +98,14 @@ export const allOrNothing =
   };
 
 /** What every mutation does: check the input, find the person, send the commands, and return the result. */
+@Injectable()
 export class Mutations {
   constructor(
     private readonly bus: CommandBus,
     private readonly viewers: Viewers,
-    private readonly tokens: ConsistencyTokens,
     private readonly metrics: Metrics,
-    private readonly keys: Keys,
     private readonly queries: Queries,
-    private readonly executor: Pick<CommandExecutor, 'rehearsal'>,
+    @Inject(INSTALLATION) private readonly installation: Installation,
   ) {}
 
   /**
@@ -164,13 +159,13 @@ export class Mutations {
       actor: sender.person,
       holder: context.holder,
       idempotencyKey: input.idempotencyKey,
-      keys: this.keys,
+      keys: this.installation.keys,
       send: stepBy(async (request) => {
         const outcome = await this.carryOut(request);
         commands.push(outcome.commandId);
         return outcome;
       }),
-      rehearsed: () => ({ ...work, send: stepBy(this.executor.rehearsal().execute) }),
+      rehearsed: () => ({ ...work, send: stepBy(this.installation.executor.rehearsal().execute) }),
     };
     return work;
   }
@@ -199,7 +194,7 @@ export class Mutations {
     return {
       createdId: created,
       position,
-      consistencyToken: this.tokens.encode(association, position),
+      consistencyToken: this.installation.tokens.encode(association, position),
       userErrors: refusal ? [userError(refusal, within)] : [],
       subject: { id: parseStreamId(stream).id, command, data, created, refusal, state },
     };

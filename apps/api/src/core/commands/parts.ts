@@ -1,70 +1,54 @@
 // Completes commands about a part, such as a booking, with the ids that follow from it.
 import { Type, type TObject } from '@sinclair/typebox';
 import { MalformedCommand } from '@jointly/event-store';
-import { refusal, associationBook } from '@jointly/domain';
+import { refusal } from '@jointly/domain';
 import type { JsonObject } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { eventAt } from '../../features/audit/history';
 import type { EntityType } from '../graphql/links';
 import type { UserError } from '../graphql/mutation.graphql';
 import { defineQuery, type Ask } from '../queries/queries';
-import { entitiesByIds } from '../queries/entities';
 import type { Viewer } from '../queries/viewer';
+import { eventAt } from '../queries/event-at';
+import { entitiesByIds } from '../queries/register-entities';
 
-/** The fields that follow from a part, by the field that names the part. No input has to repeat them. */
-const followsFrom: Readonly<Record<string, readonly string[]>> = {
-  bookingId: ['assetId', 'enterpriseId'],
-  costId: ['assetId', 'campaignId'],
-  deliveryId: ['purchaseId'],
-  disputeId: ['enterpriseId', 'action'],
-  figureId: ['clusterId'],
-  grantId: ['actionId'],
-  guaranteeId: ['consortiumId'],
-  invoiceId: ['purchaseId'],
-  itemId: ['consortiumId', 'party', 'book'],
-  lotId: ['saleId'],
-  maintenanceId: ['assetId'],
-  mandateId: ['enterpriseId'],
-  meetingId: ['consortiumId'],
-  offerId: ['purchaseId'],
-  readingId: ['assetId'],
-  runId: ['assetId'],
-};
-
-/**
- * These things contain the fields themselves. A person who may not see one gets the same answer as for an unknown id.
- */
-const partsWithFields: Readonly<Record<string, EntityType>> = {
-  bookingId: 'Booking',
-  disputeId: 'Dispute',
-  readingId: 'MeterReading',
-};
-
-/** The field by which a command's input names a part, and the fields that follow from it. */
-export interface NamedPart {
+/** Something within a whole that commands name by its id, such as a delivery of a purchase. */
+export interface Part {
+  /** The input field with its id. */
   readonly field: string;
+  /** The fields of commands that follow from it. No input has to repeat them. */
   readonly follows: readonly string[];
+  /**
+   * Set if the part is an entity. A person who may not see it gets the same answer as for an unknown id. The fields are
+   * read from the entity, or else from the first event that names the part.
+   */
+  readonly entity?: EntityType;
+  /** Set if the entity does not contain the fields as commands need them. */
+  readonly fieldsFromEvent?: boolean;
+  /** The fields for a part that is not found, if the command is to refuse it. */
+  readonly ifUnknown?: JsonObject;
+}
+
+/** A part with the fields that follow from it in one command. */
+export interface NamedPart extends Part {
   /** The remaining input fields. */
   readonly asked: TObject;
 }
 
-/** The part that a command is about; undefined if there is none or it may be left out. */
-export function partNamedIn(schema: TObject): NamedPart | undefined {
-  const field = schema.required?.find((name) => followsFrom[name]?.some((key) => key in schema.properties));
-  if (field === undefined) return undefined;
-  const follows = followsFrom[field]!.filter((key) => key in schema.properties);
+/** @throws TypeError if the command does not require the part, or has no field that follows from it */
+export function partNamedIn(schema: TObject, part: Part): NamedPart {
+  const follows = part.follows.filter((key) => key in schema.properties);
+  if (!schema.required?.includes(part.field) || follows.length === 0)
+    throw new TypeError(`A command about this part needs ${part.field} and one of ${part.follows.join(', ')}.`);
   const rest = Object.entries(schema.properties).filter(([name]) => !follows.includes(name));
-  return { field, follows, asked: Type.Object(Object.fromEntries(rest)) };
+  return { ...part, follows, asked: Type.Object(Object.fromEntries(rest)) };
 }
 
 /** The fields that follow from a part. @throws MalformedCommand if the person sees no such part */
-export async function followingFrom({ field, follows }: NamedPart, id: string, ask: Ask): Promise<JsonObject> {
-  const request = { id, field, follows };
-  const found = (await ask(fieldsOfPart, request)) ?? (await ask(latestFieldsOfPart, request));
-  // People can work out the ids of other members' charges, and must not learn which of them exist. So a hidden and an
-  // unknown charge are both looked for on the association's own account, where the command refuses them alike.
-  if (!found && follows.includes('party')) return { party: { kind: 'BOOK', id: associationBook } };
+export async function followingFrom({ asked: _, ...part }: NamedPart, id: string, ask: Ask): Promise<JsonObject> {
+  const { field, entity, ifUnknown } = part;
+  const request = { ...part, id };
+  const found = (await ask(fieldsOfPart, request)) ?? (await ask(latestFieldsOfPart(entity), request)) ?? ifUnknown;
   if (!found) throw new MalformedCommand([refusal('NOT_FOUND', { thing: field.slice(0, -'Id'.length), field })]);
   return found;
 }
@@ -73,7 +57,7 @@ export async function followingFrom({ field, follows }: NamedPart, id: string, a
 export const reportedForPart = ({ field, follows }: NamedPart, error: UserError): UserError =>
   follows.includes(error.path?.split('.')[0] ?? '') ? { ...error, path: field } : error;
 
-interface PartRequest extends Omit<NamedPart, 'asked'> {
+interface PartRequest extends Part {
   readonly id: string;
 }
 
@@ -81,11 +65,10 @@ interface PartRequest extends Omit<NamedPart, 'asked'> {
 const fieldsOfPart = defineQuery({
   waitsFor: [],
   answer: async (viewer, request: PartRequest, models): Promise<JsonObject | null> => {
-    const { field, follows, id } = request;
-    const type = partsWithFields[field];
-    const source = type
-      ? (await entitiesByIds[type].answer(viewer, [id], models))[0]
-      : await firstEventNaming(viewer, request, models);
+    const { follows, entity, fieldsFromEvent, id } = request;
+    const [visible] = entity ? await entitiesByIds(entity).answer(viewer, [id], models) : [];
+    if (entity && !visible) return null;
+    const source = visible && !fieldsFromEvent ? visible : await firstEventNaming(viewer, request, models);
     return source ? Object.fromEntries(Object.entries(source).filter(([name]) => follows.includes(name))) : null;
   },
 });
@@ -98,7 +81,6 @@ const maxEvents = 10;
 
 async function firstEventNaming(viewer: Viewer, { id, field, follows }: PartRequest, models: ReadModels) {
   const { association } = viewer;
-  if (follows.includes('party') && !(await entitiesByIds.AccountItem.answer(viewer, [id], models))[0]) return undefined;
   // The search begins with the first event of the log (0).
   const places = await models.history.mentions(association, 'THING', [id], 0, maxEvents);
   const candidates = places.map(({ sequence }) => {
@@ -114,11 +96,10 @@ async function firstEventNaming(viewer: Viewer, { id, field, follows }: PartRequ
   return candidates.find((data) => follows[0]! in data && [data, ...Object.values(data).flat()].some(isNamed));
 }
 
-const { Booking, Dispute, AccountItem } = entitiesByIds;
-
 /** Waits until the read models are up to date. Needed for a part that was created a moment ago. */
-const latestFieldsOfPart = defineQuery({
-  ...fieldsOfPart,
-  waitsFor: [history.name, ...[Booking, Dispute, AccountItem].flatMap(({ waitsFor }) => waitsFor)],
-  latest: true,
-});
+const latestFieldsOfPart = (entity: EntityType | undefined) =>
+  defineQuery({
+    ...fieldsOfPart,
+    waitsFor: [history.name, ...(entity ? entitiesByIds(entity).waitsFor : [])],
+    latest: true,
+  });

@@ -5,7 +5,7 @@ import { healthy, type TokenVerifier } from '@jointly/installation';
 import { createLogger } from '../http/log';
 import { DateTime } from './scalars';
 import { WorkBudget } from './work-budget';
-import { createServer } from '../../server';
+import { bareServer } from '../../testing/bare-server';
 
 @InputType()
 class Asked {
@@ -44,7 +44,7 @@ describe('A query that was asked before, and is compiled by now', () => {
         }),
     };
     const log = createLogger('silent');
-    server = await createServer({
+    server = await bareServer({
       log,
       bodyLimit: 10_000,
       budget: new WorkBudget(100),

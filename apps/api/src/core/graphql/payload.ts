@@ -25,7 +25,7 @@ interface PayloadShape {
   readonly returns?: readonly PayloadField[] | undefined;
 }
 
-/** The resolvers of all payloads, which `api.ts` registers. */
+/** The resolvers of all payloads, which `GraphqlModule` provides. */
 export const payloadResolvers: Type[] = [];
 
 export function payloadType({ name, created, returns = [] }: PayloadShape): Type<MutationPayload> {

@@ -3,6 +3,11 @@ import type { TokenHolder } from '@jointly/installation';
 import { Fault } from '../http/fault';
 import { costOfMillisecond } from './cost';
 
+/**
+ * People who are not signed in share the work budget of one person, so that guessing codes can't slow the server down.
+ */
+export const anonymousHolder: TokenHolder = { issuer: 'urn:jointly:code', subject: 'nobody' };
+
 /** Unused budget is saved for this long, so that a person can open many pages at once or send a long list. */
 const savedFor = 60_000;
 

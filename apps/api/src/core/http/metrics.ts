@@ -1,8 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import type { FastifyInstance } from 'fastify';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
-import { partsOf, type Health } from '@jointly/installation';
-import { bidPath } from '../../features/tender/path';
+import { partsOf, Health } from '@jointly/installation';
+
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** Set for a route whose use is a secret. */
+    unmeasured?: boolean;
+  }
+}
 
 /** The content of /metrics: the process, HTTP, commands by outcome, and the health of each part. */
 @Injectable()
@@ -54,9 +60,8 @@ export class Metrics {
   /** Measures the time of every request to `server`. */
   observe(server: FastifyInstance): void {
     server.addHook('onResponse', (request, reply, done) => {
-      const route = request.routeOptions.url ?? 'none';
-      // A count or a duration could tell that a supplier has bid.
-      if (route !== bidPath) this.requests.observe({ route, status: reply.statusCode }, reply.elapsedTime / 1_000);
+      const { url: route = 'none', config } = request.routeOptions;
+      if (!config.unmeasured) this.requests.observe({ route, status: reply.statusCode }, reply.elapsedTime / 1_000);
       done();
     });
   }

@@ -1,5 +1,7 @@
 import { ArgsType, Field, ID, Int } from '@nestjs/graphql';
 import { IsInt, IsOptional, Matches, Max, Min } from 'class-validator';
+import type { Instant } from '@jointly/kernel';
+import { DateTimeField } from '../graphql/fields';
 
 /** A page of a list. */
 @ArgsType()
@@ -25,4 +27,13 @@ export class IdArgs {
   @Field(() => ID, { description: 'Its id.' })
   @Matches(/^[A-Za-z0-9_-]{1,80}$/, { message: 'must be an id as this API gave it' })
   id!: string;
+}
+
+@ArgsType()
+export class SpanArgs {
+  @DateTimeField('From then on.')
+  start!: Instant;
+
+  @DateTimeField('Until then.')
+  end!: Instant;
 }

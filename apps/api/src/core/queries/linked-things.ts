@@ -1,10 +1,12 @@
+import { Injectable } from '@nestjs/common';
 import DataLoader from 'dataloader';
 import type { RequestContext } from '../graphql/context';
 import type { EntityType } from '../graphql/links';
-import type { Queries } from './queries';
-import { entitiesByIds } from './entities';
+import { Queries } from './queries';
+import { entitiesByIds } from './register-entities';
 
 /** Looks up things that documents refer to by id: together, once for each request, with the viewer's rights. */
+@Injectable()
 export class LinkedThings {
   private readonly loaders = new WeakMap<RequestContext, Map<EntityType, DataLoader<string, object | null>>>();
 
@@ -13,7 +15,7 @@ export class LinkedThings {
   load(context: RequestContext, type: EntityType, id: string): Promise<object | null> {
     const loaders = this.loaders.get(context) ?? new Map<EntityType, DataLoader<string, object | null>>();
     this.loaders.set(context, loaders);
-    const loader = loaders.get(type) ?? new DataLoader((ids) => this.queries.ask(context, entitiesByIds[type], ids));
+    const loader = loaders.get(type) ?? new DataLoader((ids) => this.queries.ask(context, entitiesByIds(type), ids));
     loaders.set(type, loader);
     return loader.load(id);
   }

@@ -1,20 +1,29 @@
 // Answers queries with the rights of the person who asks.
 import { QueryBus, QueryHandler, type IQueryHandler } from '@nestjs/cqrs';
+import { Inject, Injectable } from '@nestjs/common';
 import { isDamage, type Position } from '@jointly/event-store';
 import type { AssociationId } from '@jointly/kernel';
-import type { ConsistencyTokens } from '@jointly/privacy';
 import { directory } from '@jointly/read-models';
-import type { ReadModels } from '@jointly/installation';
-import { associationUnknown, type AssociationPerson, type Viewers } from '../auth/viewers';
+import type { ReadModels, Installation } from '@jointly/installation';
+import { associationUnknown, Viewers, type AssociationPerson } from '../auth/viewers';
 import type { RequestContext } from '../graphql/context';
 import { Fault } from '../http/fault';
+import { INSTALLATION, READ_MODELS } from '../installation/tokens';
 import { readerOf, type Reader } from './taking-part';
 import type { Viewer } from './viewer';
+
+/** The names of read models. A function stands for those that depend on what features register. */
+export type WaitsFor = readonly (string | (() => readonly string[]))[];
+
+export const namesIn = (waitsFor: WaitsFor): readonly string[] =>
+  waitsFor.every((one) => typeof one === 'string')
+    ? waitsFor
+    : [...new Set(waitsFor.flatMap((one) => (typeof one === 'string' ? one : one())))];
 
 /** A query: the read models that it needs, and how it is answered for a viewer. */
 export interface QueryDefinition<Args, Answer> {
   /** The projections that must contain what the client asked to be included. */
-  readonly waitsFor: readonly string[];
+  readonly waitsFor: WaitsFor;
   /** Set if the answer must include everything in the log by now, because a decision is based on it. */
   readonly latest?: boolean;
   /** Whether the question is only about the viewer. Then they can ask it without a part in the association. */
@@ -58,7 +67,7 @@ const waitForOthers = async ({ status }: ReadModels, projections: readonly strin
 /** Handles all queries: waits for the read models, then answers. */
 @QueryHandler(Question)
 export class QuestionHandler implements IQueryHandler<Question> {
-  constructor(private readonly models: ReadModels) {}
+  constructor(@Inject(READ_MODELS) private readonly models: ReadModels) {}
 
   async execute(question: Question): Promise<unknown> {
     try {
@@ -71,9 +80,10 @@ export class QuestionHandler implements IQueryHandler<Question> {
   }
 
   private async answer({ definition, viewer, args, atLeast, recorded }: Question): Promise<unknown> {
-    await waitForOthers(this.models, definition.waitsFor, recorded);
+    const projections = namesIn(definition.waitsFor);
+    await waitForOthers(this.models, projections, recorded);
     const position = definition.latest ? await this.models.head() : atLeast;
-    await this.models.status.waitFor(definition.waitsFor, position ?? 0n, maxWaitMs);
+    await this.models.status.waitFor(projections, position ?? 0n, maxWaitMs);
     return definition.answer(viewer, args, this.models);
   }
 }
@@ -88,14 +98,15 @@ interface Asking extends Reader {
  * What every query does: find the person, check that they take part in the association, wait until their own writes are
  * visible, and answer with their rights.
  */
+@Injectable()
 export class Queries {
   private readonly asking = new WeakMap<RequestContext, Promise<Asking>>();
 
   constructor(
     private readonly bus: QueryBus,
     private readonly viewers: Viewers,
-    private readonly tokens: ConsistencyTokens,
-    private readonly models: ReadModels,
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    @Inject(READ_MODELS) private readonly models: ReadModels,
   ) {}
 
   /**
@@ -142,7 +153,7 @@ export class Queries {
 
   private positionOf(association: AssociationId, token: string | undefined): Position | undefined {
     if (!token) return undefined;
-    const read = this.tokens.decode(association, token);
+    const read = this.installation.tokens.decode(association, token);
     if ('position' in read) return read.position;
     const { code, message } = read.refusal;
     throw new Fault('BAD_USER_INPUT', `Jointly-At-Least: ${message}`, 200, { reason: code });

@@ -1,8 +1,9 @@
-import { EnterTransfer, newItemId, ReverseItem, WriteOff } from '@jointly/domain';
+import { EnterTransfer, newItemId, ReverseItem, WriteOff, associationBook } from '@jointly/domain';
 import { itemShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import { objectType } from '../../core/graphql/output';
 import type { PayloadField } from '../../core/graphql/payload';
+import type { Part } from '../../core/commands/parts';
 import { changedItems } from './account.queries';
 import { EnterPayments } from './enter-payments';
 
@@ -17,10 +18,20 @@ const returns = [items];
 /** The payload returns the id of the new item as `itemId`. */
 const creates = ['itemId', newItemId] as const;
 
+const item: Part = {
+  field: 'itemId',
+  follows: ['party', 'book'],
+  entity: 'AccountItem',
+  fieldsFromEvent: true,
+  // People can work out the ids of other members' charges, and must not learn which of them exist. So a hidden and an
+  // unknown charge are both looked for on the association's own account, where the command refuses them alike.
+  ifUnknown: { party: { kind: 'BOOK', id: associationBook } },
+};
+
 /** Each of these needs two people: one enters it, and another decides on it. */
 export const accountMutations = [
   EnterPayments,
   mutation(EnterTransfer, { returns, creates }),
-  mutation(WriteOff, { returns, creates }),
-  mutation(ReverseItem, { returns, creates }),
+  mutation(WriteOff, { returns, creates, part: item }),
+  mutation(ReverseItem, { returns, creates, part: item }),
 ];

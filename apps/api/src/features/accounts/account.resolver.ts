@@ -13,9 +13,8 @@ import {
 import { connectionType } from '../../core/graphql/connection.graphql';
 import { DateTimeField, enumOf, IdField } from '../../core/graphql/fields';
 import { objectType } from '../../core/graphql/output';
-import { PageArgs } from '../../core/queries/arguments.graphql';
+import { PageArgs, SpanArgs } from '../../core/queries/arguments.graphql';
 import { queryField } from '../../core/queries/fields';
-import { SpanArgs } from '../shared-asset/asset.arguments';
 import {
   accountItems,
   balanceSheet,

@@ -1,13 +1,9 @@
 import { isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { isWithin, describeEvent, type NameOf } from '@jointly/domain';
-import { readLeafBody, systemActor, type AssociationId, type StoredEvent } from '@jointly/kernel';
+import { systemActor, type AssociationId } from '@jointly/kernel';
 import type { HistoryEntry } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-
-interface NumberedEvent {
-  readonly sequence: number;
-  readonly event: StoredEvent;
-}
+import { eventAt, type NumberedEvent } from '../../core/queries/event-at';
 
 /**
  * Events by their numbers, each with its actor, their right to act, its cause and its consequences. What an auditor's
@@ -70,12 +66,6 @@ const outsidePermit = {
   cause: null,
   effects: [],
 };
-
-/** An event by its number. */
-export function eventAt(association: AssociationId, sequence: number, { log }: ReadModels): NumberedEvent {
-  const [row] = log.rows(association, sequence, sequence);
-  return { sequence, event: readLeafBody(row!.body) };
-}
 
 /** The events with these ids ("EVENT"), or the events that they caused ("CAUSE"), by these ids. */
 async function linked(

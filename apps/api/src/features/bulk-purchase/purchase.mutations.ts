@@ -31,8 +31,13 @@ import {
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
 import { changedEntity } from '../../core/queries/entities';
+import type { Part } from '../../core/commands/parts';
 
 const returns = [changedEntity('BulkPurchase')];
+
+const offer: Part = { field: 'offerId', follows: ['purchaseId'] };
+const delivery: Part = { field: 'deliveryId', follows: ['purchaseId'] };
+const invoice: Part = { field: 'invoiceId', follows: ['purchaseId'] };
 
 /** All mutations of a purchase, each named after its command: `registerDemand` is made from `RegisterDemand`. */
 export const purchaseMutations = [
@@ -53,7 +58,7 @@ export const purchaseMutations = [
   mutation(DeclareBaseline, { returns, creates: ['baselineId', newBaselineId] }),
 
   mutation(RecordOffer, { returns, creates: ['offerId', newOfferId] }),
-  mutation(AwardDirectly, { returns }),
+  mutation(AwardDirectly, { returns, part: offer }),
   mutation(WithdrawAward, { returns }),
   mutation(StateConflictOfInterest, { returns }),
   mutation(EndConflictOfInterest, { returns }),
@@ -65,11 +70,11 @@ export const purchaseMutations = [
   mutation(CancelBulkPurchase, { returns }),
 
   mutation(RecordDelivery, { returns, creates: ['deliveryId', newDeliveryId] }),
-  mutation(InspectDelivery, { returns }),
-  mutation(WithdrawInspection, { returns }),
+  mutation(InspectDelivery, { returns, part: delivery }),
+  mutation(WithdrawInspection, { returns, part: delivery }),
   mutation(DeclareDeliveryComplete, { returns }),
 
   mutation(RecordInvoice, { returns, creates: ['invoiceId', newInvoiceId] }),
-  mutation(VoidInvoice, { returns }),
+  mutation(VoidInvoice, { returns, part: invoice }),
   mutation(AbsorbExcessCost, { returns }),
 ];

@@ -1,5 +1,7 @@
-import type { FeedGrant, GrantTokens, Secrets } from '@jointly/privacy';
-import type { ReadModels } from '@jointly/installation';
+import { Inject, Injectable } from '@nestjs/common';
+import { feedTokens, type FeedGrant, type GrantTokens } from '@jointly/privacy';
+import type { Installation } from '@jointly/installation';
+import { INSTALLATION } from '../../core/installation/tokens';
 import { assetFeed } from './asset-feed';
 import { enterpriseFeed } from './enterprise-feed';
 import { viewerOf } from './grounds';
@@ -8,13 +10,13 @@ import { icsOf } from './ics';
 export const feedPath = '/calendar';
 
 /** Creates the addresses of feeds, and reads the feeds. */
+@Injectable()
 export class CalendarFeeds {
-  constructor(
-    private readonly tokens: GrantTokens<FeedGrant>,
-    private readonly models: ReadModels,
-    // An asset's feed also shows others' bookings, whose ids this secret hides. An enterprise's feed has only its own.
-    private readonly secrets: Pick<Secrets, 'feedEntry'>,
-  ) {}
+  private readonly tokens: GrantTokens<FeedGrant>;
+
+  constructor(@Inject(INSTALLATION) private readonly installation: Installation) {
+    this.tokens = feedTokens(installation.keys.secrets.feed);
+  }
 
   addressOf(grant: FeedGrant): string {
     return `${feedPath}/${this.tokens.encode(grant)}.ics`;
@@ -22,14 +24,14 @@ export class CalendarFeeds {
 
   /** The text of the calendar. Undefined if the address is invalid, or its creator has lost the right to it. */
   async read(token: string): Promise<string | undefined> {
+    const { models, keys } = this.installation;
     const grant = this.tokens.decode(token);
-    const viewer = grant && (await viewerOf(grant, this.models));
+    const viewer = grant && (await viewerOf(grant, models));
     if (!grant || !viewer) return undefined;
     const { kind, id } = grant.of;
+    // An asset's feed also shows others' bookings, whose ids a secret hides. An enterprise's feed has only its own.
     const feed =
-      kind === 'ASSET'
-        ? await assetFeed(viewer, id, this.models, this.secrets)
-        : await enterpriseFeed(viewer, id, this.models);
+      kind === 'ASSET' ? await assetFeed(viewer, id, models, keys.secrets) : await enterpriseFeed(viewer, id, models);
     return feed && icsOf(feed);
   }
 }

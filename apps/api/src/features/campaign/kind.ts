@@ -8,7 +8,7 @@ import { fundingCommands, type ActionStage, type CommandTarget, type Kind } from
 import { outcomesOfFunding } from '../joint-actions/outcomes';
 import { nextSteps } from '../joint-actions/next-step';
 import { searchLimit, toPledge, type ToDo } from '../joint-actions/waiting';
-import { campaignList } from './campaign.queries';
+import { campaignList, campaignVisibility } from './campaign.queries';
 
 const campaignStages: Readonly<Record<CampaignPhase, ActionStage>> = {
   PLANNED: 'PREPARING',
@@ -24,6 +24,7 @@ const target: CommandTarget = { aggregate: campaign, id: 'campaignId' };
 export const campaignKind: Kind = {
   type: 'Campaign',
   targets: [target, fundingCommands],
+  visibility: campaignVisibility,
   list: campaignList,
   stages: campaignStages,
   toDo: campaignsToDo,

@@ -13,7 +13,8 @@ describe('whoever guesses codes', () => {
 
   it('has one person’s share of the server, however many they are', async () => {
     const budget = new WorkBudget(1, () => 0);
-    const sessions = new Sessions({ budget, associations: async () => [], secrets: {} } as never);
+    const installation = { keys: { secrets: {} }, models: { directory: { associationIds: async () => [] } } };
+    const sessions = new Sessions(installation as never, budget, {} as never);
     for (let tries = 0; tries < 60; tries++)
       expect(await sessions.enter(`ABCDE ${10_000 + tries}`)).toMatchObject({ code: 'CODE_NOT_GOOD' });
     await expect(sessions.enter('ABCDE 20000')).rejects.toMatchObject({ code: 'RATE_LIMITED' });
@@ -23,15 +24,14 @@ describe('whoever guesses codes', () => {
     const secrets = deriveSecrets(Buffer.alloc(32, 1));
     const reop = associationId('reop');
     const sheet = { sheetId: 'sheet', personIds: ['almaz', 'baraka'], handedOut: { expiresAt: '2026-03-04' } };
-    const server = () =>
-      new Sessions({
-        budget: new WorkBudget(1_000),
-        secrets,
-        wrongCodes: new WrongCodes(new SharedFolder(directory), secrets),
-        clock: { now: () => instant('2026-03-01T00:00:00Z') },
-        associations: async () => [reop],
-        executor: { load: async () => ({ state: { sheets: [sheet] } }), execute: async () => ({}) },
-      } as never);
+    const installation = {
+      keys: { secrets },
+      filesOf: () => new SharedFolder(directory),
+      time: { now: () => instant('2026-03-01T00:00:00Z') },
+      models: { directory: { associationIds: async () => [reop] } },
+      executor: { load: async () => ({ state: { sheets: [sheet] } }), execute: async () => ({}) },
+    } as never;
+    const server = () => new Sessions(installation, new WorkBudget(1_000), new WrongCodes(installation));
     const codeOf = (person: string) => secrets.signInCode(reop, 'sheet', person);
     const [here, there] = [server(), server()];
     const [known] = codeOf('almaz');

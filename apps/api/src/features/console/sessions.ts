@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { days, later, type AssociationId, type Clock, type Refusal } from '@jointly/kernel';
-import type { CommandExecutor } from '@jointly/event-store';
+import { Inject, Injectable } from '@nestjs/common';
+import { days, later, type Refusal } from '@jointly/kernel';
 import {
   hasValidCodes,
   refusal,
@@ -10,58 +10,49 @@ import {
   type PersonState,
   type SignInState,
 } from '@jointly/domain';
-import { sessionTokens, type Secrets, type SessionGrant } from '@jointly/privacy';
-import type { TokenHolder } from '@jointly/installation';
+import { sessionTokens, type SessionGrant } from '@jointly/privacy';
+import type { TokenHolder, Installation } from '@jointly/installation';
 import { costOfMillisecond } from '../../core/graphql/cost';
-import type { WorkBudget } from '../../core/graphql/work-budget';
-import type { WrongCodes } from './wrong-codes';
+import { WorkBudget, anonymousHolder } from '../../core/graphql/work-budget';
+import { INSTALLATION } from '../../core/installation/tokens';
+import { WrongCodes } from './wrong-codes';
 
 /** The issuer of people who signed in by a code. */
 const codeIssuer = 'urn:jointly:code';
-
-/**
- * People who are not signed in share the work budget of one person, so that guessing codes can't slow the server down.
- */
-export const anonymousHolder: TokenHolder = { issuer: codeIssuer, subject: 'nobody' };
 
 /** A session ends if it is not used for this long. */
 const idle = days(180);
 const renewedAfter = days(1);
 
-interface Parts {
-  readonly executor: Pick<CommandExecutor, 'load' | 'execute'>;
-  readonly secrets: Secrets;
-  readonly clock: Clock;
-  readonly associations: () => Promise<readonly AssociationId[]>;
-  readonly budget: WorkBudget;
-  readonly wrongCodes: WrongCodes;
-  /** For demonstrations: a code can be used more than once. */
-  readonly codesLast: boolean;
-}
-
 /**
  * Sessions of people who signed in with a browser. The browser keeps an encrypted cookie. The log says who the person
  * is, and whether the session was ended.
  */
+@Injectable()
 export class Sessions {
   private readonly tokens;
 
-  constructor(private readonly parts: Parts) {
-    this.tokens = sessionTokens(parts.secrets.session);
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    private readonly budget: WorkBudget,
+    private readonly wrongCodes: WrongCodes,
+  ) {
+    this.tokens = sessionTokens(installation.keys.secrets.session);
   }
 
   /** Returns undefined for a person who is not signed in here, or not any more. */
   async holderOf(cookie: string | undefined, association: string): Promise<SessionGrant | undefined> {
     const grant = cookie ? this.tokens.decode(cookie) : undefined;
-    if (!grant || grant.association !== association || this.parts.clock.now() >= grant.expiresAt) return undefined;
-    const { state } = await this.parts.executor.load<PersonState>(personStream(grant.association, grant.person));
+    if (!grant || grant.association !== association || this.installation.time.now() >= grant.expiresAt)
+      return undefined;
+    const { state } = await this.installation.executor.load<PersonState>(personStream(grant.association, grant.person));
     const isEnded = state.signedOutAt !== undefined && state.signedOutAt >= grant.since;
     return state.status === 'REGISTERED' && !isEnded ? grant : undefined;
   }
 
   /** Returns a new cookie once a day, so that a session in use does not expire. */
   renewed(grant: SessionGrant): string | undefined {
-    const expiresAt = later(this.parts.clock.now(), idle);
+    const expiresAt = later(this.installation.time.now(), idle);
     return expiresAt > later(grant.expiresAt, renewedAfter) ? this.tokens.encode({ ...grant, expiresAt }) : undefined;
   }
 
@@ -70,7 +61,7 @@ export class Sessions {
    * @throws Fault RATE_LIMITED
    */
   async enter(typed: string): Promise<{ readonly cookie: string; readonly grant: SessionGrant } | Refusal> {
-    this.parts.budget.spend(anonymousHolder, costOfMillisecond);
+    this.budget.spend(anonymousHolder, costOfMillisecond);
     // Codes contain neither O, I nor L, since people confuse them with digits.
     const code = typed
       .toUpperCase()
@@ -83,16 +74,17 @@ export class Sessions {
     if (!found) return refusal('CODE_NOT_GOOD');
     const { association, person, sheetId } = found;
     const subject = `${sheetId}.${person}`;
-    const identity = this.parts.secrets.identityKey(association, codeIssuer, subject);
-    const { refusal: refused } = await this.parts.executor.execute({
+    const identity = this.installation.keys.secrets.identityKey(association, codeIssuer, subject);
+    const { refusal: refused } = await this.installation.executor.execute({
       type: SignIn.type,
       association,
       actor: person,
       idempotencyKey: randomUUID(),
       data: { identity, personId: person, sheetId },
     });
-    if (refused && !(this.parts.codesLast && refused.code === 'CODE_USED')) return refused;
-    const since = this.parts.clock.now();
+    // Only demonstrations have a clock that can be moved. There, a code can be used again.
+    if (refused && !(this.installation.clock && refused.code === 'CODE_USED')) return refused;
+    const since = this.installation.time.now();
     const grant = { association, person, subject, since, expiresAt: later(since, idle) };
     return { cookie: this.tokens.encode(grant), grant };
   }
@@ -102,23 +94,23 @@ export class Sessions {
    * by the half that was right and not by address, since a whole village may share one address.
    */
   private async findPerson(halves: readonly string[]) {
-    const { executor, secrets, clock, wrongCodes } = this.parts;
+    const { executor, keys, time, models } = this.installation;
     const rightHalves = new Set<string>();
-    for (const association of await this.parts.associations()) {
+    for (const association of await models.directory.associationIds()) {
       const { state } = await executor.load<SignInState>(signInStream(association));
       // A sheet lists people for whom codes were requested together.
-      for (const { sheetId, personIds } of state.sheets.filter((sheet) => hasValidCodes(sheet, clock.now())))
+      for (const { sheetId, personIds } of state.sheets.filter((sheet) => hasValidCodes(sheet, time.now())))
         for (const person of personIds) {
-          const code = secrets.signInCode(association, sheetId, person);
+          const code = keys.secrets.signInCode(association, sheetId, person);
           if (code.every((half) => halves.includes(half))) {
             // Even the right code is refused if one of its halves was in too many wrong ones.
-            const spent = await Promise.all(code.map((half) => wrongCodes.isSpent(half)));
+            const spent = await Promise.all(code.map((half) => this.wrongCodes.isSpent(half)));
             return spent.includes(true) ? undefined : { association, sheetId, person };
           }
           for (const half of code) if (halves.includes(half)) rightHalves.add(half);
         }
     }
-    await Promise.all([...rightHalves].map((half) => wrongCodes.add(half)));
+    await Promise.all([...rightHalves].map((half) => this.wrongCodes.add(half)));
     return undefined;
   }
 }

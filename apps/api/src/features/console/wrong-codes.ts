@@ -1,4 +1,7 @@
-import type { Secrets, SharedFiles } from '@jointly/privacy';
+import { Inject, Injectable } from '@nestjs/common';
+import type { SharedFiles } from '@jointly/privacy';
+import type { Installation } from '@jointly/installation';
+import { INSTALLATION } from '../../core/installation/tokens';
 
 /** The most tries per half. If one half is known, ten guesses of the other succeed once in three million times. */
 const maxTries = 10;
@@ -7,14 +10,15 @@ const maxTries = 10;
  * Counts wrong sign-in codes of which one half was right. All servers count together: each try adds a byte to the
  * half's file. There are at most two such files for each code that was ever given to a person.
  */
+@Injectable()
 export class WrongCodes {
   /** The tries on this server. They count at once, even while their bytes are not written yet. */
   private readonly here = new Map<string, number>();
+  private readonly files: SharedFiles;
 
-  constructor(
-    private readonly files: SharedFiles,
-    private readonly secrets: Pick<Secrets, 'fingerprint'>,
-  ) {}
+  constructor(@Inject(INSTALLATION) private readonly installation: Installation) {
+    this.files = installation.filesOf('sign-in');
+  }
 
   async add(half: string): Promise<void> {
     this.here.set(half, (this.here.get(half) ?? 0) + 1);
@@ -28,6 +32,6 @@ export class WrongCodes {
   }
 
   private fileOf(half: string): string {
-    return this.secrets.fingerprint(`sign-in code ${half}`);
+    return this.installation.keys.secrets.fingerprint(`sign-in code ${half}`);
   }
 }

@@ -23,9 +23,14 @@ import {
 import { mutation } from '../../core/commands/mutation';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
 import { changedEntity } from '../../core/queries/entities';
+import type { Part } from '../../core/commands/parts';
 import { registerConsortium } from './register';
 
 const returns = [changedEntity('Consortium')];
+
+const guarantee: Part = { field: 'guaranteeId', follows: ['consortiumId'] };
+const meeting: Part = { field: 'meetingId', follows: ['consortiumId'] };
+const agendaItem: Part = { field: 'itemId', follows: ['consortiumId'] };
 
 /** All mutations of a consortium, from its foundation to its end. */
 export const consortiumMutations = [
@@ -45,14 +50,14 @@ export const consortiumMutations = [
   mutation(RecordRelation, { returns }),
   mutation(LeaveConsortium, { returns }),
 
-  mutation(RecordGuaranteedDebt, { returns }),
-  mutation(CallGuarantee, { returns }),
+  mutation(RecordGuaranteedDebt, { returns, part: guarantee }),
+  mutation(CallGuarantee, { returns, part: guarantee }),
 
   mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId] }),
-  mutation(CancelMeeting, { returns }),
-  mutation(GiveProxy, { returns }),
-  mutation(CastBallot, { returns }),
-  mutation(ReportVotes, { returns }),
-  mutation(RecordMinutes, { returns }),
+  mutation(CancelMeeting, { returns, part: meeting }),
+  mutation(GiveProxy, { returns, part: meeting }),
+  mutation(CastBallot, { returns, part: agendaItem }),
+  mutation(ReportVotes, { returns, part: agendaItem }),
+  mutation(RecordMinutes, { returns, part: meeting }),
   mutation(MakeOfficerDecision, { returns }),
 ];

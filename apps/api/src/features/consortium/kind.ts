@@ -17,7 +17,7 @@ import { fundingCommands, type ActionStage, type CommandTarget, type Kind } from
 import { isRecent, outcomesOfFunding, type Outcome } from '../joint-actions/outcomes';
 import { nextSteps } from '../joint-actions/next-step';
 import { searchLimit, tasksToJoin, type ToDo } from '../joint-actions/waiting';
-import { newestConsortia, partsOfConsortium } from './consortium.queries';
+import { newestConsortia, partsOfConsortium, consortiumVisibility } from './consortium.queries';
 
 const consortiumStages: Readonly<Record<ConsortiumPhase, ActionStage>> = {
   PROPOSED: 'PREPARING',
@@ -35,6 +35,7 @@ const target: CommandTarget = { aggregate: consortium, id: 'consortiumId', parts
 export const consortiumKind: Kind = {
   type: 'Consortium',
   targets: [target, fundingCommands],
+  visibility: consortiumVisibility,
   list: newestConsortia,
   stages: consortiumStages,
   // `own` are the viewer's enterprises.

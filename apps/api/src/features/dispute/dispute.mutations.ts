@@ -8,6 +8,7 @@ import {
 import type { EnterpriseId } from '@jointly/kernel';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/queries/entities';
+import type { Part } from '../../core/commands/parts';
 import { viewersInvolvement } from './dispute.queries';
 import { lineOf } from './line';
 
@@ -20,6 +21,8 @@ const returns = [changedEntity('Dispute')];
  */
 const { line: _, ...asked } = OpenDispute.input.properties;
 const { memberId: _member, recorded: _recorded, ...proposed } = ProposeDisputeOutcome.input.properties;
+
+const dispute: Part = { field: 'disputeId', follows: ['enterpriseId', 'action'], entity: 'Dispute' };
 
 /** Another person decides on a mediator's proposal, with the mutation `decide` that all proposals have in common. */
 export const disputeMutations = [
@@ -35,12 +38,13 @@ export const disputeMutations = [
       },
     },
   ),
-  mutation(AddDisputeStatement, { returns }),
-  mutation(WithdrawDispute, { returns }),
+  mutation(AddDisputeStatement, { returns, part: dispute }),
+  mutation(WithdrawDispute, { returns, part: dispute }),
   mutation(
     { ...ProposeDisputeOutcome, input: objectSchema(proposed) },
     {
       returns,
+      part: dispute,
       handle: async ({ send, ask }, data) =>
         send(ProposeDisputeOutcome, { ...data, ...(await ask(viewersInvolvement, data['disputeId'] as string)) }),
     },

@@ -2,9 +2,9 @@
 import { systemActor, type AssociationId, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { accounts, facts, history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { eventAt } from '../audit/history';
 import { kindOf } from '../joint-actions/kinds';
 import { defineQuery } from '../../core/queries/queries';
+import { eventAt } from '../../core/queries/event-at';
 
 interface Line {
   readonly enterpriseId: EnterpriseId;

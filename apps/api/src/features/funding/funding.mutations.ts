@@ -15,6 +15,7 @@ import { fundingShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import { objectType } from '../../core/graphql/output';
 import type { PayloadField } from '../../core/graphql/payload';
+import type { Part } from '../../core/commands/parts';
 import { latestFunding } from './funding.queries';
 
 const funding: PayloadField = {
@@ -25,14 +26,16 @@ const funding: PayloadField = {
 
 const returns = [funding];
 
+const grant: Part = { field: 'grantId', follows: ['actionId'] };
+
 /** Mutations on the funding of any joint action: opening and ending it, pledges and grants. */
 export const fundingMutations = [
   mutation(OpenFunding, { returns, creates: ['fundingId', newFundingId] }),
   mutation(Pledge, { returns, creates: ['pledgeId', newPledgeId] }),
   mutation(WithdrawPledge, { returns }),
   mutation(RecordGrant, { returns, creates: ['grantId', newGrantId] }),
-  mutation(BridgeGrant, { returns }),
-  mutation(WithdrawGrant, { returns }),
+  mutation(BridgeGrant, { returns, part: grant }),
+  mutation(WithdrawGrant, { returns, part: grant }),
   mutation(CloseFunding, { returns }),
   mutation(CancelFunding, { returns }),
 ];

@@ -1,7 +1,6 @@
 // Figures about participation, savings and reliability, for viewers who may see them.
 import { savings as savingsIndicator, type Participation, type Ratio, type Reliability } from '@jointly/indicators';
-import { localTime } from '@jointly/domain';
-import { earliest, instant, latest, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { earliest, latest, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { directory, facts, type LogTime, type Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { jointActions } from '../joint-actions/joint-action.queries';
@@ -12,7 +11,7 @@ import { inspect } from '../audit/inspect';
 import { Fault, notFound } from '../../core/http/fault';
 import { defineQuery } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
-import { periodIn } from '../shared-asset/period';
+import { periodIn, monthEndsIn } from '../../core/queries/period';
 
 interface ScopeArgs {
   readonly enterpriseId?: string | null;
@@ -129,16 +128,6 @@ export const figuresByMonth = defineQuery({
     );
   },
 });
-
-/** The end of each month within the period, and the end of the period. */
-export function* monthEndsIn(from: Instant, until: Instant, timeZone: string): Generator<Instant> {
-  const first = localTime(from, timeZone).with({ day: 1 }).startOfDay();
-  for (let months = 1; ; months++) {
-    const end = instant(first.add({ months }).epochMilliseconds);
-    yield earliest(end, until);
-    if (end >= until) return;
-  }
-}
 
 interface InAction {
   readonly id: string;

@@ -2,18 +2,14 @@
 import { ArgsType, Field, Parent, ResolveField, Resolver } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { instantSchema, nullable, described, type Instant } from '@jointly/kernel';
-import { proposalShape, defineDocument } from '@jointly/read-models';
+import { defineDocument } from '@jointly/read-models';
 import { connectionType } from '../../core/graphql/connection.graphql';
 import { enumOf, IdField, TextField } from '../../core/graphql/fields';
-import { JointAction, Node } from '../../core/graphql/node.graphql';
+import { JointAction } from '../../core/graphql/node.graphql';
 import { entityType, objectType } from '../../core/graphql/output';
 import { DateTime } from '../../core/graphql/scalars';
-import { PageArgs, IdArgs } from '../../core/queries/arguments.graphql';
+import { PageArgs } from '../../core/queries/arguments.graphql';
 import { fieldOf, queryField } from '../../core/queries/fields';
-import { Participation, Savings } from '../indicators/indicators.graphql';
-import { participationIn, savingsInAction } from '../indicators/indicators.queries';
-import { proposalsIn, rejectedPapersIn } from '../proposals/proposal.queries';
-import { node } from '../../core/queries/entities';
 import { jointActions } from './joint-action.queries';
 import { actionStageSchema, type ActionStage, type Listed } from './kind';
 import { kindOf, stageOf } from './kinds';
@@ -38,17 +34,6 @@ export class ViewerActionsArgs {
   @IdField('The enterprise that the viewer acts for. Members’ actions are listed only if it is given.', {
     optional: true,
   })
-  enterpriseId?: string | null;
-}
-
-@ArgsType()
-class SavingsArgs {
-  @IdField(
-    'The member. Absent for all members or, if the viewer may not see totals, for the viewer’s own enterprise.',
-    {
-      optional: true,
-    },
-  )
   enterpriseId?: string | null;
 }
 
@@ -88,40 +73,11 @@ export const jointActionResolvers = [
     cost: 100,
     description: 'The association’s joint actions of all kinds, the newest first.',
   }),
-  queryField('node', node, {
-    type: Node as never,
-    args: IdArgs,
-    description: 'A thing by its id. Null if it does not exist or the viewer may not see it.',
-  }),
   fieldOf(Action, 'viewerActions', viewerActions, {
     type: [viewerActionType],
     args: ViewerActionsArgs,
     cost: 300,
     description:
       'What the viewer can do here now and until when, and why other actions are refused. Actions on a part, such as one booking, are not included.',
-  }),
-  fieldOf(Action, 'proposals', proposalsIn, {
-    type: [objectType(proposalShape)],
-    cost: 100,
-    description: 'The proposals that wait for another person here, as far as the viewer may see them.',
-  }),
-  fieldOf(Action, 'rejectedPapers', rejectedPapersIn, {
-    type: [objectType(proposalShape)],
-    cost: 100,
-    description:
-      'What was recorded here from signed papers and another person rejected, with the reason, the latest first, 20 at most. Only what the viewer may see.',
-  }),
-  fieldOf(Action, 'savings', savingsInAction, {
-    type: [Savings],
-    args: SavingsArgs,
-    nullable: true,
-    cost: 50,
-    description: 'The savings of one member or of all, by basis. Null if the viewer may not see them.',
-  }),
-  fieldOf(Action, 'participation', participationIn, {
-    type: Participation,
-    nullable: true,
-    cost: 50,
-    description: 'The participation in it, step by step. Null if the viewer may not see totals.',
   }),
 ];

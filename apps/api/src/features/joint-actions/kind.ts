@@ -6,6 +6,8 @@ import type { Connection } from '../../core/graphql/connection.graphql';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
 import type { QueryDefinition } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
+import type { EntityType } from '../../core/graphql/links';
+import type { Visibility } from '../../core/queries/visibility';
 import type { Outcome } from './outcomes';
 import type { ToDo } from './waiting';
 
@@ -49,10 +51,13 @@ export interface Listed {
 
 /** What the API needs to know about a kind of joint action: its list, the stage of each phase, and its commands. */
 export interface Kind {
-  readonly type: string;
+  /** The entity that its module registers. */
+  readonly type: EntityType;
   readonly targets: readonly CommandTarget[];
   readonly list: QueryDefinition<PageArgs, Connection<Listed>>;
   readonly stages: Readonly<Record<string, ActionStage>>;
+  /** What a viewer may see of one. Needed by kinds with `fundingCommands` or `sharingOutCommands`. */
+  readonly visibility?: (viewer: Viewer, id: string, models: ReadModels) => Promise<Visibility>;
   /** When its current stage ends by itself. */
   readonly dueAt?: (action: never) => Instant | null;
   /** What the viewer has to do in joint actions of this kind. `own` are the viewer's enterprises. */

@@ -1,19 +1,25 @@
-import { purchaseKind } from '../bulk-purchase/kind';
-import { campaignKind } from '../campaign/kind';
-import { consortiumKind } from '../consortium/kind';
-import { saleKind } from '../joint-sale/kind';
-import { assetKind } from '../shared-asset/kind';
-import type { ActionStage, Kind, Listed } from './kind';
+// Features register here their kinds of joint action.
+import { namesIn } from '../../core/queries/queries';
+import { entitiesByIds, typeOfId } from '../../core/queries/register-entities';
+import type { ActionStage, CommandTarget, Kind, Listed } from './kind';
 
-/** Every kind of joint action, by the beginning of its ids. */
-export const kinds: Readonly<Record<string, Kind>> = {
-  purchase: purchaseKind,
-  asset: assetKind,
-  consortium: consortiumKind,
-  sale: saleKind,
-  campaign: campaignKind,
-};
+const byType = new Map<Kind['type'], Kind>();
 
-export const kindOf = (id: string): Kind => kinds[id.slice(0, id.indexOf('_'))]!;
+/** Puts the kind of a feature's module into the list of all joint actions, people's tasks and their messages. */
+export const RegisterKind =
+  (kind: Kind): ClassDecorator =>
+  () =>
+    void byType.set(kind.type, kind);
+
+/** Call it while answering, when all modules are loaded. */
+export const kinds = (): readonly Kind[] => [...byType.values()];
+
+export const kindOf = (id: string): Kind => byType.get(typeOfId(id))!;
 
 export const stageOf = ({ id, phase }: Pick<Listed, 'id' | 'phase'>): ActionStage => kindOf(id).stages[phase]!;
+
+/** For `waitsFor`: the read models of all kinds, or of those that have these commands. */
+export const readModelsOfKinds = (commands?: CommandTarget) => (): readonly string[] =>
+  kinds()
+    .filter(({ targets }) => !commands || targets.includes(commands))
+    .flatMap(({ type }) => namesIn(entitiesByIds(type).waitsFor));

@@ -2,10 +2,10 @@
 import { groupBy } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { eventAt } from '../audit/history';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/queries';
 import { Viewer } from '../../core/queries/viewer';
+import { eventAt } from '../../core/queries/event-at';
 import { toDo } from './to-do';
 import type { ToDo } from './waiting';
 

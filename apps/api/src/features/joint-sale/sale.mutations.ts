@@ -18,8 +18,11 @@ import {
 import { mutation } from '../../core/commands/mutation';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
 import { changedEntity } from '../../core/queries/entities';
+import type { Part } from '../../core/commands/parts';
 
 const returns = [changedEntity('JointSale')];
+
+const lot: Part = { field: 'lotId', follows: ['saleId'] };
 
 /** The mutations of a joint sale. Proposals that result from them are approved or rejected with `decide`. */
 export const saleMutations = [
@@ -36,7 +39,7 @@ export const saleMutations = [
   mutation(RecordSaleDelivery, { returns }),
   mutation(ExcuseSalePromise, { returns }),
   mutation(SendSaleLot, { returns, creates: ['lotId', newLotId] }),
-  mutation(RecordSaleLotResult, { returns }),
+  mutation(RecordSaleLotResult, { returns, part: lot }),
   mutation(RecordSaleCost, { returns, creates: ['costId', newSaleCostId] }),
   mutation(ShareSaleProceeds, { returns }),
   mutation(CancelJointSale, { returns }),

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
 import {
   ChooseMessages,
   isContactConfirmed,
@@ -11,25 +12,25 @@ import { systemActor, type AssociationId, type JsonObject, type PersonId } from 
 import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import type { Installation } from '@jointly/installation';
-import { anonymousHolder } from '../console/sessions';
 import { costOfMillisecond } from '../../core/graphql/cost';
-import type { WorkBudget } from '../../core/graphql/work-budget';
+import { WorkBudget, anonymousHolder } from '../../core/graphql/work-budget';
+import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { withContacts } from '../parties/contacts';
-import { shortId, type Letters } from './letters';
+import { shortId, Letters } from './letters';
 import { messagesOf, contactsFor } from './people';
 
 /** Everybody's contacts are opened to find whom a request names. */
 const costOfCode = 20 * costOfMillisecond;
 
-type Parts = Pick<Installation, 'models' | 'executor' | 'keys' | 'channels'> & {
-  readonly log: Logger;
-  readonly budget: WorkBudget;
-  readonly letters: Letters;
-};
-
 /** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
+@Injectable()
 export class MessagePages {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    @Inject(LOGGER) private readonly log: Logger,
+    private readonly budget: WorkBudget,
+    private readonly letters: Letters,
+  ) {}
 
   /**
    * Sends a code to everybody whom `to` names: a telephone number, an e-mail address, or the end of the id in a link.
@@ -37,15 +38,15 @@ export class MessagePages {
    * @param then the path of the page that the person wanted to see. It begins with the association's id.
    */
   sendCodes(to: string, then: string): void {
-    this.parts.budget.spend(anonymousHolder, costOfCode);
+    this.budget.spend(anonymousHolder, costOfCode);
     const association = then.split('/')[1] as AssociationId;
     this.sendTo(association, to, then).catch(({ code, name }: Error & { readonly code?: string }) =>
-      this.parts.log.warn({ error: code ?? name }, 'a code to sign in could not be sent'),
+      this.log.warn({ error: code ?? name }, 'a code to sign in could not be sent'),
     );
   }
 
   private async sendTo(association: AssociationId, to: string, then: string): Promise<void> {
-    const { models } = this.parts;
+    const { models } = this.installation;
     // While the directory is behind the log, it may still have a number that was replaced.
     await models.status.waitFor([directory.name], await models.head(), 60_000);
     const associationDocument = await models.directory.association(association);
@@ -68,13 +69,13 @@ export class MessagePages {
   async choiceAt(pageId: string, change?: JsonObject): Promise<MessagesState['choice'] | undefined> {
     // A link may arrive cut off.
     const [association, person = '' as PersonId, proof] = pageId.split('.') as [AssociationId, PersonId?, string?];
-    if (proof !== this.parts.keys.secrets.messagesPage(association, person)) return undefined;
+    if (proof !== this.installation.keys.secrets.messagesPage(association, person)) return undefined;
     if (change) await this.execute(ChooseMessages.type, association, person, change);
-    return (await messagesOf(association, person, this.parts.models)).choice;
+    return (await messagesOf(association, person, this.installation.models)).choice;
   }
 
   private execute(type: string, association: AssociationId, actor: PersonId, data: JsonObject) {
-    return this.parts.executor.execute({ type, association, actor, idempotencyKey: randomUUID(), data });
+    return this.installation.executor.execute({ type, association, actor, idempotencyKey: randomUUID(), data });
   }
 
   private async sendCode(
@@ -83,7 +84,7 @@ export class MessagePages {
     then: string,
     typed: readonly unknown[],
   ): Promise<void> {
-    const { models, keys, channels, letters } = this.parts;
+    const { models, keys, channels } = this.installation;
     const { id: association, name, locale } = associationDocument;
     const { id: personId } = person;
     const { state } = await models.load<PersonState>(personStream(association, personId));
@@ -101,6 +102,6 @@ export class MessagePages {
     const code = keys.secrets.signInCode(association, sheetId, personId).join('');
     const { language = locale?.slice(0, 2) ?? 'en' } = (await messagesOf(association, personId, models)).choice;
     const parts = { person: models.name(person.name) ?? '', association: name, code };
-    await channels[contact]!(address, sheetId, letters.code(language, then, parts));
+    await channels[contact]!(address, sheetId, this.letters.code(language, then, parts));
   }
 }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setImmediate as turn, setTimeout as sleep } from 'node:timers/promises';
+import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Logger } from 'pino';
 import {
   BeginMessages,
@@ -18,18 +19,15 @@ import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
 import { healthy, type Installation, type NamedHealth } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { inParallel } from '../../core/commands/each';
+import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
+import { namesIn } from '../../core/queries/queries';
 import { toDo } from '../joint-actions/to-do';
-import { remindSuppliers } from '../tender/reminders';
-import type { Letters } from './letters';
+import { remindSuppliers } from './bid-reminders';
+import { Letters } from './letters';
 import { messagesOf, contactsFor } from './people';
 import { hourIn, waitingFor } from './tasks';
 
 // Sends people messages about the tasks that wait for them.
-
-type Parts = Pick<Installation, 'channels' | 'models' | 'executor' | 'identity'> & {
-  readonly log: Logger;
-  readonly letters: Letters;
-};
 
 /**
  * The time between two checks, in milliseconds: the shortest, what each person adds whose tasks were searched, and the
@@ -47,7 +45,8 @@ const never = '~';
  * server sends a message, it claims it in the log, so that no other server sends it. If the server is killed or the
  * receiver does not answer, the message is sent again later with the same id.
  */
-export class Messenger {
+@Injectable()
+export class Messenger implements OnModuleDestroy {
   private readonly stopping = new AbortController();
   private running = Promise.resolve();
   /** The end of the log and the time at the last check. Nothing new waits as long as both are the same. */
@@ -60,18 +59,25 @@ export class Messenger {
   /** The number of people whose tasks the last check searched. */
   private searched = 0;
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    @Inject(LOGGER) private readonly log: Logger,
+    private readonly letters: Letters,
+  ) {}
 
   get health(): NamedHealth {
     const { fault: error } = this;
     return { name: 'messages', ...healthy, ...(error && this.retryAt !== never && { state: 'retrying', error }) };
   }
 
+  /** Does nothing if the installation has no way to send messages, such as e-mail. */
   start(): void {
+    if (this.installation.models.contacts.length === 0) return;
+    this.installation.health.others.push(this);
     this.running = this.run();
   }
 
-  async stop(): Promise<void> {
+  async onModuleDestroy(): Promise<void> {
     this.stopping.abort();
     await this.running;
   }
@@ -80,21 +86,21 @@ export class Messenger {
     const { signal } = this.stopping;
     while (!signal.aborted) {
       this.searched = 0;
-      await this.check().catch((err: unknown) => this.parts.log.error({ err }, 'messages could not be sent'));
+      await this.check().catch((err: unknown) => this.log.error({ err }, 'messages could not be sent'));
       const rest = Math.min(pause + pausePerPerson * this.searched, maxPause);
       await sleep(rest, undefined, { signal }).catch(() => undefined);
     }
   }
 
   private async check(): Promise<void> {
-    const { models, identity } = this.parts;
+    const { models, identity } = this.installation;
     const head = await models.head();
     const now = models.clock.now();
     // The first 15 characters of the time change every ten minutes.
     const seen = `${head} ${now.slice(0, 15)}`;
     if (seen === this.seen && now < this.retryAt) return;
     this.retryAt = never;
-    await models.status.waitFor(toDo.waitsFor, head, 60_000);
+    await models.status.waitFor(namesIn(toDo.waitsFor), head, 60_000);
     const log = `${identity.logId}_${identity.restoreEpoch}`;
     const { state } = await models.load<MessagesState>(messagesStream(platform, 'main'));
     // The first check of a log notes the tasks that wait already, and sends nothing about them.
@@ -106,9 +112,10 @@ export class Messenger {
 
   /** @param isOld whether tasks are only noted and not sent, since they waited before the installation sent messages */
   private async writeToAll(association: AssociationId, isOld: boolean): Promise<void> {
-    const { models } = this.parts;
+    const { models } = this.installation;
     const associationDocument = (await models.directory.association(association))!;
-    if (!isOld) await remindSuppliers(associationDocument, this.parts);
+    if (!isOld)
+      await remindSuppliers(associationDocument, { ...this.installation, log: this.log, letters: this.letters });
     const hour = hourIn(associationDocument.timeZone, models.clock.now());
     await inParallel(await models.directory.people(association), async (person) => {
       if (this.stopping.signal.aborted) return;
@@ -124,7 +131,7 @@ export class Messenger {
     hour: number,
     isOld: boolean,
   ): Promise<void> {
-    const { models, letters } = this.parts;
+    const { models } = this.installation;
     const { id: association, locale } = associationDocument;
     const { id: person } = personDocument;
     const state = await messagesOf(association, person, models);
@@ -150,7 +157,7 @@ export class Messenger {
     await this.nextTurn();
     // `signInBy` is who recorded the login and could sign in as the person. Here nobody signs in, so it names
     // nobody else.
-    const letter = await letters.waiting({ association, person, signInBy: person }, language, news);
+    const letter = await this.letters.waiting({ association, person, signInBy: person }, language, news);
     const reach = letter && (await this.reachNow(association, person));
     if (letter && reach) await this.send(letter, association, reach, { personId: person, messageId });
   }
@@ -158,7 +165,7 @@ export class Messenger {
   private async send(letter: Letter, association: AssociationId, { contact: channel, address }: Reach, message: Sent) {
     const { messageId } = message;
     const sent = { ...message, channel };
-    await this.parts.channels[channel]!(address, messageId, letter).catch(async (error: unknown) => {
+    await this.installation.channels[channel]!(address, messageId, letter).catch(async (error: unknown) => {
       if (error instanceof AddressRefused) await this.record(association, RecordMessageRefused.type, messageId, sent);
       throw error;
     });
@@ -167,7 +174,7 @@ export class Messenger {
 
   /** Reads the person again, since they may have changed their address or stopped messages while others got theirs. */
   private async reachNow(association: AssociationId, id: string) {
-    const { models } = this.parts;
+    const { models } = this.installation;
     const [person] = await models.directory.personsById(association, [id]);
     const { choice } = await messagesOf(association, id, models);
     return person && contactsFor(person, choice.stopped, models)[0];
@@ -179,7 +186,7 @@ export class Messenger {
   }
 
   private record(association: AssociationId, type: string, idempotencyKey: string, data: JsonObject) {
-    return this.parts.executor.execute({ type, association, actor: systemActor, idempotencyKey, data });
+    return this.installation.executor.execute({ type, association, actor: systemActor, idempotencyKey, data });
   }
 }
 

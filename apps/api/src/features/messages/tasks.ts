@@ -18,7 +18,7 @@ export async function waitingFor(
 ): Promise<{ readonly tasks: readonly Task[]; readonly news: readonly Outcome[] }> {
   const viewer = await Viewer.of(association, person, models.load, models.clock);
   const own = await viewer.ownEnterprises(models.directory);
-  const found = own.length > 0 ? Object.values(kinds).map(({ outcomes }) => outcomes(association, own, models)) : [];
+  const found = own.length > 0 ? kinds().map(({ outcomes }) => outcomes(association, own, models)) : [];
   const outcomes = (await Promise.all(found)).flat();
   const tasks = (await toDo.answer(viewer, {}, models)).map(({ subjectId, command, enterpriseId, dueAt }) => ({
     key: [subjectId, command, enterpriseId, dueAt].filter(Boolean).join(' '),

@@ -1,9 +1,7 @@
-import { Context, Field, Int, ObjectType, Query, Resolver } from '@nestjs/graphql';
-import { platform } from '@jointly/kernel';
+import { Field, Int, ObjectType, Query, Resolver } from '@nestjs/graphql';
+import { UseGuards } from '@nestjs/common';
 import { Health, type NamedHealth } from '@jointly/installation';
-import { Viewers } from '../../core/auth/viewers';
-import type { RequestContext } from '../../core/graphql/context';
-import { Fault } from '../../core/http/fault';
+import { OperatorsGuard } from '../../core/auth/operators.guard';
 
 @ObjectType({ description: 'The health of a read model.' })
 export class Projection {
@@ -23,20 +21,15 @@ export class Projection {
 }
 
 @Resolver()
+@UseGuards(OperatorsGuard)
 export class OperationsResolver {
-  constructor(
-    private readonly health: Health,
-    private readonly viewers: Viewers,
-  ) {}
+  constructor(private readonly health: Health) {}
 
   @Query(() => [Projection], {
     nullable: true,
     description: 'The health of the read models, for operators of the installation.',
   })
-  async projections(@Context() { holder }: RequestContext): Promise<Projection[]> {
-    // Operators belong to `platform`, which stands for the installation, and to no association.
-    if (!(await this.viewers.personOf(holder, platform)))
-      throw new Fault('FORBIDDEN', 'Only operators of the installation can see this.');
+  async projections(): Promise<Projection[]> {
     return (await this.health.report()).projections.map(view);
   }
 }

@@ -10,13 +10,13 @@ import { EvidenceFiles } from './evidence-files';
 describe('A paper', () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-papers-'));
   afterAll(() => rmSync(directory, { recursive: true }));
-  const papers = new EvidenceFiles({
-    files: new SharedFolder(directory),
-    secrets: deriveSecrets(Buffer.alloc(32)),
-    clock: { kind: 'controlled', now: () => instant('2026-01-05T08:00:00Z') },
-    open: ({ field }) => field as unknown as string,
-    budget: new WorkBudget(100, () => 0),
-  });
+  const installation = {
+    filesOf: () => new SharedFolder(directory),
+    keys: { secrets: deriveSecrets(Buffer.alloc(32)) },
+    time: { now: () => instant('2026-01-05T08:00:00Z') },
+    models: { name: ({ field }: { field: string }) => field },
+  };
+  const papers = new EvidenceFiles(installation as never, new WorkBudget(100, () => 0));
   const village = 'village' as AssociationId;
   const sends = (subject: string, size: number) =>
     papers.keep(

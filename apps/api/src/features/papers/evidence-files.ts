@@ -1,23 +1,16 @@
+import { Inject, Injectable } from '@nestjs/common';
 import type { Evidence } from '@jointly/domain';
-import type { AssociationId, Clock, PersonId, SealedAt } from '@jointly/kernel';
-import type { Secrets, SharedFiles } from '@jointly/privacy';
-import type { TokenHolder } from '@jointly/installation';
+import type { AssociationId, PersonId, SealedAt } from '@jointly/kernel';
+import type { SharedFiles } from '@jointly/privacy';
+import type { TokenHolder, Installation } from '@jointly/installation';
 import { listScheme, paperFileName, paperScheme, paperTypeOf, storeEvidence } from '@jointly/papers';
-import type { Open } from '../../core/graphql/document-fields';
-import type { WorkBudget } from '../../core/graphql/work-budget';
+import { WorkBudget } from '../../core/graphql/work-budget';
 import type { Viewer } from '../../core/queries/viewer';
+import { INSTALLATION } from '../../core/installation/tokens';
 
 export const evidencePath = '/evidence';
 
 const hour = 3_600_000;
-
-interface Parts {
-  readonly files: SharedFiles;
-  readonly secrets: Pick<Secrets, 'paperAddress'>;
-  readonly clock: Clock;
-  readonly open: Open;
-  readonly budget: WorkBudget;
-}
 
 /**
  * The cost in the work budget. It is higher than the time suggests, since papers are stored forever and could fill the
@@ -45,8 +38,16 @@ interface Paper {
  * their hash, so that a change is always noticed. A person who may see a claim gets an address of its paper that works
  * for one to two hours, as long as the person takes part in the association.
  */
+@Injectable()
 export class EvidenceFiles {
-  constructor(private readonly parts: Parts) {}
+  private readonly files: SharedFiles;
+
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    private readonly budget: WorkBudget,
+  ) {
+    this.files = installation.filesOf('evidence');
+  }
 
   /**
    * Stores a paper. Resolves, once it is stored, to the evidence that commands accept.
@@ -54,8 +55,8 @@ export class EvidenceFiles {
    * @throws Fault RATE_LIMITED, UnsupportedPaper
    */
   async keep(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
-    this.parts.budget.spend(holder, costOf(bytes));
-    return storeEvidence(this.parts.files, association, bytes);
+    this.budget.spend(holder, costOf(bytes));
+    return storeEvidence(this.files, association, bytes);
   }
 
   /**
@@ -64,7 +65,8 @@ export class EvidenceFiles {
    * @param seesLists whether the viewer may see a paper that many members signed
    */
   addressOf(reader: Reader, { uri: sealed, sha256 }: Claimed, seesLists = false): string | null {
-    const uri = sealed && this.parts.open(sealed);
+    // `name` returns the plain text of any sealed value, not only of names.
+    const uri = sealed && this.installation.models.name(sealed);
     if (uri !== `${paperScheme}${sha256}` && !(seesLists && uri === `${listScheme}${sha256}`)) return null;
     const until = (Math.floor(this.now() / hour) + 2) * hour;
     return `${evidencePath}/${this.signed(reader, sha256, `${until}`)}`;
@@ -77,16 +79,16 @@ export class EvidenceFiles {
     const reader = { association, person };
     const isGood = address === this.signed(reader, sha256, until) && this.now() < Number(until);
     if (!isGood) return undefined;
-    const bytes = await this.parts.files.read(paperFileName(association, sha256));
+    const bytes = await this.files.read(paperFileName(association, sha256));
     return bytes && { bytes, type: paperTypeOf(bytes)!, reader };
   }
 
   private signed({ association, person }: Reader, sha256: string, until: string): string {
     const about = [person, sha256, until];
-    return [association, ...about, this.parts.secrets.paperAddress(association, ...about)].join('.');
+    return [association, ...about, this.installation.keys.secrets.paperAddress(association, ...about)].join('.');
   }
 
   private now(): number {
-    return Date.parse(this.parts.clock.now());
+    return Date.parse(this.installation.time.now());
   }
 }

@@ -4,6 +4,7 @@ import { requestContext } from '../../core/graphql/context';
 import { Fault } from '../../core/http/fault';
 import { sendFault } from '../../core/http/respond';
 import { Queries } from '../../core/queries/queries';
+import { NeedsToken } from '../../core/auth/bearer';
 import { evidenceAccess } from './evidence.resolver';
 import { evidencePath, EvidenceFiles } from './evidence-files';
 
@@ -16,6 +17,7 @@ export class EvidenceController {
   ) {}
 
   @Post(evidencePath)
+  @NeedsToken()
   async keep(@Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
     try {
       const context = requestContext(request, reply);

@@ -23,6 +23,7 @@ import { mutation } from '../../core/commands/mutation';
 import { allOrNothing, type MutationHandler } from '../../core/commands/mutations';
 import type { PayloadField } from '../../core/graphql/payload';
 import { changedEntity } from '../../core/queries/entities';
+import type { Part } from '../../core/commands/parts';
 import { association } from './association.queries';
 import { Association } from './association.resolver';
 import { withContacts } from './contacts';
@@ -46,6 +47,8 @@ const grantRole: MutationHandler = async (work, { person, ...data }) => {
   const enteredPersonId = person && newPersonId((await enterPerson(work, person as PersonData)).commandId);
   return work.send(GrantRole, { ...data, ...(enteredPersonId && { personId: enteredPersonId }) });
 };
+
+const mandate: Part = { field: 'mandateId', follows: ['enterpriseId'] };
 
 /** Mutations to found and run an association: people, clusters, enterprises and suppliers. */
 export const associationMutations = [
@@ -71,7 +74,7 @@ export const associationMutations = [
 
   mutation(AdmitMember, { returns: [theEnterprise] }),
   mutation(EndMembership, { returns: [theEnterprise] }),
-  mutation(EndMandate, { returns: [theEnterprise] }),
+  mutation(EndMandate, { returns: [theEnterprise], part: mandate }),
   mutation(LocatePlot, { returns: [theEnterprise] }),
 
   mutation(RegisterSupplier, {

@@ -1,5 +1,6 @@
 import { Context, Query, ResolveField, Resolver } from '@nestjs/graphql';
-import { DirectoryQueries } from '@jointly/read-models';
+import { Inject } from '@nestjs/common';
+import type { ReadModels } from '@jointly/installation';
 import { Viewers } from '../../core/auth/viewers';
 import type { RequestContext } from '../../core/graphql/context';
 import { Costs } from '../../core/graphql/cost';
@@ -8,6 +9,7 @@ import { Fault } from '../../core/http/fault';
 import { toDo, toDoShape } from '../joint-actions/to-do';
 import { filterAsync } from '../../core/queries/filter-async';
 import { Queries } from '../../core/queries/queries';
+import { READ_MODELS } from '../../core/installation/tokens';
 import { me, meShape } from './association.queries';
 import { Association } from './association.resolver';
 
@@ -22,7 +24,7 @@ export class MeResolver {
   constructor(
     private readonly queries: Queries,
     private readonly viewers: Viewers,
-    private readonly directory: DirectoryQueries,
+    @Inject(READ_MODELS) private readonly models: ReadModels,
   ) {}
 
   @Query(() => Me, {
@@ -48,7 +50,7 @@ export class MeResolver {
       const person = await this.viewers.personOf(holder, association);
       return person && this.queries.takesPart({ association, person });
     });
-    const found = await Promise.all(ids.map((id) => this.directory.association(id)));
+    const found = await Promise.all(ids.map((id) => this.models.directory.association(id)));
     return found.filter((association) => association !== undefined);
   }
 

@@ -31,6 +31,7 @@ import { stuck } from '../joint-actions/stuck';
 import { toDoShape } from '../joint-actions/to-do';
 import { fieldOf, queryField } from '../../core/queries/fields';
 import { entityQuery, changedEntity } from '../../core/queries/entities';
+import type { Part } from '../../core/commands/parts';
 import { months, monthShape } from './month.queries';
 import { quarterTotals, totalsShape } from './total.queries';
 import { ties, tiesShape } from './tie.queries';
@@ -78,12 +79,14 @@ class TargetsArgs extends SomePeriodArgs {
 const returns = [changedEntity('Cluster')];
 const nullIfHidden = 'Null if the viewer may not see totals of all members.';
 
+const figure: Part = { field: 'figureId', follows: ['clusterId'] };
+
 /** What a cluster plans, and what came of it. */
 export const programmeResolvers = [
   mutation(RecordClusterStudy, { returns }),
   mutation(AdoptClusterPlan, { returns }),
   mutation(ReportClusterFigure, { returns, creates: ['figureId', newFigureId] }),
-  mutation(VoidClusterFigure, { returns }),
+  mutation(VoidClusterFigure, { returns, part: figure }),
   mutation(RecordTraining, { returns, creates: ['trainingId', newTrainingId] }),
   mutation(CorrectTraining, { returns }),
   mutation(RemoveTraining, { returns }),

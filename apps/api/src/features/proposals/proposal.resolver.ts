@@ -6,16 +6,23 @@ import type { Answer } from '../../core/commands/mutations';
 import type { RequestContext } from '../../core/graphql/context';
 import { Costs } from '../../core/graphql/cost';
 import { MutationPayload } from '../../core/graphql/mutation.graphql';
-import { objectType } from '../../core/graphql/output';
+import { objectType, entityType } from '../../core/graphql/output';
 import { Association } from '../parties/association.resolver';
 import { fieldOf, queryField } from '../../core/queries/fields';
 import { Queries } from '../../core/queries/queries';
-import { entitiesByIds } from '../../core/queries/entities';
+import { entitiesByIds } from '../../core/queries/register-entities';
 import { correctedUse, correctedUseShape } from '../shared-asset/corrected-use';
 import { Decide } from './decide';
-import { proposalsOf, proposedPaymentAccount, waitingForViewer } from './proposal.queries';
+import {
+  proposalsOf,
+  proposedPaymentAccount,
+  waitingForViewer,
+  proposalsIn,
+  rejectedPapersIn,
+} from './proposal.queries';
 import { whoMayDecide } from './who-may-decide';
 
+const Action = entityType('JointAction');
 const Proposal = objectType(proposalShape);
 const CorrectedUse = objectType(correctedUseShape);
 
@@ -30,7 +37,7 @@ class ProposalsInPayload {
   async proposals(@Parent() { commands, decidedOn }: Answer, @Context() context: RequestContext): Promise<object[]> {
     if (decidedOn?.length === 0) return [];
     if (decidedOn)
-      return (await this.queries.ask(context, entitiesByIds.Proposal, decidedOn)).filter((one) => one !== null);
+      return (await this.queries.ask(context, entitiesByIds('Proposal'), decidedOn)).filter((one) => one !== null);
     return commands?.length ? this.queries.ask(context, proposalsOf, commands) : [];
   }
 }
@@ -73,5 +80,16 @@ export const proposalResolvers = [
     cost: 100,
     description:
       'The people who can decide on it now. Empty once it is decided. Members’ delegates are listed only if no officer can decide. Of them, only coordinators and treasurers see others than themselves, 100 at most.',
+  }),
+  fieldOf(Action, 'proposals', proposalsIn, {
+    type: [Proposal],
+    cost: 100,
+    description: 'The proposals that wait for another person here, as far as the viewer may see them.',
+  }),
+  fieldOf(Action, 'rejectedPapers', rejectedPapersIn, {
+    type: [Proposal],
+    cost: 100,
+    description:
+      'What was recorded here from signed papers and another person rejected, with the reason, the latest first, 20 at most. Only what the viewer may see.',
   }),
 ];

@@ -1,6 +1,6 @@
 import { Controller, Get, Param, Query, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { asRequest, openConsole, sendPage } from '../console/pages';
+import { asRequest, openConsole, sendPage } from '../../core/pages/console';
 import { WorkBudget } from '../../core/graphql/work-budget';
 import { Fault } from '../../core/http/fault';
 import { faultHeaders, faultOf, sendFault } from '../../core/http/respond';

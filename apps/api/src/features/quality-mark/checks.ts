@@ -1,13 +1,16 @@
+import { Inject, Injectable } from '@nestjs/common';
 import { licenceAt } from '@jointly/domain';
 import { instant, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { Fault } from '../../core/http/fault';
+import { READ_MODELS } from '../../core/installation/tokens';
 
 export const checkPath = '/marks';
 
 /** The public information about a licence, by the code that is printed on products. */
+@Injectable()
 export class MarkChecks {
-  constructor(private readonly models: ReadModels) {}
+  constructor(@Inject(READ_MODELS) private readonly models: ReadModels) {}
 
   /** The licence as it is now, or as it was `at` some day. @throws Fault */
   async read(code: string, at?: unknown) {

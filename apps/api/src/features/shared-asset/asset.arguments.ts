@@ -12,7 +12,7 @@ import {
 import type { Instant } from '@jointly/kernel';
 import { DateTimeField, enumOf, IdField, WholeField } from '../../core/graphql/fields';
 import { LocalDate } from '../../core/graphql/scalars';
-import { PageArgs } from '../../core/queries/arguments.graphql';
+import { PageArgs, SpanArgs } from '../../core/queries/arguments.graphql';
 
 @ArgsType()
 export class SharedAssetsArgs extends PageArgs {
@@ -39,15 +39,6 @@ export class BookingsArgs extends PageArgs {
     description: 'Only those with one of these statuses.',
   })
   statuses?: BookingStatus[] | null;
-}
-
-@ArgsType()
-export class SpanArgs {
-  @DateTimeField('From then on.')
-  start!: Instant;
-
-  @DateTimeField('Until then.')
-  end!: Instant;
 }
 
 @ArgsType()

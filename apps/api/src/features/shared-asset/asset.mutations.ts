@@ -57,6 +57,7 @@ import { objectType } from '../../core/graphql/output';
 import type { PayloadField } from '../../core/graphql/payload';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
 import { changedEntity } from '../../core/queries/entities';
+import type { Part } from '../../core/commands/parts';
 import { displacedBookings } from './booking.queries';
 
 const asset = changedEntity('SharedAsset');
@@ -83,12 +84,18 @@ const slots: PayloadField = {
 };
 
 const returns = [asset];
-const bookingOptions = { returns: [asset, booking] };
+const bookingPart: Part = { field: 'bookingId', follows: ['assetId', 'enterpriseId'], entity: 'Booking' };
+const bookingOptions = { returns: [asset, booking], part: bookingPart };
 const requestOptions = {
   returns: [asset, booking, slots],
   // `creates` also passes the stream. `newBookingId` must not get it: its second parameter is the number in a series.
   creates: ['bookingId', (command: CommandId) => newBookingId(command)],
 } as const;
+
+const reading: Part = { field: 'readingId', follows: ['assetId'], entity: 'MeterReading' };
+const cost: Part = { field: 'costId', follows: ['assetId'] };
+const maintenance: Part = { field: 'maintenanceId', follows: ['assetId'] };
+const run: Part = { field: 'runId', follows: ['assetId'] };
 
 /** All mutations of a shared asset, from the first proposal to its retirement. */
 export const assetMutations = [
@@ -109,7 +116,7 @@ export const assetMutations = [
   mutation(IssueShare, { returns }),
   mutation(TransferShare, { returns }),
   mutation(RecordAssetCost, { returns, creates: ['costId', newCostId] }),
-  mutation(VoidAssetCost, { returns }),
+  mutation(VoidAssetCost, { returns, part: cost }),
 
   mutation(RequestBooking, requestOptions),
   mutation(ConfirmBooking, bookingOptions),
@@ -124,20 +131,20 @@ export const assetMutations = [
   mutation(ExcuseBooking, bookingOptions),
   mutation(BillBooking, bookingOptions),
   mutation(RecordMeterReading, { returns, creates: ['readingId', newReadingId] }),
-  mutation(CorrectMeterReading, { returns }),
+  mutation(CorrectMeterReading, { returns, part: reading }),
   mutation(ReportDamage, { returns, creates: ['damageId', newDamageId] }),
 
   mutation(ReportDowntime, { returns: [asset, displaced] }),
   mutation(EndDowntime, { returns }),
   mutation(SetMaintenancePlan, { returns }),
   mutation(ScheduleMaintenance, { returns: [asset, displaced], creates: ['maintenanceId', newMaintenanceId] }),
-  mutation(CancelMaintenance, { returns }),
+  mutation(CancelMaintenance, { returns, part: maintenance }),
   mutation(CompleteMaintenance, { returns }),
 
   mutation(ScheduleRun, { returns, creates: ['runId', newRunId] }),
-  mutation(JoinRun, { returns }),
-  mutation(LeaveRun, { returns }),
-  mutation(CancelRun, { returns }),
-  mutation(CompleteRun, { returns }),
-  mutation(CorrectRunCost, { returns }),
+  mutation(JoinRun, { returns, part: run }),
+  mutation(LeaveRun, { returns, part: run }),
+  mutation(CancelRun, { returns, part: run }),
+  mutation(CompleteRun, { returns, part: run }),
+  mutation(CorrectRunCost, { returns, part: run }),
 ];

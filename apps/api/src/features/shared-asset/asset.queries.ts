@@ -18,13 +18,13 @@ import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import { notFound } from '../../core/http/fault';
-import type { PageArgs } from '../../core/queries/arguments.graphql';
+import type { PageArgs, SpanArgs } from '../../core/queries/arguments.graphql';
 import { connectionOf, pageRequest } from '../../core/queries/paging';
 import { defineQuery } from '../../core/queries/queries';
 import { visiblePart } from '../../core/queries/visibility';
 import type { Viewer } from '../../core/queries/viewer';
-import type { SharedAssetsArgs, SpanArgs } from './asset.arguments';
-import { periodIn, wholeMonths } from './period';
+import type { SharedAssetsArgs } from './asset.arguments';
+import { periodIn, wholeMonths } from '../../core/queries/period';
 import { managesAsset, visibilityOf, type AssetVisibility } from './visibility';
 
 export interface OfAsset {

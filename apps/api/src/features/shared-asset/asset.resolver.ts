@@ -19,12 +19,12 @@ import { slotSchema } from '@jointly/domain';
 import { fundingsOf } from '../funding/funding.queries';
 import { connectionType } from '../../core/graphql/connection.graphql';
 import { objectType } from '../../core/graphql/output';
-import { PageArgs } from '../../core/queries/arguments.graphql';
+import { PageArgs, SpanArgs } from '../../core/queries/arguments.graphql';
 import { detailsOf } from '../../core/queries/details';
 import { fieldOf, queryField } from '../../core/queries/fields';
 import { entityQuery } from '../../core/queries/entities';
 import { distributionsOf } from '../sharing-out/sharing-out.queries';
-import { BookingsArgs, DateArgs, FreeSlotsArgs, SharedAssetsArgs, SpanArgs } from './asset.arguments';
+import { BookingsArgs, DateArgs, FreeSlotsArgs, SharedAssetsArgs } from './asset.arguments';
 import {
   assetCosts,
   assetDowntimes,

@@ -13,10 +13,11 @@ import type { ReadModels } from '@jointly/installation';
 import { Fault } from '../../core/http/fault';
 import { defineQuery } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
-import type { DateArgs, FreeSlotsArgs, SpanArgs } from './asset.arguments';
+import type { DateArgs, FreeSlotsArgs } from './asset.arguments';
 import { knownAsset, assetVisibility, type OfAsset } from './asset.queries';
 import { firstYear, lastYear, localDay, localWeek, type LocalDay } from './local-days';
-import { periodIn } from './period';
+import { periodIn } from '../../core/queries/period';
+import type { SpanArgs } from '../../core/queries/arguments.graphql';
 
 const waitsFor = [sharedAssets.name, directory.name];
 const maxDays = 100;

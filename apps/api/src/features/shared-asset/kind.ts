@@ -17,7 +17,7 @@ import {
 import { outcomesOfFunding } from '../joint-actions/outcomes';
 import { nextSteps } from '../joint-actions/next-step';
 import { searchLimit, toPledge, type ToDo } from '../joint-actions/waiting';
-import { sharedAssetList } from './asset.queries';
+import { sharedAssetList, assetVisibility } from './asset.queries';
 import { toHandOverOrReturn } from './to-exchange';
 
 const assetStages: Readonly<Record<AssetPhase, ActionStage>> = {
@@ -34,6 +34,7 @@ const target: CommandTarget = { aggregate: sharedAsset, id: 'assetId' };
 export const assetKind: Kind = {
   type: 'SharedAsset',
   targets: [target, fundingCommands, sharingOutCommands],
+  visibility: assetVisibility,
   list: sharedAssetList,
   stages: assetStages,
   // `own` are the viewer's enterprises.

@@ -19,7 +19,7 @@ import { userError } from '../../core/graphql/mutation.graphql';
 import { notFound } from '../../core/http/fault';
 import { defineQuery } from '../../core/queries/queries';
 import { refusalNow } from '../../core/queries/refusal';
-import { SpanArgs } from './asset.arguments';
+import { SpanArgs } from '../../core/queries/arguments.graphql';
 
 @ArgsType()
 export class QuoteArgs extends SpanArgs {

@@ -1,29 +1,23 @@
-import {
-  directory,
-  distributions,
-  distributionShape,
-  sharedAssets,
-  type DistributionDocument,
-} from '@jointly/read-models';
+import { distributions, distributionShape, type DistributionDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineQuery } from '../../core/queries/queries';
 import { visiblePart } from '../../core/queries/visibility';
 import type { Viewer } from '../../core/queries/viewer';
-import { assetVisibility } from '../shared-asset/asset.queries';
+import { sharingOutCommands } from '../joint-actions/kind';
+import { kindOf, readModelsOfKinds } from '../joint-actions/kinds';
 
 interface OfAction {
   /** The joint action that earned the surplus. */
   readonly id: string;
 }
 
-const waitsFor = [distributions.name, sharedAssets.name, directory.name];
+const waitsFor = [distributions.name, readModelsOfKinds(sharingOutCommands)];
 
 /** The distributions as the viewer may see them, by their rights in the joint action. */
 async function visibleTo(viewer: Viewer, { id }: OfAction, models: ReadModels): Promise<DistributionDocument[]> {
   const found = await models.distributions.of(viewer.association, id);
   if (found.length === 0) return [];
-  // Only shared assets have a surplus that is shared in this way.
-  const visibility = await assetVisibility(viewer, id, models);
+  const visibility = await kindOf(id).visibility!(viewer, id, models);
   return found.map((distribution) => visiblePart(visibility, distributionShape, distribution));
 }
 

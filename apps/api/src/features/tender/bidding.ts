@@ -1,4 +1,5 @@
 import { createHash, randomUUID } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
 import {
   bulkPurchaseStream,
   checkedBid,
@@ -13,9 +14,10 @@ import {
 import { canonicalJson, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
 import { bidFiles, evidenceOf, requireAll, type SealedBid } from '@jointly/papers';
 import type { ReadModels } from '@jointly/installation';
-import type { WorkBudget } from '../../core/graphql/work-budget';
+import { WorkBudget } from '../../core/graphql/work-budget';
 import { userError, type UserError } from '../../core/graphql/mutation.graphql';
 import { Fault } from '../../core/http/fault';
+import { READ_MODELS } from '../../core/installation/tokens';
 import { resultFor } from './result';
 
 /** The link of a supplier, with the halves that its browser has. Two people each sent the supplier one half. */
@@ -46,9 +48,10 @@ interface Invited {
 const isId = /^[\w-]{1,80}$/;
 
 /** Receives the sealed bids of suppliers, who have no account and use a link. It never shows a bid. */
+@Injectable()
 export class Bidding {
   constructor(
-    private readonly models: ReadModels,
+    @Inject(READ_MODELS) private readonly models: ReadModels,
     private readonly budget: WorkBudget,
   ) {}
 

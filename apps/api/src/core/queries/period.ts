@@ -1,8 +1,8 @@
 // Checks the periods that queries ask for.
 import type { Period } from '@jointly/indicators';
 import { localTime, type Slot } from '@jointly/domain';
-import { days, type Instant } from '@jointly/kernel';
-import { Fault } from '../../core/http/fault';
+import { days, earliest, instant, type Instant } from '@jointly/kernel';
+import { Fault } from '../http/fault';
 
 /** The period from `start` until before `end`, with a maximum number of days. @throws Fault BAD_USER_INPUT */
 export function periodIn({ start: from, end: until }: Slot, maxDays: number): Period {
@@ -35,4 +35,14 @@ export function wholeMonths(period: Period, timeZone: string, now: Instant): Per
 function isMonthsBegin(at: Instant, timeZone: string): boolean {
   const local = localTime(at, timeZone);
   return local.day === 1 && local.equals(local.startOfDay());
+}
+
+/** The end of each month within the period, and the end of the period. */
+export function* monthEndsIn(from: Instant, until: Instant, timeZone: string): Generator<Instant> {
+  const first = localTime(from, timeZone).with({ day: 1 }).startOfDay();
+  for (let months = 1; ; months++) {
+    const end = instant(first.add({ months }).epochMilliseconds);
+    yield earliest(end, until);
+    if (end >= until) return;
+  }
 }

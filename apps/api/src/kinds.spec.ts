@@ -1,16 +1,18 @@
 import 'reflect-metadata';
-import { connectionOf, pageRequest } from '../../core/queries/paging';
-import { jointActions } from './joint-action.queries';
-import type { Listed } from './kind';
-import { kinds } from './kinds';
+import './app.module';
+import { typeOfId } from './core/queries/register-entities';
+import { connectionOf, pageRequest } from './core/queries/paging';
+import { jointActions } from './features/joint-actions/joint-action.queries';
+import type { Listed } from './features/joint-actions/kind';
+import { kinds } from './features/joint-actions/kinds';
 
 const action = (id: string, phase: string, since: number): Listed => ({ id, phase, since, title: id, clusterId: 'c' });
 
 it('A search over all kinds reaches what stands behind a thousand that do not fit', async () => {
   const closed = Array.from({ length: 1_500 }, (_, at) => action(`purchase_${at}`, 'CLOSED', 2_000 - at));
   const all = [...closed, action('purchase_old', 'ORDERED', 400), action('asset_older', 'AVAILABLE', 300)];
-  for (const [prefix, { list }] of Object.entries(kinds)) {
-    const its = all.filter(({ id }) => id.startsWith(`${prefix}_`));
+  for (const { type, list } of kinds()) {
+    const its = all.filter(({ id }) => typeOfId(id) === type);
     jest.spyOn(list, 'answer').mockImplementation((_viewer, asked) => {
       const { first, after = Infinity } = pageRequest(asked);
       const rest = its.filter(({ since }) => since < after);

@@ -1,6 +1,6 @@
 import { ClaimMessage } from '@jointly/domain';
 import type { AssociationDocument, PageRequest } from '@jointly/read-models';
-import { remindSuppliers } from './reminders';
+import { remindSuppliers } from './bid-reminders';
 
 const place = { id: 'reop', name: 'REOP', timeZone: 'Africa/Addis_Ababa' } as AssociationDocument;
 const tender = {

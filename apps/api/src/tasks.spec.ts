@@ -18,12 +18,12 @@ import {
 } from '@jointly/domain/testing';
 import type { PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { consortiumKind } from '../consortium/kind';
-import { unanswered } from '../dispute/dispute.queries';
-import { proposalsOf } from '../proposals/proposal.queries';
-import { markTasks } from '../quality-mark/to-do';
-import { Viewer } from '../../core/queries/viewer';
-import { assetKind } from '../shared-asset/kind';
+import { consortiumKind } from './features/consortium/kind';
+import { unanswered } from './features/dispute/dispute.queries';
+import { proposalsOf } from './features/proposals/proposal.queries';
+import { markTasks } from './features/quality-mark/to-do';
+import { Viewer } from './core/queries/viewer';
+import { assetKind } from './features/shared-asset/kind';
 
 const own = memberId(1);
 

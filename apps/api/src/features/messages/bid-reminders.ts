@@ -12,9 +12,9 @@ import { systemActor, type AssociationId, type JsonObject } from '@jointly/kerne
 import type { ActionDocument, AssociationDocument, SupplierDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import type { Installation } from '@jointly/installation';
-import type { Letters } from '../messages/letters';
-import { messagesOf, contactsFor } from '../messages/people';
-import { hourIn } from '../messages/tasks';
+import type { Letters } from './letters';
+import { messagesOf, contactsFor } from './people';
+import { hourIn } from './tasks';
 
 type Parts = Pick<Installation, 'channels' | 'models' | 'executor'> & {
   readonly log: Logger;

@@ -1,0 +1,97 @@
+import { Module, type DynamicModule } from '@nestjs/common';
+import { CqrsModule } from '@nestjs/cqrs';
+import { AuthModule } from './core/auth/auth.module';
+import { CommandsModule } from './core/commands/commands.module';
+import { GraphqlModule } from './core/graphql/graphql.module';
+import { HttpModule } from './core/http/http.module';
+import { InstallationModule, type Environment } from './core/installation/installation.module';
+import { QueriesModule } from './core/queries/queries.module';
+import { PartiesModule } from './features/parties/parties.module';
+import { SignInModule } from './features/sign-in/sign-in.module';
+import { NetworkModule } from './features/network/network.module';
+import { ProgrammeModule } from './features/programme/programme.module';
+import { JointActionsModule } from './features/joint-actions/joint-actions.module';
+import { ProposalsModule } from './features/proposals/proposals.module';
+import { AccountsModule } from './features/accounts/accounts.module';
+import { DisputeModule } from './features/dispute/dispute.module';
+import { FundingModule } from './features/funding/funding.module';
+import { SharingOutModule } from './features/sharing-out/sharing-out.module';
+import { BulkPurchaseModule } from './features/bulk-purchase/bulk-purchase.module';
+import { TenderModule } from './features/tender/tender.module';
+import { SharedAssetModule } from './features/shared-asset/shared-asset.module';
+import { ConsortiumModule } from './features/consortium/consortium.module';
+import { JointSaleModule } from './features/joint-sale/joint-sale.module';
+import { CampaignModule } from './features/campaign/campaign.module';
+import { QualityMarkModule } from './features/quality-mark/quality-mark.module';
+import { IndicatorsModule } from './features/indicators/indicators.module';
+import { AuditModule } from './features/audit/audit.module';
+import { PapersModule } from './features/papers/papers.module';
+import { MessagesModule } from './features/messages/messages.module';
+import { CalendarFeedModule } from './features/calendar-feed/calendar-feed.module';
+import { ConsoleModule } from './features/console/console.module';
+import { DemoClockModule, OperationsModule } from './features/operations/operations.module';
+
+/**
+ * The whole API. Each feature has a folder with its module, `*.mutations.ts` and `*.queries.ts`. A mutation is made
+ * from a command in libs/domain, whose `policies` say who may send it. A query says what its `Viewer` may see.
+ */
+@Module({
+  imports: [
+    // The core, which every feature can use and which knows none of them
+    CqrsModule.forRoot(),
+    HttpModule,
+    AuthModule,
+    CommandsModule,
+    QueriesModule,
+
+    // Who takes part
+    PartiesModule,
+    SignInModule,
+    NetworkModule,
+    ProgrammeModule,
+
+    // What the kinds share
+    JointActionsModule,
+    ProposalsModule,
+    AccountsModule,
+    DisputeModule,
+    FundingModule,
+    SharingOutModule,
+
+    // The kinds of joint action
+    BulkPurchaseModule,
+    TenderModule,
+    SharedAssetModule,
+    ConsortiumModule,
+    JointSaleModule,
+    CampaignModule,
+    QualityMarkModule,
+
+    // Figures and proofs
+    IndicatorsModule,
+    AuditModule,
+    PapersModule,
+
+    // How people are reached
+    MessagesModule,
+    CalendarFeedModule,
+    ConsoleModule,
+
+    // Running the installation
+    OperationsModule,
+  ],
+})
+export class AppModule {
+  /** Adds the modules that depend on the opened installation and its settings. */
+  static forRoot(environment: Environment): DynamicModule {
+    const { settings, installation } = environment;
+    return {
+      module: AppModule,
+      imports: [
+        InstallationModule.forRoot(environment),
+        GraphqlModule.forRoot(settings),
+        ...(installation.clock ? [DemoClockModule.forRoot(installation.clock)] : []),
+      ],
+    };
+  }
+}

@@ -1,0 +1,7 @@
+import { Global, Module } from '@nestjs/common';
+import { Viewers } from './viewers';
+
+/** Finds the person behind a token. */
+@Global()
+@Module({ providers: [Viewers], exports: [Viewers] })
+export class AuthModule {}

@@ -1,0 +1,35 @@
+import { Global, Module, type DynamicModule } from '@nestjs/common';
+import { GraphQLModule } from '@nestjs/graphql';
+import type { ReadModels } from '@jointly/installation';
+import { GraphiqlController } from '../http/graphiql.controller';
+import { READ_MODELS } from '../installation/tokens';
+import { LinkedThings } from '../queries/linked-things';
+import type { Settings } from '../settings/settings';
+import { SchemaDriver } from './driver';
+import { graphqlOptions } from './options';
+import { payloadResolvers } from './payload';
+import { WorkBudget } from './work-budget';
+
+/** Serves the resolvers of all features at /graphql, within each person's work budget. */
+@Global()
+@Module({
+  imports: [
+    GraphQLModule.forRootAsync({
+      driver: SchemaDriver,
+      inject: [READ_MODELS, LinkedThings, WorkBudget],
+      useFactory: (models: ReadModels, things: LinkedThings, budget: WorkBudget) =>
+        // `name` returns the plain text of any sealed value, not only of names.
+        graphqlOptions({ open: models.name, linked: (context, type, id) => things.load(context, type, id) }, budget),
+    }),
+  ],
+})
+export class GraphqlModule {
+  static forRoot({ workPerPerson, graphiql }: Settings): DynamicModule {
+    return {
+      module: GraphqlModule,
+      controllers: graphiql === 'on' ? [GraphiqlController] : [],
+      providers: [{ provide: WorkBudget, useValue: new WorkBudget(workPerPerson) }, ...payloadResolvers],
+      exports: [WorkBudget],
+    };
+  }
+}

@@ -1,0 +1,13 @@
+import { readLeafBody, type AssociationId, type StoredEvent } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+
+export interface NumberedEvent {
+  readonly sequence: number;
+  readonly event: StoredEvent;
+}
+
+/** An event by its number. */
+export function eventAt(association: AssociationId, sequence: number, { log }: ReadModels): NumberedEvent {
+  const [row] = log.rows(association, sequence, sequence);
+  return { sequence, event: readLeafBody(row!.body) };
+}

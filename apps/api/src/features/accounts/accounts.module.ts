@@ -1,0 +1,15 @@
+import { Module } from '@nestjs/common';
+import { accounts } from '@jointly/read-models';
+import { byIds, RegisterEntities } from '../../core/queries/register-entities';
+import { RegisterTasks } from '../joint-actions/to-do';
+import { accountMutations } from './account.mutations';
+import { itemsShownTo } from './account.queries';
+import { accountResolvers } from './account.resolver';
+import { bankRowResolvers } from './bank-rows.resolver';
+import { tasksToEnter, tasksToPay } from './tasks';
+
+/** Debts and payments, and the bank’s lists of them. */
+@Module({ providers: [...accountMutations, ...accountResolvers, ...bankRowResolvers] })
+@RegisterEntities({ type: 'AccountItem', idPrefix: 'item', query: byIds([accounts], itemsShownTo) })
+@RegisterTasks(tasksToPay, tasksToEnter)
+export class AccountsModule {}

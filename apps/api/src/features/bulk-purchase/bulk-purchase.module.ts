@@ -1,0 +1,14 @@
+import { Module } from '@nestjs/common';
+import { bulkPurchases } from '@jointly/read-models';
+import { byIds, RegisterEntities } from '../../core/queries/register-entities';
+import { RegisterKind } from '../joint-actions/kinds';
+import { purchaseKind } from './kind';
+import { purchaseMutations } from './purchase.mutations';
+import { purchasesShownTo } from './purchase.queries';
+import { purchaseResolvers } from './purchase.resolver';
+
+/** Members buy together. Commands say who may send them; purchase.queries.ts says who sees what. */
+@Module({ providers: [...purchaseMutations, ...purchaseResolvers] })
+@RegisterKind(purchaseKind)
+@RegisterEntities({ type: 'BulkPurchase', idPrefix: 'purchase', query: byIds([bulkPurchases], purchasesShownTo) })
+export class BulkPurchaseModule {}

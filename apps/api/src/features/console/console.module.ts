@@ -1,0 +1,46 @@
+import { Inject, Module, type OnModuleInit } from '@nestjs/common';
+import { HttpAdapterHost } from '@nestjs/core';
+import type { FastifyInstance } from 'fastify';
+import type { Installation } from '@jointly/installation';
+import { WorkBudget } from '../../core/graphql/work-budget';
+import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
+import type { Settings } from '../../core/settings/settings';
+import { MessagePages } from '../messages/message-pages';
+import { MessagesModule } from '../messages/messages.module';
+import { EvidenceFiles } from '../papers/evidence-files';
+import { PapersModule } from '../papers/papers.module';
+import { Bidding } from '../tender/bidding';
+import { TenderModule } from '../tender/tender.module';
+import { consolePages } from './pages';
+import { Sessions } from './sessions';
+import { WrongCodes } from './wrong-codes';
+
+/** Serves the pages of apps/console, and keeps people signed in. */
+@Module({ imports: [MessagesModule, PapersModule, TenderModule], providers: [Sessions, WrongCodes] })
+export class ConsoleModule implements OnModuleInit {
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    @Inject(SETTINGS) private readonly settings: Settings,
+    private readonly host: HttpAdapterHost,
+    private readonly budget: WorkBudget,
+    private readonly sessions: Sessions,
+    private readonly papers: EvidenceFiles,
+    private readonly messages: MessagePages,
+    private readonly bidding: Bidding,
+  ) {}
+
+  /** The pages are a plugin and not a controller, so that no other route accepts cookies or forms. */
+  onModuleInit(): void {
+    const { installation, settings, budget, sessions, papers, messages, bidding } = this;
+    const pages = consolePages({
+      budget,
+      sessions,
+      clock: installation.time,
+      publicUrl: settings.publicUrl,
+      papers,
+      ...(installation.models.contacts.length > 0 && { messages }),
+      bidding,
+    });
+    void this.host.httpAdapter.getInstance<FastifyInstance>().register(pages);
+  }
+}

@@ -1,0 +1,8 @@
+import { Module } from '@nestjs/common';
+import { actionFigures } from './action-figures.resolver';
+import { enterpriseFigures } from './enterprise-figures.resolver';
+import { indicatorResolvers } from './indicators.resolver';
+
+/** Figures about participation, savings and reliability. */
+@Module({ providers: [...indicatorResolvers, ...enterpriseFigures, ...actionFigures] })
+export class IndicatorsModule {}

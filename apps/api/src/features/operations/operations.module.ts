@@ -1,0 +1,16 @@
+import { Module, type DynamicModule } from '@nestjs/common';
+import { MovableClock } from '@jointly/installation';
+import { ClockController } from './clock.controller';
+import { OperationsResolver } from './operations.graphql';
+
+/** What operators of the installation can ask. */
+@Module({ providers: [OperationsResolver] })
+export class OperationsModule {}
+
+/** Lets operators move the clock of a demonstration. */
+@Module({ controllers: [ClockController] })
+export class DemoClockModule {
+  static forRoot(clock: MovableClock): DynamicModule {
+    return { module: DemoClockModule, providers: [{ provide: MovableClock, useValue: clock }] };
+  }
+}
