@@ -33,6 +33,8 @@ function writeDurably(path: string, text: string): void {
 }
 
 export function syncDirectory(path: string): void {
+  // Windows can't sync a directory, and refuses the attempt.
+  if (process.platform === 'win32') return;
   const directory = openSync(path, 'r');
   try {
     fsyncSync(directory);

@@ -19,7 +19,8 @@ export class UnusableMasterKey extends NamedError {
  */
 export function readMasterKey(path: string): Buffer {
   const mode = statSync(path).mode & 0o777;
-  if (mode & 0o077)
+  // On Windows, access lists decide who may read a file, and every file has a mode that is open to all.
+  if (process.platform !== 'win32' && mode & 0o077)
     throw new UnusableMasterKey(path, `others may read it (mode ${mode.toString(8)}); run chmod 600 on it`);
   return parseMasterKey(path, readFileSync(path, 'utf8'));
 }

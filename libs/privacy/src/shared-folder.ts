@@ -70,6 +70,8 @@ export class SharedFolder implements SharedFiles {
       await rm(draft, { force: true });
       throw error;
     }
+    // Windows can't sync a directory, and refuses the attempt.
+    if (process.platform === 'win32') return;
     const directory = await open(dirname(path));
     await directory.sync().finally(() => directory.close());
   }

@@ -78,6 +78,8 @@ export const summarise = (path: string): LogSummary =>
 
 /** After this, files that were created or renamed in the directory survive a power cut. */
 export function syncDirectory(directory: string): void {
+  // Windows can't sync a directory, and refuses the attempt.
+  if (process.platform === 'win32') return;
   const handle = openSync(directory, 'r');
   try {
     fsyncSync(handle);
