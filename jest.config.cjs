@@ -1,8 +1,14 @@
-const { readFileSync } = require('node:fs');
+/**
+ * What `npm test` runs besides the specs beside the code: one journey for each kind of joint action, the data of the
+ * releases, and one visit in a browser. All other specs in test/ are in the project `thorough`.
+ */
+const journeys = [
+  'journeys/{whole-purchase,shared-asset,consortium,campaign,guarantee,dispute,network,programme}',
+  'console/{whole-purchase,whole-sale,quality-mark}',
+  'released/released',
+].map((name) => `**/test/${name}.spec.ts`);
 
-const [ts] = JSON.parse(readFileSync(`${__dirname}/.swcrc`, 'utf8'));
-/** Without `import()`, which Jest runs only with a flag of Node. */
-const swc = ['@swc/jest', { ...ts, swcrc: false, test: '', exclude: [], module: { type: 'commonjs' } }];
+const swc = '<rootDir>/test/jest/spec-transformer.cjs';
 
 /** @returns {import('jest').Config} */
 const project = (displayName, config) => ({
@@ -17,6 +23,7 @@ const project = (displayName, config) => ({
     '\\.ts$': swc,
   },
   transformIgnorePatterns: ['/node_modules/(@?jest|@swc|expect|pretty-format)', '\\.(json|node)$'],
+  coveragePathIgnorePatterns: ['/node_modules/', '<rootDir>/test/'],
   ...config,
 });
 
@@ -33,6 +40,10 @@ module.exports = {
   projects: [
     project('libs', { roots: ['<rootDir>/libs'], globalSetup: undefined }),
     project('apps', { roots: ['<rootDir>/apps'] }),
-    project('thorough', { roots: ['<rootDir>/test'] }),
+    project('journeys', { roots: ['<rootDir>/test'], testMatch: journeys }),
+    project('thorough', {
+      roots: ['<rootDir>/test'],
+      testMatch: ['**/*.spec.ts', ...journeys.map((one) => `!${one}`)],
+    }),
   ],
 };

@@ -7,7 +7,11 @@ const entries = ['apps/api/src/main.ts', 'libs/installation/src/projections.work
 
 const { values, positionals } = parseArgs({ options: { 'no-bundle': { type: 'boolean' } }, allowPositionals: true });
 
-await compile(['apps', 'libs', ...positionals], entries);
+await compile(['apps', 'libs', ...positionals], entries).catch((error) => {
+  // The compiler's message shows the place in the source.
+  console.error(error.message);
+  process.exit(1);
+});
 chmodSync('dist/apps/cli/src/main.js', 0o755);
 if (!values['no-bundle']) {
   const { bundle } = await import('./bundle.mjs');

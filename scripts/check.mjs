@@ -1,5 +1,5 @@
 // Checks the types of everything, and format and lint of the files that were changed since the last commit.
-// `npm test` checks the whole.
+// `npm run static` checks the whole.
 import { execFileSync, spawnSync } from 'node:child_process';
 
 const listed = (...args) => execFileSync('git', args, { encoding: 'utf8' }).split('\n').filter(Boolean);
@@ -9,15 +9,15 @@ const changed = [
 ];
 const code = changed.filter((file) => /\.(ts|tsx|mjs|cjs)$/.test(file));
 
+const tsc = ['typescript-native/bin/tsc', '--noEmit'];
 const checks = [
-  ['npm', 'run', '--silent', 'types'],
-  ...(changed.length > 0
-    ? [['npx', '--no-install', 'oxfmt', '--check', '--no-error-on-unmatched-pattern', ...changed]]
-    : []),
-  ...(code.length > 0 ? [['npx', '--no-install', 'oxlint', '--type-aware', ...code]] : []),
+  tsc,
+  [...tsc, '-p', 'apps/console/browser'],
+  ...(changed.length > 0 ? [['oxfmt/bin/oxfmt', '--check', '--no-error-on-unmatched-pattern', ...changed]] : []),
+  ...(code.length > 0 ? [['oxlint/bin/oxlint', '--type-aware', '--no-error-on-unmatched-pattern', ...code]] : []),
 ];
 for (const [tool, ...args] of checks) {
-  const { status } = spawnSync(tool, args, { stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, [`node_modules/${tool}`, ...args], { stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);
 }
 console.log(`Types are right, and so are format and lint of ${changed.length} changed files.`);

@@ -10,7 +10,8 @@ const isSource = (path) => /\.(tsx?|json)$/.test(path) && !/(\.spec\.ts|\.d\.ts|
 export const outputOf = (source) => join('dist', source.replace(/\.tsx?$/, '.js'));
 
 function versionOf(path) {
-  const { mtimeMs, size } = statSync(path);
+  // An editor may be replacing the file right now.
+  const { mtimeMs, size } = statSync(path, { throwIfNoEntry: false }) ?? {};
   return `${mtimeMs} ${size}`;
 }
 
@@ -18,6 +19,9 @@ const sourcesIn = (folder) =>
   readdirSync(folder, { recursive: true })
     .filter(isSource)
     .map((path) => join(folder, path).replaceAll(sep, '/'));
+
+export const sourceVersions = (folders) =>
+  Object.fromEntries(folders.flatMap(sourcesIn).map((source) => [source, versionOf(source)]));
 
 /** Other settings or packages make all of dist/ out of date. */
 function lastBuild() {
@@ -28,7 +32,7 @@ function lastBuild() {
   return { settings, versions: {} };
 }
 
-export async function compileFile(source) {
+async function compileFile(source) {
   const output = outputOf(source);
   mkdirSync(dirname(output), { recursive: true });
   if (source.endsWith('.json')) return writeFileSync(output, readFileSync(source));
@@ -47,14 +51,13 @@ function removeOutput(source) {
 /**
  * @param folders where the sources are
  * @param entries the sources whose output is later replaced by a bundle: any change makes that bundle out of date
- * @returns whether anything has changed
  */
 export async function compile(folders, entries) {
   const { settings, versions } = lastBuild();
-  const present = Object.fromEntries(folders.flatMap(sourcesIn).map((source) => [source, versionOf(source)]));
+  const present = sourceVersions(folders);
   const removed = Object.keys(versions).filter((source) => !present[source] && !existsSync(source));
   const changed = Object.keys(present).filter((source) => present[source] !== versions[source]);
-  if (removed.length + changed.length === 0) return false;
+  if (removed.length + changed.length === 0) return;
 
   const save = () => writeFileSync(record, JSON.stringify({ settings, versions }));
   // If this build fails halfway, the next one starts from what is certain.
@@ -67,5 +70,4 @@ export async function compile(folders, entries) {
   if (failure) throw failure.reason;
   Object.assign(versions, present);
   save();
-  return true;
 }

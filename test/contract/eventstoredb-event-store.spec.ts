@@ -44,7 +44,7 @@ async function openOnStandIn(): Promise<OpenLog> {
 
 describeEventStoreContract('EventStoreDB (stand-in)', openOnStandIn, { reopen });
 
-// With a server at hand: EVENTSTOREDB_URL='esdb://localhost:2113?tls=false' npm test -- test/contract/eventstoredb
+// With a server at hand: EVENTSTOREDB_URL='esdb://localhost:2113?tls=false' npx jest test/contract/eventstoredb
 const url = process.env.EVENTSTOREDB_URL;
 const openOnServer = async (server: string): Promise<OpenLog> =>
   openAt({ url: server, namespace: `t${randomBytes(6).toString('hex')}.`, directory: await directory() });

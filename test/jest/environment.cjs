@@ -1,5 +1,6 @@
 const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
+const { countCoverage, resetCoverage } = require('./coverage.cjs');
 const { serverLog, takeLog } = require('./server-log.cjs');
 
 const { exit } = process;
@@ -15,8 +16,13 @@ vm.compileFunction = (code, parameters, { parsingContext, ...options }) =>
  * an `Error` or an array of shared code would not be an instance of the test's `Error` or `Array`.
  */
 module.exports = class extends TestEnvironment {
-  constructor(...args) {
-    super(...args);
+  constructor(config, context) {
+    super(config, context);
+    const { collectCoverage, coverageProvider } = config.globalConfig;
+    if (collectCoverage && coverageProvider === 'v8')
+      throw new Error('The provider v8 does not see the code that Node loads. Run jest --coverage without it.');
+    if (collectCoverage) countCoverage();
+    resetCoverage();
     // Node keeps the context that Jest has just made, with a copy of `process` that leads to the previous test file.
     delete this.global.process;
     this.global = Object.assign(globalThis, { loadOnce: require, serverLog });

@@ -11,5 +11,7 @@ const built = (path) =>
  * Jest itself would load everything again for each test file, which takes most of the time of a small test.
  */
 module.exports = {
+  // Otherwise, Jest would report the coverage of this one line. coverage.cjs counts the real code.
+  canInstrument: true,
   process: (source, path) => ({ code: `module.exports = loadOnce(${JSON.stringify(built(path))});` }),
 };
