@@ -5,12 +5,12 @@ import { refusal } from '@jointly/domain';
 import type { JsonObject } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import type { EntityType } from '../graphql/links';
 import type { UserError } from '../graphql/mutation.graphql';
 import { defineQuery, type Ask } from '../queries/queries';
 import type { Viewer } from '../queries/viewer';
 import { eventAt } from '../queries/event-at';
 import { entitiesByIds } from '../queries/register-entities';
+import type { EntityType } from '../graphql/entity-types';
 
 /** Something within a whole that commands name by its id, such as a delivery of a purchase. */
 export interface Part {

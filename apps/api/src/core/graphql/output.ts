@@ -2,35 +2,16 @@
 import type { Type } from '@nestjs/common';
 import { Extensions, Field, ObjectType } from '@nestjs/graphql';
 import type { TObject, TProperties, TSchema } from '@sinclair/typebox';
-import {
-  assetShape,
-  bookingShape,
-  bulkPurchaseShape,
-  campaignShape,
-  clusterShape,
-  consortiumShape,
-  disputeShape,
-  enterpriseShape,
-  jointSaleShape,
-  meetingShape,
-  networkShape,
-  personShape,
-  itemShape,
-  proposalShape,
-  qualityMarkShape,
-  readingShape,
-  seriesShape,
-  supplierShape,
-} from '@jointly/read-models';
-import { JointAction, Node, Party } from './node.graphql';
+import { Node } from './node.graphql';
 import { EvidenceObject } from './evidence.graphql';
-import { linkOf, type Link, type EntityType } from './links';
+import { linkOf, type Link } from './links';
 import { UserError } from './mutation.graphql';
 import { MoneyObject } from './money.graphql';
 import { QuantityObject } from './quantity.graphql';
 import { typeOf } from './schema-types';
 import { UnitPriceObject } from './unit-price.graphql';
 import { UserErrorCode } from './user-error-code';
+import { entityTypes, type EntityType, type EntityDeclaration, type Interface } from './entity-types';
 
 /** API types for schemas with these titles. */
 const typesByTitle: Readonly<Record<string, object>> = {
@@ -62,46 +43,19 @@ export function objectType(shape: TObject): Type<object> {
   return Shown;
 }
 
-/** Listed by name, since these types may refer to each other. */
-const linkable: Readonly<Record<Exclude<EntityType, keyof typeof interfaces>, TObject>> = {
-  Enterprise: enterpriseShape,
-  Supplier: supplierShape,
-  Cluster: clusterShape,
-  Person: personShape,
-  Network: networkShape,
-  Consortium: consortiumShape,
-  Meeting: meetingShape,
-  BulkPurchase: bulkPurchaseShape,
-  SharedAsset: assetShape,
-  JointSale: jointSaleShape,
-  QualityMark: qualityMarkShape,
-  Campaign: campaignShape,
-  Booking: bookingShape,
-  BookingSeries: seriesShape,
-  MeterReading: readingShape,
-  AccountItem: itemShape,
-  Proposal: proposalShape,
-  Dispute: disputeShape,
-};
-
-/** Interfaces that stand for several types. */
-const interfaces = { Node, Party, JointAction };
-
-const isInterface = (type: EntityType): type is keyof typeof interfaces => type in interfaces;
+const declarations: Readonly<Record<string, EntityDeclaration>> = entityTypes;
 
 /** The type of something that documents can refer to. */
-export const entityType = (type: EntityType): Type<object> =>
-  isInterface(type) ? (interfaces[type] as unknown as Type<object>) : objectType(linkable[type]);
-
-const parties = new Set(['Enterprise', 'Supplier']);
-const actions = new Set(['BulkPurchase', 'SharedAsset', 'Consortium', 'JointSale', 'Campaign']);
+export function entityType(type: EntityType): Type<object> {
+  const { shape } = declarations[type]!;
+  return typeof shape === 'function' ? (shape as Type<object>) : objectType(shape);
+}
 
 /** Everything that a document can refer to is a Node. Other ids can only be used in inputs. */
-const interfacesOf = ({ title = '' }: TObject): (abstract new () => object)[] => [
-  ...(title in linkable ? [Node] : []),
-  ...(parties.has(title) ? [Party] : []),
-  ...(actions.has(title) ? [JointAction] : []),
-];
+function interfacesOf({ title = '' }: TObject): Interface[] {
+  const entity = declarations[title];
+  return entity ? [Node, ...(entity.is ? [entity.is] : [])] : [];
+}
 
 /** A thing that does not exist, or that the viewer may not see, is null, or is left out of a list. */
 function linkField({ type, many }: Link, { says, description = '' }: TSchema) {

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import DataLoader from 'dataloader';
 import type { RequestContext } from '../graphql/context';
-import type { EntityType } from '../graphql/links';
+import type { EntityType } from '../graphql/entity-types';
 import { Queries } from './queries';
 import { entitiesByIds } from './register-entities';
 

@@ -1,6 +1,6 @@
 // Features register here how their things are found by id.
 import type { ReadModels } from '@jointly/installation';
-import type { EntityType } from '../graphql/links';
+import type { EntityType } from '../graphql/entity-types';
 import { defineQuery, type QueryDefinition } from './queries';
 import type { Viewer } from './viewer';
 

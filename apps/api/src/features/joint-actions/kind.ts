@@ -6,8 +6,8 @@ import type { Connection } from '../../core/graphql/connection.graphql';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
 import type { QueryDefinition } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
-import type { EntityType } from '../../core/graphql/links';
 import type { Visibility } from '../../core/queries/visibility';
+import type { EntityType } from '../../core/graphql/entity-types';
 import type { Outcome } from './outcomes';
 import type { ToDo } from './waiting';
 
