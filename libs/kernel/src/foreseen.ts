@@ -34,7 +34,7 @@ const unlessFieldIsMissing = <Answer>(ask: () => Answer): Answer | undefined => 
  * out. A page uses this to show what a person may do without knowing any rule.
  */
 export async function foreseenRefusal<Data extends object, State, Lookups extends Record<string, StreamState>>(
-  { input, lookups, policies }: CommandDefinition<Data, State, Lookups, DomainEvent>,
+  { input, lookups, lookupsOf, policies }: CommandDefinition<Data, State, Lookups, DomainEvent>,
   draft: Command<Partial<Data>>,
   state: State,
   load: (stream: StreamId) => Promise<StreamState>,
@@ -49,7 +49,9 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
   const soFar = fieldsSoFar<Data>(draft.data, missingInLookups);
   const streams = unlessFieldIsMissing(() => lookups?.({ ...draft, data: soFar }) ?? {});
   const loadedStreams = await Promise.all(
-    Object.entries<StreamId>(streams ?? {}).map(async ([name, stream]) => [name, await load(stream)] as const),
+    Object.entries<StreamId>({ ...streams, ...lookupsOf?.(state, draft.association) }).map(
+      async ([name, stream]) => [name, await load(stream)] as const,
+    ),
   );
   // If the lookups need a missing field, nothing is loaded, and rules that read other streams are left out.
   const known = fieldsSoFar<Lookups>(Object.fromEntries(loadedStreams) as Partial<Lookups>, () => {

@@ -54,7 +54,11 @@ interface Kind<Action, Id extends string> {
   readonly notFound: Refusal;
   /** Refuses commands on a joint action that has ended. */
   readonly isUnderway: ActionRule<Action, unknown>;
+  /** The streams that the joint action names, and that all its commands look up. */
+  readonly lookupsOf?: NamedStreams<Action>;
 }
+
+type NamedStreams<Action> = (action: Action, association: AssociationId) => Readonly<Record<string, StreamId>>;
 
 /** `Data` is the command's input, and `Decided` is the data that its decision gets. */
 interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> {
@@ -62,6 +66,8 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   /** One sentence for people. The API shows it as the description of the mutation. */
   readonly description: string;
   readonly lookups?: (command: Command<Data>) => { readonly [Name in keyof Lookups]: StreamId };
+  /** More streams that the joint action names, for a kind that has `lookupsOf`. */
+  readonly lookupsOf?: NamedStreams<Action>;
   readonly allowed?: readonly Policy<Data, unknown, Lookups>[];
   readonly rules?: readonly ActionRule<Action, Data, Lookups>[];
   readonly mayBeRecordedLater?: true;
@@ -135,6 +141,15 @@ export function commandsOn<Action extends { readonly status: string }, E extends
       mayBeRecordedLater,
       stream: ({ association, data }) => kind.stream(association, data[kind.id]),
       lookups: lookups ?? (withAssociation as NonNullable<typeof lookups>),
+      lookupsOf:
+        kind.lookupsOf &&
+        ((state, association) =>
+          state.status === 'ABSENT'
+            ? {}
+            : {
+                ...kind.lookupsOf!(state as Action, association),
+                ...options.lookupsOf?.(state as Action, association),
+              }),
       input: objectSchema({ ...fields, [kind.id]: described(idSchema, kind.idDescription) }),
       policies: [
         ...allowed,

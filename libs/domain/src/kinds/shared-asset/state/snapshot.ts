@@ -1,41 +1,5 @@
-import { isList, isMap, isSet, List, Map, Set } from 'immutable';
-import type { JsonValue, SnapshotForm } from '@jointly/kernel';
+import { plainSnapshot } from '../../../framework/snapshot';
 import type { SharedAssetState } from './asset';
 
-/**
- * Converts the state to plain JSON and back. Collections are marked with their type; everything else is plain already.
- * So a new field needs only a new version here. The state contains no personal data, sealed or not.
- */
-export const snapshot: SnapshotForm<SharedAssetState> = {
-  version: 18,
-  toJson: plain,
-  fromJson: (json) => restored(json) as SharedAssetState,
-};
-
-function plain(value: unknown): JsonValue {
-  if (typeof value !== 'object' || value === null) return value as JsonValue;
-  if (isMap(value)) return { $map: [...value].map(([key, item]) => [plain(key), plain(item)]) };
-  if (isList(value)) return { $list: [...value].map(plain) };
-  if (isSet(value)) return { $set: [...value].map(plain) };
-  return mapFields(value, plain) as JsonValue;
-}
-
-function restored(json: unknown): unknown {
-  if (typeof json !== 'object' || json === null) return json;
-  const { $map, $list, $set } = json as { readonly [mark: string]: readonly unknown[] | undefined };
-  if ($map) return Map(($map as [unknown, unknown][]).map(([key, item]) => [restored(key), restored(item)]));
-  if ($list) return List($list.map(restored));
-  if ($set) return Set($set.map(restored));
-  return mapFields(json, restored);
-}
-
-/** Returns the same object if nothing in it changes, which avoids copying hundreds of bookings. */
-function mapFields(value: object, change: (item: unknown) => unknown): unknown {
-  if (Array.isArray(value)) return value.map(change);
-  let changed: Record<string, unknown> | undefined;
-  for (const [name, item] of Object.entries(value)) {
-    const other = change(item);
-    if (other !== item) (changed ??= { ...value })[name] = other;
-  }
-  return changed ?? value;
-}
+/** The state contains no personal data, sealed or not. */
+export const snapshot = plainSnapshot<SharedAssetState>(18);

@@ -1,0 +1,40 @@
+import { isList, isMap, isSet, List, Map, Set } from 'immutable';
+import type { JsonValue, SnapshotForm } from '@jointly/kernel';
+
+/**
+ * Converts a state to plain JSON and back. Collections are marked with their type; everything else is plain already.
+ * So a new field needs only a new version. The state must contain no personal data that is not sealed.
+ */
+export const plainSnapshot = <State>(version: number): SnapshotForm<State> => ({
+  version,
+  toJson: plain,
+  fromJson: (json) => restored(json) as State,
+});
+
+function plain(value: unknown): JsonValue {
+  if (typeof value !== 'object' || value === null) return value as JsonValue;
+  if (isMap(value)) return { $map: [...value].map(([key, item]) => [plain(key), plain(item)]) };
+  if (isList(value)) return { $list: [...value].map(plain) };
+  if (isSet(value)) return { $set: [...value].map(plain) };
+  return mapFields(value, plain) as JsonValue;
+}
+
+function restored(json: unknown): unknown {
+  if (typeof json !== 'object' || json === null) return json;
+  const { $map, $list, $set } = json as { readonly [mark: string]: readonly unknown[] | undefined };
+  if ($map) return Map(($map as [unknown, unknown][]).map(([key, item]) => [restored(key), restored(item)]));
+  if ($list) return List($list.map(restored));
+  if ($set) return Set($set.map(restored));
+  return mapFields(json, restored);
+}
+
+/** Returns the same object if nothing in it changes, which avoids copying hundreds of bookings. */
+function mapFields(value: object, change: (item: unknown) => unknown): unknown {
+  if (Array.isArray(value)) return value.map(change);
+  let changed: Record<string, unknown> | undefined;
+  for (const [name, item] of Object.entries(value)) {
+    const other = change(item);
+    if (other !== item) (changed ??= { ...value })[name] = other;
+  }
+  return changed ?? value;
+}
