@@ -1,5 +1,14 @@
 import fc from 'fast-check';
-import { eventId, leafBody, logStream, parseStreamId, type CommandId } from '@jointly/kernel';
+import {
+  days,
+  eventId,
+  later,
+  leafBody,
+  logStream,
+  parseStreamId,
+  type CommandId,
+  type PersonId,
+} from '@jointly/kernel';
 import { associationStream } from '@jointly/domain';
 import {
   AssetStory,
@@ -52,15 +61,6 @@ describe('an export of a whole purchase', () => {
     const restored = entryOf(21, leafBody({ ...entries[20]!.event!, ...place }));
     const { unmet } = await verified(exported([...entries.slice(0, 20), restored]), kept);
     expect(unmet).toEqual([expect.stringContaining(`Event 21 of ${testAssociation} says that the log was restored`)]);
-  });
-
-  it('holds where only the place of some events is shown', async () => {
-    const isHidden = ({ place }: Entry): boolean => place.stream.startsWith('account-');
-    const some = entries.map((entry) => (isHidden(entry) ? hideEntry(entry) : entry));
-    const { faults, unmet, associations } = await verified(exported(some), kept);
-    expect([faults, unmet]).toEqual([[], []]);
-    expect(associations[0]!.hidden).toBe(entries.filter(isHidden).length);
-    expect(exported(some).join()).not.toContain('ItemPosted');
   });
 
   it('proves the names that it opens, and finds one that was put in the place of another', async () => {
@@ -198,16 +198,60 @@ describe('the story of a disputed bill', () => {
 });
 
 describe('an export under a permit', () => {
+  const { id: purchaseId } = purchase();
+  /** A log with a payment two days after the purchase, and a permit for each of these auditors. */
+  const logWith = (scopes: Readonly<Record<string, object>>): Entry[] => {
+    const story = purchase().wait(2);
+    story.pay(story.members[0]!, 100_00);
+    const { world } = story;
+    for (const [auditor, scope] of Object.entries(scopes)) {
+      const permit = { scope: { purpose: 'Grant', ...scope }, end: later(world.now, days(30)) };
+      world.tell(associationStream(testAssociation), roleGranted(auditor as PersonId, 'AUDITOR', permit));
+    }
+    return entriesOf(world.log);
+  };
+  const under = (all: readonly Entry[], scope: object) => all.map((entry) => limitToScope(entry, scope));
+  const withoutBaselines = (all: readonly Entry[]) =>
+    all.map((entry) => (entry.event?.type === 'BaselineDeclared' ? hideEntry(entry) : entry));
+  const faultsIn = async (all: readonly Entry[], auditor?: string) =>
+    (await verified(exported(all), [], auditor)).faults.map(({ says }) => says);
+  const other = { actions: ['purchase_other'] };
+
   it('shows what the permit names, the parties, and of the rest only the place; and holds', async () => {
-    const [first] = entries.filter(({ event }) => event?.type === 'BulkPurchaseOpened');
-    const { purchaseId } = first!.event!.data as { purchaseId: string };
-    const under = (scope: object) => entries.map((entry) => limitToScope(entry, scope));
-    expect(under({ actions: [purchaseId] })).toEqual(entries);
-    const elsewhere = exported(under({ actions: ['purchase_other'] }));
-    expect(elsewhere.join()).not.toMatch(/"quantity"|"amount"/);
+    expect(under(entries, { actions: [purchaseId] })).toEqual(entries);
+    const all = logWith({ person_selam: other });
+    const elsewhere = exported(under(all, other));
+    expect(elsewhere.join()).not.toMatch(/"quantity"|"amount"|ItemPosted/);
     expect(elsewhere.join()).toContain('EnterpriseRegistered');
-    const { faults, unmet } = await verified(elsewhere, kept);
+    const { faults, unmet, associations } = await verified(elsewhere, [readKept(checkpointOf(all), key)]);
     expect([faults, unmet]).toEqual([[], []]);
-    expect(exported(under({ end: '2020' })).join()).not.toContain('BulkPurchaseOpened');
+    expect(associations[0]!.hidden).toBe(under(all, other).filter(({ event }) => !event).length);
+    expect(exported(under(entries, { end: '2020' })).join()).not.toContain('BulkPurchaseOpened');
+  });
+
+  it('holds if it hides what was recorded before the period of the permit', async () => {
+    const period = { start: later(entries.at(-1)!.place.recordedAt, days(1)) };
+    const some = under(logWith({ person_selam: period }), period);
+    expect([some.some(({ event }) => !event), await faultsIn(some)]).toEqual([true, []]);
+  });
+
+  it.each([{}, { actions: [purchaseId] }])(
+    'is wrong if it hides a baseline that the permit %j covers',
+    async (scope) => {
+      const all = logWith({ person_selam: scope, person_hirut: other });
+      expect(await faultsIn(withoutBaselines(all))).toContain('it is hidden, but the permit of person_selam covers it');
+    },
+  );
+
+  it('is wrong if it hides anything while nobody has a permit', async () => {
+    expect(await faultsIn(withoutBaselines(entries))).toContain(
+      'it is hidden, but no permit in force gives this export',
+    );
+  });
+
+  it('is wrong for an auditor who was given the export of a narrower permit', async () => {
+    const narrow = under(logWith({ person_selam: {}, person_hirut: other }), other);
+    expect(await faultsIn(narrow, 'person_hirut')).toEqual([]);
+    expect(await faultsIn(narrow, 'person_selam')).toContain('it is hidden, but the permit of person_selam covers it');
   });
 });

@@ -1,6 +1,6 @@
 // Verifies a whole log or export, event by event.
 import type { AssociationId, Instant } from '@jointly/kernel';
-import type { Check, Remark } from './checks/check';
+import type { Check, Finding, Remark } from './checks/check';
 import { readCheckpoint, type Checkpoint, type Kept } from './checkpoint';
 import type { Entry } from './entry';
 import type { ShownFigure } from './figures';
@@ -23,12 +23,7 @@ export type AuditInput =
   /** Something unreadable in the place of an event. */
   | ({ readonly is: 'unreadable' } & Finding);
 
-export interface Finding {
-  readonly association: AssociationId;
-  readonly sequence: number;
-  readonly stream?: string;
-  readonly says: string;
-}
+export type { Finding };
 
 /** The result for an association after all its events were read. */
 export interface Verified {
@@ -106,6 +101,7 @@ export class Verification {
   verdict(): Verdict {
     for (const { association, sequence } of this.roots.unsigned())
       this.addFault({ association, sequence, says: 'no checkpoint covers it: the end of this export is missing' });
+    for (const finding of this.checks.flatMap((check) => check.atEnd?.() ?? [])) this.addFault(finding);
     const { faults, faultsInAll, remarks, figures } = this;
     const associations = [...this.seen].map(([association, seen]) => ({
       association,

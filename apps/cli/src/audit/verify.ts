@@ -25,6 +25,8 @@ interface Options {
   readonly key?: string;
   readonly checkpoint: readonly string[];
   readonly evidence?: string;
+  /** The id of the auditor for whom the export was made. */
+  readonly permit?: string;
   readonly json?: true;
 }
 
@@ -32,7 +34,8 @@ interface Options {
 const foundWrong = 2;
 
 /** Checks a log, an export or a proof, and prints what the result shows and what it does not show. */
-export async function verify(path: string, { key: given, checkpoint, evidence: folder, json }: Options): Promise<void> {
+export async function verify(path: string, options: Options): Promise<void> {
+  const { key: given, checkpoint, evidence: folder, permit, json } = options;
   if (folder !== undefined && !existsSync(folder))
     throw new Failure(`There is no folder ${folder}. Give --evidence the folder that has the papers.`);
   const key = given === undefined ? undefined : readArgument(() => parseNoteKey(textOf(given)));
@@ -41,7 +44,7 @@ export async function verify(path: string, { key: given, checkpoint, evidence: f
   const source = openSource(path);
   const isExport = statSync(path).isFile();
   // Only an export also contains figures that the server showed, which can be compared.
-  const verification = new Verification(allChecks(isExport), keptCheckpoints, key);
+  const verification = new Verification(allChecks(isExport, permit), keptCheckpoints, key);
   const papers = new Papers();
   for await (const evidence of source('Verifying')) {
     await verification.take(evidence);
@@ -117,7 +120,7 @@ function* verdictInWords(verdict: Verdict, isExport: boolean, key?: NoteKey): Ge
   for (const one of unmet) yield `Wrong: ${one}`;
   if (faultsInAll + unmet.length > 0) return;
   yield associations.some(({ association, hidden }) => association !== platform && hidden > 0)
-    ? 'No fault was found: no event is missing or changed. What hidden events contain could not be checked.'
+    ? 'No fault was found: no event is missing or changed. What hidden events contain could not be checked. A permit in the log leaves them out; --permit checks that it is yours.'
     : 'No fault was found: no event is missing or changed, everybody was allowed to do what they did, and all amounts add up.';
   if (figures === 0) yield 'No figures of the server were compared.';
   if (!isExport) yield 'The signature was not checked, since only exports are signed.';

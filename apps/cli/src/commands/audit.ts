@@ -50,6 +50,7 @@ export const auditCommand = (): Command =>
           'a checkpoint that somebody else kept: a file, or the short form from paper',
           [],
         )
+        .option('--permit <auditor>', 'the id of the auditor: nothing that their permit covers may be hidden')
         .option('--evidence <folder>', 'a folder with papers, to compare with those that events name')
         .option('--json', 'print one line of JSON')
         .action(verify),

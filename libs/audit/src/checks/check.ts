@@ -1,7 +1,15 @@
 // What all checks of a log have in common.
-import type { EventPlace, RecordedEvent } from '@jointly/kernel';
+import type { AssociationId, EventPlace, RecordedEvent } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import type { ShownFigure } from '../figures';
+
+/** A fault or a remark, with the event that it is about. */
+export interface Finding {
+  readonly association: AssociationId;
+  readonly sequence: number;
+  readonly stream?: string;
+  readonly says: string;
+}
 
 /** A remark about an event. It is printed after the number and the association, as in "Event 12 of reop: …". */
 export interface Remark {
@@ -22,6 +30,8 @@ export interface Check {
   changed?(place: EventPlace): void;
   /** Also checks a figure that a server showed after the events so far. */
   shown?(figure: ShownFigure): readonly Remark[];
+  /** The faults that show only after the last event. */
+  atEnd?(): readonly Finding[];
 }
 
 /** A rule that always holds. It returns the faults of an event, given the state of its stream after it. */

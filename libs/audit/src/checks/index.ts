@@ -1,5 +1,6 @@
 import type { Check } from './check';
 import { form, ids } from './form';
+import { hiding } from './hiding';
 import { places } from './places';
 import { rules } from './rules';
 
@@ -13,5 +14,10 @@ export const integrity = (): readonly Check[] => [places(), form(), ids()];
  * All checks: also that everything was allowed and adds up.
  * @param hasServerFigures whether the source also contains figures that a server showed, as an export does; checking
  * them takes a third of the time
+ * @param auditor the person for whose permit the export was made, if the reader knows it
  */
-export const allChecks = (hasServerFigures = true): readonly Check[] => [...integrity(), rules(hasServerFigures)];
+export const allChecks = (hasServerFigures = true, auditor?: string): readonly Check[] => [
+  ...integrity(),
+  rules(hasServerFigures),
+  hiding(auditor),
+];

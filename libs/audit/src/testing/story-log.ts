@@ -74,8 +74,12 @@ export const exported = (entries: readonly Entry[], signer?: KeyObject): string[
 ];
 
 /** The verdict on an export. `kept` has the checkpoints that somebody kept earlier. */
-export async function verified(lines: readonly string[], kept: readonly Kept[] = []): Promise<Verdict> {
-  const verification = new Verification(allChecks(), kept, key);
+export async function verified(
+  lines: readonly string[],
+  kept: readonly Kept[] = [],
+  auditor?: string,
+): Promise<Verdict> {
+  const verification = new Verification(allChecks(true, auditor), kept, key);
   for await (const evidence of readExport(lines)) await verification.take(evidence);
   return verification.verdict();
 }

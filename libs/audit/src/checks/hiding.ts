@@ -1,0 +1,88 @@
+// Checks that an export hides only what its permit does not cover. An export does not name its permit, but the log has
+// all permits. A permit is mostly given after the events that it covers, so this is decided after the last event.
+import { associationStream, isInForce, isWithin, type AssociationState, type Permit } from '@jointly/domain';
+import { parseStreamId, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
+import type { Entry } from '../entry';
+import { History } from '../history';
+import { actionsOf, isOfParties } from '../scope';
+import type { Check, Finding } from './check';
+
+interface Hidden {
+  readonly sequence: number;
+  readonly stream: StreamId;
+  readonly recordedAt: Instant;
+}
+
+/** @param auditor only this person's permit counts; without it, any permit that covers all that the export shows */
+export function hiding(auditor?: string): Check {
+  const exports = new Map<AssociationId, Exported>();
+  const check: Check = (entry) => {
+    const { association } = entry.place;
+    // Of the installation's own log, every export shows only the operators.
+    if (association === platform) return [];
+    if (!exports.has(association)) exports.set(association, new Exported(association));
+    exports.get(association)!.take(entry);
+    return [];
+  };
+  check.atEnd = () => [...exports.values()].flatMap((one) => one.wronglyHidden(auditor));
+  return check;
+}
+
+/** What an export shows and hides of one association. */
+class Exported {
+  private readonly history = new History();
+  private readonly hidden: Hidden[] = [];
+  /** For each combination of ids by which a permit can name shown events: the first and the last time. */
+  private readonly shown = new Map<string, readonly [first: Instant, last: Instant]>();
+  private end = '' as Instant;
+
+  constructor(private readonly association: AssociationId) {}
+
+  take({ sequence, event, place: { stream, recordedAt } }: Entry): void {
+    this.end = recordedAt;
+    if (event && stream === associationStream(this.association)) this.fold(event);
+    if (isOfParties(stream)) return;
+    if (!event) return void this.hidden.push({ sequence, stream, recordedAt });
+    const ids = actionsOf(event).join(' ');
+    this.shown.set(ids, [this.shown.get(ids)?.[0] ?? recordedAt, recordedAt]);
+  }
+
+  /** The hidden events that the permit covers. Of several permits, the one that explains most counts. */
+  wronglyHidden(auditor: string | undefined): Finding[] {
+    const permits = this.permits().filter((one) => (auditor ? one.personId === auditor : this.coversShown(one)));
+    const [best] = permits
+      .map((permit) => ({ permit, covered: this.hidden.filter((event) => covers(permit, event)) }))
+      .sort((one, other) => one.covered.length - other.covered.length);
+    const says = best
+      ? `it is hidden, but the permit of ${best.permit.personId} covers it`
+      : `it is hidden, but ${auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export'}`;
+    const { association } = this;
+    return (best?.covered ?? this.hidden).map(({ sequence, stream }) => ({ association, sequence, stream, says }));
+  }
+
+  private fold(event: NonNullable<Entry['event']>): void {
+    try {
+      this.history.add(this.history.upcast(event));
+    } catch {
+      // The check of the rules reports an event that is unknown or impossible.
+    }
+  }
+
+  private permits(): Permit[] {
+    const state = this.history.at(associationStream(this.association)).state as AssociationState;
+    const grants = state.status === 'ACTIVE' ? state.grants : [];
+    return grants.filter((grant): grant is Permit => grant.scope !== undefined && isInForce(grant, this.end));
+  }
+
+  private coversShown({ scope }: Permit): boolean {
+    return [...this.shown].every(
+      ([ids, times]) =>
+        times.every((time) => isWithin(scope, time)) &&
+        ids.split(' ').some((id) => scope.actions?.includes(id) ?? true),
+    );
+  }
+}
+
+/** The place of a hidden event in an account does not say which joint action it is about. */
+const covers = ({ scope }: Permit, { stream, recordedAt }: Hidden): boolean =>
+  isWithin(scope, recordedAt) && (scope.actions?.includes(parseStreamId(stream).id) ?? true);
