@@ -17,7 +17,7 @@ const mayImport = {
   tables: [],
   languages: [],
   'bank-statements': ['kernel', 'domain', 'tables'],
-  messages: ['domain'],
+  messages: ['kernel', 'domain'],
   papers: ['kernel', 'domain', 'event-store', 'privacy'],
   installation: [
     'kernel',

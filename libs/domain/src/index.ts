@@ -38,6 +38,8 @@ export * from './parties/contact/commands';
 export * from './parties/contact/state';
 export * from './parties/entry/commands';
 export * from './parties/entry/events';
+export * from './parties/lost-phone/commands';
+export * from './parties/lost-phone/state';
 export * from './parties/person/commands';
 export * from './parties/person/details';
 export * from './parties/person/state';

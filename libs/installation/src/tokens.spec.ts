@@ -14,7 +14,7 @@ describe('a token of this installation', () => {
   it('says who holds it', async () => {
     const issuer = await local();
     const verifier = tokenVerifier({ authAudience: 'jointly' }, issuer);
-    const holder = { issuer: 'urn:jointly:local', subject: 'almaz' };
+    const holder = { issuer: 'urn:jointly:local', subject: 'almaz', issuedAt: expect.any(Number) as number };
     const token = await issuer.mint('almaz', 60);
     expect(verifier.known(token)).toBeUndefined();
     expect(await verifier.verify(token)).toEqual(holder);

@@ -12,6 +12,8 @@ import { ProviderKeys } from './provider-keys';
 export interface TokenHolder {
   readonly issuer: string;
   readonly subject: string;
+  /** When the token was issued, in milliseconds since 1970. Absent if it does not say. */
+  readonly issuedAt?: number;
 }
 
 /** A token that is not valid, or not any more. The message tells the person what to do. */
@@ -47,11 +49,18 @@ export class TokenVerifier {
   async verify(token: string): Promise<TokenHolder> {
     const known = this.known(token);
     if (known) return known;
-    const { iss, sub, exp } = await this.payloadOf(token).catch((error: unknown) => {
+    const {
+      iss,
+      sub,
+      exp,
+      iat,
+      iat_ms: exactly,
+    } = await this.payloadOf(token).catch((error: unknown) => {
       throw explainedError(error);
     });
     if (!iss || !sub || !exp) throw new BadToken('The bearer token lacks iss, sub or exp. Get one that has them.');
-    const holder = { issuer: iss, subject: sub };
+    const issuedAt = typeof exactly === 'number' ? exactly : iat && iat * 1_000;
+    const holder = { issuer: iss, subject: sub, ...(issuedAt !== undefined && { issuedAt }) };
     const ttl = exp * 1_000 - Date.now();
     if (ttl > 0) this.verified.set(token, holder, { ttl });
     return holder;

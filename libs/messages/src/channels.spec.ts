@@ -1,7 +1,8 @@
 import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import { openChannels } from './channels';
+import { AddressRefused, openChannels } from './channels';
 
 /** A message hook that closes each connection soon after its answer, in a thread of its own. */
 const hook = `
@@ -25,4 +26,16 @@ test('A message is delivered although the hook closed the last connection while 
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
   await send!('+251911000001', 'message_2', letter);
   await worker.terminate();
+});
+
+test('No mail is sent to a recorded address with a comma', async () => {
+  let connections = 0;
+  const smtp = createServer((socket) => socket.end(`421 ${++connections}\r\n`)).listen(0, '127.0.0.1');
+  await once(smtp, 'listening');
+  const smtpUrl = `smtp://127.0.0.1:${(smtp.address() as AddressInfo).port}`;
+  const { EMAIL: send } = openChannels({ smtpUrl, mailFrom: 'jointly@example.org' });
+  const letter = { type: 'tasks.waiting', language: 'en', subject: '', text: 'Seed', parts: {} };
+  const failure = await send!('hawi,bekele@example.org', 'message_1', letter).catch((error: unknown) => error);
+  smtp.close();
+  expect([failure instanceof AddressRefused, connections]).toEqual([true, 0]);
 });

@@ -2,6 +2,7 @@
 import { createTransport } from 'nodemailer';
 import { Webhook } from 'standardwebhooks';
 import type { Contact } from '@jointly/domain';
+import { isEmailAddress } from '@jointly/kernel';
 
 /** Where messages are handed over. A channel without its settings is not offered. */
 export interface ChannelSettings {
@@ -55,8 +56,10 @@ function mailBy(url: string, from: string): Send {
     requireTLS: new URL(url).username !== '',
     connectionTimeout: patience,
   });
-  return (to, id, { subject, text, parts: { stop: stopLink } }) =>
-    mail
+  return async (to, id, { subject, text, parts: { stop: stopLink } }) => {
+    // An earlier version recorded addresses such as "hawi,bekele@example.org", whose mail would go to somebody else.
+    if (!isEmailAddress(to)) throw new AddressRefused('This is not one e-mail address.');
+    return mail
       .sendMail({
         from,
         to,
@@ -68,6 +71,7 @@ function mailBy(url: string, from: string): Send {
       .catch((error: Error & { readonly code?: string; readonly responseCode?: number }) => {
         throw error.code === 'EENVELOPE' && error.responseCode! >= 500 ? new AddressRefused(error.message) : error;
       });
+  };
 }
 
 /** One signed POST for each message, as Standard Webhooks says. */

@@ -47,7 +47,8 @@ export async function openLocalIssuer(directory: string, keys?: Keys): Promise<L
   return {
     publicKey: (await importJWK(jwk, 'EdDSA')) as CryptoKey,
     mint: (subject, ttlSeconds, audience = 'jointly') =>
-      new SignJWT()
+      // `iat` has whole seconds, which can't tell a token from just before a sign-out from one just after it.
+      new SignJWT({ iat_ms: Date.now() })
         .setProtectedHeader({ alg: 'EdDSA' })
         .setIssuer(localIssuerName)
         .setAudience(audience)

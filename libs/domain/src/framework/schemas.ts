@@ -1,6 +1,6 @@
 // Schemas of single fields, which commands and events of all kinds share.
 import { FormatRegistry, Type, type TProperties } from '@sinclair/typebox';
-import { moneySchema, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { emailPattern, moneySchema, type EnterpriseId, type PersonId } from '@jointly/kernel';
 
 export { instantSchema } from '@jointly/kernel';
 
@@ -66,6 +66,13 @@ export const phoneSchema = Type.String({
 });
 
 export const emailSchema = Type.String({
+  maxLength: 254,
+  pattern: emailPattern,
+  must: 'be one e-mail address, without commas, brackets or spaces',
+});
+
+/** An e-mail address in an event. Earlier versions accepted more than `emailSchema` does. */
+export const recordedEmailSchema = Type.String({
   maxLength: 254,
   pattern: '^[^\\s@]+@[^\\s@.]+(\\.[^\\s@.]+)+$',
   must: 'be an e-mail address',

@@ -88,6 +88,17 @@ export class LogRows extends EventRows {
     this.identity = identity;
   }
 
+  /** The first and the last event of a stream, as the log has their text; undefined if it has none. */
+  endsOf(stream: string): readonly [first: string, last: string] | undefined {
+    const [first, last] = ['ASC', 'DESC'].map((order) =>
+      this.db
+        .prepare<[string], string>(`SELECT body FROM events WHERE stream = ? ORDER BY revision ${order} LIMIT 1`)
+        .pluck()
+        .get(stream),
+    );
+    return first === undefined ? undefined : [first, last!];
+  }
+
   close(): void {
     this.db.close();
   }

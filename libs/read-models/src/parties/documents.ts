@@ -77,6 +77,8 @@ export interface AssociationDocument extends DocumentOf<typeof associationShape>
   readonly grants: readonly RoleGrant[];
   /** Everybody who has ever been a development agent. */
   readonly agentIds: readonly PersonId[];
+  /** Everybody whose phone was ever reported lost. The log says what became of the report. */
+  readonly lostPhoneIds?: readonly PersonId[];
   /** A proposed account, which a second person has to confirm. */
   readonly proposedAccount?:
     | (Static<TObject<typeof paymentAccountFields>> & { readonly paymentAccountId: string })

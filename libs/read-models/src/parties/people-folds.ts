@@ -81,6 +81,13 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   },
   LoginConfirmed: documentsUnchanged,
   SignedOutEverywhere: documentsUnchanged,
+  LostPhoneReported: ({ association, data }, { associations }) =>
+    associations.update(association, (known) => ({
+      ...known,
+      lostPhoneIds: [...new Set([...(known.lostPhoneIds ?? []), data.personId])],
+    })),
+  LostPhoneConfirmed: documentsUnchanged,
+  LostPhoneCancelled: documentsUnchanged,
   SupplierRegistered: (event, { suppliers }) => {
     const { supplierId: id, institution = null, ...entered } = withSealPlaces(event.data, event);
     suppliers.put(documentKey(event.association, id), {

@@ -9,6 +9,7 @@ export const lookFields = {
     enumSchema('AuditedPart', 'The part of an association’s log that an auditor looks at.', {
       HISTORY: 'What happened to a thing or a person, event by event.',
       FIGURES: 'A calculated figure, and the events that it follows from.',
+      RECORDS: 'A joint action or the books as they are now, with every member’s part.',
       CHECKPOINT: 'The number of events and the root of their hash tree.',
     }),
     'The part of the log.',

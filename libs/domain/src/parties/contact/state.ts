@@ -11,7 +11,7 @@ import {
   type Instant,
   type PersonId,
 } from '@jointly/kernel';
-import { emailSchema, idSchema, personIdSchema, phoneSchema } from '../../framework/schemas';
+import { recordedEmailSchema, idSchema, personIdSchema, phoneSchema } from '../../framework/schemas';
 
 export const contactSchema = enumSchema('Contact', 'A way to reach a person.', {
   PHONE: 'The telephone number.',
@@ -26,7 +26,7 @@ export const ContactProposed = defineEvent(
     personId: personIdSchema,
     contactId: idSchema,
     phone: optional(personal(phoneSchema, 'personId')),
-    email: optional(personal(emailSchema, 'personId')),
+    email: optional(personal(recordedEmailSchema, 'personId')),
   },
 );
 

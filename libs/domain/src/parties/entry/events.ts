@@ -1,6 +1,6 @@
 // Corrections and erasures of names and contacts, in the stream of the person, enterprise or supplier.
 import { defineEvent, optional, personal, enumSchema, type EventOf } from '@jointly/kernel';
-import { emailSchema, idSchema, keyedHashSchema, nameSchema, phoneSchema } from '../../framework/schemas';
+import { recordedEmailSchema, idSchema, keyedHashSchema, nameSchema, phoneSchema } from '../../framework/schemas';
 import { sealedPersonDetails } from '../person/details';
 
 /** A code instead of free text, which could contain personal data again. */
@@ -19,7 +19,7 @@ export const EntryCorrected = defineEvent(
     subjectId: idSchema,
     name: optional(personal(nameSchema, 'subjectId')),
     phone: optional(personal(phoneSchema, 'subjectId')),
-    email: optional(personal(emailSchema, 'subjectId')),
+    email: optional(personal(recordedEmailSchema, 'subjectId')),
     ...sealedPersonDetails('subjectId'),
     village: optional(personal(nameSchema, 'subjectId')),
     /** The corrected login as a keyed hash. It applies once another person has confirmed it. */

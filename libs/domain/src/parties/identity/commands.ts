@@ -6,6 +6,7 @@ import {
   refuse,
   described,
   type Aggregate,
+  type Command,
   type EventOf,
   type StreamState,
   type Policy,
@@ -17,7 +18,7 @@ import { idSchema, keyedHashSchema, personIdSchema, objectSchema } from '../../f
 import { defineProcessManager } from '../../accounts/settlement/process-manager';
 import { identityStream, personStream, signInStream } from '../../framework/streams';
 import type { LoginConfirmed } from '../person/state';
-import { hasValidCodes, isStillTheirs, type SignInSheet, type SignInState } from '../sign-in/state';
+import { hasValidCodes, isStillTheirs, sheetAfterLoss, type SignInSheet, type SignInState } from '../sign-in/state';
 import { evolveIdentity, unlinked, type IdentityEvent, type IdentityState } from './state';
 
 const input = objectSchema({
@@ -62,12 +63,14 @@ const signInInput = objectSchema({ ...input.properties, sheetId: described(idSch
 type SigningIn = Static<typeof signInInput>;
 type SheetsLookups = PersonLookups & { readonly signIn: StreamState<SignInState> };
 
-const sheetOf = ({ sheets }: SignInState, { data }: { readonly data: SigningIn }): SignInSheet | undefined =>
-  sheets.find(({ sheetId, personIds }) => sheetId === data.sheetId && personIds.includes(data.personId));
+const sheetOf = ({ data, now }: Command<SigningIn>, { signIn, person }: SheetsLookups): SignInSheet | undefined =>
+  [...signIn.state.sheets, ...sheetAfterLoss(data.personId, person.state, now)].find(
+    ({ sheetId, personIds }) => sheetId === data.sheetId && personIds.includes(data.personId),
+  );
 
-const codeIsGood: Policy<SigningIn, IdentityState, SheetsLookups> = (command, _login, { signIn, person }) => {
-  const sheet = sheetOf(signIn.state, command);
-  const isValid = sheet && hasValidCodes(sheet, command.now) && isStillTheirs(sheet, person.state);
+const codeIsGood: Policy<SigningIn, IdentityState, SheetsLookups> = (command, _login, known) => {
+  const sheet = sheetOf(command, known);
+  const isValid = sheet && hasValidCodes(sheet, command.now) && isStillTheirs(sheet, known.person.state);
   return isValid ? undefined : refusal('CODE_NOT_GOOD');
 };
 
@@ -82,10 +85,10 @@ export const SignIn = defineCommand<SigningIn, IdentityState, SheetsLookups, Ide
   }),
   input: signInInput,
   policies: [codeIsGood, personIsKnown],
-  decide: (command, login, { signIn }) => {
+  decide: (command, login, known) => {
     if (login.personId !== undefined) return refuse(refusal('CODE_USED'));
     const { personId, sheetId } = command.data;
-    const codeFrom = sheetOf(signIn.state, command)!.handedOut!.by;
+    const codeFrom = sheetOf(command, known)!.handedOut!.by;
     return accept({ type: 'SignedIn', data: { personId, sheetId, codeFrom } });
   },
 });

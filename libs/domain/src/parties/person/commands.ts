@@ -24,6 +24,7 @@ import { decisionRefusal } from '../../parts/another-person';
 import { refusal, noSuch } from '../../framework/refusals';
 import {
   emailSchema,
+  instantSchema,
   keyedHashSchema,
   nameSchema,
   personIdSchema,
@@ -31,8 +32,10 @@ import {
   objectSchema,
 } from '../../framework/schemas';
 import { associationStream, personStream, platformStream } from '../../framework/streams';
+import { systemOnly } from '../../framework/system-only';
 import { ConfirmContact, ConfirmFirstContacts, RejectContact } from '../contact/commands';
 import { CorrectEntry, EraseEntry } from '../entry/commands';
+import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';
 import { personDetails } from './details';
 import { evolvePerson, noPerson, type PersonEvent, type PersonState } from './state';
 
@@ -113,11 +116,25 @@ const signOutInput = objectSchema({ personId: personIdSchema });
 
 export const SignOutEverywhere = defineCommand<Static<typeof signOutInput>, PersonState, Lookups, PersonEvent>({
   type: 'SignOutEverywhere',
-  description: 'A person signs out on all devices. A coordinator can do this for somebody who lost their phone.',
+  description:
+    'A person signs out on all devices, or a coordinator does it for them. Their earlier sessions, tokens and codes are refused from now on.',
   stream: ({ association, data }) => personStream(association, data.personId),
   lookups: ({ association }) => ({ association: associationStream(association), platform: platformStream() }),
   input: signOutInput,
   policies: [oneselfOrWhoAdministers, isRegistered],
+  decide: recordAs('SignedOutEverywhere'),
+});
+
+const realTimeInput = objectSchema({ personId: personIdSchema, realTime: instantSchema });
+
+export const EndTokens = defineCommand<Static<typeof realTimeInput>, PersonState, Record<never, never>, PersonEvent>({
+  type: 'EndTokens',
+  description:
+    'Where the clock is set by hand, the installation records the real time at which a person was signed out.',
+  stream: ({ association, data }) => personStream(association, data.personId),
+  lookups: () => ({}),
+  input: realTimeInput,
+  policies: [systemOnly],
   decide: recordAs('SignedOutEverywhere'),
 });
 
@@ -134,5 +151,9 @@ export const person: Aggregate<PersonState, PersonEvent> = {
     ConfirmFirstContacts,
     EraseEntry,
     SignOutEverywhere,
+    EndTokens,
+    ReportLostPhone,
+    ConfirmLostPhone,
+    CancelLostPhone,
   ],
 };

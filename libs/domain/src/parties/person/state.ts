@@ -9,7 +9,14 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
-import { emailSchema, keyedHashSchema, nameSchema, personIdSchema, phoneSchema } from '../../framework/schemas';
+import {
+  recordedEmailSchema,
+  instantSchema,
+  keyedHashSchema,
+  nameSchema,
+  personIdSchema,
+  phoneSchema,
+} from '../../framework/schemas';
 import {
   contactEvents,
   evolveContacts,
@@ -20,6 +27,7 @@ import {
   type Contacts,
 } from '../contact/state';
 import type { EntryEvent } from '../entry/events';
+import { lostPhoneEvents, type LostPhone } from '../lost-phone/state';
 import { sealedPersonDetails } from './details';
 
 export const PersonRegistered = defineEvent(
@@ -29,7 +37,7 @@ export const PersonRegistered = defineEvent(
     personId: personIdSchema,
     name: personal(nameSchema, 'personId'),
     phone: optional(personal(phoneSchema, 'personId')),
-    email: optional(personal(emailSchema, 'personId')),
+    email: optional(personal(recordedEmailSchema, 'personId')),
     ...sealedPersonDetails('personId'),
     /** The login as a keyed hash; absent if the person does not sign in. */
     identity: optional(keyedHashSchema),
@@ -45,11 +53,21 @@ export const LoginConfirmed = defineEvent(
 
 export const SignedOutEverywhere = defineEvent(
   'SignedOutEverywhere',
-  'A person was signed out on every device on which they had signed in with a code.',
-  { personId: personIdSchema },
+  'A person was signed out on every device. Their earlier sessions, tokens and codes are not valid any more.',
+  {
+    personId: personIdSchema,
+    /** Only where the log's clock is set by hand, since tokens are issued by the real time. */
+    realTime: optional(instantSchema),
+  },
 );
 
-export const personEvents = [PersonRegistered, LoginConfirmed, SignedOutEverywhere, ...contactEvents];
+export const personEvents = [
+  PersonRegistered,
+  LoginConfirmed,
+  SignedOutEverywhere,
+  ...contactEvents,
+  ...lostPhoneEvents,
+];
 
 export type PersonEvent = EventOf<typeof personEvents> | EntryEvent;
 
@@ -64,6 +82,12 @@ export interface PersonState {
   readonly status: 'ABSENT' | 'REGISTERED' | 'ERASED';
   /** Sessions that began by a code before this time have ended. */
   readonly signedOutAt?: Instant;
+  /** Tokens that were issued up to this real time are refused. */
+  readonly tokensEndedAt?: Instant;
+  /** The last report of a lost phone, unless it was cancelled. */
+  readonly lostPhone?: LostPhone;
+  /** When two people last said that the phone is lost. Contacts from before then get no codes. */
+  readonly contactsLostAt?: Instant;
   /** The only login of the person, except one-time codes; absent if the person does not sign in. */
   readonly login?: Login;
   /** A corrected login that another person still has to confirm. */
@@ -77,10 +101,13 @@ export interface PersonState {
 
 /**
  * Whether another person confirmed the telephone number or e-mail address that the person has now. Only then may a code
- * that is sent there sign them in. A change that still waits for confirmation does not count.
+ * that is sent there sign them in. A change that still waits for confirmation does not count, and neither does a
+ * contact from before the loss of the phone.
  */
-export const isContactConfirmed = ({ contacts }: PersonState, contact: Contact): boolean =>
-  contacts?.known[contact]?.isConfirmed === true;
+export function isContactConfirmed({ contacts, contactsLostAt }: PersonState, contact: Contact): boolean {
+  const { isConfirmed, since = '' } = contacts?.known[contact] ?? {};
+  return isConfirmed === true && (contactsLostAt === undefined || since > contactsLostAt);
+}
 
 export const noPerson: PersonState = { status: 'ABSENT' };
 
@@ -107,7 +134,22 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
   }),
   LoginConfirmed: ({ corrected, ...person }) => ({ ...person, login: corrected! }),
   EntryErased: () => ({ status: 'ERASED' }),
-  SignedOutEverywhere: (person, { occurredAt: signedOutAt }) => ({ ...person, signedOutAt }),
+  SignedOutEverywhere: (person, { data, metadata, occurredAt: signedOutAt }) => {
+    const tokensEndedAt = metadata.clock === 'wall' ? signedOutAt : data.realTime;
+    return { ...person, signedOutAt, ...(tokensEndedAt && { tokensEndedAt }) };
+  },
+  LostPhoneReported: (person, { data: { reportId }, metadata, occurredAt: reportedAt }) => ({
+    ...person,
+    lostPhone: { reportId, reportedBy: metadata.actor, reportedAt },
+  }),
+  LostPhoneConfirmed: (person, { metadata: { actor: by }, occurredAt: at }) => ({
+    ...person,
+    lostPhone: { ...person.lostPhone!, confirmed: { by, at } },
+    contactsLostAt: at,
+  }),
+  // A report that nobody confirmed does not lift what two people decided on an earlier one.
+  LostPhoneCancelled: ({ lostPhone, contactsLostAt, ...person }) =>
+    contactsLostAt && !lostPhone?.confirmed ? { ...person, contactsLostAt } : person,
   ContactProposed: withContacts,
   ContactConfirmed: withContacts,
   ContactRejected: withContacts,

@@ -4,6 +4,7 @@ import { defineEvent, optional, type EventOf, type Instant, type PersonId } from
 import { evolveByType } from '../../framework/fold-table';
 import { idSchema, instantSchema, personIdSchema } from '../../framework/schemas';
 import { contactSchema, type Contact } from '../contact/state';
+import { codePeriodAfter } from '../lost-phone/state';
 import type { PersonState } from '../person/state';
 
 /** The largest number of people on one sheet. */
@@ -52,12 +53,12 @@ export interface SignInSheet {
   readonly sheetId: string;
   readonly personIds: readonly PersonId[];
   readonly preparedBy: PersonId;
-  /** The person who approved the sheet, and the end of its codes; absent before the approval. */
-  readonly handedOut?: { readonly by: PersonId; readonly expiresAt: Instant };
+  /** The person who approved the sheet, and the start and end of its codes; absent before the approval. */
+  readonly handedOut?: { readonly by: PersonId; readonly at: Instant; readonly expiresAt: Instant };
   /** Set if the only person on the sheet requested the code with a token of their own, and gets the whole code. */
   readonly isOwn?: true;
-  /** Where and when the code was sent; absent for a code that was not sent. */
-  readonly sent?: { readonly to: Contact; readonly at: Instant };
+  /** Where the code was sent; absent for a code that was not sent. */
+  readonly sentTo?: Contact;
 }
 
 export interface SignInState {
@@ -68,14 +69,25 @@ export interface SignInState {
 export const hasValidCodes = ({ handedOut }: SignInSheet, now: Instant): boolean =>
   handedOut !== undefined && now < handedOut.expiresAt;
 
+/** The sheet with the one code that a person gets after the loss of their phone, from when it is valid. */
+export function sheetAfterLoss(personId: PersonId, { lostPhone }: PersonState, now: Instant): SignInSheet[] {
+  if (!lostPhone?.confirmed) return [];
+  const { reportId: sheetId, reportedBy: preparedBy, confirmed } = lostPhone;
+  const { start: at, end: expiresAt } = codePeriodAfter(confirmed.at);
+  return now < at
+    ? []
+    : [{ sheetId, personIds: [personId], preparedBy, handedOut: { by: confirmed.by, at, expiresAt } }];
+}
+
 /**
- * Whether a code still signs in the person it was made for. A code that was sent to a telephone or an e-mail address
- * does not once this contact is removed or replaced, or the person has signed out everywhere, as after a loss.
+ * Whether a code still signs in the person it was made for. No code does once the person was signed out everywhere, as
+ * after a loss. A code that was sent to a telephone or an e-mail address does not once this is removed or replaced.
  */
-export function isStillTheirs({ sent }: SignInSheet, { signedOutAt, contacts }: PersonState): boolean {
-  if (!sent) return true;
-  const contact = contacts?.known[sent.to];
-  return contact?.isConfirmed === true && sent.at >= (contact.since ?? '') && sent.at > (signedOutAt ?? '');
+export function isStillTheirs({ handedOut, sentTo }: SignInSheet, { signedOutAt, contacts }: PersonState): boolean {
+  if (!handedOut || handedOut.at <= (signedOutAt ?? '')) return false;
+  if (!sentTo) return true;
+  const contact = contacts?.known[sentTo];
+  return contact?.isConfirmed === true && handedOut.at >= (contact.since ?? '');
 }
 
 /**
@@ -98,17 +110,16 @@ export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
       sheetId,
       personIds: [personId],
       preparedBy: personId,
-      handedOut: { by, expiresAt },
+      handedOut: { by, at: occurredAt, expiresAt },
       isOwn: true as const,
     };
-    const sent = sentTo && { sent: { to: sentTo, at: occurredAt } };
-    return { sheets: [...withoutRenewed(state, occurredAt, [personId]), { ...ownSheet, ...sent }] };
+    return { sheets: [...withoutRenewed(state, occurredAt, [personId]), { ...ownSheet, ...(sentTo && { sentTo }) }] };
   },
   SignInSheetApproved: (state, { data: { sheetId, expiresAt }, metadata: { actor: by }, occurredAt }) => {
     const { personIds = [] } = state.sheets.find((sheet) => sheet.sheetId === sheetId) ?? {};
     return {
       sheets: withoutRenewed(state, occurredAt, personIds).map((sheet) =>
-        sheet.sheetId === sheetId ? { ...sheet, handedOut: { by, expiresAt } } : sheet,
+        sheet.sheetId === sheetId ? { ...sheet, handedOut: { by, at: occurredAt, expiresAt } } : sheet,
       ),
     };
   },

@@ -1,7 +1,7 @@
 // The events and the state of a supplier.
 import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../../framework/fold-table';
-import { emailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } from '../../framework/schemas';
+import { recordedEmailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } from '../../framework/schemas';
 import { stakeholderSchema } from '../../programme/body';
 import type { EntryEvent } from '../entry/events';
 
@@ -12,7 +12,7 @@ export const SupplierRegistered = defineEvent(
     supplierId: idSchema,
     name: personal(nameSchema, 'supplierId'),
     phone: optional(personal(phoneSchema, 'supplierId')),
-    email: optional(personal(emailSchema, 'supplierId')),
+    email: optional(personal(recordedEmailSchema, 'supplierId')),
     institution: optional(stakeholderSchema),
   },
 );

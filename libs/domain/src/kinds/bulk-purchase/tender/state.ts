@@ -29,7 +29,8 @@ export const tenderFolds: FoldTable<BulkPurchaseState, EventOf<typeof tenderEven
     };
     return { ...purchase, tender };
   },
-  InvitationApproved: (purchase, { metadata }) => withTenderChange(() => ({ approvedById: metadata.actor }))(purchase),
+  InvitationApproved: (purchase, { metadata, recordedAt: approvedAt }) =>
+    withTenderChange(() => ({ approvedById: metadata.actor, approvedAt }))(purchase),
   InvitationWithdrawn: ({ tender: _, ...purchase }) => purchase,
   BidderAnswered: (purchase, { data: { question, answer } }) =>
     withTenderChange(({ answers }) => ({ answers: [...answers, { question, answer }] }))(purchase),

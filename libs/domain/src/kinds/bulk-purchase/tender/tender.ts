@@ -1,5 +1,5 @@
 import type { Static, TObject } from '@sinclair/typebox';
-import type { PersonId } from '@jointly/kernel';
+import type { Instant, PersonId } from '@jointly/kernel';
 import type { answerFields, invitationFields } from './events';
 
 type Invitation = Static<TObject<typeof invitationFields>>;
@@ -10,6 +10,7 @@ export interface Tender extends Invitation {
   readonly preparedBy: PersonId;
   /** Absent until another person approved it. */
   readonly approvedById?: PersonId;
+  readonly approvedAt?: Instant;
   readonly answers: readonly Static<TObject<typeof answerFields>>[];
   /**
    * Each supplier's link has two halves. The person who prepared the invitation sends one, and the person who approved

@@ -1,0 +1,119 @@
+// Two people sign out somebody who has lost their phone. In an association with two officers, the second person is a
+// member's delegate.
+import type { Static } from '@sinclair/typebox';
+import { accept, defineCommand, described, newIdOf, optional, type Command, type Policy } from '@jointly/kernel';
+import { holdsOffice, requiresRole, type AssociationLookups, type MemberLookups } from '../../authority';
+import { withAssociation } from '../../framework/lookups';
+import { noSuch, refusal } from '../../framework/refusals';
+import { enterpriseIdSchema, idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
+import { associationStream, enterpriseStream, personStream } from '../../framework/streams';
+import { decisionRefusal } from '../../parts/another-person';
+import { actsFor, everMandated, isMember } from '../enterprise/state';
+import type { PersonEvent, PersonState } from '../person/state';
+import { mayApproveSheets } from '../sign-in/commands';
+import { lostPhoneStatus } from './state';
+
+export const newReportId = newIdOf('report');
+
+const reportInput = objectSchema({ personId: described(personIdSchema, 'The person who has lost their phone.') });
+type OfPerson = Static<typeof reportInput>;
+
+/** Whoever has the lost phone could be acting in the name of its owner. */
+const isSomebodyElse: Policy<OfPerson, PersonState, unknown> = ({ actor, data }) =>
+  actor === data.personId ? refusal('NOT_PERMITTED', { who: 'somebody other than the owner of the phone' }) : undefined;
+
+const isRegistered: Policy<unknown, PersonState, unknown> = (_command, { status }) =>
+  status === 'REGISTERED' ? undefined : noSuch('person', 'personId');
+
+export const ReportLostPhone = defineCommand<OfPerson, PersonState, AssociationLookups, PersonEvent>({
+  type: 'ReportLostPhone',
+  description:
+    'An officer reports that another person has lost their phone. The person is signed out on all devices at once. Another officer or a member’s delegate has three days to confirm the report.',
+  stream: ({ association, data }) => personStream(association, data.personId),
+  lookups: withAssociation,
+  input: reportInput,
+  policies: [requiresRole(...mayApproveSheets), isSomebodyElse, isRegistered],
+  decide: ({ id, data: { personId } }) =>
+    accept(
+      { type: 'LostPhoneReported', data: { personId, reportId: newReportId(id) } },
+      { type: 'SignedOutEverywhere', data: { personId } },
+    ),
+});
+
+const decisionInput = objectSchema({
+  ...reportInput.properties,
+  reportId: described(idSchema, 'The report.'),
+  memberId: optional(enterpriseIdSchema, 'The member that the sender acts for, if they hold no role.'),
+});
+type Decision = Static<typeof decisionInput>;
+type Rule = Policy<Decision, PersonState, MemberLookups>;
+
+const onReport = {
+  stream: ({ association, data }: Pick<Command<Decision>, 'association' | 'data'>) =>
+    personStream(association, data.personId),
+  lookups: ({ association, data }: Pick<Command<Decision>, 'association' | 'data'>) => ({
+    association: associationStream(association),
+    // A lookup needs an id. No enterprise has the id "none".
+    enterprise: enterpriseStream(association, data.memberId ?? 'none'),
+  }),
+  input: decisionInput,
+};
+
+const isDelegate = ({ actor, now }: Command<Decision>, { enterprise }: MemberLookups): boolean =>
+  isMember(enterprise.state) && actsFor(enterprise.state, actor, now);
+
+const notPermitted = refusal('NOT_PERMITTED', {
+  who: 'somebody with a role in the association, or a delegate of another member',
+});
+const noReport = noSuch('report', 'reportId');
+
+/** The delegate's member must be one for which the officer who made the report never acted. */
+const isSecondPerson: Rule = (command, { lostPhone }, known) => {
+  const isOfReporter = lostPhone && everMandated(known.enterprise.state, lostPhone.reportedBy);
+  return holdsOffice(known.association.state, command) || (isDelegate(command, known) && !isOfReporter)
+    ? undefined
+    : notPermitted;
+};
+
+const waitsForAnother: Rule = ({ actor, now, data }, { lostPhone }) => {
+  const waits = lostPhone?.reportId === data.reportId && lostPhoneStatus(lostPhone, now) === 'REPORTED';
+  return decisionRefusal(actor, waits ? { by: lostPhone.reportedBy } : undefined, noReport);
+};
+
+export const ConfirmLostPhone = defineCommand<Decision, PersonState, MemberLookups, PersonEvent>({
+  ...onReport,
+  type: 'ConfirmLostPhone',
+  description:
+    'Another officer or a member’s delegate confirms that a person has lost their phone. The person is signed out again, no codes are sent to their contacts, and all members are told. A day later, the two each get one half of a new code.',
+  policies: [isSecondPerson, isSomebodyElse, waitsForAnother],
+  decide: ({ data: { personId, reportId } }) =>
+    accept(
+      { type: 'LostPhoneConfirmed', data: { personId, reportId } },
+      { type: 'SignedOutEverywhere', data: { personId } },
+    ),
+});
+
+/**
+ * Until the report is confirmed, whoever has the phone can still get a code, so its owner can't cancel yet. Delegates
+ * can object as long as the report is shown to them.
+ */
+const mayCancel: Rule = (command, person, known) => {
+  const { lostPhone } = person;
+  if (command.actor === command.data.personId)
+    return lostPhone?.confirmed ? undefined : isSomebodyElse(command, person, known);
+  const isOver = lostPhone && lostPhoneStatus(lostPhone, command.now) === 'OVER';
+  return holdsOffice(known.association.state, command) || (isDelegate(command, known) && !isOver)
+    ? undefined
+    : notPermitted;
+};
+
+const isReported: Rule = ({ data }, { lostPhone }) => (lostPhone?.reportId === data.reportId ? undefined : noReport);
+
+export const CancelLostPhone = defineCommand<Decision, PersonState, MemberLookups, PersonEvent>({
+  ...onReport,
+  type: 'CancelLostPhone',
+  description:
+    'An officer, a member’s delegate or the person cancels the report of a lost phone, because it is wrong or the person has their number again. Its code is not valid, and codes are sent to their contacts again.',
+  policies: [mayCancel, isReported],
+  decide: ({ data: { personId, reportId } }) => accept({ type: 'LostPhoneCancelled', data: { personId, reportId } }),
+});

@@ -1,0 +1,47 @@
+// What follows when a person has lost the phone with which they sign in. An officer reports it and a second person
+// confirms it. A day later each of the two gets one half of a new code, so everybody has a day to object.
+import { days, defineEvent, later, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
+import { idSchema, personIdSchema } from '../../framework/schemas';
+
+const report = { personId: personIdSchema, reportId: idSchema };
+
+export const LostPhoneReported = defineEvent(
+  'LostPhoneReported',
+  'An officer reported that a person has lost their phone. Another person has to confirm it.',
+  report,
+);
+
+export const LostPhoneConfirmed = defineEvent(
+  'LostPhoneConfirmed',
+  'Another person confirmed that a person has lost their phone. No codes are sent to their contacts any more. A day later, the two can hand out a new code.',
+  report,
+);
+
+export const LostPhoneCancelled = defineEvent(
+  'LostPhoneCancelled',
+  'The report of a lost phone was cancelled. Its code is not valid, and codes are sent to the person’s contacts again.',
+  report,
+);
+
+export const lostPhoneEvents = [LostPhoneReported, LostPhoneConfirmed, LostPhoneCancelled];
+export type LostPhoneEvent = EventOf<typeof lostPhoneEvents>;
+
+export interface LostPhone {
+  readonly reportId: string;
+  readonly reportedBy: PersonId;
+  readonly reportedAt: Instant;
+  readonly confirmed?: { readonly by: PersonId; readonly at: Instant };
+}
+
+/** When the new code is valid. The end is exclusive. */
+export const codePeriodAfter = (confirmedAt: Instant) => ({
+  start: later(confirmedAt, days(1)),
+  end: later(confirmedAt, days(4)),
+});
+
+/** `OVER`: nobody confirmed the report within three days, or its code has expired. */
+export function lostPhoneStatus({ reportedAt, confirmed }: LostPhone, now: Instant) {
+  if (!confirmed) return now < later(reportedAt, days(3)) ? 'REPORTED' : 'OVER';
+  const { start, end } = codePeriodAfter(confirmed.at);
+  return now < start ? 'CONFIRMED' : now < end ? 'CODE_READY' : 'OVER';
+}
