@@ -238,7 +238,7 @@ describe('an export under a permit', () => {
   it.each([{}, { actions: [purchaseId] }])(
     'is wrong if it hides a baseline that the permit %j covers',
     async (scope) => {
-      const all = logWith({ person_selam: scope, person_hirut: other });
+      const all = under(logWith({ person_selam: scope, person_hirut: other }), scope);
       expect(await faultsIn(withoutBaselines(all))).toContain('it is hidden, but the permit of person_selam covers it');
     },
   );
