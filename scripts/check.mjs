@@ -9,7 +9,7 @@ const changed = [
 ];
 const code = changed.filter((file) => /\.(ts|tsx|mjs|cjs)$/.test(file));
 
-const tsc = ['typescript-native/bin/tsc', '--noEmit'];
+const tsc = ['typescript-native/bin/tsc', '--noEmit', '--checkers', '1'];
 const checks = [
   tsc,
   [...tsc, '-p', 'apps/console/browser'],
