@@ -1,5 +1,5 @@
 // What the participation figures know about obligations.
-import type { Instant } from '@jointly/kernel';
+import { neutral, type Instant } from '@jointly/kernel';
 import { addDischarge, isExcused, metAt, setAside, type Discharge, type ObligationFact } from './obligations';
 
 /** Whether an obligation was met, and when. */
@@ -38,6 +38,10 @@ function withDischarge(duty: Duty, fact: Extract<ObligationFact, { fact: 'obliga
 }
 
 export const isMet = ({ metAt: at }: Duty, asOf: Instant): boolean => at !== null && at <= asOf;
+
+/** Whether a part of it is known to be missed, even before its due date: a guarantor paid it, or it was written off. */
+export const isMissed = ({ discharges }: Duty): boolean =>
+  discharges.some(({ outcome }) => outcome !== neutral && Number(outcome) === 0);
 
 /** Whether it was met by its due date. */
 export const isOnTime = (duty: Duty, asOf: Instant): boolean => isMet(duty, asOf) && duty.metAt! <= duty.dueAt;

@@ -15,7 +15,7 @@ export type SavingsState = ByParty<SavingLine>;
  */
 export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = {
   name: 'savings',
-  formulaVersion: 4,
+  formulaVersion: 5,
   initial: {},
 
   evolve(state: SavingsState, fact: Fact): SavingsState {

@@ -1,7 +1,7 @@
 // Counts how far an enterprise got in a joint action: responded, committed, fulfilled its obligations.
 import type { Instant } from '@jointly/kernel';
 import { addCounts, timelineOf, momentsOf, type Counts, type CountTimeline } from './count-timeline';
-import { isLeftOut, isMet, isOnTime, type Duty } from './duties';
+import { isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
 import type { Involvement } from './involvement';
 
 /**
@@ -12,7 +12,7 @@ import type { Involvement } from './involvement';
 export function countsOf(involvement: Involvement, asOf: Instant): Counts {
   const { response, intended, committed, withdrawn } = involvement;
   const countedDuties = Object.values(involvement.obligations).filter(
-    (duty) => !isLeftOut(duty, asOf) && (isMet(duty, asOf) || duty.dueAt <= asOf),
+    (duty) => !isLeftOut(duty, asOf) && (isMet(duty, asOf) || isMissed(duty) || duty.dueAt <= asOf),
   );
   const payments = countedDuties.filter(({ of }) => of === 'PAYMENT');
   const count = (duties: readonly Duty[], is: typeof isMet) => duties.filter((duty) => is(duty, asOf)).length;

@@ -1,8 +1,9 @@
 // What holds for a supplier's invoice in every kind of purchase.
-import type { Refusal } from '@jointly/kernel';
+import { days, later, type Instant, type Refusal } from '@jointly/kernel';
 import { hasDocument } from '../accounts/balances';
 import type { AccountLookups } from '../authority';
 import { refusal } from '../framework/refusals';
+import type { PaymentTime } from './tiers';
 
 /**
  * A supplier uses each invoice number once, over all purchases. The number of a voided invoice can be used again.
@@ -16,3 +17,12 @@ export function usedNumberRefusal(
   const isRecorded = [...recorded].some((other) => !other.voided && other.number === number);
   return isRecorded || hasDocument(account.state, number) ? refusal('INVOICE_RECORDED') : undefined;
 }
+
+const daysAfterDelivery = { ON_DELIVERY: 0, IN_30_DAYS: 30, IN_60_DAYS: 60 };
+
+/**
+ * When an invoice that is recorded now is due by the terms of the supplier's offer.
+ * @param deliveredAt when the goods arrived or, until then, when they are expected
+ */
+export const dueByTerms = (payment: PaymentTime, deliveredAt: Instant, now: Instant): Instant =>
+  payment === 'BEFORE_LOADING' ? now : later(deliveredAt, days(daysAfterDelivery[payment]));

@@ -28,3 +28,4 @@ export const paymentTimeSchema = enumSchema('PaymentTime', 'When a supplier want
   IN_30_DAYS: 'Within 30 days after the delivery.',
   IN_60_DAYS: 'Within 60 days after the delivery.',
 });
+export type PaymentTime = Static<typeof paymentTimeSchema>;

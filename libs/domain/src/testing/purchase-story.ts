@@ -24,6 +24,7 @@ export interface PurchaseSetting extends AssociationSetting {
   readonly terms?: Partial<Terms>;
   readonly tiers?: readonly Tier[];
   readonly charges?: readonly OfferCharge[];
+  readonly offer?: Pick<purchases.Offer, 'pack' | 'payment' | 'deliveryDays'>;
   /** The quantity that each member demands and commits to. Members without one are only invited. */
   readonly wants?: readonly string[];
   /** The consortium that buys. Its officers then replace those of the association. */
@@ -120,7 +121,7 @@ export class PurchaseStory extends Story<'purchaseId'> {
     const { tiers = this.usualTiers, charges = [] } = this.setting;
     const expiresAt = later(this.world.now, days(20));
     const offer = { supplierId, tiers: [...tiers], charges: [...charges], expiresAt, evidence: paper };
-    return idIn(this.does(purchases.RecordOffer, offer), 'offerId');
+    return idIn(this.does(purchases.RecordOffer, { ...offer, ...this.setting.offer }), 'offerId');
   }
 
   award(quantities?: readonly string[]): this {

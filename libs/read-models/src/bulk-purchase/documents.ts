@@ -31,6 +31,7 @@ import {
   optional,
   nullable,
   quantitySchema,
+  quantityValueSchema,
   described,
   enumSchema,
   type AssociationId,
@@ -66,6 +67,10 @@ export const bulkPurchaseShape = defineDocument('BulkPurchase', 'A bulk purchase
   threshold: described(volume, 'What the commitments have to reach for the purchase to go ahead.'),
   progress: progressSchema,
   thresholdMet: nullable(Type.Boolean(), 'Whether the commitments reached it. Null until commitments are closed.'),
+  packSize: nullable(
+    quantityValueSchema,
+    'Members take whole multiples of this quantity: the packages of the terms and, after the award, those of the supplier. Null if there are none.',
+  ),
   collection: nullable(nameSchema, 'Where and when members collect the latest delivery. Null if nobody has said so.'),
   demanded: memberTotal(volume, 'What members intend to buy under the current terms. It binds nobody.'),
   committed: memberTotal(volume, 'What members have committed to.'),
@@ -219,7 +224,7 @@ const commitment = defineDocument('Commitment', 'What a member committed to.', {
   estimatedCost: described(moneySchema, 'The estimated cost at the time of the commitment.'),
   status: described(
     enumSchema('CommitmentStatus', 'The status of a commitment.', {
-      BINDING: 'It is binding.',
+      BINDING: 'It binds the member at any price up to its maximum. `counts` says whether the price is that low now.',
       WITHDRAWN: 'The member withdrew it before the deadline.',
       RELEASED:
         'The member was released, because the price exceeded its maximum or it had not paid what was asked before the order.',

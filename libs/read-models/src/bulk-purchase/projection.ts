@@ -38,7 +38,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
 export const bulkPurchases = defineProjection({
   // The database file has this name. With another name, every server would fold all purchases again.
   name: 'action-board',
-  foldVersion: 5,
+  foldVersion: 6,
   categories: [bulkPurchase.category],
   aggregates: [bulkPurchase],
   tables,

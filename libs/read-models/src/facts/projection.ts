@@ -64,7 +64,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 13,
+  foldVersion: 14,
   categories: allAggregates.map(({ category }) => category),
   aggregates: allAggregates,
   tables: factTables,

@@ -45,7 +45,7 @@ export const whatWillIPay = defineQuery({
 
 /** @throws Fault BAD_USER_INPUT for a quantity that is not possible */
 function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity, maySeeTotals: boolean): Quote | null {
-  const refusal = quoteRefusal(purchase, wanted);
+  const refusal = quoteRefusal(purchase, wanted, member);
   if (refusal) throw new Fault('BAD_USER_INPUT', refusal.message, 200, { field: refusal.field, reason: refusal.code });
   // `banded` computes the price from a coarse step of the total, so that it does not reveal others' quantities.
   const found = quote(purchase, member, wanted, { banded: !maySeeTotals });

@@ -11,7 +11,7 @@ export * from './state/purchase';
 export * from './rules/compare-offers';
 export * from './rules/quote';
 export { answersUntil, isPrepayment } from './rules/prepayment';
-export { inWholePacks } from './rules/packs';
+export { inWholePacks, packSizeOf } from './rules/packs';
 export * from './rules/supplier-record';
 export { awardedOffer, committedPool, demandPool, expectedPool, isBanded } from './rules/pool';
 export { landedPrice, type Pool } from './rules/pricing';

@@ -1,4 +1,5 @@
-import { idIn, PurchaseStory, supplierId, treasurer } from '../../testing';
+import { days, later } from '@jointly/kernel';
+import { idIn, morning, PurchaseStory, supplierId, treasurer } from '../../testing';
 import { VoidInvoice } from './commands';
 
 const voids = (story: PurchaseStory, invoiceId: string) =>
@@ -43,4 +44,30 @@ it('what was voided leaves room for the corrected invoice in what a purchase tak
   expect(voids(story, wrong)).toBeUndefined();
   story.invoice([{ kind: 'GOODS', minor: 6e13 }]);
   expect(() => story.invoice([{ kind: 'FREIGHT', minor: 6e13 }], 'A-2')).toThrow('AMOUNT_TOO_LARGE');
+});
+
+describe('an invoice without a date, recorded 2 days after the order', () => {
+  const dueAt = (story: PurchaseStory) => {
+    const invoiceId = story.invoice([{ kind: 'GOODS', minor: 1000_00 }]);
+    return story.purchase.invoices.get(invoiceId)!.dueAt;
+  };
+
+  it.each([
+    ['BEFORE_LOADING', 2],
+    ['ON_DELIVERY', 1],
+    ['IN_30_DAYS', 31],
+    ['IN_60_DAYS', 61],
+  ] as const)('is due by the offer’s terms %s on day %i, if the goods came on day 1', (payment, day) => {
+    const story = new PurchaseStory({ offer: { payment } }).order().wait(1).deliver('600').wait(1);
+    expect(dueAt(story)).toBe(later(morning, days(day)));
+  });
+
+  it('is due when the goods are expected, if it comes before them', () => {
+    const story = new PurchaseStory({ offer: { payment: 'ON_DELIVERY', deliveryDays: 7 } }).order().wait(2);
+    expect(dueAt(story)).toBe(later(morning, days(7)));
+  });
+
+  it('is due after the association’s usual 30 days if the offer says nothing', () => {
+    expect(dueAt(new PurchaseStory().order().wait(2))).toBe(later(morning, days(32)));
+  });
 });

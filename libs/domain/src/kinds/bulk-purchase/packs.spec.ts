@@ -1,6 +1,7 @@
 import { Decimal, type JsonObject } from '@jointly/kernel';
-import { coordinator, delegateOf, memberId, paper, PurchaseStory } from '../../testing';
+import { committee, coordinator, delegateOf, memberId, paper, PurchaseStory, supplierId } from '../../testing';
 import * as commands from './commands';
+import { packSizeOf } from './rules/packs';
 import { quote, quoteRefusal } from './rules/quote';
 
 const inBags = () => new PurchaseStory({ terms: { packSize: '25' }, wants: ['50', '25', '225'] });
@@ -79,5 +80,47 @@ describe('a purchase of goods in bags of 25 kg', () => {
     const opening = (packSize: string) => () => new PurchaseStory({ terms: { packSize } }).open();
     expect(opening('0')).toThrow('QUANTITY_NOT_POSITIVE');
     expect(opening('0.0001')).toThrow('QUANTITY_TOO_FINE');
+  });
+});
+
+describe('an offer in bags of 25 kg', () => {
+  const offer = { pack: { value: '25', unit: 'kg' } };
+  const terms = { minimumQuantity: { value: '100', unit: 'kg' } };
+  const awarded = () => new PurchaseStory({ offer, terms }).award(['30', '40', '35']);
+
+  it('makes members commit to whole bags, and shares a short delivery in whole bags', () => {
+    const story = awarded();
+    expect(() => story.commitmentOf(first, '30')).toThrow('NOT_WHOLE_PACKS');
+    story.order(['25', '50', '50']).deliver('100').does(commands.DeclareDeliveryComplete, {});
+    expect([...story.purchase.accepted!.values()].map(({ value }) => value).sort()).toEqual(['25', '25', '50']);
+  });
+
+  it('still tells a member the price of what it asked for before the award', () => {
+    const story = awarded();
+    expect(quoteRefusal(story.purchase, story.kg(30), first)).toBeUndefined();
+    expect(quoteRefusal(story.purchase, story.kg(40), first)?.code).toBe('NOT_WHOLE_PACKS');
+  });
+
+  it('fills both kinds of package if the terms name bags of 10 kg', () => {
+    expect(packSizeOf(new PurchaseStory({ offer, terms: { packSize: '10' } }).award().purchase)).toBe('50');
+  });
+
+  it('is not ordered for 105 kg to which members committed under an earlier award', () => {
+    const story = new PurchaseStory({ terms }).close(['30', '40', '35']).baseline();
+    const tiers = [{ from: '1', unitPrice: story.price('96') }];
+    const expiresAt = story.terms.commitmentsCloseAt;
+    story.does(commands.RecordOffer, { supplierId, tiers, charges: [], expiresAt, evidence: paper, ...offer });
+    story.does(commands.AwardDirectly, { offerId: story.offer() });
+    story.does(commands.ApproveAward, {}, committee);
+    story.commit(['30', '40', '35']).does(commands.WithdrawAward, { reason: 'It has no seed left.' });
+    story.does(commands.ApproveAward, {}, committee);
+    expect(story.tries(commands.ConfirmPurchase, {}).refusal?.message).toMatch(/105 kg.*packages of 25 kg/);
+    expect(story.commit(['25', '50', '50']).order().purchase.confirmation!.quantity).toEqual(story.kg(125));
+  });
+
+  it('is refused with bags of nothing, or in another unit', () => {
+    const offering = (value: string, unit: string) => () => new PurchaseStory({ offer: { pack: { value, unit } } }).award();
+    expect(offering('0', 'kg')).toThrow('QUANTITY_NOT_POSITIVE');
+    expect(offering('25', 'l')).toThrow('WRONG_UNIT');
   });
 });

@@ -95,6 +95,8 @@ export const purchaseRefusals = {
   NO_AWARD: ['There is no approved award yet, so the purchase can’t be confirmed.', 'WAIT'],
   THRESHOLD_NOT_MET: ['The commitments have not reached {quantity} and {members} members yet.', 'WAIT'],
   MINIMUM_ORDER_NOT_REACHED: ['The commitments have not reached the supplier’s minimum order.', 'WAIT'],
+  ORDER_NOT_WHOLE_PACKS:
+    'Members committed to {quantity}, but the supplier delivers packages of {pack}. Ask them to commit again in whole packages, or choose another offer.',
   DIRECT_AWARD_LIMIT_EXCEEDED:
     'The total is above {limit}, the limit for an award with one approval. Either members commit to less, or you cancel the purchase and have a new one awarded with more approvals.',
   ALREADY_CONFIRMED: 'This purchase is confirmed already.',

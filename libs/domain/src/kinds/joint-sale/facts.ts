@@ -15,7 +15,7 @@ import { requireExisting } from '../../framework/existing';
 import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import type { JointSaleEvent, PriceList } from './events';
 import { isComplete } from './phase';
-import { bindingPromisesOf, gatePricesNow, membersOf, noPrices, totalOf, worthOf } from './rules';
+import { bindingPromisesOf, membersOf, noPrices, totalOf, worthOf } from './rules';
 import { expectedCosts } from './sharing';
 import type { JointSaleState, Sale } from './state';
 
@@ -110,7 +110,7 @@ function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent,
 function promisedGain(sale: Sale, enterpriseId: EnterpriseId, prices: PriceList): Gain {
   const { saleId, item } = sale;
   const bindingPromises = bindingPromisesOf(sale, prices, enterpriseId);
-  const alone = worthOf(sale, bindingPromises, gatePricesNow(sale));
+  const alone = worthOf(sale, bindingPromises, gatePricesFor(sale, prices));
   return {
     saleId,
     enterpriseId,
@@ -119,6 +119,10 @@ function promisedGain(sale: Sale, enterpriseId: EnterpriseId, prices: PriceList)
     due: worthOf(sale, bindingPromises, prices),
   };
 }
+
+/** What traders paid when these prices were proposed or approved. What they pay more since is lost to the market. */
+const gatePricesFor = ({ proposed, gatePricesThen }: Sale, prices: PriceList): PriceList =>
+  (prices === proposed ? gatePricesThen.proposed : gatePricesThen.contracted) ?? noPrices;
 
 /** What members would gain at these prices, after the costs so far. */
 function gains(sale: Sale, prices: PriceList, stage: SavingStage): NewFact[] {

@@ -90,6 +90,8 @@ export interface Sale {
   readonly gatePrices: readonly GatePrices[];
   readonly proposed?: Proposal & { readonly proposedBy: PersonId };
   readonly contract?: Contract;
+  /** The traders' prices when the last contract was proposed, and when it was approved. Later ones leave these gains as they are. */
+  readonly gatePricesThen: { readonly proposed?: GatePrices | undefined; readonly contracted?: GatePrices | undefined };
   /** Whether the time to deliver has ended. */
   readonly ended: boolean;
   readonly deliveries: Map<string, Delivery>;
@@ -136,6 +138,7 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
       progress: noProgress,
       offers: Map(),
       gatePrices: [],
+      gatePricesThen: {},
       deliveries: Map(),
       lots: Map(),
       costs: Map(),
@@ -161,9 +164,11 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
     const all = [...others, { prices, notedAt }].sort((a, b) => (a.notedAt < b.notedAt ? -1 : 1));
     return { ...sale, gatePrices: all };
   },
-  SaleContractProposed: (sale, { data, metadata }) => ({ ...sale, proposed: { ...data, proposedBy: metadata.actor } }),
+  SaleContractProposed: (sale, { data, metadata }) => ({
+ ...sale, proposed: { ...data, proposedBy: metadata.actor }, gatePricesThen: { ...sale.gatePricesThen, proposed: sale.gatePrices.at(-1) } }),
   // A contract can replace an earlier one. It has a deadline of its own for handing over.
-  SaleContracted: ({ proposed: _, ...sale }, { data: contract }) => ({ ...sale, contract, ended: false }),
+  SaleContracted: ({ proposed: _, ...sale }, { data: contract }) => ({
+ ...sale, contract, ended: false, gatePricesThen: { contracted: sale.gatePrices.at(-1) } }),
   SaleContractRejected: ({ proposed: _, ...sale }) => sale,
   SaleDelivered: delivered,
   SaleHandOverEnded: (sale) => ({ ...sale, ended: true }),

@@ -41,6 +41,7 @@ interface OfferInput {
   readonly tiers: readonly Tier[];
   readonly charges: readonly OfferCharge[];
   readonly minimumOrder?: Quantity;
+  readonly pack?: Quantity;
   readonly expiresAt: string;
   readonly exchange?: { readonly rate: string };
 }
@@ -69,6 +70,7 @@ export const isAnOffer: PurchaseRule<OfferInput> = (purchase, { data, now }) => 
   return (
     scheduleRefusal(inSupplierCurrency, data.tiers, 'tiers') ??
     quantityRefusal(purchase, data.minimumOrder, 'minimumOrder') ??
+    quantityRefusal(purchase, data.pack, 'pack') ??
     firstRefusalIn(data.charges, (charge, index) => chargeRefusal(inSupplierCurrency, charge, `charges.${index}`)) ??
     (data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined) ??
     amountRefusal(highestTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity), 'tiers')

@@ -9,6 +9,7 @@ import {
 } from '../../../authority';
 import type { BulkPurchaseEvent } from '../events';
 import { outlookOf, type FailureReason, type Outlook } from '../rules/outlook';
+import { supplierPack } from '../rules/packs';
 import { awardedOffer } from '../rules/pool';
 import { toMoney } from '../rules/bounds';
 import { answersUntil, unpaidMembers } from '../rules/prepayment';
@@ -44,6 +45,15 @@ const canGoAhead: PurchaseRule<unknown> = (purchase) => {
   }
 };
 
+/** Members may have committed before the award went to a supplier with other packages. */
+const fillsWholePacks: PurchaseRule<unknown> = (purchase) => {
+  const [value, { unit }] = [supplierPack(purchase), purchase.item];
+  const { quantity } = outlookOf(purchase).pool;
+  return value === undefined || quantity.mod(value).isZero()
+    ? undefined
+    : refusal('ORDER_NOT_WHOLE_PACKS', { quantity: quantityOf(quantity, unit), pack: { value, unit } });
+};
+
 /** `bound` leaves out members whose maximum is below the price. They will buy nothing, so they need not prepay. */
 const everybodyHasPrepaid: PurchaseRule<unknown> = (purchase) => {
   const { bound } = outlookOf(purchase);
@@ -70,7 +80,7 @@ export const ConfirmPurchase = purchaseCommand({
   description: 'A coordinator confirms a purchase whose threshold is met. This orders the goods.',
   fields: { reference: optional(nameSchema, 'The number of the order.') },
   allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, isNotClusterAgent],
-  rules: [isUndecided, noWithdrawalWaits, everybodyHasPrepaid, everybodyKnowsThePrice, canGoAhead, isApprovedByOwner],
+  rules: [isUndecided, noWithdrawalWaits, everybodyHasPrepaid, everybodyKnowsThePrice, canGoAhead, fillsWholePacks, isApprovedByOwner],
   decide: ({ data }, purchase) => {
     const outlook = outlookOf(purchase);
     const memberEvents = contractEvents(purchase, outlook);

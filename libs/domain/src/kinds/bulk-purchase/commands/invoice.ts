@@ -36,6 +36,7 @@ import { purchaseCommand } from './purchase-command';
 import { usedNumberRefusal } from '../../../parts/supplier-invoice';
 import type { Purchase } from '../state/purchase';
 import { isAboveContract } from '../rules/contract';
+import { dueByOffer } from '../rules/due-date';
 import { mostLines } from '../rules/share-costs';
 import { withTotal, grossOfAll, netOfAll, outputTax, roundingOf } from '../rules/tax';
 import { accountStream, associationBook } from '../../../framework/streams';
@@ -54,7 +55,7 @@ const invoice = {
     amountSchema,
     'The invoice’s total with tax, if it rounds tax in another way than line by line. It can differ from the sum by the currency’s smallest unit for each taxed line.',
   ),
-  dueAt: optional(instantSchema, 'When it is due. Absent for the association’s usual payment period.'),
+  dueAt: optional(instantSchema, 'When it is due. By default, as the supplier’s offer says or, if it says nothing, after the association’s usual payment period.'),
   evidence: described(evidenceSchema, 'The invoice.'),
 };
 interface InvoiceInput {
@@ -171,7 +172,7 @@ export const RecordInvoice = purchaseCommand({
     // An association that adds tax to its members' charges gets the tax on its invoices back.
     const getsTaxBack = outputTax(purchase, rules) !== undefined;
     const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };
-    const dueAt = data.dueAt ?? later(now, days(paymentDueDays));
+    const dueAt = data.dueAt ?? dueByOffer(purchase, data.supplierId, now) ?? later(now, days(paymentDueDays));
     const waits = awaitsApproval(purchase, data.supplierId, net, invoiceTolerance) && {
       awaitsApproval: true as const,
     };

@@ -17,7 +17,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { amountAt, pricePerUnit, unitPriceSchema } from '../../../parts/price';
+import { amountAt, amountRoundedDown, pricePerUnit, unitPriceSchema } from '../../../parts/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
 import { knownPriceAlone } from './baseline';
 import { amountRefusal, highestCostAlone, highestTotal, toMoney } from './bounds';
@@ -134,17 +134,31 @@ export function quote(
   };
 }
 
-/** The refusal for an invalid quantity, or one that is too large for the purchase. */
-export function quoteRefusal(purchase: Purchase, quantity: Quantity): Refusal | undefined {
+/**
+ * The refusal for an invalid quantity, or one that is too large for the purchase. What the member has stated keeps a
+ * price, even if the goods come in other packages since.
+ */
+export function quoteRefusal(purchase: Purchase, quantity: Quantity, member?: EnterpriseId): Refusal | undefined {
+  const stated = member && (purchase.commitments.get(member) ?? purchase.demands.get(member))?.quantity;
   const quantityTaken = quantityToDecimal(quantity);
   return (
-    memberQuantityRefusal(purchase, quantity, 'quantity') ??
+    (stated?.value === quantity.value ? undefined : memberQuantityRefusal(purchase, quantity, 'quantity')) ??
     amountRefusal(highestCostAlone(purchase, quantityTaken), 'quantity') ??
     firstRefusalIn(offersInForce(purchase), (offer) => {
       const dearest = highestTotal(offer, purchase, quantityTaken.plus(smallestStep(purchase)));
       return amountRefusal(dearest, 'quantity');
     })
   );
+}
+
+/** Whether the member is committed, and its maximum is enough for the price that `quote` gives as the present one. */
+export function commitmentCounts(purchase: Purchase, member: EnterpriseId, view: { readonly banded: boolean }): boolean {
+  const commitment = purchase.commitments.get(member);
+  if (!commitment || commitment.released || ['FAILED', 'CANCELLED'].includes(purchase.status)) return false;
+  if (purchase.confirmation) return true;
+  const { quantity, maximumLandedUnitPrice } = commitment;
+  const present = quote(purchase, member, quantity, view)?.present;
+  return present !== undefined && amountRoundedDown(maximumLandedUnitPrice, quantity).gte(present.total.minor);
 }
 
 const offersInForce = (purchase: Purchase): Offer[] => {

@@ -8,7 +8,7 @@ import type { Progress } from '../../../parts/progress';
 import type { UnitPrice } from '../../../parts/price';
 import type { Tender } from '../tender/tender';
 import type { BaselineBasis } from '../../../parts/baseline';
-import type { Tier } from '../../../parts/tiers';
+import type { PaymentTime, Tier } from '../../../parts/tiers';
 import type { FrozenBaseline, InvoiceLine, MemberPrice, OfferCharge, Terms } from '../events/schemas';
 
 export interface Invitation {
@@ -40,6 +40,9 @@ export interface Offer {
   readonly charges: readonly OfferCharge[];
   readonly minimumOrder?: Quantity;
   readonly deliveryDays?: number;
+  /** The quantity in one package of the supplier. */
+  readonly pack?: Quantity;
+  readonly payment?: PaymentTime;
   readonly expiresAt: Instant;
   readonly termsVersion: number;
   /** When a sealed bid was received. */
