@@ -36,7 +36,7 @@ export const memberParticipationShape = named(
     fulfilled: described(count, 'Met every obligation in so many.'),
     obligations: described(
       ratioShape,
-      'Obligations met, of those due by now or met before; those excused count neither way.',
+      'Obligations met, of those due by now, or met or missed before; those excused count neither way.',
     ),
     paymentsOnTime: described(
       ratioShape,
@@ -61,7 +61,7 @@ export const participationShape = named(
     declined: described(Type.Array(declineCountShape), 'Why invitations were declined.'),
     obligations: described(
       ratioShape,
-      'Obligations that they met, of those due by now or met before, as for each member.',
+      'Obligations that they met, of those due by now, or met or missed before, as for each member.',
     ),
     members: described(Type.Array(memberParticipationShape), 'By enterprise; those whose figures the viewer may see.'),
     ...computed,

@@ -218,7 +218,7 @@ const demand = defineDocument('Demand', 'What a member intends to buy. It binds 
   ...consentFields,
 });
 
-const commitment = defineDocument('Commitment', 'What a member committed to.', {
+export const commitmentShape = defineDocument('Commitment', 'What a member committed to.', {
   ...commitmentFields,
   ...consentFields,
   estimatedCost: described(moneySchema, 'The estimated cost at the time of the commitment.'),
@@ -263,7 +263,7 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
   ),
   declineReason: nullable(declineReasonSchema, 'Why it declined.'),
   demand: nullable(demand, 'The quantity that it intends to buy.'),
-  commitment: nullable(commitment, 'What it committed to.'),
+  commitment: nullable(commitmentShape, 'What it committed to.'),
   prepayment: nullable(prepayment, 'What it pays before the goods are ordered. Null if nothing is asked for.'),
   confirmedCost: nullable(moneySchema, 'The cost of its part when the purchase was confirmed.'),
   acceptedQuantity: nullable(quantitySchema, 'Its part of the accepted goods.'),

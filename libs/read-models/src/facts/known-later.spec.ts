@@ -1,5 +1,15 @@
 import { ApproveSaleContract, PostObligation, RecordSaleCost } from '@jointly/domain';
-import { committee, etb, idIn, memberId, PurchaseStory, SaleStory, supplierId, testAssociation, treasurer } from '@jointly/domain/testing';
+import {
+  committee,
+  etb,
+  idIn,
+  memberId,
+  PurchaseStory,
+  SaleStory,
+  supplierId,
+  testAssociation,
+  treasurer,
+} from '@jointly/domain/testing';
 import { days, later, money, systemActor } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 
@@ -21,7 +31,12 @@ describe('A sale of 100 kg at 20 with a cost of 100, while the gate price rises 
     story.buyerPays().ends().shares();
     await lookAt(story, async ({ indicators }) => {
       const [gain] = (await indicators.savings(testAssociation)).figure;
-      expect(gain!.leakage).toMatchObject({ contracted: etb(900), realised: etb(400), market: etb(500), price: etb(0) });
+      expect(gain!.leakage).toMatchObject({
+        contracted: etb(900),
+        realised: etb(400),
+        market: etb(500),
+        price: etb(0),
+      });
     });
   });
 });
@@ -33,11 +48,17 @@ describe('A bill that a guarantor pays before it is due', () => {
     const amount = money(-story.owes(enterprise), story.currency);
     const paid = { party: { kind: 'MEMBER' as const, id: enterprise }, itemId: 'guarantee_1_settled', amount };
     const action = { kind: 'consortium', id: 'consortium_1' };
-    story.world.decide(PostObligation, story.world.command(PostObligation, { ...paid, action, book: 'association', guaranteed: true }, systemActor));
+    story.world.decide(
+      PostObligation,
+      story.world.command(PostObligation, { ...paid, action, book: 'association', guaranteed: true }, systemActor),
+    );
     await lookAt(story, async ({ indicators }) => {
       const { figure } = await indicators.participation(testAssociation, { enterprise });
       const [month] = await indicators.overTime(testAssociation, { enterprise }, [later(story.world.now, days(40))]);
-      expect([figure.obligations, month!.participation.obligations]).toMatchObject([{ k: 0, n: 1 }, { k: 0, n: 1 }]);
+      expect([figure.obligations, month!.participation.obligations]).toMatchObject([
+        { k: 0, n: 1 },
+        { k: 0, n: 1 },
+      ]);
     });
   });
 });

@@ -1,5 +1,5 @@
 // The API’s queries and fields of bulk purchases.
-import { ArgsType, Field } from '@nestjs/graphql';
+import { ArgsType, Context, Field, Parent, ResolveField, Resolver } from '@nestjs/graphql';
 import {
   bulkPurchasePhase,
   offerComparisonShape,
@@ -7,14 +7,17 @@ import {
   quoteShape,
   type BulkPurchasePhase,
 } from '@jointly/domain';
-import { bulkPurchaseShape, participantShape, purchaseDetailsShape } from '@jointly/read-models';
+import { bulkPurchaseShape, commitmentShape, participantShape, purchaseDetailsShape } from '@jointly/read-models';
 import { connectionType } from '../../core/graphql/connection.graphql';
+import type { RequestContext } from '../../core/graphql/context';
+import { Costs } from '../../core/graphql/cost';
 import { DecimalField, enumOf, IdField } from '../../core/graphql/fields';
 import { objectType } from '../../core/graphql/output';
 import { PageArgs } from '../../core/queries/arguments.graphql';
 import { detailsOf } from '../../core/queries/details';
 import { fieldOf, queryField } from '../../core/queries/fields';
 import { entityQuery } from '../../core/queries/entities';
+import { Queries } from '../../core/queries/queries';
 import {
   offerComparison,
   orderPrices,
@@ -23,7 +26,7 @@ import {
   purchaseDetails,
   purchaseList,
 } from './purchase.queries';
-import { whatWillIPay } from './quote.queries';
+import { counts, whatWillIPay, type QuoteRequest } from './quote.queries';
 
 const BulkPurchase = objectType(bulkPurchaseShape);
 
@@ -56,7 +59,22 @@ class QuoteArgs {
   quantity?: string | null;
 }
 
+@Resolver(() => objectType(commitmentShape))
+class CommitmentFields {
+  constructor(private readonly queries: Queries) {}
+
+  @ResolveField(() => Boolean, {
+    description:
+      'Whether it counts: it is binding, and its maximum is not below the `present` price of `whatWillIPay`. If the price is still higher when the goods are ordered, the member is released.',
+  })
+  @Costs(300)
+  counts(@Parent() { purchaseId, enterpriseId }: QuoteRequest, @Context() context: RequestContext): Promise<boolean> {
+    return this.queries.ask(context, counts, { purchaseId, enterpriseId });
+  }
+}
+
 export const purchaseResolvers = [
+  CommitmentFields,
   queryField('bulkPurchases', purchaseList, {
     type: connectionType(BulkPurchase, 'BulkPurchase'),
     args: BulkPurchasesArgs,

@@ -1,6 +1,7 @@
 // What a member will pay in a bulk purchase.
 import {
   bulkPurchaseStream,
+  commitmentCounts,
   quote,
   quoteRefusal,
   quoteShape,
@@ -15,7 +16,7 @@ import { defineQuery } from '../../core/queries/queries';
 import { visiblePart } from '../../core/queries/visibility';
 import { seesTotals } from './purchase.queries';
 
-interface QuoteRequest {
+export interface QuoteRequest {
   readonly purchaseId: string;
   readonly enterpriseId: string;
   readonly quantity?: string | null;
@@ -40,6 +41,16 @@ export const whatWillIPay = defineQuery({
     const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
     const compute = () => visibleQuote(state, member, wanted, maySeeTotals);
     return quantity ? compute() : keptQuote(state, `${member} ${maySeeTotals}`, compute);
+  },
+});
+
+/** Whether a commitment counts, at the price that the viewer would be told. */
+export const counts = defineQuery({
+  waitsFor: [bulkPurchases.name],
+  answer: async (viewer, { purchaseId, enterpriseId }: QuoteRequest, models): Promise<boolean> => {
+    const { state } = await models.load<Purchase>(bulkPurchaseStream(viewer.association, purchaseId));
+    const banded = !seesTotals(await viewer.withRightsIn(purchaseId), state);
+    return commitmentCounts(state, enterpriseId as EnterpriseId, { banded });
   },
 });
 

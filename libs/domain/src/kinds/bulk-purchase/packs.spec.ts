@@ -119,7 +119,8 @@ describe('an offer in bags of 25 kg', () => {
   });
 
   it('is refused with bags of nothing, or in another unit', () => {
-    const offering = (value: string, unit: string) => () => new PurchaseStory({ offer: { pack: { value, unit } } }).award();
+    const offering = (value: string, unit: string) => () =>
+      new PurchaseStory({ offer: { pack: { value, unit } } }).award();
     expect(offering('0', 'kg')).toThrow('QUANTITY_NOT_POSITIVE');
     expect(offering('25', 'l')).toThrow('WRONG_UNIT');
   });

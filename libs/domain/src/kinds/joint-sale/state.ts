@@ -165,10 +165,17 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
     return { ...sale, gatePrices: all };
   },
   SaleContractProposed: (sale, { data, metadata }) => ({
- ...sale, proposed: { ...data, proposedBy: metadata.actor }, gatePricesThen: { ...sale.gatePricesThen, proposed: sale.gatePrices.at(-1) } }),
+    ...sale,
+    proposed: { ...data, proposedBy: metadata.actor },
+    gatePricesThen: { ...sale.gatePricesThen, proposed: sale.gatePrices.at(-1) },
+  }),
   // A contract can replace an earlier one. It has a deadline of its own for handing over.
   SaleContracted: ({ proposed: _, ...sale }, { data: contract }) => ({
- ...sale, contract, ended: false, gatePricesThen: { contracted: sale.gatePrices.at(-1) } }),
+    ...sale,
+    contract,
+    ended: false,
+    gatePricesThen: { contracted: sale.gatePrices.at(-1) },
+  }),
   SaleContractRejected: ({ proposed: _, ...sale }) => sale,
   SaleDelivered: delivered,
   SaleHandOverEnded: (sale) => ({ ...sale, ended: true }),

@@ -80,7 +80,15 @@ export const ConfirmPurchase = purchaseCommand({
   description: 'A coordinator confirms a purchase whose threshold is met. This orders the goods.',
   fields: { reference: optional(nameSchema, 'The number of the order.') },
   allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, isNotClusterAgent],
-  rules: [isUndecided, noWithdrawalWaits, everybodyHasPrepaid, everybodyKnowsThePrice, canGoAhead, fillsWholePacks, isApprovedByOwner],
+  rules: [
+    isUndecided,
+    noWithdrawalWaits,
+    everybodyHasPrepaid,
+    everybodyKnowsThePrice,
+    canGoAhead,
+    fillsWholePacks,
+    isApprovedByOwner,
+  ],
   decide: ({ data }, purchase) => {
     const outlook = outlookOf(purchase);
     const memberEvents = contractEvents(purchase, outlook);

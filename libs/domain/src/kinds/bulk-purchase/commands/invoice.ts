@@ -55,7 +55,10 @@ const invoice = {
     amountSchema,
     'The invoice’s total with tax, if it rounds tax in another way than line by line. It can differ from the sum by the currency’s smallest unit for each taxed line.',
   ),
-  dueAt: optional(instantSchema, 'When it is due. By default, as the supplier’s offer says or, if it says nothing, after the association’s usual payment period.'),
+  dueAt: optional(
+    instantSchema,
+    'When it is due. By default, as the supplier’s offer says or, if it says nothing, after the association’s usual payment period.',
+  ),
   evidence: described(evidenceSchema, 'The invoice.'),
 };
 interface InvoiceInput {

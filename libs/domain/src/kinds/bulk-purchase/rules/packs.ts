@@ -15,7 +15,10 @@ export function supplierPack(purchase: Purchase): string | undefined {
 export function packSizeOf(purchase: Purchase): string | undefined {
   const [agreed, delivered] = [purchase.terms.packSize, supplierPack(purchase)];
   if (agreed === undefined || delivered === undefined) return agreed ?? delivered;
-  return new Decimal(agreed).times(delivered).div(commonDivisor(new Decimal(agreed), new Decimal(delivered))).toFixed();
+  return new Decimal(agreed)
+    .times(delivered)
+    .div(commonDivisor(new Decimal(agreed), new Decimal(delivered)))
+    .toFixed();
 }
 
 const commonDivisor = (a: Decimal, b: Decimal): Decimal => (b.isZero() ? a : commonDivisor(b, a.mod(b)));

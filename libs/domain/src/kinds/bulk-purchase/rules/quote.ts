@@ -152,7 +152,11 @@ export function quoteRefusal(purchase: Purchase, quantity: Quantity, member?: En
 }
 
 /** Whether the member is committed, and its maximum is enough for the price that `quote` gives as the present one. */
-export function commitmentCounts(purchase: Purchase, member: EnterpriseId, view: { readonly banded: boolean }): boolean {
+export function commitmentCounts(
+  purchase: Purchase,
+  member: EnterpriseId,
+  view: { readonly banded: boolean },
+): boolean {
   const commitment = purchase.commitments.get(member);
   if (!commitment || commitment.released || ['FAILED', 'CANCELLED'].includes(purchase.status)) return false;
   if (purchase.confirmation) return true;
