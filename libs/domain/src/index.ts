@@ -4,6 +4,7 @@ export * from './parties/association/officers';
 export * from './parties/association/state';
 export * from './parties/association/payment-account';
 export * from './parties/association/roles';
+export * from './parties/association/rule-changes';
 export * from './parties/association/rules';
 export * from './parties/audit-permit/commands';
 export * from './parties/audit-permit/state';

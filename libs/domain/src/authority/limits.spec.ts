@@ -1,7 +1,10 @@
 import { money, type DomainEvent, type PersonId } from '@jointly/kernel';
 import { OpenCampaign, ProposeCampaignBudget } from '../kinds/campaign/budget';
-import { ChangeRules } from '../parties/association/commands';
+import { ChangeRules } from '../parties/association/rule-changes';
 import { GrantRole } from '../parties/association/officers';
+import { AdmitMember, EndMembership, RegisterEnterprise } from '../parties/enterprise/commands';
+import { CorrectEntry } from '../parties/entry/commands';
+import { associationStream } from '../framework/streams';
 import { CreateCluster } from '../programme/commands';
 import { RecordClusterStudy } from '../programme/planning';
 import {
@@ -15,6 +18,9 @@ import {
   associationWith,
   roleGranted,
   stranger,
+  memberId,
+  Story,
+  testAssociation,
 } from '../testing';
 
 const evidence = { uri: 'file:study.pdf', sha256: 'a'.repeat(64) };
@@ -61,6 +67,22 @@ describe('a role that is limited to a cluster', () => {
       .refuses('NOT_PERMITTED');
     const town = { name: 'Town', sector: 'Cloth', territory: 'Adama', stage: 'PRE_CLUSTER' } as const;
     given().known({ association }).when(CreateCluster, town, by).refuses('NOT_PERMITTED');
+  });
+
+  it('gives a coordinator no say about members, not even those of that cluster', () => {
+    const story = new Story();
+    story.world.tell(associationStream(testAssociation), roleGranted(hawi, 'COORDINATOR', limits));
+    const [enterpriseId, former] = [memberId(1), memberId(2)];
+    story.does(EndMembership, { enterpriseId: former, reason: 'It left.' });
+    const entry = { name: 'Fana Oil', kind: 'FIRM', size: 'MICRO', sector: 'Oil', clusterId: oilCluster } as const;
+    const answers = [
+      story.tries(CorrectEntry, { id: enterpriseId, name: 'Another name' }, hawi),
+      story.tries(EndMembership, { enterpriseId, reason: 'I say so.' }, hawi),
+      story.tries(AdmitMember, { enterpriseId: former }, hawi),
+      story.tries(RegisterEnterprise, { ...entry, enterpriseId: memberId(9), legalIdentity: 'h'.repeat(20) }, hawi),
+    ];
+    expect(answers.map(({ refusal }) => refusal?.code)).toEqual(Array(4).fill('NOT_PERMITTED'));
+    story.does(CorrectEntry, { id: oilCluster, name: 'Oil pressers' }, hawi);
   });
 
   it('is only for coordinators and agents, and one coordinator stays without limits', () => {

@@ -36,7 +36,7 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   PAYMENT: 'A payment that was entered or ordered, a write-off, or the reversal of one.',
   PAYMENT_ACCOUNT: 'The account that members pay to.',
   ROLE: 'A role that a coordinator gave.',
-  RULES: 'Rules of the association that remove a control.',
+  RULES: 'Other rules of the association, unless they are stricter or harmless.',
   SIGN_IN: 'A sheet of one-time codes for people to sign in with.',
   STAGE: 'Another stage of a cluster, with evidence.',
   SURPLUS: 'The distribution of a surplus.',

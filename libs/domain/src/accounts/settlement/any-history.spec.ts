@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { days, later } from '@jointly/kernel';
 import * as purchases from '../../kinds/bulk-purchase';
-import { ChangeRules } from '../../parties/association/commands';
+import { ChangeRules } from '../../parties/association/rule-changes';
 import * as cast from '../../testing';
 import { Disputes, etb, paper, PurchaseStory, supplierId, type Answer } from '../../testing';
 

@@ -1,7 +1,7 @@
 import { systemActor } from '@jointly/kernel';
 import { PostObligation } from '..';
 import { RecordInvoice } from '../../kinds/bulk-purchase';
-import { ChangeRules } from '../../parties/association/commands';
+import { ChangeRules } from '../../parties/association/rule-changes';
 import { EndMembership } from '../../parties/enterprise/commands';
 import { ChangeAccessRules, ExcuseBooking, ReleaseBooking, RetireAsset } from '../../kinds/shared-asset/commands';
 import {

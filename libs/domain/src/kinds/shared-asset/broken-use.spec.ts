@@ -1,5 +1,16 @@
-import { AssetStory, custodian, monday } from '../../testing';
-import { EndDowntime, ReportDowntime } from './commands';
+import type { PersonId } from '@jointly/kernel';
+import { enterpriseStream } from '../../framework/streams';
+import {
+  AssetStory,
+  coordinator,
+  custodian,
+  delegateAppointed,
+  delegateOf,
+  memberId,
+  monday,
+  testAssociation,
+} from '../../testing';
+import { BillBooking, EndDowntime, NameCustodians, RecordHandOver, RecordReturn, ReportDowntime } from './commands';
 
 /** The press is booked from ten to twelve, breaks down at half past ten, and comes back at seven in the evening. */
 function hoursBilled(repairedAt?: string): unknown {
@@ -34,5 +45,42 @@ describe('A use during which the asset breaks down', () => {
       story.does(EndDowntime, {}, custodian, monday(until));
     }
     expect(story.takesBack(bookingId, monday('14:00')).booking(bookingId)!.bill!.quantity.value).toBe('2');
+  });
+});
+
+describe.each([
+  ['booked it', delegateOf(memberId(1))],
+  ['did not book it', custodian],
+])('A custodian who acts for the enterprise that uses the asset, and %s,', (_, own) => {
+  /** The enterprise has the press for eight hours. These people report that it was broken for the last seven. */
+  function usedAndReportedBy(...reporters: PersonId[]) {
+    const story = new AssetStory({ rules: { reviewDays: 2 } }).knows(own);
+    const enterpriseId = memberId(1);
+    const mandate = delegateAppointed(custodian, { enterpriseId, scopes: ['VOTE'] });
+    story.world.tell(enterpriseStream(testAssociation, enterpriseId), mandate);
+    story.does(NameCustodians, { custodians: [own] });
+    const bookingId = story.book(1, monday('10:00'), monday('18:00'));
+    const use = { bookingId, enterpriseId, condition: 'GOOD' } as const;
+    story.at(monday('10:00')).does(RecordHandOver, use);
+    story.at(monday('18:00')).does(RecordReturn, use);
+    for (const person of reporters) {
+      story.does(ReportDowntime, { expectedEndAt: monday('20:00'), cause: 'BREAKDOWN' }, person, monday('11:00'));
+      story.does(EndDowntime, {}, person);
+    }
+    const hours = () => story.wait(48).booking(bookingId)!.bill!.quantity.value;
+    return { story, bookingId, hours };
+  }
+
+  it('does not lower its bill by reporting a breakdown', () => {
+    expect(usedAndReportedBy(own).hours()).toBe('8');
+  });
+
+  it('pays less once another person reports the breakdown too', () => {
+    expect(usedAndReportedBy(own, coordinator).hours()).toBe('1');
+  });
+
+  it('does not bill the use', () => {
+    const { story, bookingId } = usedAndReportedBy();
+    expect(story.tries(BillBooking, { bookingId }, own).refusal?.code).toBe('OWN_MATTER');
   });
 });

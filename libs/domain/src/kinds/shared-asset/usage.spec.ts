@@ -79,7 +79,8 @@ describe('a hand-over', () => {
     story.does(RecordHandOver, { ...story.naming(bookingId), ...good });
     expect(code(RecordReturn)).toBe('OWN_MATTER');
     acts('MandateEnded', story);
-    expect(code(RecordReturn)).toBeUndefined();
+    // Whoever acted for it at the hand-over has an interest in this use.
+    expect(code(RecordReturn)).toBe('OWN_MATTER');
   });
 
   it('stays closed to whoever gave the enterprise’s word, also when the mandate is over', () => {

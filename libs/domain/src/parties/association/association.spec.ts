@@ -13,7 +13,8 @@ import {
   stranger,
   treasurer,
 } from '../../testing';
-import { ChangeRules, CreateAssociation } from './commands';
+import { CreateAssociation } from './commands';
+import { ChangeRules } from './rule-changes';
 import { GrantRole, RevokeRole } from './officers';
 import { defaultRules } from './rules';
 import { roleSchema, type Role } from './roles';
@@ -100,12 +101,12 @@ describe('an association', () => {
 });
 
 describe('rules', () => {
-  const directAwardLimit = money(50_000_000, 'ETB');
-  const changed = { type: 'RulesChanged', data: { rules: { ...defaultRules('ETB'), directAwardLimit, version: 2 } } };
+  const costLimit = money(50_000, 'ETB');
+  const changed = { type: 'RulesChanged', data: { rules: { ...defaultRules('ETB'), costLimit, version: 2 } } };
 
   it('are changed one by one by a coordinator, each time to the next version', () => {
     const start = given(...associationWith());
-    start.when(ChangeRules, { directAwardLimit }).then(changed);
+    start.when(ChangeRules, { costLimit }).then(changed);
     const both = { ...changed.data.rules, graceDays: 7, version: 3 };
     given(...associationWith(), changed)
       .when(ChangeRules, { graceDays: 7 })
@@ -114,7 +115,7 @@ describe('rules', () => {
 
   it('are not changed by others', () => {
     given(...associationWith())
-      .when(ChangeRules, { directAwardLimit }, { actor: stranger })
+      .when(ChangeRules, { costLimit }, { actor: stranger })
       .refuses('NOT_PERMITTED');
   });
 
@@ -134,7 +135,7 @@ describe('rules', () => {
   });
 
   it('of an association that does not exist can’t be changed', () => {
-    given().when(ChangeRules, { directAwardLimit }).refuses('NOT_FOUND');
+    given().when(ChangeRules, { costLimit }).refuses('NOT_FOUND');
   });
 });
 

@@ -1,11 +1,10 @@
-// Creates an association, and changes the rules that it sets for itself.
+// Creates an association.
 import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   currencyDigits,
   defineCommand,
   InvalidMoney,
-  newIdOf,
   optional,
   platform,
   described,
@@ -15,24 +14,17 @@ import {
   type Refusal,
   type StreamId,
 } from '@jointly/kernel';
-import {
-  personIsKnown,
-  requiresOperator,
-  roleRefusal,
-  type PersonLookups,
-  type PlatformLookups,
-} from '../../authority';
-import { requireExisting } from '../../framework/existing';
-import { decisionRefusal } from '../../parts/another-person';
+import { personIsKnown, requiresOperator, type PersonLookups, type PlatformLookups } from '../../authority';
 import { refusal, noSuch } from '../../framework/refusals';
-import { currencySchema, idSchema, nameSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { currencySchema, nameSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { associationStream, personStream, platformStream } from '../../framework/streams';
 import { timeZoneRefusal } from '../../parts/time-zone';
 import type { PersonState } from '../person/state';
-import { byCoordinator, ConfirmRole, GrantRole, RevokeRole } from './officers';
+import { ConfirmRole, GrantRole, RevokeRole } from './officers';
 import { ConfirmPaymentAccount, ProposePaymentAccount, RejectPaymentAccount } from './payment-account';
 import { roleSchema } from './roles';
-import { defaultRules, foreignAmount, needsFewerBids, someRulesSchema, withRules, type SomeRules } from './rules';
+import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
+import { defaultRules, foreignAmount, someRulesSchema, withRules } from './rules';
 import { evolveAssociation, noAssociation, type AssociationEvent, type AssociationState } from './state';
 
 const createAssociationInput = objectSchema({
@@ -133,67 +125,6 @@ export const CreateAssociation = defineCommand<CreateAssociationInput, Associati
       ...officers.map((data) => ({ type: 'RoleGranted' as const, data })),
     ),
 });
-
-const inItsCurrency: Policy<SomeRules, AssociationState, Record<never, never>> = ({ data }, association) =>
-  foreignAmount(data, requireExisting(association).currency);
-
-export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<never, never>, AssociationEvent>({
-  type: 'ChangeRules',
-  description:
-    'A coordinator changes one or more of the association’s rules. Rules that are left out stay as they are, and earlier decisions keep the version that they used.',
-  stream: ({ association }) => associationStream(association),
-  input: someRulesSchema,
-  policies: [byCoordinator, inItsCurrency],
-  decide: ({ id, data }, association) => {
-    const removesControl = 'sealedBidsAbove' in data && needsFewerBids(requireExisting(association).rules, data);
-    return removesControl
-      ? accept({ type: 'RulesProposed', data: { ruleChangeId: newIdOf('ruleChange')(id), rules: data } })
-      : accept(rulesChangedEvent(association, data));
-  },
-});
-
-function rulesChangedEvent(association: AssociationState, data: SomeRules, confirmed?: true) {
-  const { rules: before } = requireExisting(association);
-  const rules = { ...withRules(before, data), version: before.version + 1 };
-  return { type: 'RulesChanged' as const, data: { rules, ...(confirmed && { confirmed }) } };
-}
-
-const thisChange = objectSchema({ ruleChangeId: optional(idSchema, 'The proposed change.') });
-type Decision = Static<typeof thisChange>;
-
-const deciderIsNotProposer: Policy<Decision, AssociationState, unknown> = (command, association) => {
-  const refusal = roleRefusal(association, command, ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE']);
-  if (refusal) return refusal;
-  const { proposedRules } = requireExisting(association);
-  // Neither has an id if the rules were proposed in an earlier version of Jointly.
-  const isThisOne = proposedRules?.ruleChangeId === command.data.ruleChangeId;
-  return decisionRefusal(command.actor, isThisOne ? proposedRules : undefined, noSuch('proposal'));
-};
-
-/** Defines the command that confirms proposed rules or, without `confirmed`, rejects them. */
-const onProposedRules = (type: string, description: string, confirmed?: true) =>
-  defineCommand<Decision, AssociationState, Record<never, never>, AssociationEvent>({
-    type,
-    description,
-    stream: ({ association }) => associationStream(association),
-    input: thisChange,
-    policies: [deciderIsNotProposer],
-    decide: (_, association) => {
-      // A rejection records the present rules again, because RulesChanged removes the proposal.
-      const newRules = confirmed ? requireExisting(association).proposedRules!.rules : {};
-      return accept(rulesChangedEvent(association, newRules, confirmed));
-    },
-  });
-
-export const ConfirmRules = onProposedRules(
-  'ConfirmRules',
-  'Another person confirms rules that remove a control.',
-  true,
-);
-export const RejectRules = onProposedRules(
-  'RejectRules',
-  'Another person rejects proposed rules. All stay as they are.',
-);
 
 export const association: Aggregate<AssociationState, AssociationEvent> = {
   category: 'association',

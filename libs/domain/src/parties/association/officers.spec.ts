@@ -17,7 +17,7 @@ import {
   treasurer,
   type Outcome,
 } from '../../testing';
-import { ChangeRules } from './commands';
+import { ChangeRules } from './rule-changes';
 import { ConfirmRole, GrantRole, RevokeRole } from './officers';
 
 import { holdsRole } from './roles';

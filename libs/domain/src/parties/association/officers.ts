@@ -17,6 +17,7 @@ import {
   roleRefusal,
   loginRefusal,
   loginHashField,
+  type ActorAndTime,
   type EnterpriseLookups,
   type PersonLookups,
 } from '../../authority';
@@ -25,7 +26,7 @@ import { decisionRefusal } from '../../parts/another-person';
 import { refusal, noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, instantSchema, personIdSchema, reasonSchema, objectSchema } from '../../framework/schemas';
 import { associationStream, enterpriseStream, personStream } from '../../framework/streams';
-import { actsFor, everMandated, isMember } from '../enterprise/state';
+import { actsFor, everMandated, isMember, type EnterpriseState } from '../enterprise/state';
 import {
   auditScopeSchema,
   holdsRole,
@@ -135,14 +136,27 @@ export const GrantRole = defineCommand<GrantRoleInput, AssociationState, PersonL
   decide: ({ data }) => accept({ type: 'RoleGranted', data: { ...data, awaitsConfirmation: true } }),
 });
 
-const confirmRoleInput = objectSchema({
-  personId: personIdSchema,
-  role: described(roleSchema, 'The role.'),
-  identity: loginHashField,
+export const memberIdField = {
   memberId: optional(
     enterpriseIdSchema,
     'The member that the second person acts for, if they hold no role in the association.',
   ),
+};
+
+/** A lookup needs an id. No enterprise has the id "none". */
+export const lookUpMember = ({ association, data }: Pick<Command<{ memberId?: string }>, 'association' | 'data'>) => ({
+  enterprise: enterpriseStream(association, data.memberId ?? 'none'),
+});
+
+/** Whether the actor is a delegate of this member, and the proposer never acted for it. */
+export const isDelegateOfAnother = (member: EnterpriseState, { actor, now }: ActorAndTime, proposer?: PersonId) =>
+  isMember(member) && actsFor(member, actor, now) && !(proposer && everMandated(member, proposer));
+
+const confirmRoleInput = objectSchema({
+  personId: personIdSchema,
+  role: described(roleSchema, 'The role.'),
+  identity: loginHashField,
+  ...memberIdField,
 });
 type ConfirmRoleInput = Static<typeof confirmRoleInput>;
 type ConfirmRoleLookups = PersonLookups & EnterpriseLookups;
@@ -154,9 +168,7 @@ type ConfirmRoleRule = Policy<ConfirmRoleInput, AssociationState, ConfirmRoleLoo
 const isSecondPerson: ConfirmRoleRule = (command, association, { enterprise: { state: member } }) => {
   if (association.status === 'ABSENT') return noSuch('association');
   const grantedBy = waitingGrant(association.grants, command.data)?.awaits;
-  const isDelegate = isMember(member) && actsFor(member, command.actor, command.now);
-  if (holdsOffice(association, command) || (isDelegate && !(grantedBy && everMandated(member, grantedBy))))
-    return undefined;
+  if (holdsOffice(association, command) || isDelegateOfAnother(member, command, grantedBy)) return undefined;
   return refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or a delegate of another member' });
 };
 
@@ -181,8 +193,7 @@ export const ConfirmRole = defineCommand<ConfirmRoleInput, AssociationState, Con
   stream: ({ association }) => associationStream(association),
   lookups: ({ association, data }) => ({
     person: personStream(association, data.personId),
-    // A lookup needs an id. No enterprise has the id "none".
-    enterprise: enterpriseStream(association, data.memberId ?? 'none'),
+    ...lookUpMember({ association, data }),
   }),
   input: confirmRoleInput,
   policies: [isSecondPerson, deciderIsNotProposer, personIsKnown, loginIsKnown, staysImpartial, aCoordinatorStillStays],

@@ -1,7 +1,101 @@
 import { money } from '@jointly/kernel';
-import { given, associationWith, roleGranted, stranger, treasurer } from '../../testing';
-import { ChangeRules, ConfirmRules, RejectRules } from './commands';
+import { associationStream, enterpriseStream } from '../../framework/streams';
+import {
+  associationWith,
+  coordinator,
+  delegateAppointed,
+  delegateOf,
+  etb,
+  given,
+  idIn,
+  memberId,
+  officers,
+  roleGranted,
+  Story,
+  stranger,
+  testAssociation,
+  treasurer,
+} from '../../testing';
+import { RevokeRole } from './officers';
+import { statedRulesOf, statedRulesSchema, type SomeRules } from './rules';
+import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
 import type { ActiveAssociation } from './state';
+
+const rulesIn = ({ world }: Story) =>
+  statedRulesOf(world.state<ActiveAssociation>(associationStream(testAssociation)).rules);
+const usual = { rules: { awardApprovals: 2, directAwardLimit: etb(100), sealedBidsAbove: etb(9_000) } };
+
+/** One change of each rule that needs a second person. */
+const looser: Required<SomeRules> = {
+  directAwardLimit: etb(101),
+  awardApprovals: 1,
+  sealedBidsAbove: etb(0),
+  invoiceTolerance: '0.1',
+  costLimit: etb(5_000),
+  purchaseFee: '0.01',
+  salesTax: '0.18',
+  paymentDueDays: 91,
+  graceDays: 91,
+  disclosure: 'OPEN',
+  paymentReference: etb(1),
+  reliabilityHalfLifeDays: 1,
+  reliabilityMinimumObservations: 1000,
+  minimumMembershipShare: '1',
+};
+
+describe('A coordinator changes rules', () => {
+  it.each(Object.keys(statedRulesSchema.properties))('and %s is loosened once another person confirms it', (name) => {
+    const story = new Story(usual);
+    const [before, change] = [rulesIn(story), { [name]: looser[name as 'costLimit'] }];
+    const ruleChangeId = idIn(story.does(ChangeRules, change), 'ruleChangeId');
+    expect(story.tries(ConfirmRules, { ruleChangeId }).refusal?.code).toBe('SAME_PERSON');
+    expect(rulesIn(story)).toEqual(before);
+    story.does(ConfirmRules, { ruleChangeId }, treasurer);
+    expect(rulesIn(story)).toMatchObject(change);
+  });
+
+  it('and what is stricter or harmless applies at once', () => {
+    const story = new Story({ rules: { ...usual.rules, disclosure: 'OPEN' } });
+    const limits = { directAwardLimit: etb(0), sealedBidsAbove: etb(1), costLimit: etb(1), invoiceTolerance: '0' };
+    const change = { ...limits, awardApprovals: 3, disclosure: 'BANDED', paymentDueDays: 90, graceDays: 45 } as const;
+    expect(story.does(ChangeRules, change).events.map(({ type }) => type)).toEqual(['RulesChanged']);
+    expect(rulesIn(story)).toMatchObject(change);
+  });
+
+  it('by sending all of them, and only those that are loosened wait', () => {
+    const story = new Story(usual);
+    const { version: _, ...all } = rulesIn(story) as SomeRules & { version: number };
+    const same = { purchaseFee: '0', invoiceTolerance: '0.020' };
+    const { events } = story.does(ChangeRules, { ...all, ...same, graceDays: 7, costLimit: etb(5_000) });
+    expect(events.at(-1)!.data['rules']).toEqual({ costLimit: etb(5_000) });
+    expect(rulesIn(story)).toMatchObject({ graceDays: 7, costLimit: etb(1_000) });
+  });
+
+  it('and takes the proposal back', () => {
+    const story = new Story();
+    const ruleChangeId = idIn(story.does(ChangeRules, looser), 'ruleChangeId');
+    story.does(RejectRules, { ruleChangeId });
+    expect(story.tries(ConfirmRules, { ruleChangeId }, treasurer).refusal?.code).toBe('NOT_FOUND');
+  });
+
+  it('as the only officer, and a delegate of another member confirms them', () => {
+    const story = new Story();
+    const [own, other] = [memberId(1), memberId(2)];
+    const mandate = delegateAppointed(coordinator, { enterpriseId: own, scopes: ['VOTE'] });
+    story.world.tell(enterpriseStream(testAssociation, own), mandate);
+    const ruleChangeId = idIn(story.does(ChangeRules, { costLimit: etb(5_000) }), 'ruleChangeId');
+    const confirms = (member: typeof own) =>
+      story.tries(ConfirmRules, { ruleChangeId, memberId: member }, delegateOf(member)).refusal?.code;
+    expect(confirms(other)).toBe('NOT_PERMITTED');
+    for (const [personId, role] of officers.slice(1)) story.does(RevokeRole, { personId, role });
+    expect([rulesIn(story).costLimit, confirms(own), confirms(other)]).toEqual([
+      etb(1_000),
+      'NOT_PERMITTED',
+      undefined,
+    ]);
+    expect(rulesIn(story).costLimit).toEqual(etb(5_000));
+  });
+});
 
 describe('The limit for sealed bids', () => {
   const limit = (minor: number) => ({ sealedBidsAbove: money(minor, 'ETB') });

@@ -43,7 +43,7 @@ export const statedRulesSchema = named(
     ),
     sealedBidsAbove: optional(
       amountSchema,
-      'Above this total, a purchase needs sealed bids of invited suppliers. Zero means that no purchase needs them. A higher limit, or zero, takes effect once another person has confirmed it.',
+      'Above this total, a purchase needs sealed bids of invited suppliers. Zero means that no purchase needs them.',
     ),
     invoiceTolerance: described(
       shareSchema,
@@ -142,13 +142,6 @@ export const defaultRules = (currency: Currency): RuleSettings => ({
 
 export const withRules = (rules: RuleSettings, some: SomeRules): RuleSettings =>
   settingsOf({ ...statedRulesOf(rules), ...some });
-
-/** Whether more purchases than before would need no sealed bids. */
-export function needsFewerBids(before: SomeRules, after: SomeRules): boolean {
-  // Here a missing limit does not mean "unchanged": without a limit, or with zero, no purchase needs sealed bids.
-  const limit = ({ sealedBidsAbove }: SomeRules): number => sealedBidsAbove?.minor || Infinity;
-  return limit(after) > limit(before);
-}
 
 /** The refusal if a rule names an amount in another currency than the association's. */
 export function foreignAmount(rules: SomeRules, currency: Currency, fieldPrefix = ''): Refusal | undefined {

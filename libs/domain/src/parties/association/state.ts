@@ -47,12 +47,12 @@ export const AssociationFounded = defineEvent(
 
 export const RulesChanged = defineEvent('RulesChanged', 'A coordinator changed the association’s rules.', {
   rules: rulesSchema,
-  confirmed: optional(Type.Literal(true), 'Set if another person confirmed a change that removes a control.'),
+  confirmed: optional(Type.Literal(true), 'Set if another person confirmed the change.'),
 });
 
 export const RulesProposed = defineEvent(
   'RulesProposed',
-  'A coordinator proposed rules that remove a control. They take effect once another person has confirmed them.',
+  'A coordinator proposed other rules. They take effect once another person has confirmed them.',
   { ruleChangeId: optional(idSchema, 'Absent in events of earlier versions.'), rules: someRulesSchema },
 );
 
@@ -133,7 +133,7 @@ export interface ActiveAssociation {
   readonly formerRules: readonly { readonly until: Instant; readonly rules: AssociationRules }[];
   /** Includes roles that have ended, and roles that nobody has confirmed yet. */
   readonly grants: readonly RoleGrant[];
-  /** Changed rules that remove a control, until another person has decided on them. Unchanged rules are left out. */
+  /** Proposed rules, until another person has decided on them. Unchanged rules are left out. */
   readonly proposedRules?:
     | { readonly ruleChangeId?: string; readonly rules: SomeRules; readonly by: PersonId }
     | undefined;

@@ -10,7 +10,13 @@ import {
   type Policy,
   recordAs,
 } from '@jointly/kernel';
-import { clusterExists, requiresRole, type AssociationLookups, type ClusterLookups } from '../../authority';
+import {
+  clusterExists,
+  requiresRole,
+  roleRefusal,
+  type AssociationLookups,
+  type ClusterLookups,
+} from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import {
@@ -56,6 +62,10 @@ type RegisterEnterpriseLookups = AssociationLookups &
   ClusterLookups & { readonly legalIdentity: StreamState<LegalIdentityState> };
 type RegisterEnterpriseRule = Policy<RegisterEnterpriseInput, EnterpriseState, RegisterEnterpriseLookups>;
 
+/** A role that is limited to the enterprise's cluster is not enough. */
+const coordinatesAll: RegisterEnterpriseRule = (command, _state, { association }) =>
+  roleRefusal(association.state, command, ['COORDINATOR']);
+
 const ownsItsLegalIdentity: RegisterEnterpriseRule = ({ data }, _state, { legalIdentity }) => {
   const owner = legalIdentity.state.enterpriseId;
   if (owner === undefined) return refusal('LEGAL_IDENTITY_NOT_RESERVED');
@@ -81,7 +91,7 @@ export const RegisterEnterprise = defineCommand<
     legalIdentity: legalIdentityStream(association, data.legalIdentity),
   }),
   input: registerEnterpriseInput,
-  policies: [requiresRole('COORDINATOR'), clusterExists, ownsItsLegalIdentity, isNew],
+  policies: [coordinatesAll, clusterExists, ownsItsLegalIdentity, isNew],
   // The event needs no hash, since the stream of the legal identity is named after it.
   decide: ({ data: { legalIdentity: _hash, ...data } }) => accept({ type: 'EnterpriseRegistered', data }),
 });

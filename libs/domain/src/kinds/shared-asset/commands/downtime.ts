@@ -48,7 +48,7 @@ export const ReportDowntime = assetCommand({
   type: 'ReportDowntime',
   mayBeRecordedLater: true,
   description:
-    'A custodian or coordinator reports that the asset is out of service since `occurredAt`, or extends an earlier report. Bookings until the expected end are displaced.',
+    'A custodian or coordinator reports that the asset is out of service since `occurredAt`, or extends an earlier report. Bookings until the expected end are displaced. Nobody pays for this time, except an enterprise whose own people alone reported it.',
   fields: {
     expectedEndAt: described(instantSchema, 'The expected end.'),
     cause: downtimeCauseSchema,

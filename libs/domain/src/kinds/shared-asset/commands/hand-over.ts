@@ -1,6 +1,8 @@
 // A custodian hands the asset over to the enterprise that booked it.
-import { accept, newIdOf, optional } from '@jointly/kernel';
+import { accept, newIdOf, optional, type Instant, type PersonId } from '@jointly/kernel';
 import { enterpriseRefusal, type MemberLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { isMandateInForce, type RegisteredEnterprise } from '../../../parties/enterprise/state';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withEnterprise } from '../../../framework/lookups';
 import { reasonSchema } from '../../../framework/schemas';
@@ -11,7 +13,7 @@ import { fitsTheMeter } from '../rules/meter';
 import { refusal } from '../refusals';
 import { decidesForOthers, onBooking, type AssetRule } from '../rules/asset';
 import { bookingIdFields, readingSchema } from '../events/schemas';
-import type { Booking } from '../state/asset';
+import type { Asset, Booking } from '../state/asset';
 import { withDueMaintenance } from '../rules/upkeep';
 import { assetCommand } from './asset-command';
 import { conditionSchema } from '../events/words';
@@ -66,6 +68,16 @@ export const handOverAndReturnFields = {
   note: optional(reasonSchema, 'Anything that was noticed.'),
 };
 
+/** Later steps, such as the bill, look up no enterprise. They learn here who acts for it beside whoever booked. */
+function otherDelegates(
+  { delegates }: Asset,
+  { enterpriseId, mandates }: RegisteredEnterprise,
+  now: Instant,
+): PersonId[] {
+  const acting = [...mandates.values()].filter((one) => isMandateInForce(one, now)).map(({ personId }) => personId);
+  return [...new Set(acting)].filter((person) => !delegates.get(enterpriseId)?.has(person)).sort();
+}
+
 /** If the hand-over was only recorded late, the supposed no-show costs nothing. */
 export const RecordHandOver = assetCommand({
   type: 'RecordHandOver',
@@ -75,12 +87,13 @@ export const RecordHandOver = assetCommand({
   fields: handOverAndReturnFields,
   lookups: withEnterprise,
   rules: [...decidesForOthers, isNotErased, isConfirmed, canBeUsed, isTimeForIt, fitsTheMeter],
-  decide: ({ id, now, occurredAt, data }, asset) => {
+  decide: ({ id, now, occurredAt, data }, asset, { enterprise }: MemberLookups) => {
+    const others = otherDelegates(asset, requireExisting(enterprise.state), now);
     const booking = getOrThrow(asset.bookings, data.bookingId);
     const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
     const handedOver: SharedAssetEvent = {
       type: 'AssetHandedOver',
-      data: { ...data, ...readingId, at: occurredAt },
+      data: { ...data, ...readingId, at: occurredAt, ...(others.length > 0 && { otherDelegateIds: others }) },
     };
     const waived = feeWaivedEvents(asset, booking, 'HANDED_OVER_IN_TIME');
     return accept(...waived, ...withDueMaintenance(asset, [handedOver], now));

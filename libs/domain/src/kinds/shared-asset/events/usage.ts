@@ -29,7 +29,12 @@ export const exchangeFields = {
 export const AssetHandedOver = defineEvent(
   'AssetHandedOver',
   'The asset was handed over to the enterprise. The meter reading starts the interval to be billed.',
-  { ...bookingIdFields, ...exchangeFields },
+  {
+    ...bookingIdFields,
+    ...exchangeFields,
+    /** People who act for the enterprise and have not done so for this asset yet. They decide nothing about its use. */
+    otherDelegateIds: optional(Type.Array(personIdSchema, { minItems: 1 })),
+  },
 );
 
 export const ReturnOverdue = defineEvent(

@@ -98,6 +98,8 @@ export interface Downtime {
   readonly downtimeId: string;
   readonly start: Instant;
   readonly expectedEndAt: Instant;
+  /** Everybody who reported or extended it. */
+  readonly reporters: readonly PersonId[];
 }
 
 export interface Maintenance extends Slot {
@@ -190,7 +192,7 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly baselines: Map<string, HireBaseline>;
   readonly downtime?: Downtime;
   /** Downtimes that have ended, as far as a bill may need them. */
-  readonly pastDowntimes: List<Slot>;
+  readonly pastDowntimes: List<Slot & Pick<Downtime, 'reporters'>>;
   readonly maintenance: Map<string, Maintenance>;
   readonly plan?: MaintenancePlan;
   /** The number of ownership shares of each holder. */

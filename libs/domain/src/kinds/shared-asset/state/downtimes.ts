@@ -6,13 +6,16 @@ import { minutesOf } from './bookings';
 
 /**
  * The minutes of this time in which the asset was out of service. A downtime that began after the booking's end is not
- * counted, since the asset should have been back by then.
+ * counted, since the asset should have been back by then. Nor is one that only people of the booking's own enterprise
+ * reported, since nobody lowers their own bill.
  */
 export function minutesDown(asset: Asset, booking: Booking, { start, end }: Slot): number {
   let countedUntil = start;
   let minutes = 0;
+  const own = asset.delegates.get(booking.enterpriseId);
   // Reports may overlap if they were recorded later.
   for (const downtime of downtimesUntil(asset, end).sortBy((one) => one.start)) {
+    if (downtime.reporters.every((person) => own?.has(person))) continue;
     const counted = { start: latest(downtime.start, countedUntil), end: earliest(downtime.end, end) };
     if (downtime.start >= booking.end || counted.start >= counted.end) continue;
     minutes += Math.ceil(minutesOf(counted));
@@ -23,4 +26,4 @@ export function minutesDown(asset: Asset, booking: Booking, { start, end }: Slot
 
 /** All downtimes. The present one lasts at least until `now`. */
 const downtimesUntil = ({ pastDowntimes, downtime }: Asset, now: Instant) =>
-  downtime ? pastDowntimes.push({ start: downtime.start, end: now }) : pastDowntimes;
+  downtime ? pastDowntimes.push({ start: downtime.start, end: now, reporters: downtime.reporters }) : pastDowntimes;

@@ -8,11 +8,17 @@ import type { Asset, Downtime, Maintenance, MaintenancePlan, SharedAssetState } 
 
 export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvents>> = {
   // A new report replaces the present downtime, for example with a later expected end.
-  DowntimeReported: (asset, { data: { downtimeId, start, expectedEndAt } }) =>
-    outOfService(backInService(asset), { downtimeId, start, expectedEndAt }),
+  DowntimeReported: (asset, { data: { downtimeId, start, expectedEndAt, reportedBy } }) => {
+    const reporters = [...new Set([...(asset.downtime?.reporters ?? []), reportedBy])];
+    return outOfService(backInService(asset), { downtimeId, start, expectedEndAt, reporters });
+  },
   DowntimeEnded: (asset, { data: { end } }) => ({
     ...backInService(asset),
-    pastDowntimes: asset.pastDowntimes.push({ start: asset.downtime!.start, end }),
+    pastDowntimes: asset.pastDowntimes.push({
+      start: asset.downtime!.start,
+      end,
+      reporters: asset.downtime!.reporters,
+    }),
   }),
   MaintenancePlanSet: (asset, { data: { assetId: _, ...plan } }) => ({ ...asset, plan: { ...plan, due: null } }),
   MaintenanceFellDue: (asset, { data }) => withPlan(asset, { due: data.cause }),

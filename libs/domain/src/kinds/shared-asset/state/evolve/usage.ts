@@ -1,4 +1,5 @@
 // How hand-overs, returns and bills change the state of an asset.
+import { Set } from 'immutable';
 import { money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
@@ -10,11 +11,14 @@ import { readingCorrected, withReading } from '../readings';
 
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {
-    const { bookingId, at, readingId } = data;
+    const { bookingId, enterpriseId, at, readingId, otherDelegateIds: others } = data;
     const usage = { handedOverAt: at, ...(readingId !== undefined && { outReadingId: readingId }) };
     // A booking that had counted as a no-show is in use after all.
     const { closedAt: _, blamedBy: __, excused: ___, ...booking } = getOrThrow(asset.bookings, bookingId);
-    return withBooking(withReadingIn(asset, data), { ...booking, status: 'IN_USE', usage });
+    const delegates = others
+      ? asset.delegates.update(enterpriseId, Set(), (known) => known.union(others))
+      : asset.delegates;
+    return withBooking(withReadingIn({ ...asset, delegates }, data), { ...booking, status: 'IN_USE', usage });
   },
   ReturnOverdue: (asset, { data, eventId }) => amendedBooking(asset, data, { returnJudgedBy: eventId }),
   AssetReturned: (asset, { data, eventId }) => {

@@ -1,0 +1,134 @@
+// Changes of an association's rules. Somebody who could loosen a rule alone could act under it and tighten it again, so
+// a change needs a second person unless it is stricter or declared harmless here.
+import type { Static } from '@sinclair/typebox';
+import { accept, canonicalJson, Decimal, defineCommand, newIdOf, optional, type Policy } from '@jointly/kernel';
+import { holdsOffice, roleRefusal, type EnterpriseLookups } from '../../authority';
+import { requireExisting } from '../../framework/existing';
+import { noSuch } from '../../framework/refusals';
+import { idSchema, objectSchema } from '../../framework/schemas';
+import { associationStream } from '../../framework/streams';
+import { decisionRefusal } from '../../parts/another-person';
+import { byCoordinator, isDelegateOfAnother, lookUpMember, memberIdField } from './officers';
+import { isInForce, isLimited, type Role } from './roles';
+import { foreignAmount, someRulesSchema, statedRulesOf, withRules, type SomeRules, type StatedRules } from './rules';
+import type { ActiveAssociation, AssociationEvent, AssociationState } from './state';
+
+type RuleName = keyof StatedRules;
+type MayChange<Name extends RuleName> = (to: Required<StatedRules>[Name], from: StatedRules[Name]) => boolean;
+
+/** Periods up to this length are usual in trade. A longer one could hide that a member does not pay. */
+const usualDays = 90;
+const isUsualOrShorter = (to: number, from: number): boolean => to <= usualDays || to < from;
+
+/** The changes that one coordinator may make alone. A rule that is not listed always needs a second person. */
+const mayChangeAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
+  directAwardLimit: (to, from) => to.minor < from.minor,
+  awardApprovals: (to, from) => to > from,
+  // Without a limit, or with zero, no purchase needs sealed bids.
+  sealedBidsAbove: (to, from) => (to.minor || Infinity) <= (from?.minor || Infinity),
+  invoiceTolerance: (to, from) => new Decimal(to).lt(from),
+  costLimit: (to, from) => to.minor < from.minor,
+  disclosure: (to) => to === 'BANDED',
+  paymentDueDays: isUsualOrShorter,
+  graceDays: isUsualOrShorter,
+};
+
+/** A fee or a tax that is absent is zero. */
+const isSameValue = (one: StatedRules[RuleName] = '0', other: StatedRules[RuleName] = '0'): boolean =>
+  typeof one === 'string' && /^\d/.test(one)
+    ? new Decimal(one).eq(other as string)
+    : canonicalJson(one) === canonicalJson(other);
+
+/** The rules that have other values than the present ones. */
+export const changedRules = (rules: SomeRules, present: StatedRules): RuleName[] =>
+  (Object.keys(rules) as RuleName[]).filter((name) => !isSameValue(rules[name], present[name]));
+
+const mayBeChangedAlone = <Name extends RuleName>(name: Name, rules: SomeRules, present: StatedRules): boolean =>
+  mayChangeAlone[name]?.(rules[name] as Required<StatedRules>[Name], present[name]) ?? false;
+
+const only = (names: readonly RuleName[], rules: SomeRules): SomeRules =>
+  Object.fromEntries(names.map((name) => [name, rules[name]]));
+
+function rulesChangedEvent({ rules: before }: ActiveAssociation, data: SomeRules, confirmed?: true): AssociationEvent {
+  const rules = { ...withRules(before, data), version: before.version + 1 };
+  return { type: 'RulesChanged', data: { rules, ...(confirmed && { confirmed }) } };
+}
+
+const inItsCurrency: Policy<SomeRules, AssociationState, Record<never, never>> = ({ data }, association) =>
+  foreignAmount(data, requireExisting(association).currency);
+
+export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<never, never>, AssociationEvent>({
+  type: 'ChangeRules',
+  description:
+    'A coordinator changes one or more of the association’s rules. Stricter limits, and periods of payment up to 90 days, apply at once. All other changes wait for another person. Rules that are left out stay as they are, and earlier decisions keep the version that they used.',
+  stream: ({ association }) => associationStream(association),
+  input: someRulesSchema,
+  policies: [byCoordinator, inItsCurrency],
+  decide: ({ id, data }, state) => {
+    const association = requireExisting(state);
+    const present = statedRulesOf(association.rules);
+    const changed = changedRules(data, present);
+    const waiting = changed.filter((name) => !mayBeChangedAlone(name, data, present));
+    if (waiting.length === 0) return accept(rulesChangedEvent(association, data));
+    const atOnce = changed.filter((name) => !waiting.includes(name));
+    // The proposal comes last, because RulesChanged ends the one that waits.
+    return accept(...(atOnce.length > 0 ? [rulesChangedEvent(association, only(atOnce, data))] : []), {
+      type: 'RulesProposed',
+      data: { ruleChangeId: newIdOf('ruleChange')(id), rules: only(waiting, data) },
+    });
+  },
+});
+
+const thisChange = objectSchema({ ruleChangeId: optional(idSchema, 'The proposed change.'), ...memberIdField });
+type Decision = Static<typeof thisChange>;
+type DecisionRule = Policy<Decision, AssociationState, EnterpriseLookups>;
+
+const deciding: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'];
+
+/**
+ * If nobody but the proposer has one of these roles, any other officer or a delegate of another member decides. The
+ * change does not apply at once then, since a coordinator can end the roles of all others.
+ */
+const mayDecide: DecisionRule = (command, association, { enterprise }) => {
+  const refused = roleRefusal(association, command, deciding);
+  if (!refused || association.status === 'ABSENT' || !association.proposedRules) return refused;
+  const { by } = association.proposedRules;
+  const isAlone = !association.grants.some(
+    (one) => one.personId !== by && deciding.includes(one.role) && isInForce(one, command.now) && !isLimited(one),
+  );
+  const standsIn = holdsOffice(association, command) || isDelegateOfAnother(enterprise.state, command, by);
+  return isAlone && standsIn ? undefined : refused;
+};
+
+/** Neither has an id if the rules were proposed in an earlier version of Jointly. */
+const waitingChange = (association: AssociationState, { ruleChangeId }: Decision) => {
+  const { proposedRules } = requireExisting(association);
+  return proposedRules?.ruleChangeId === ruleChangeId ? proposedRules : undefined;
+};
+
+const onProposedRules = {
+  stream: ({ association }: Parameters<typeof lookUpMember>[0]) => associationStream(association),
+  lookups: lookUpMember,
+  input: thisChange,
+};
+
+export const ConfirmRules = defineCommand<Decision, AssociationState, EnterpriseLookups, AssociationEvent>({
+  ...onProposedRules,
+  type: 'ConfirmRules',
+  description: 'Another person confirms proposed rules.',
+  policies: [
+    mayDecide,
+    ({ actor, data }, association) => decisionRefusal(actor, waitingChange(association, data), noSuch('proposal')),
+  ],
+  decide: ({ data }, association) =>
+    accept(rulesChangedEvent(requireExisting(association), waitingChange(association, data)!.rules, true)),
+});
+
+export const RejectRules = defineCommand<Decision, AssociationState, EnterpriseLookups, AssociationEvent>({
+  ...onProposedRules,
+  type: 'RejectRules',
+  description: 'Another person rejects proposed rules, or their proposer takes them back. All stay as they are.',
+  policies: [mayDecide, ({ data }, association) => (waitingChange(association, data) ? undefined : noSuch('proposal'))],
+  // A rejection records the present rules again, because RulesChanged removes the proposal.
+  decide: (_, association) => accept(rulesChangedEvent(requireExisting(association), {})),
+});
