@@ -120,6 +120,27 @@ module.exports = {
       to: { path: '^apps/', pathNot: '^apps/$1/' },
     },
     {
+      name: 'core-without-features',
+      comment: 'A feature registers with the core what the core needs to know of it.',
+      severity: 'error',
+      from: { path: '^apps/api/src/core/', pathNot: spec },
+      to: { path: '^apps/api/src/', pathNot: '^apps/api/src/core/' },
+    },
+    {
+      name: 'feature-without-the-application',
+      severity: 'error',
+      from: { path: '^apps/api/src/features/', pathNot: spec },
+      to: { path: '^apps/api/src/', pathNot: '^apps/api/src/(core|features)/' },
+    },
+    {
+      name: 'no-cycle-between-features',
+      comment: 'What two features need of each other belongs in one of them, or is registered.',
+      severity: 'error',
+      scope: 'folder',
+      from: { path: '^apps/api/src/features/[^/]+$' },
+      to: { path: '^apps/api/src/features/[^/]+$', circular: true },
+    },
+    {
       name: 'framework-in-apps-only',
       severity: 'error',
       from: { path: '^libs/' },

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path/posix';
 import { plant, runTool, type Tree } from './tree';
 
 interface Violation {
@@ -41,7 +42,7 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ['contacts-knows-itself', 'libs/contacts/src/a.ts', "import '@jointly/kernel';"],
   ['languages-knows-itself', 'libs/languages/src/a.ts', "import '@jointly/kernel';"],
   ['bank-statements-knows-itself-kernel-domain-tables', 'libs/bank-statements/src/a.ts', "import '@jointly/privacy';"],
-  ['messages-knows-itself-domain', 'libs/messages/src/a.ts', "import '@jointly/privacy';"],
+  ['messages-knows-itself-kernel-domain', 'libs/messages/src/a.ts', "import '@jointly/privacy';"],
   ['papers-knows-itself-kernel-domain-event-store-privacy', 'libs/papers/src/a.ts', "import '@jointly/indicators';"],
   [
     'installation-knows-itself-kernel-domain-event-store-privacy-projections-processes-read-models-messages-papers',
@@ -56,6 +57,10 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ['library-by-its-name', 'apps/api/src/c.ts', "import '../../../libs/kernel/src/index';"],
   ['library-not-by-its-own-name', 'libs/projections/src/d.ts', "import '@jointly/projections';"],
   ['no-app-knows-an-app', 'apps/cli/src/a.ts', "import '../../api/src/inner';"],
+  ['core-without-features', 'apps/api/src/core/a.ts', "import type {} from '../features/upper/inner';"],
+  ['feature-without-the-application', 'apps/api/src/features/root/a.ts', "import '../../inner';"],
+  // No file is in a cycle here, only the two folders.
+  ['no-cycle-between-features', 'apps/api/src/features/one/a.ts', "import '../other/inner';"],
   ['framework-in-apps-only', 'libs/projections/src/e.ts', "import '@nestjs/common';"],
   ['framework-in-apps-only', 'libs/privacy/src/e.ts', "import type {} from 'graphql';"],
   ['domain-without-the-machine', 'libs/kernel/src/e.ts', "import 'node:crypto';"],
@@ -87,12 +92,18 @@ const allowed: Readonly<Record<string, string>> = {
   'libs/kernel/src/fine.spec.ts': "import './fine'; import 'node:fs'; import 'fast-check';",
   'libs/domain/src/kinds/kind/rules/fine.ts': "import '../state/fine'; import '../refusals';",
   'apps/api/src/fine.ts': "import '@jointly/kernel'; import '@jointly/read-models'; import '@nestjs/common';",
+  'apps/api/src/features/upper/fine.ts': "import '../lower/inner'; import '../../core/inner';",
   'test/fine.ts': "import '@jointly/event-store'; import 'fast-check';",
 };
 
 /** What the broken files above lean on. */
 const props: Readonly<Record<string, string>> = {
   'libs/kernel/src/g.ts': "import type {} from './f';",
+  'apps/api/src/core/inner.ts': 'export const inner = 1;',
+  'apps/api/src/features/upper/inner.ts': 'export const inner = 1;',
+  'apps/api/src/features/lower/inner.ts': 'export const inner = 1;',
+  'apps/api/src/features/one/inner.ts': 'export const inner = 1;',
+  'apps/api/src/features/other/inner.ts': "import '../one/inner';",
   'libs/kernel/src/h.spec.ts': 'export {};',
   'libs/domain/src/kinds/kind/refusals.ts': 'export const no = 1;',
   'libs/domain/src/kinds/kind/aggregate.ts': 'export const kind = 1;',
@@ -126,7 +137,9 @@ describe('Who may know whom', () => {
 
   afterAll(() => tree.remove());
 
-  const rulesBrokenBy = (file: string) => violations.filter(({ from }) => from === file).map(({ rule }) => rule.name);
+  // A rule about folders names the file's folder.
+  const rulesBrokenBy = (file: string) =>
+    violations.filter(({ from }) => from === file || from === dirname(file)).map(({ rule }) => rule.name);
 
   it.each(forbidden)('%s is broken by %s', (rule, file) => {
     expect(rulesBrokenBy(file)).toContain(rule);
