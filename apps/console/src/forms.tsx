@@ -120,7 +120,7 @@ export function LongTextField({ name, label, value: initialValue }: Pick<InputPr
 }
 
 /** Asks for the reason of an action. */
-export const ReasonField = () => <Field name="reason" label={useVisit().texts.reason} size={32} required />;
+export const ReasonField = () => <Field name="reason" label={useVisit().t('common.reason')} size={32} required />;
 
 export const NumberField = (props: InputProps) => <Field inputMode="decimal" size={8} autocomplete="off" {...props} />;
 
@@ -165,7 +165,7 @@ export const EvidenceField = (props: Partial<InputProps>) => (
   <Field
     type="file"
     name="evidence"
-    label={useVisit().texts.purchase.paper}
+    label={useVisit().t('purchase.fields.paper')}
     accept="image/*,application/pdf"
     {...props}
   />
@@ -232,8 +232,8 @@ export function SelectByName({
   readonly of: Things;
   readonly value?: string | undefined;
 }) {
-  const { texts } = useVisit();
-  const options = Object.fromEntries((of ?? []).map((one) => [one.id, one.name ?? texts.erased]));
+  const { t } = useVisit();
+  const options = Object.fromEntries((of ?? []).map((one) => [one.id, one.name ?? t('common.erasedName')]));
   return <SelectField name={name} label={label} options={options} value={value} />;
 }
 

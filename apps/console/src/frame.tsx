@@ -1,11 +1,11 @@
 // The frame around every page: tabs, messages, the page itself, and the footer.
+import { languageTags, translatorFor } from '@jointly/languages';
 import type { ComponentChildren, VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { formats, type Table } from './download';
 import { MutationForm, reasonsId } from './forms';
 import { assets } from './look/assets';
 import { style, styleHash } from './look/style';
-import { languages } from './texts';
 import { VisitContext, takesPart, withParameter, type MemberVisit, type Visit } from './visit';
 import { joinWithCommas } from './texts/join-with-commas';
 
@@ -46,12 +46,12 @@ const icons: Readonly<Record<Tab, VNode>> = {
 };
 
 function Tabs({ visit }: { readonly visit: MemberVisit }) {
-  const { texts, who, address } = visit;
+  const { t, who, address } = visit;
   // The path of a page is `/<association>/<page>/…`.
   const currentPage = address.pathname.split('/')[2] ?? 'home';
-  const roles = who.me?.roles.map((role) => texts.roles[role]) ?? [];
+  const roles = who.me?.roles.map((role) => t(`role.${role}`)) ?? [];
   return (
-    <nav aria-label={texts.main}>
+    <nav aria-label={t('frame.mainNavigation')}>
       <b>{who.association?.name}</b>
       {tabs.map((tab) => (
         <a
@@ -61,12 +61,12 @@ function Tabs({ visit }: { readonly visit: MemberVisit }) {
           <svg viewBox="0 0 24 24" aria-hidden="true">
             {icons[tab]}
           </svg>
-          {texts.tabs[tab]}
+          {t(`frame.tabs.${tab}`)}
         </a>
       ))}
       {roles.length > 0 && (
         <a class="laptop" href={visit.linkTo('people')} aria-current={currentPage === 'people' ? 'page' : undefined}>
-          {texts.people.title}
+          {t('people.title')}
         </a>
       )}
       <span>{joinWithCommas(who.me?.person?.name, visit.firm?.name ?? roles[0])}</span>
@@ -77,19 +77,19 @@ function Tabs({ visit }: { readonly visit: MemberVisit }) {
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
 
 /** Lets a person with several roles or firms choose one. The choice is part of the address. */
-function RoleSwitch({ visit: { who, firm, texts, linkAs, address } }: { readonly visit: MemberVisit }) {
+function RoleSwitch({ visit: { who, firm, t, linkAs, address } }: { readonly visit: MemberVisit }) {
   const { enterprises = [], roles = [] } = who.me ?? {};
   const path = address.pathname.split('/').slice(2);
   // `for` in the address names the chosen firm. The choice without an id stands for all roles of the person, which
   // share their pages.
   const chosenId = address.searchParams.has('for') || roles.length === 0 ? firm?.id : undefined;
   const choices = [
-    ...roles.slice(0, 1).map((role) => [undefined, texts.roles[role]] as const),
-    ...enterprises.map(({ id, name }) => [id, name ?? texts.erased] as const),
+    ...roles.slice(0, 1).map((role) => [undefined, t(`role.${role}`)] as const),
+    ...enterprises.map(({ id, name }) => [id, name ?? t('common.erasedName')] as const),
   ];
   if (choices.length < 2) return null;
   return (
-    <p class="as small" role="group" aria-label={texts.asWhom}>
+    <p class="as small" role="group" aria-label={t('frame.actingAs')}>
       {choices.map(([id, name]) => (
         <a href={linkAs(id, ...path)} aria-current={id === chosenId ? 'true' : undefined}>
           {name}
@@ -101,35 +101,35 @@ function RoleSwitch({ visit: { who, firm, texts, linkAs, address } }: { readonly
 
 /** The person, the language, and the link to sign out. */
 function Footer({ visit }: { readonly visit: Visit }) {
-  const { texts } = visit;
+  const { t } = visit;
   return (
     <footer>
       {isSignedIn(visit) && visit.who.me?.roles.length ? (
         <>
           <a class="phone" href={visit.linkTo('people')}>
-            {texts.people.title}
+            {t('people.title')}
           </a>
-          <a href={visit.linkTo('results')}>{texts.results.title}</a>
-          <a href="/my-day">{texts.day.title}</a>
+          <a href={visit.linkTo('results')}>{t('results.title')}</a>
+          <a href="/my-day">{t('myDay.title')}</a>
         </>
       ) : null}
-      {takesPart(visit) && <a href={visit.linkTo('clusters')}>{texts.programme.title}</a>}
-      {takesPart(visit) && <a href={visit.linkTo('marks')}>{texts.mark.all}</a>}
-      {Object.entries(languages).map(
-        ([tag, words]) =>
-          words !== texts && (
+      {takesPart(visit) && <a href={visit.linkTo('clusters')}>{t('programme.title')}</a>}
+      {takesPart(visit) && <a href={visit.linkTo('marks')}>{t('qualityMark.listTitle')}</a>}
+      {languageTags().map(
+        (tag) =>
+          tag !== t.language && (
             <a href={withParameter(visit, 'language', tag)} lang={tag} hreflang={tag}>
-              {words.itself}
+              {translatorFor(tag).languageName}
             </a>
           ),
       )}
       {isSignedIn(visit) && (
         <>
           <form method="post" action={visit.linkTo('leave')}>
-            <button class="link">{texts.leave}</button>
+            <button class="link">{t('frame.signOut')}</button>
           </form>
           <MutationForm mutation="signOutEverywhere" values={{ personId: visit.who.me?.person?.id }} then="/enter">
-            <button class="link">{texts.leaveAll}</button>
+            <button class="link">{t('frame.signOutEverywhere')}</button>
           </MutationForm>
         </>
       )}
@@ -141,7 +141,7 @@ function Footer({ visit }: { readonly visit: Visit }) {
 function Downloads({ visit }: { readonly visit: Visit }) {
   return (
     <p class="small no-print">
-      {visit.texts.download}{' '}
+      {visit.t('frame.download')}{' '}
       {Object.entries(formats).map(([format, name]) => (
         <>
           <a href={withParameter(visit, 'download', format)} download>
@@ -154,14 +154,14 @@ function Downloads({ visit }: { readonly visit: Visit }) {
 }
 
 /** Why the form that was sent was refused. */
-function RefusalReasons({ visit: { texts, format, refused } }: { readonly visit: Visit }) {
+function RefusalReasons({ visit: { t, format, refused } }: { readonly visit: Visit }) {
   if (!refused) return null;
   return (
     <div class="alert" role="alert" id={reasonsId}>
       {refused.reasons.map((reason) => (
         <p>
           {reason.about && `${reason.about}: `}
-          {format.withMoments(texts.refusal(reason))}
+          {format.withMoments(t.refusal(reason))}
         </p>
       ))}
     </div>
@@ -169,9 +169,9 @@ function RefusalReasons({ visit: { texts, format, refused } }: { readonly visit:
 }
 
 function Page({ visit, title, body, table, isForWall }: PageContent & { readonly visit: Visit }) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   return (
-    <html lang={format.language.slice(0, 2)} class={isForWall ? 'wall' : undefined}>
+    <html lang={t.language} dir={t.direction} class={isForWall ? 'wall' : undefined}>
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width" />
@@ -182,10 +182,10 @@ function Page({ visit, title, body, table, isForWall }: PageContent & { readonly
       </head>
       <body>
         <a class="skip" href="#main">
-          {texts.toPage}
+          {t('frame.skipToContent')}
         </a>
         <p class="stale-note" role="status">
-          {texts.asOf(format.day(format.now), format.time(format.now))}
+          {t('frame.offline', { day: format.day(format.now), time: format.time(format.now) })}
         </p>
         {/* The hatching for what is not certain yet. The style sheet refers to it by its id. */}
         <svg class="hide" aria-hidden="true">

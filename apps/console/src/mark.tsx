@@ -1,9 +1,9 @@
+import { findLanguage, translatorFor, type NameIn } from '@jointly/languages';
 import { Field } from './forms';
 import { PageHeader, renderPage } from './frame';
-import { languageOf, languages, type Texts } from './texts';
-import type { Refusal } from './texts/refusals';
+import { languageOfBrowser } from './texts/language';
 import { Formatter } from './texts/formatter';
-import type { Visit } from './visit';
+import type { Refusal, Visit } from './visit';
 
 /** The licence for a quality mark at some time. */
 interface Licence {
@@ -12,7 +12,7 @@ interface Licence {
   readonly requirements: string;
   readonly holder: string | null;
   /** Whether its holder could use the mark at this time. */
-  readonly standing: keyof Texts['mark']['standings'];
+  readonly standing: NameIn<'qualityMark.standings'>;
   readonly products: readonly string[];
   readonly decidedAt: string;
   readonly endsAt: string;
@@ -29,61 +29,55 @@ interface NoLicence extends Refusal {
  */
 export function markPage(request: Request, result: Licence | NoLicence): Response {
   const address = new URL(request.url);
-  const chosenLanguage = address.searchParams.get('language') ?? '';
-  const texts = languages[Object.hasOwn(languages, chosenLanguage) ? chosenLanguage : languageOfBrowser(request)]!;
+  // The cookie is ignored, since shared caches keep one page for everybody with the same `accept-language`.
+  const t = translatorFor(findLanguage(address.searchParams.get('language')) ?? languageOfBrowser(request.headers));
   const hasLicence = 'mark' in result;
-  const visit = { address, texts, format: new Formatter(texts.locale, 'UTC', new Date().toISOString()) };
+  const visit = { address, t, format: new Formatter(t.locale, 'UTC', new Date().toISOString()) };
   const body = hasLicence ? (
     <LicenceDetails visit={visit} licence={result} />
   ) : (
-    <PageHeader title={result.status === 404 ? texts.mark.none : texts.refusal(result)} />
+    <PageHeader title={result.status === 404 ? t('qualityMark.check.notFound') : t.refusal(result)} />
   );
   return renderPage(visit, {
-    title: hasLicence ? result.mark : texts.mark.title,
+    title: hasLicence ? result.mark : t('qualityMark.title'),
     status: hasLicence ? 200 : result.status,
     body: (
       <>
         {body}
         <form class="line">
-          <input type="hidden" name="language" value={languageIn(visit)} />
-          <Field type="date" name="at" label={texts.mark.earlier} required />
-          <button>{texts.mark.go}</button>
+          <input type="hidden" name="language" value={t.language} />
+          <Field type="date" name="at" label={t('qualityMark.check.date')} required />
+          <button>{t('qualityMark.check.submit')}</button>
         </form>
       </>
     ),
   });
 }
 
-const languageIn = ({ texts }: Visit): string => texts.locale.slice(0, 2);
-
-/** Ignores the cookie, since shared caches keep one page for everybody with the same `accept-language`. */
-const languageOfBrowser = ({ headers }: Request): string =>
-  languageOf(new Headers({ 'accept-language': headers.get('accept-language') ?? '' }));
-
 function LicenceDetails({ visit, licence }: { readonly visit: Visit; readonly licence: Licence }) {
-  const { texts, format, address } = visit;
+  const { t, format, address } = visit;
   /** An address with a date shows the licence at that time, which may have changed since. */
   const isToday = !address.searchParams.has('at');
   const { mark, givenBy, requirements, holder, standing, products, decidedAt, endsAt, at } = licence;
   return (
     <>
       <PageHeader title={mark}>
-        <p class="small">{texts.mark.by(givenBy)}</p>
+        <p class="small">{t('qualityMark.check.givenBy', { association: givenBy })}</p>
       </PageHeader>
       <section>
-        <p>{texts.mark.on(format.day(at))}</p>
+        <p>{t('qualityMark.check.statusOn', { day: format.day(at) })}</p>
         <p class={[isToday && 'big', standing !== 'VALID' && 'alert'].filter(Boolean).join(' ')}>
-          <b>{texts.mark.standings[standing]}</b>
+          <b>{t(`qualityMark.standings.${standing}`)}</b>
         </p>
-        <p>{texts.mark.since(format.day(decidedAt), format.lastDay(endsAt))}</p>
+        <p>{t('qualityMark.check.validity', { day: format.day(decidedAt), end: format.lastDay(endsAt) })}</p>
         {!isToday && (
           <p class="big">
-            <a href={`?language=${languageIn(visit)}`}>{texts.mark.today}</a>
+            <a href={`?language=${t.language}`}>{t('qualityMark.check.showToday')}</a>
           </p>
         )}
       </section>
       <section>
-        <h2>{holder ?? texts.erased}</h2>
+        <h2>{holder ?? t('common.erasedName')}</h2>
         <ul class="rows large">
           {products.map((product) => (
             <li>{product}</li>
@@ -91,7 +85,7 @@ function LicenceDetails({ visit, licence }: { readonly visit: Visit; readonly li
         </ul>
       </section>
       <section>
-        <h2>{texts.mark.means}</h2>
+        <h2>{t('qualityMark.requirements')}</h2>
         <p>{requirements}</p>
       </section>
     </>

@@ -19,7 +19,7 @@ export async function memberOf(server: Server, visit: Visit, association: string
     ...visit,
     format: new Formatter(visit.format.language, who.association?.timeZone ?? 'UTC', server.now),
     who,
-    firm: firm && { id: firm.id, name: firm.name ?? visit.texts.erased },
+    firm: firm && { id: firm.id, name: firm.name ?? visit.t('common.erasedName') },
     // Links name the firm only if the address of this page does. Otherwise a person with a role would leave its pages.
     linkTo: (...path) => linkAs(chosenId === null ? undefined : firm?.id, ...path),
     linkAs,

@@ -1,8 +1,8 @@
+import { translatorFor, type Key, type NameIn, type Values } from '@jointly/languages';
 import { graphql } from './api/graphql';
 import { memberOf } from './member';
 import { toDosOf } from './pages/to-do';
 import { toDoFields } from './pages/to-do.query';
-import { languages } from './texts';
 import { Formatter } from './texts/formatter';
 import type { Server } from './visit';
 
@@ -38,7 +38,7 @@ interface MessageInput {
     readonly subjectId: string;
     readonly enterpriseId: string;
     readonly title: string;
-    /** The outcome, as a key of the texts in `message.became`. */
+    /** The outcome, as a name of the texts in `message.outcomes`. */
     readonly became: string;
   }[];
 }
@@ -53,24 +53,24 @@ const pages: Readonly<Record<string, string>> = {
   meeting: 'meetings',
 };
 
-/** The language, if the console has it. */
-const languageOrEnglish = (language: string): string => (Object.hasOwn(languages, language) ? language : 'en');
+/** The usual texts for a bill name its amount. These do not. */
+const withoutAmounts: Partial<Record<Key, Key>> = {
+  'home.tasks.pay': 'message.billTask',
+  'home.tasks.paySupplier': 'message.paySupplierTask',
+  'home.tasks.howToPay': 'message.payAction',
+};
 
 /**
  * The message for the person on whose behalf `server` asks; undefined if there is nothing to tell them any more. It names
  * the member and no amount, since several members may share one telephone.
  */
 export async function messageOf(server: Server, { association, origin, to, stop, news, ...asked }: MessageInput) {
-  const language = languageOrEnglish(asked.language);
-  const texts = languages[language]!;
-  const words = texts.message;
-  // The usual texts for a bill name its amount. These do not.
-  const payTo = (_amount: string, supplier: string): string => words.payTo(supplier);
-  const home = { ...texts.home, pay: () => words.bill, payTo, how: words.pay };
+  const t = translatorFor(asked.language);
+  const { language } = t;
   const visit = {
     address: new URL(origin),
-    texts: { ...texts, home },
-    format: new Formatter(texts.locale, 'UTC', server.now),
+    t: Object.assign((key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values), t),
+    format: new Formatter(t.locale, 'UTC', server.now),
   };
   const member = await memberOf(server, visit, association);
   const { me } = member.who;
@@ -79,7 +79,7 @@ export async function messageOf(server: Server, { association, origin, to, stop,
   const outcomes = news.map(({ subjectId, enterpriseId, title, became }) => ({
     as: me?.enterprises.find(({ id }) => id === enterpriseId)?.name,
     title,
-    go: words.became[became as keyof typeof words.became],
+    go: t(`message.outcomes.${became as NameIn<'message.outcomes'>}`),
     due: null,
     href: member.linkAs(enterpriseId, pages[subjectId.split('_')[0]!]!, subjectId),
   }));
@@ -87,17 +87,23 @@ export async function messageOf(server: Server, { association, origin, to, stop,
   if (toDos.length === 0) return undefined;
   // Such as "Abebe Coffee: Fertiliser. Say how much until 9 February".
   const lines = toDos.slice(0, mostTasks).map(({ as: firmName, title, go, due }) => {
-    const until = due && words.until(member.format.lastDay(due));
+    const until = due && t('message.deadline', { day: member.format.lastDay(due) });
     // "Look at it" is the label of a button, and says nothing in a message.
-    const what = [go !== home.look && go, until].filter(Boolean).join(' ');
+    const what = [go !== t('home.tasks.view') && go, until].filter(Boolean).join(' ');
     return [firmName, [title, what].filter(Boolean).join('. ')].filter(Boolean).join(': ');
   });
   const tasks = [...lines, ...(toDos.length > mostTasks ? ['…'] : [])].join('\n');
   const link = new URL(toDos.length === 1 ? toDos[0]!.href : member.linkTo(), origin);
   link.searchParams.set('to', to);
   const parts = { person: me?.person?.name, association: associationName, tasks, link: link.href, stop };
-  const text = [parts.person, tasks, link, `${words.stop}: ${stop}`].join('\n');
-  return { type: 'tasks.waiting', language, subject: words.subject(associationName ?? ''), text, parts };
+  const text = [parts.person, tasks, link, `${t('message.unsubscribe')}: ${stop}`].join('\n');
+  return {
+    type: 'tasks.waiting',
+    language,
+    subject: t('message.subject', { association: associationName ?? '' }),
+    text,
+    parts,
+  };
 }
 
 /** The message with a code to sign in. */
@@ -105,11 +111,11 @@ export function codeMessage(
   requestedLanguage: string,
   parts: Readonly<Record<'person' | 'association' | 'code' | 'link', string>>,
 ) {
-  const language = languageOrEnglish(requestedLanguage);
-  const subject = languages[language]!.message.enter(parts.association);
+  const t = translatorFor(requestedLanguage);
+  const subject = t('message.signInSubject', { association: parts.association });
   return {
     type: 'sign_in.code',
-    language,
+    language: t.language,
     subject,
     text: [parts.person, subject, parts.code, parts.link].join('\n'),
     parts,
@@ -124,10 +130,10 @@ export function bidReminder(
   requestedLanguage: string,
   parts: Readonly<Record<'association' | 'title' | 'closesAt' | 'timeZone', string>>,
 ) {
-  const language = languageOrEnglish(requestedLanguage);
-  const { locale, tender } = languages[language]!;
+  const t = translatorFor(requestedLanguage);
   const { association, title, closesAt, timeZone } = parts;
-  const format = new Formatter(locale, timeZone, closesAt);
-  const text = tender.reminder(association, title, `${format.day(closesAt)}, ${format.time(closesAt)}`);
-  return { type: 'bids.reminder', language, subject: title, text, parts };
+  const format = new Formatter(t.locale, timeZone, closesAt);
+  const time = `${format.day(closesAt)}, ${format.time(closesAt)}`;
+  const text = t('tender.reminderMessage', { association, title, time });
+  return { type: 'bids.reminder', language: t.language, subject: title, text, parts };
 }

@@ -1,4 +1,5 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
+import { findLanguage, translatorFor } from '@jointly/languages';
 import { downloadResponse, formats, type Format } from './download';
 import { renderPage, type PageContent } from './frame';
 import { asset } from './look/assets';
@@ -8,7 +9,7 @@ import { signInPage, signIn, enterByLink } from './pages/enter';
 import { myDay } from './pages/my-day';
 import { askToSignIn, messageChoicePage, codeAsked } from './pages/messages';
 import { bidPage } from './pages/tender/bid';
-import { languageOf, languages, localeOf } from './texts';
+import { languageOf, localeOf } from './texts/language';
 import { Formatter } from './texts/formatter';
 import { sentTo } from './sent-to';
 import { mutations, type Mutation } from './api/mutations';
@@ -24,14 +25,10 @@ export async function respond(request: Request, server: Server): Promise<Respons
   const address = new URL(request.url);
   const found = asset(address.pathname);
   if (found) return found;
-  const language = languageOf(request.headers);
-  const chosenLanguage = address.searchParams.get('language');
-  if (chosenLanguage && Object.hasOwn(languages, chosenLanguage)) return inLanguage(address, chosenLanguage);
-  const visit = {
-    address,
-    texts: languages[language]!,
-    format: new Formatter(languages[language]!.locale, 'UTC', server.now),
-  };
+  const chosenLanguage = findLanguage(address.searchParams.get('language'));
+  if (chosenLanguage) return inLanguage(address, chosenLanguage);
+  const t = translatorFor(languageOf(request.headers));
+  const visit = { address, t, format: new Formatter(t.locale, 'UTC', server.now) };
   const [first, ...path] = address.pathname.split('/').filter(Boolean);
   // Undefined if this installation sends no messages.
   const { messages } = server;
@@ -74,11 +71,7 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   const content = await page?.({ ...member, form, refused: reasons && { form: form!, reasons } }, ...rest);
   const format = member.address.searchParams.get('download');
   if (content?.table && format && Object.hasOwn(formats, format))
-    return downloadResponse(
-      content.table,
-      format as Format,
-      localeOf(request.headers, visit.format.language.slice(0, 2)),
-    );
+    return downloadResponse(content.table, format as Format, localeOf(request.headers, visit.t.language));
   return renderPage(
     { ...member, ...(reasons && { refused: { form: form!, reasons } }) },
     { ...(content ?? nothingFor(member)), ...(reasons && { status: 422 }) },
@@ -90,8 +83,8 @@ const mutationsFor = (member: MemberVisit): readonly Mutation[] =>
   takesPart(member) ? mutations : ['signOutEverywhere'];
 
 function nothingFor(member: MemberVisit): PageContent {
-  const { notThere, noRole } = member.texts;
-  const [title, status] = takesPart(member) ? [notThere, 404] : [noRole, 403];
+  const { t } = member;
+  const [title, status] = takesPart(member) ? [t('frame.notFound'), 404] : [t('frame.noRole'), 403];
   return { title, body: <h1>{title}</h1>, status };
 }
 

@@ -1,15 +1,20 @@
 // What a page of the console gets with each request.
+import type { Refusal as Sentence, Translate } from '@jointly/languages';
 import type { Rows } from '@jointly/tables';
 import type { ResultOf, TadaDocumentNode } from 'gql.tada';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { frame } from './api/frame';
 import type { BidLink, Invitation, Receipt } from './pages/tender/link';
-import type { Texts } from './texts';
-import type { Refusal } from './texts/refusals';
 import type { Reading, Formatter } from './texts/formatter';
 
-export type { Refusal } from './texts/refusals';
+/** A refusal as the API returns it. */
+export interface Refusal extends Sentence {
+  /** The row that it is about, if several were sent together. */
+  readonly about?: string | undefined;
+  /** The input field that it is about. */
+  readonly path?: string | null;
+}
 
 interface ApiError {
   readonly message: string;
@@ -91,7 +96,8 @@ export interface Firm {
 /** A request for a page. */
 export interface Visit {
   readonly address: URL;
-  readonly texts: Texts;
+  /** The texts in the reader's language. */
+  readonly t: Translate;
   readonly format: Formatter;
   readonly refused?: Refused | undefined;
 }

@@ -97,7 +97,7 @@ interface RefuseProps {
 
 /** A folded form that refuses a proposal and asks for the reason. */
 export function RejectForm({ id, title, button, children }: RefuseProps) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   return (
     <details class="plain">
       <summary>{title}</summary>
@@ -107,8 +107,8 @@ export function RejectForm({ id, title, button, children }: RefuseProps) {
         values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'AGAINST' }}
       >
         {children}
-        <Field name="decisions.0.reason" label={texts.reason} required />
-        <button>{button ?? texts.decide.no}</button>
+        <Field name="decisions.0.reason" label={t('common.reason')} required />
+        <button>{button ?? t('approval.reject')}</button>
       </MutationForm>
     </details>
   );
@@ -125,14 +125,14 @@ interface DecisionsProps {
  * member withdraws.
  */
 function termInWords(
-  { texts, format }: MemberVisit,
+  { t, format }: MemberVisit,
   { field, value }: Proposal['terms'][number],
   all: Proposal['terms'],
 ): string {
   if (field === 'termsVersion' || field === 'bookingId' || field === 'declines') return '';
   if (field === 'scopes')
-    return joinWithCommas(...value.split(', ').map((scope) => texts.decide.scopes[scope as 'BOOK']));
-  if (field === 'most') return texts.decide.atMost(value);
+    return joinWithCommas(...value.split(', ').map((scope) => t(`approval.scopes.${scope as 'BOOK'}`)));
+  if (field === 'most') return t('approval.maximumPrice', { price: value });
   const [start, end] = ['start', 'end'].map((name) => all.find((term) => term.field === name)?.value);
   // The hours of a booking are one term in words.
   if (start && end && field === 'end') return '';
@@ -140,15 +140,16 @@ function termInWords(
   if (field === 'maximumLandedUnitPrice') {
     // The unit follows the number, as in "20 kg".
     const unit = all.find((term) => term.field === 'quantity')?.value.replace(/^\S+ /, '');
-    return texts.decide.atMost(unit ? texts.perUnit(value, unit) : value);
+    return t('approval.maximumPrice', { price: unit ? t('common.currencyPerUnit', { currency: value, unit }) : value });
   }
-  if (field === 'corrects') return texts.sale.corrected;
+  if (field === 'corrects') return t('sale.replacesEarlier');
   // `value` can be any stage, role or count. The casts name one of each, since the types need a key of the texts.
-  if (field === 'stage') return texts.programme.clusterStages[value as 'PERFORMING'];
-  if (field === 'role') return texts.roles[value as 'COORDINATOR'];
-  if (field in texts.meeting.counts) return `${value} ${texts.meeting.counts[field as 'abstained']}`;
+  if (field === 'stage') return t(`programme.clusterStages.${value as 'PERFORMING'}`);
+  if (field === 'role') return t(`role.${value as 'COORDINATOR'}`);
+  const counted = t.optional(`meeting.counts.${field}`);
+  if (counted) return `${value} ${counted}`;
   if (field === 'command' || field === 'outcome' || field === 'decision')
-    return (texts.decide.said as Partial<Record<string, string>>)[value] ?? value;
+    return t.optional(`approval.action.${value}`) ?? value;
   return /^\d{4}-\d\d-\d\dT/.test(value) ? format.day(value) : value;
 }
 
@@ -157,13 +158,12 @@ export const termsInWords = (visit: MemberVisit, terms: Proposal['terms']): stri
   joinWithCommas(...terms.map((term) => termInWords(visit, term, terms)));
 
 /** For a correction of the times of a use: the times that it replaces, and how it changes the bill. */
-function replacedInWords({ texts, format }: MemberVisit, { correctedUse }: Proposal): string | undefined {
+function replacedInWords({ t, format }: MemberVisit, { correctedUse }: Proposal): string | undefined {
   if (!correctedUse) return undefined;
   const { amount: before, correctedAmount: after, ...use } = correctedUse;
-  const words = texts.decide.replaced;
-  const times = words.times(`${format.day(use.start)}, ${format.span(use)}`);
+  const times = t('approval.replaced.times', { times: `${format.day(use.start)}, ${format.span(use)}` });
   if (!before || !after || before.amount === after.amount) return times;
-  return `${times} ${words.bill(format.money(before), format.money(after))}`;
+  return `${times} ${t('approval.replaced.bill', { before: format.money(before), after: format.money(after) })}`;
 }
 
 interface ElectionProps extends Pick<DecisionsProps, 'visit'> {
@@ -172,15 +172,15 @@ interface ElectionProps extends Pick<DecisionsProps, 'visit'> {
 
 /** Members' answers from one signed list. The viewer compares them with the list and confirms them together. */
 function AnswersFromPaper({ visit, all }: DecisionsProps) {
-  const { texts } = visit;
+  const { t } = visit;
   const papers = new Set(all.flatMap(({ evidence }) => evidence?.path ?? []));
   // Each ticked box adds a decision to the list `decisions`. See `requestsIn` for such field names.
   return (
     <section>
-      <h2>{texts.decide.title.WORD}</h2>
+      <h2>{t('approval.question.WORD')}</h2>
       {[...papers].map((path) => (
         <p>
-          <a href={path}>{texts.decide.paper}</a>
+          <a href={path}>{t('approval.viewPaper')}</a>
         </p>
       ))}
       <MutationForm mutation="decide">
@@ -194,7 +194,7 @@ function AnswersFromPaper({ visit, all }: DecisionsProps) {
                   value={`proposalId=${one.id}&verdict=FOR`}
                   checked
                 />{' '}
-                {(one.enterprise ?? one.supplier)?.name ?? texts.erased}
+                {(one.enterprise ?? one.supplier)?.name ?? t('common.erasedName')}
               </label>
               <span>
                 {termsInWords(visit, one.terms)}
@@ -203,16 +203,18 @@ function AnswersFromPaper({ visit, all }: DecisionsProps) {
             </li>
           ))}
         </ul>
-        <button class="do">{texts.decide.yes.WORD}</button>
+        <button class="do">{t('approval.approve.WORD')}</button>
       </MutationForm>
     </section>
   );
 }
 
 /** Whom a network elected, and until when. Nothing if only its members wait to be confirmed. */
-function NewLeader({ visit: { texts, format }, election: { person, terms } }: ElectionProps) {
+function NewLeader({ visit: { t, format }, election: { person, terms } }: ElectionProps) {
   const end = terms.find(({ field }) => field === 'end')?.value;
-  return person && end ? <p>{texts.people.networks.leader(person.name ?? texts.erased, format.lastDay(end))}</p> : null;
+  return person && end ? (
+    <p>{t('people.networks.leader', { name: person.name ?? t('common.erasedName'), day: format.lastDay(end) })}</p>
+  ) : null;
 }
 
 /**
@@ -220,7 +222,7 @@ function NewLeader({ visit: { texts, format }, election: { person, terms } }: El
  * the kind WORD is a member's answer that was recorded from a signed paper.
  */
 export function ProposalsToDecide({ visit, all }: DecisionsProps) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const answers = all.filter(({ kind }) => kind === 'WORD');
   const areMany = answers.length > 1;
   const section = (one: Proposal) => {
@@ -229,7 +231,7 @@ export function ProposalsToDecide({ visit, all }: DecisionsProps) {
     const terms = one.terms.filter(({ field }) => !(network && field === 'end'));
     return (
       <section>
-        <h2>{texts.decide.title[questionOf(one)]}</h2>
+        <h2>{t(`approval.question.${questionOf(one)}`)}</h2>
         <p>
           {joinWithCommas(
             (enterprise ?? supplier ?? network)?.name,
@@ -239,17 +241,19 @@ export function ProposalsToDecide({ visit, all }: DecisionsProps) {
         </p>
         {one.correctedUse && <p class="small">{replacedInWords(visit, one)}</p>}
         {network && <NewLeader visit={visit} election={one} />}
-        <p class="small">{texts.decide.by(proposedBy?.name ?? texts.erased, format.day(proposedAt))}</p>
+        <p class="small">
+          {t('approval.enteredBy', { name: proposedBy?.name ?? t('common.erasedName'), day: format.day(proposedAt) })}
+        </p>
         {evidence?.path && (
           <p>
-            <a href={evidence.path}>{texts.decide.paper}</a>
+            <a href={evidence.path}>{t('approval.viewPaper')}</a>
           </p>
         )}
         <div class="line">
           <MutationForm mutation="decide" values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'FOR' }}>
-            <button class="do">{texts.decide.yes[questionOf(one)]}</button>
+            <button class="do">{t(`approval.approve.${questionOf(one)}`)}</button>
           </MutationForm>
-          <RejectForm id={id} title={texts.decide.no} />
+          <RejectForm id={id} title={t('approval.reject')} />
         </div>
       </section>
     );
@@ -260,7 +264,7 @@ export function ProposalsToDecide({ visit, all }: DecisionsProps) {
         <>
           <AnswersFromPaper visit={visit} all={answers} />
           <details class="plain">
-            <summary>{texts.decide.no}</summary>
+            <summary>{t('approval.reject')}</summary>
             {answers.map(section)}
           </details>
         </>

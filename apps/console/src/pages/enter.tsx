@@ -9,29 +9,25 @@ import type { Server, Visit } from '../visit';
  * be entered in any order. A link or QR code contains one half. A code works once. Messengers open links for a preview,
  * so only the button uses the code.
  */
-export function signInPage(
-  { texts: { enter: texts }, address }: Visit,
-  code = '',
-  extraContent?: ComponentChildren,
-): PageContent {
+export function signInPage({ t, address }: Visit, code = '', extraContent?: ComponentChildren): PageContent {
   const then = address.searchParams.get('then');
   const isWhole = code.length === 10;
   return {
-    title: texts.title,
+    title: t('signIn.title'),
     body: (
       <>
-        <PageHeader title={texts.title} />
+        <PageHeader title={t('signIn.title')} />
         {extraContent}
         <form method="post" action="/enter" class="line">
           {then && <input type="hidden" name="then" value={then} />}
           {isWhole ? (
             <>
               <input type="hidden" name="code" value={code} />
-              <p class="wide">{texts.ready}</p>
+              <p class="wide">{t('signIn.linkReady')}</p>
             </>
           ) : (
             <Field
-              label={texts.code}
+              label={t('signIn.codeLabel')}
               name="code"
               // The person types the other half after the space.
               value={code && `${code} `}
@@ -43,8 +39,8 @@ export function signInPage(
               required
             />
           )}
-          <button class="do">{texts.go}</button>
-          {!isWhole && <p class="small wide">{code ? texts.half : texts.help}</p>}
+          <button class="do">{t('signIn.submit')}</button>
+          {!isWhole && <p class="small wide">{code ? t('signIn.firstHalfReceived') : t('signIn.codeHelp')}</p>}
         </form>
       </>
     ),

@@ -23,12 +23,21 @@ export function Exchange({ of, named }: ExchangeProps) {
 
 /** The fields of a rate, its source and its date. */
 export function Rate({ of, named, required }: ExchangeProps & { readonly required?: boolean }) {
-  const words = useVisit().texts.purchase.exchange;
+  const { t } = useVisit();
   return (
     <>
-      <NumberField name="exchange.rate" label={words.rate(named, of)} required={required} />
-      <Field name="exchange.source" label={words.source} size={24} required={required} />
-      <DateField name="exchange.publishedAt" sentMoment="start" label={words.on} required={required} />
+      <NumberField
+        name="exchange.rate"
+        label={t('purchase.exchange.rate', { foreignCurrency: named, ownCurrency: of })}
+        required={required}
+      />
+      <Field name="exchange.source" label={t('purchase.exchange.source')} size={24} required={required} />
+      <DateField
+        name="exchange.publishedAt"
+        sentMoment="start"
+        label={t('purchase.exchange.date')}
+        required={required}
+      />
     </>
   );
 }
@@ -38,7 +47,7 @@ export function Currencies({ all, named }: { readonly all: readonly string[]; re
   const visit = useVisit();
   return (
     <p class="small wide">
-      {visit.texts.purchase.exchange.pricesIn}{' '}
+      {visit.t('purchase.exchange.pricesIn')}{' '}
       {all.map((one) => (
         <>
           <a href={withParameter(visit, 'currency', one)} aria-current={one === named ? 'true' : undefined}>

@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../api/graphql';
 import { Bar } from '../pictures/bar';
-import type { Texts } from '../texts';
+import type { Key, Translate } from '@jointly/languages';
 import { useVisit } from '../visit';
 import { BigAmount } from './amount';
 
@@ -26,15 +26,17 @@ export const stageFields = graphql(`
 interface GainProps {
   readonly of: ResultOf<typeof stageFields> | null | undefined;
   readonly title: string;
-  readonly compare: (together: string, alone: string) => string;
+  /** A text with the values `together` and `alone`. */
+  readonly comparison: Key;
+  readonly note?: string | undefined;
 }
 
 /**
  * A member's advantage from acting together: it bought at a lower price or sold at a higher one. Nothing is shown if
  * there is none.
  */
-export function Gain({ of, title, compare }: GainProps) {
-  const { format } = useVisit();
+export function Gain({ of, title, comparison, note }: GainProps) {
+  const { t, format } = useVisit();
   if (!of || Number(of.saving.amount) <= 0) return null;
   const { baselineCost: alone, jointCost: together, saving } = of;
   // Together, a purchase costs less, but a sale brings more. So either of the two amounts can be the larger one.
@@ -50,7 +52,10 @@ export function Gain({ of, title, compare }: GainProps) {
           { of: 'ours', value: more - less },
         ]}
       />
-      <p class="small">{compare(format.exact(together), format.exact(alone))}</p>
+      <p class="small">
+        {t(comparison, { together: format.exact(together), alone: format.exact(alone) })}
+        {note && ` ${note}`}
+      </p>
     </section>
   );
 }
@@ -65,16 +70,22 @@ interface Figure {
   readonly realised: { readonly saving: { readonly amount: string; readonly currency: string } } | null;
 }
 
+const otherGains = ['HIRE_RATE', 'GATE_PRICE', 'CAMPAIGN_SALES'] as const;
+
+/** Whether a figure with this basis is another advantage than a saving by buying together. */
+export const isOtherGain = (basis: string): basis is (typeof otherGains)[number] =>
+  otherGains.some((one) => one === basis);
+
 /**
  * What an enterprise saved by buying together, and its other advantages, such as what it gained by selling together. These
- * figures are never added up. `brought` has a text for the basis of each other advantage.
+ * figures are never added up.
  */
-export function savingsIn({ home: { brought } }: Texts, all: readonly Figure[] | null | undefined) {
+export function savingsIn(t: Translate, all: readonly Figure[] | null | undefined) {
   const others = (all ?? []).flatMap(({ basis, realised }) => {
-    const what = brought[basis as keyof typeof brought] as string | undefined;
+    const what = isOtherGain(basis) && t(`home.otherGains.${basis}`);
     return what && realised && Number(realised.saving.amount) > 0 ? [{ what, saving: realised.saving }] : [];
   });
-  return { total: provenSaving(all?.filter(({ basis }) => !(basis in brought)))?.realised?.saving, others };
+  return { total: provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)))?.realised?.saving, others };
 }
 
 export function OtherAdvantages({ others }: Pick<ReturnType<typeof savingsIn>, 'others'>) {

@@ -5,7 +5,7 @@ import { Bar } from '../pictures/bar';
 import type { Page } from '../page';
 import { Balance, balanceFields } from './balance';
 import { FirstSteps, firstSteps } from './parties/first-steps';
-import { OtherAdvantages, savingsIn, provenSaving, stageFields } from './gain';
+import { isOtherGain, OtherAdvantages, savingsIn, provenSaving, stageFields } from './gain';
 import { stageRow } from './bulk-purchase/list';
 import { purchaseProgress } from './bulk-purchase/stage';
 import { cashierFields, PayTo } from './account/pay-to';
@@ -152,21 +152,25 @@ export const home: Page = async (visit) => {
 /**
  * The viewer's halves of codes that people still need to sign in. Codes with ten letters are the viewer's own.
  */
-function codesToSend({ texts, format, linkTo }: MemberVisit, { signInSheets }: Data): ToDo[] {
+function codesToSend({ t, format, linkTo }: MemberVisit, { signInSheets }: Data): ToDo[] {
   const until = signInSheets?.find(({ codes }) =>
     codes?.some(({ half, isUsed }) => half.length !== 10 && !isUsed),
   )?.expiresAt;
   if (!until) return [];
   return [
-    { title: texts.people.codes.mine(format.lastDay(until)), href: linkTo('people', 'codes'), go: texts.home.look },
+    {
+      title: t('people.codes.sendHelp', { day: format.lastDay(until) }),
+      href: linkTo('people', 'codes'),
+      go: t('home.tasks.view'),
+    },
   ];
 }
 
 /** People whose codes ran out before they signed in. */
-function codesToRenew({ texts, linkTo }: MemberVisit, { expiredSignInCodes }: Data): ToDo[] {
+function codesToRenew({ t, linkTo }: MemberVisit, { expiredSignInCodes }: Data): ToDo[] {
   const count = expiredSignInCodes?.persons.length ?? 0;
   if (count === 0) return [];
-  return [{ title: texts.people.codes.renew(count), href: linkTo('people', 'codes'), go: texts.home.look }];
+  return [{ title: t('people.codes.renew', { count }), href: linkTo('people', 'codes'), go: t('home.tasks.view') }];
 }
 
 type Underway = NonNullable<Data['underway']>['nodes'];
@@ -176,7 +180,7 @@ function Underway({ visit, all }: { readonly visit: MemberVisit; readonly all: U
   if (all.length === 0) return null;
   return (
     <section>
-      <h2>{visit.texts.tabs.purchases}</h2>
+      <h2>{visit.t('frame.tabs.purchases')}</h2>
       <ul class="rows large">{all.map((one) => stageRow(visit, 'purchases', one, purchaseProgress(one, visit)))}</ul>
     </section>
   );
@@ -184,7 +188,7 @@ function Underway({ visit, all }: { readonly visit: MemberVisit; readonly all: U
 
 /** What the member saved in all, and in each joint action: what it paid, beside the price of buying alone. */
 function Saved({
-  visit: { texts, format, linkAs, firm },
+  visit: { t, format, linkAs, firm },
   data,
   name,
 }: {
@@ -192,24 +196,23 @@ function Saved({
   readonly data: Data;
   readonly name: string;
 }) {
-  const { total, others } = savingsIn(texts, data.enterprise?.savings);
-  // What was saved by buying together. Other advantages, which have a text in `brought`, have a line each and are never
-  // added to it.
+  const { total, others } = savingsIn(t, data.enterprise?.savings);
+  // What was saved by buying together. Other advantages have a line each and are never added to it.
   const savingsByAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename, id, title, savings }) => {
-    const realised = provenSaving(savings?.filter(({ basis }) => !(basis in texts.home.brought)))?.realised;
+    const realised = provenSaving(savings?.filter(({ basis }) => !isOtherGain(basis)))?.realised;
     const page = __typename === 'Campaign' ? 'campaigns' : 'why';
     return realised && Number(realised.saving.amount) > 0 ? [{ id, title, page, ...realised }] : [];
   });
   if (!total && others.length === 0)
     return (
       <section>
-        <h2>{texts.home.notYet}</h2>
+        <h2>{t('home.noSavingsYet')}</h2>
       </section>
     );
   const longest = Math.max(...savingsByAction.map(({ baselineCost }) => Number(baselineCost.amount)));
   return (
     <section>
-      {total && <h2>{texts.home.saved(name)}</h2>}
+      {total && <h2>{t('home.savingsTitle', { firm: name })}</h2>}
       {total && <BigAmount of={total} />}
       <OtherAdvantages others={others} />
       <ol class="saved">
@@ -238,8 +241,8 @@ function Saved({
         <p class="small">
           {/* The colour of this part in the bar above. */}
           <i class="k mine" />
-          {texts.home.paid} <i class="k ours" />
-          {texts.home.stayed}
+          {t('home.paidLabel')} <i class="k ours" />
+          {t('home.savedLabel')}
         </p>
       )}
     </section>
@@ -247,14 +250,14 @@ function Saved({
 }
 
 /** Where and when to collect what the member ordered. */
-function ToCollect({ visit: { texts, linkAs, firm }, data }: { readonly visit: MemberVisit; readonly data: Data }) {
+function ToCollect({ visit: { t, linkAs, firm }, data }: { readonly visit: MemberVisit; readonly data: Data }) {
   const toCollect = (data.bulkPurchases?.nodes ?? []).filter(
     ({ collection, part }) => collection && part?.commitment?.status === 'BINDING',
   );
   if (toCollect.length === 0) return null;
   return (
     <section>
-      <h2>{texts.purchase.collectAt}</h2>
+      <h2>{t('purchase.collection.title')}</h2>
       {toCollect.map(({ id, title, collection }) => (
         <p>
           <a href={linkAs(firm!.id, 'purchases', id)}>{title}</a>: <b>{collection}</b>
@@ -270,13 +273,13 @@ const billsIn = (data: Data) =>
     !command && subject?.__typename === 'AccountItem' ? [subject] : [],
   );
 
-function PaymentsOnTime({ visit: { texts }, data }: { readonly visit: MemberVisit; readonly data: Data }) {
+function PaymentsOnTime({ visit: { t }, data }: { readonly visit: MemberVisit; readonly data: Data }) {
   // `k` of `n` payments were on time.
   const { k, n } = data.enterprise?.participation?.paymentsOnTime ?? {};
   return (
     <section>
-      {billsIn(data).length === 0 && <h2>{texts.home.nothingToPay}</h2>}
-      {n ? <p class="small">{texts.home.onTime(k ?? 0, n)}</p> : null}
+      {billsIn(data).length === 0 && <h2>{t('home.nothingToPay')}</h2>}
+      {n ? <p class="small">{t('home.paymentsOnTime', { kept: k ?? 0, all: n })}</p> : null}
     </section>
   );
 }

@@ -12,11 +12,11 @@ export interface Line {
 
 /** A list of events with their figures, the latest first. */
 export function Lines({ lines }: { readonly lines: readonly Line[] }) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   if (lines.length === 0) return null;
   return (
     <section class="late">
-      <h2>{texts.purchase.record.title}</h2>
+      <h2>{t('purchase.history.title')}</h2>
       <ul class="rows">
         {lines.map(({ what, figure, note, prices = [] }) => (
           <li class="item">

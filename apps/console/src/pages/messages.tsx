@@ -10,14 +10,17 @@ const noCode = '';
 export const askToSignIn = (visit: Visit, messages: MessageServer | undefined): Response =>
   renderPage(visit, { ...signInPage(visit, noCode, messages && <SendCode visit={visit} />), status: 401 });
 
-function SendCode({ visit: { address, texts } }: { readonly visit: Visit }) {
-  const words = texts.enter.send;
+function SendCode({ visit: { address, t } }: { readonly visit: Visit }) {
   const contact = address.searchParams.get('to');
   return (
     <form method="post" action="/enter" class="line">
       <input type="hidden" name="then" value={address.pathname + address.search} />
-      {contact ? <input type="hidden" name="to" value={contact} /> : <Field name="to" label={words.to} required />}
-      <button>{words.go}</button>
+      {contact ? (
+        <input type="hidden" name="to" value={contact} />
+      ) : (
+        <Field name="to" label={t('signIn.requestCode.contact')} required />
+      )}
+      <button>{t('signIn.requestCode.submit')}</button>
     </form>
   );
 }
@@ -25,7 +28,7 @@ function SendCode({ visit: { address, texts } }: { readonly visit: Visit }) {
 /** The answer does not tell who is known here. */
 export function codeAsked(visit: Visit, messages: MessageServer, form: FormData): Response {
   messages.sendCodes(form.get('to') as string, form.get('then') as string);
-  return renderPage(visit, signInPage(visit, noCode, <p role="status">{visit.texts.enter.send.sent}</p>));
+  return renderPage(visit, signInPage(visit, noCode, <p role="status">{visit.t('signIn.requestCode.sent')}</p>));
 }
 
 /** The hours from which to choose when messages come. Nothing is sent at night. */
@@ -38,31 +41,43 @@ const hours = Array.from({ length: 14 }, (_, index) => [index + 7, `${index + 7}
  * there to save another hour.
  */
 export async function messageChoicePage(visit: Visit, messages: MessageServer, pageId: string, form?: FormData) {
-  const { texts, format } = visit;
-  const words = texts.message;
+  const { t, format } = visit;
   const found = await messages.choiceAt(
     pageId,
     form && {
       stopped: (form.get('stopped') as string).split(' ').filter(Boolean),
       hour: Number(form.get('hour')),
       // Messages are in the language in which the person reads this page.
-      language: format.language.slice(0, 2),
+      language: t.language.split('-')[0]!,
     },
   );
-  if (!found) return renderPage(visit, { title: texts.notThere, body: <h1>{texts.notThere}</h1>, status: 404 });
+  if (!found)
+    return renderPage(visit, { title: t('frame.notFound'), body: <h1>{t('frame.notFound')}</h1>, status: 404 });
   const { stopped, hour = 8 } = found;
-  const currentChoice = stopped.join(' ') as keyof typeof words.by;
+  const currentChoice = stopped.join(' ');
+  // Each choice is named by the channels that it switches off.
+  const choices: Readonly<Record<string, string>> = {
+    'PHONE EMAIL': t('message.settings.channels.none'),
+    EMAIL: t('message.settings.channels.phoneOnly'),
+    PHONE: t('message.settings.channels.emailOnly'),
+    '': t('message.settings.channels.both'),
+  };
   return renderPage(visit, {
-    title: words.title,
+    title: t('message.settings.title'),
     body: (
       <form method="post" class="line">
-        <PageHeader title={`${words.title}: ${words.by[currentChoice]}`} />
-        {Object.entries(words.by).map(([value, label]) => (
+        <PageHeader title={`${t('message.settings.title')}: ${choices[currentChoice]}`} />
+        {Object.entries(choices).map(([value, label]) => (
           <button name="stopped" value={value}>
-            {value === currentChoice ? texts.writeDown : label}
+            {value === currentChoice ? t('common.save') : label}
           </button>
         ))}
-        <SelectField name="hour" label={words.hour} value={String(hour)} options={Object.fromEntries(hours)} />
+        <SelectField
+          name="hour"
+          label={t('message.settings.hour')}
+          value={String(hour)}
+          options={Object.fromEntries(hours)}
+        />
       </form>
     ),
   });

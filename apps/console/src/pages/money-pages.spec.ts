@@ -1,6 +1,6 @@
+import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { languages } from '../texts';
 import { Formatter } from '../texts/formatter';
 import { VisitContext } from '../visit';
 import { Pay } from './account/pay';
@@ -245,11 +245,11 @@ describe('The pages for money', () => {
   ])('show whoever confirms a transfer what it changes in both accounts: %s, %s', async (language, from, changes) => {
     const terms = Object.entries({ kind: 'TRANSFER', from, to: 'CASH' }).map(([field, value]) => ({ field, value }));
     const proposals = [{ id: 'proposal_1', kind: 'PAYMENT', proposedAt: '2026-02-01T08:00:00Z', amount, terms }];
-    const texts = languages[language];
+    const t = translatorFor(language);
     const format = new Formatter(language, 'UTC', '2026-03-01T08:00:00Z');
     expect(
       await shown(
-        visitBy(['TREASURER'], () => ({ proposals }), { texts, format }),
+        visitBy(['TREASURER'], () => ({ proposals }), { t, format }),
         'money',
         'confirm',
       ),

@@ -42,7 +42,7 @@ const document = graphql(
  * in which this browser is signed in.
  */
 export async function myDay(visit: Visit, server: Server): Promise<PageContent> {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   // Any moment in the quarter selects it.
   const quarter = `${dayIn(visit)}T12:00:00Z`;
   const members = await Promise.all(
@@ -63,18 +63,24 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
       (one, place, all) => all.findIndex(({ title, href }) => title === one.title && href === one.href) === place,
     );
   return {
-    title: texts.day.title,
+    title: t('myDay.title'),
     body: (
       <>
-        <PageHeader title={texts.day.title} />
+        <PageHeader title={t('myDay.title')} />
         <section>
-          <h2>{stuckTasks.length > 0 ? texts.day.others : texts.day.nothing}</h2>
+          <h2>{stuckTasks.length > 0 ? t('myDay.waitingForOthers') : t('myDay.nothingWaitingForOthers')}</h2>
           <ul class="rows">
             {stuckTasks.map(({ title, as: about, href, beganAt, persons, name: association }) => (
               <li class="item">
                 <span>
                   <a href={href}>{title}</a>
-                  <small>{joinWithCommas(about, association, beganAt && texts.day.since(format.day(beganAt)))}</small>
+                  <small>
+                    {joinWithCommas(
+                      about,
+                      association,
+                      beganAt && t('myDay.waitingSince', { day: format.day(beganAt) }),
+                    )}
+                  </small>
                 </span>
                 <span>
                   {persons.map((one) => (
@@ -90,11 +96,11 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
             {groups.map(({ member, name: association, me }) => (
               <li>
                 <a href={member.linkTo()}>{association}</a>
-                <span>{texts.day.tasks(toDosOf(member, me?.toDo ?? []).length)}</span>
+                <span>{t('myDay.taskCount', { count: toDosOf(member, me?.toDo ?? []).length })}</span>
               </li>
             ))}
           </ul>
-          <a href="/enter">{texts.day.another}</a>
+          <a href="/enter">{t('myDay.signInElsewhere')}</a>
         </section>
         <Totals visit={visit} groups={groups} />
       </>

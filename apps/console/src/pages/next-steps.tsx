@@ -1,21 +1,21 @@
+import type { NameIn } from '@jointly/languages';
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../api/mutations';
 import { isRefused, MutationForm } from '../forms';
 import { useVisit } from '../visit';
 
-interface StepWords {
-  readonly title: string;
-  /** The text of the button; by default it says "Save". */
-  readonly go?: string;
-  readonly help?: string;
-}
+/** The mutations that have a title after this prefix of keys. */
+export type StepIn<Prefix extends string, Name = NameIn<Prefix>> = Name extends `${infer Step extends Mutation}.title`
+  ? Step
+  : never;
 
-interface NextStepsProps<Step extends Mutation> {
+interface NextStepsProps<Prefix extends string, Step> {
   /** What the viewer can do now, the next step first. */
   readonly steps: readonly Step[];
   /** Other possible actions, which are never the next step. */
   readonly also: readonly Step[];
-  readonly words: Readonly<Record<Step, StepWords>>;
+  /** After this prefix, each step has a `title`. It can have `help`, and `submit` for a button that does not say "Save". */
+  readonly textsAt: Prefix;
   /** Values that every form sends. */
   readonly values: Readonly<Record<string, string>>;
   /** The fields of a step. A step without fields is only a button. */
@@ -26,24 +26,31 @@ interface NextStepsProps<Step extends Mutation> {
  * The forms for the viewer's next steps. The first is open, and the others are folded. A form that was refused is open
  * too.
  */
-export function NextSteps<Step extends Mutation>({ steps, also, words, values, fieldsOf }: NextStepsProps<Step>) {
+export function NextSteps<Prefix extends string, Step extends StepIn<Prefix> & Mutation>({
+  steps,
+  also,
+  textsAt,
+  values,
+  fieldsOf,
+}: NextStepsProps<Prefix, Step>) {
   const visit = useVisit();
-  const { texts } = visit;
+  const { t } = visit;
   const [next, ...others] = steps;
   const folded = [...others, ...also];
+  const text = (step: Step, name: string) => t.optional(`${textsAt}.${step}.${name}`);
   const form = (step: Step) => (
     <MutationForm mutation={step} values={values} class="line">
       {fieldsOf(step)}
-      <button class={step === next ? 'do' : undefined}>{words[step].go ?? texts.writeDown}</button>
-      {words[step].help && <p class="small wide">{words[step].help}</p>}
+      <button class={step === next ? 'do' : undefined}>{text(step, 'submit') ?? t('common.save')}</button>
+      {text(step, 'help') && <p class="small wide">{text(step, 'help')}</p>}
     </MutationForm>
   );
   return (
     <>
       {next && (
         <section>
-          <p class="small">{texts.purchase.next}</p>
-          <h2>{words[next].title}</h2>
+          <p class="small">{t('common.nextStep')}</p>
+          <h2>{text(next, 'title')}</h2>
           {form(next)}
         </section>
       )}
@@ -51,7 +58,7 @@ export function NextSteps<Step extends Mutation>({ steps, also, words, values, f
         <section>
           {folded.map((step) => (
             <details open={isRefused(visit, { mutation: step, values })}>
-              <summary>{words[step].title}</summary>
+              <summary>{text(step, 'title')}</summary>
               {form(step)}
             </details>
           ))}

@@ -1,5 +1,5 @@
+import { translatorFor } from '@jointly/languages';
 import { readTable } from '@jointly/tables';
-import { languages } from '../texts';
 import { Formatter } from '../texts/formatter';
 import { noMore, shown, visitBy, type Asked } from './shown-pages.fixture';
 import { pages } from '.';
@@ -67,8 +67,8 @@ it('Officers, suppliers and disputes can be downloaded', async () => {
 
 it.each(['purchases', 'sales'])('A form writes the steps of quantities as the language does: /%s/new', async (name) => {
   const format = new Formatter('fr-FR', 'UTC', '2026-03-01T08:00:00Z');
-  const texts = languages['fr'];
-  expect(await shown(visitBy(['COORDINATOR'], undefined, { texts, format }), name, 'new')).toContain('>0,001<');
+  const t = translatorFor('fr');
+  expect(await shown(visitBy(['COORDINATOR'], undefined, { t, format }), name, 'new')).toContain('>0,001<');
 });
 
 it('The page about messages says why they do not reach somebody', async () => {

@@ -30,16 +30,16 @@ interface RejectedPapersProps {
 
 /** What was recorded from signed papers and a second person rejected, with the reason, so that it is recorded again. */
 export function RejectedPapers({ visit, of: { rejectedPapers } }: RejectedPapersProps) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   if (rejectedPapers.length === 0) return null;
   return (
     <section>
-      <h2>{texts.decide.rejectedPapers}</h2>
+      <h2>{t('approval.rejectedPapers')}</h2>
       <ul class="rows">
         {rejectedPapers.map(({ proposedAt, reason, enterprise, supplier, terms }) => (
           <li>
             <span>
-              {joinWithCommas((enterprise ?? supplier)?.name ?? texts.erased, termsInWords(visit, terms))}
+              {joinWithCommas((enterprise ?? supplier)?.name ?? t('common.erasedName'), termsInWords(visit, terms))}
               <small>{joinWithCommas(format.day(proposedAt), reason)}</small>
             </span>
           </li>

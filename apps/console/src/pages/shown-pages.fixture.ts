@@ -1,6 +1,6 @@
+import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { languages } from '../texts';
 import { Formatter } from '../texts/formatter';
 import { VisitContext, type MemberVisit } from '../visit';
 import { pages } from '.';
@@ -16,7 +16,7 @@ export const visitBy = (
   more: object = {},
 ): MemberVisit =>
   ({
-    ...{ texts: languages['en'], format: new Formatter('en', 'UTC', '2026-03-01T08:00:00Z') },
+    ...{ t: translatorFor('en'), format: new Formatter('en', 'UTC', '2026-03-01T08:00:00Z') },
     ...{ who: { me: { roles }, association: { currency: 'ETB' } }, address: new URL('http://localhost/village') },
     linkTo: (...path: string[]) => path.join('/'),
     linkAs: (_firm: string, ...path: string[]) => path.join('/'),

@@ -23,11 +23,11 @@ interface ToDosProps {
 }
 
 /** Everything that the viewer has to do, each with one button. */
-export function ToDos({ visit: { texts, format }, all }: ToDosProps) {
+export function ToDos({ visit: { t, format }, all }: ToDosProps) {
   if (all.length === 0)
     return (
       <section>
-        <h2>{texts.home.nothing}</h2>
+        <h2>{t('home.nothingToDo')}</h2>
       </section>
     );
   return (
@@ -37,7 +37,7 @@ export function ToDos({ visit: { texts, format }, all }: ToDosProps) {
           <li>
             <div>
               <p class="small">
-                <b>{due ? texts.daysLeft(format.daysLeft(due)) : texts.home.waits}</b>
+                <b>{due ? t('common.daysLeft', { days: format.daysLeft(due) }) : t('home.waiting')}</b>
                 {as && `, ${as}`}
               </p>
               <h2 id={`do-${index}`}>{title}</h2>
@@ -81,25 +81,29 @@ const codesIn = ({ subject }: Waiting): number =>
 
 /** In the order of the API. Payments to confirm are shown as one entry, and so are refunds, people and codes. */
 export function toDosOf(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
-  const { texts, linkTo } = visit;
+  const { t, linkTo } = visit;
   const payments = all.filter(isPayment);
   const codes = all.reduce((sum, one) => sum + codesIn(one), 0);
   const groups = [
-    { count: all.filter(isPerson).length, title: texts.people.confirm.all, href: linkTo('people') },
-    { count: codes, title: texts.people.confirm.SIGN_IN, href: linkTo('people', 'codes') },
+    { count: all.filter(isPerson).length, title: 'people.confirm.task', href: linkTo('people') },
+    { count: codes, title: 'people.confirm.SIGN_IN', href: linkTo('people', 'codes') },
     {
       count: payments.filter((one) => !isTakenBack(one)).length,
-      title: texts.home.confirm,
+      title: 'home.tasks.confirmPayments',
       href: linkTo('money', 'confirm'),
     },
-    { count: payments.filter(isTakenBack).length, title: texts.home.takeBack, href: linkTo('money', 'confirm') },
-    { count: all.filter(isRefund).length, title: texts.home.refund, href: linkTo('money') },
-  ];
+    {
+      count: payments.filter(isTakenBack).length,
+      title: 'home.tasks.confirmReversals',
+      href: linkTo('money', 'confirm'),
+    },
+    { count: all.filter(isRefund).length, title: 'home.tasks.payRefunds', href: linkTo('money') },
+  ] as const;
   const isGrouped = (one: Waiting) => isPayment(one) || isRefund(one) || isPerson(one) || codesIn(one) > 0;
   return [
     ...withoutRepeats(all.filter((one) => !isGrouped(one)).flatMap((one) => toDoOf(visit, one))),
     ...groups.flatMap(({ count, title, href }) =>
-      count > 0 ? [{ title: title(count), href, go: texts.home.look }] : [],
+      count > 0 ? [{ title: t(title, { count }), href, go: t('home.tasks.view') }] : [],
     ),
   ];
 }
@@ -133,80 +137,80 @@ function pathOf({ kind, purchase, sale, consortium, campaign, asset, mark, subje
  * The text of a task, and the page on which it is done. An `enterprise` is given if the viewer acts for a member, and
  * not as an officer.
  */
-function toDoOf(
-  { texts, format, linkAs }: MemberVisit,
-  { command, dueAt: due, enterprise, subject }: Waiting,
-): ToDo | [] {
+function toDoOf({ t, format, linkAs }: MemberVisit, { command, dueAt: due, enterprise, subject }: Waiting): ToDo | [] {
   const page = (...path: string[]): string => linkAs(enterprise?.id, ...path);
-  const toDo = { due, as: enterprise?.name, go: texts.home.look };
+  const toDo = { due, as: enterprise?.name, go: t('home.tasks.view') };
   /** An officer's step has a name of its own. A member is asked for an answer. */
-  const stepOr = (steps: Readonly<Record<string, { readonly title: string }>>, title: string) => {
-    const step = enterprise ? undefined : steps[command ?? ''];
-    return step ? { ...toDo, as: title, title: step.title } : { ...toDo, title, go: texts.home.say };
+  const stepOr = (textsAt: string, title: string) => {
+    const step = enterprise ? undefined : t.optional(`${textsAt}.${command}.title`);
+    return step ? { ...toDo, as: title, title: step } : { ...toDo, title, go: t('home.tasks.enterDemand') };
   };
   if (command === 'enterPayments' && subject?.__typename === 'AccountItem') {
-    const title = texts.home.payTo(format.money(subject.open), subject.party?.name ?? texts.erased);
+    const title = t('home.tasks.paySupplier', {
+      amount: format.money(subject.open),
+      supplier: subject.party?.name ?? t('common.erasedName'),
+    });
     return { ...toDo, as: subject.action?.title, title, href: page('money') };
   }
   if (command === 'enterPayments')
     return {
       ...toDo,
       as: subject && 'title' in subject ? subject.title : undefined,
-      title: texts.home.enter,
+      title: t('home.tasks.enterPayment'),
       href: page('money'),
     };
   switch (subject?.__typename) {
     case 'BulkPurchase': {
       const href = page('purchases', subject.id);
-      const go = { registerDemand: texts.home.say, makeCommitment: texts.home.price }[
+      const go = { registerDemand: t('home.tasks.enterDemand'), makeCommitment: t('home.tasks.viewPrice') }[
         enterprise ? (command ?? '') : ''
       ];
       if (go) return { ...toDo, title: subject.title, href, go };
       // The command can be any of the officers' steps. The cast names one of them for the types.
-      return { ...toDo, as: subject.title, title: texts.purchase.steps[command as 'closeDemand'].title, href };
+      return { ...toDo, as: subject.title, title: t(`purchase.steps.${command as 'closeDemand'}.title`), href };
     }
     case 'AccountItem': {
-      const title = texts.home.pay(format.money(subject.open));
-      return { ...toDo, title, href: page('money'), go: texts.home.how };
+      const title = t('home.tasks.pay', { amount: format.money(subject.open) });
+      return { ...toDo, title, href: page('money'), go: t('home.tasks.howToPay') };
     }
     case 'Booking': {
       const { id = '', title } = subject.asset ?? {};
-      const officersStep = enterprise ? undefined : texts.equipment.steps[command as 'recordReturn'];
+      const officersStep = enterprise ? undefined : t.optional(`equipment.steps.${command}.title`);
       return {
         ...toDo,
-        ...(officersStep ? { as: title, title: officersStep.title } : { title, go: texts.home.book }),
+        ...(officersStep ? { as: title, title: officersStep } : { title, go: t('home.tasks.confirmBooking') }),
         href: page('equipment', id),
       };
     }
     case 'JointSale':
-      return { ...stepOr(texts.sale.steps, subject.title), href: page('sales', subject.id) };
+      return { ...stepOr('sale.steps', subject.title), href: page('sales', subject.id) };
     case 'Campaign':
-      return { ...stepOr(texts.campaign.steps, subject.title), href: page('campaigns', subject.id) };
+      return { ...stepOr('campaign.steps', subject.title), href: page('campaigns', subject.id) };
     case 'SharedAsset':
-      return { ...stepOr(texts.equipment.steps, subject.title), href: page('equipment', subject.id) };
+      return { ...stepOr('equipment.steps', subject.title), href: page('equipment', subject.id) };
     case 'Consortium':
       return {
         ...(enterprise
-          ? { ...toDo, as: `${enterprise.name}, ${subject.title}`, title: texts.meeting.sign.title }
-          : stepOr(texts.meeting.found, subject.title)),
+          ? { ...toDo, as: `${enterprise.name}, ${subject.title}`, title: t('consortium.sign.title') }
+          : stepOr('consortium.steps', subject.title)),
         href: page('consortia', subject.id),
       };
     case 'QualityMark': {
-      const title = command === 'recordMarkAudit' ? texts.mark.audit.title : texts.mark.answer.reply;
+      const title = command === 'recordMarkAudit' ? t('qualityMark.audit.title') : t('qualityMark.answer.reply');
       return { ...toDo, as: enterprise?.name ?? subject.title, title, href: page('marks', subject.id) };
     }
     case 'Meeting': {
-      const go = command === 'castBallot' ? texts.home.vote : toDo.go;
+      const go = command === 'castBallot' ? t('home.tasks.vote') : toDo.go;
       return { ...toDo, title: subject.title, href: page('meetings', subject.id), go };
     }
     case 'Dispute':
-      return { ...toDo, as: subject.action?.title, title: texts.dispute.settle, href: page('disputes', subject.id) };
+      return { ...toDo, as: subject.action?.title, title: t('dispute.task'), href: page('disputes', subject.id) };
     case 'Proposal': {
       const { purchase, sale, consortium, campaign, asset, mark } = subject;
       return {
         ...toDo,
         as: (purchase ?? sale ?? consortium ?? campaign ?? asset ?? mark)?.title,
-        title: texts.decide.title[questionOf(subject)],
+        title: t(`approval.question.${questionOf(subject)}`),
         href: page(...pathOf(subject)),
       };
     }

@@ -1,6 +1,6 @@
+import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { languages } from '../texts';
 import { Formatter } from '../texts/formatter';
 import { VisitContext, type MemberVisit } from '../visit';
 import { Totals } from './totals';
@@ -13,7 +13,7 @@ const groups = [group('Addis', '1000.00', 'ETB'), group('Dakar', '500', 'XOF')];
 
 function shownAt(query: string): string {
   const address = new URL(`https://example.org/my-day${query}`);
-  const visit = { address, texts: languages['en']!, format: new Formatter('en-GB', 'UTC', '2026-04-02T00:00:00.000Z') };
+  const visit = { address, t: translatorFor('en'), format: new Formatter('en-GB', 'UTC', '2026-04-02T00:00:00.000Z') };
   const page = h(VisitContext.Provider, { value: visit, children: h(Totals, { visit, groups }) });
   return renderToString(page)
     .replace(/<[^>]+>/g, ' ')

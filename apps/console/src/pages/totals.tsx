@@ -25,8 +25,7 @@ const sumOf = (all: readonly number[]): number => all.reduce((sum, one) => sum +
 
 /** The totals of several associations side by side, and added up in one currency at rates that the person states. */
 export function Totals({ visit, groups }: { readonly visit: Visit; readonly groups: readonly Group[] }) {
-  const { texts, format, address } = visit;
-  const words = texts.programme.cycle.figures;
+  const { t, format, address } = visit;
   const groupsWithTotals = groups.flatMap(({ member, totals }) =>
     totals ? [{ ...totals, name: member.who.association?.name }] : [],
   );
@@ -44,7 +43,7 @@ export function Totals({ visit, groups }: { readonly visit: Visit; readonly grou
       saved && format.money(saved),
     ]),
     [
-      texts.results.all,
+      t('results.total'),
       sumOf(groupsWithTotals.map(({ members }) => members)),
       sumOf(groupsWithTotals.map(({ takingPart }) => takingPart)),
       Number.isNaN(all) ? null : `${format.number(all, { maximumFractionDigits: 0 })} ${commonCurrency}`,
@@ -52,24 +51,29 @@ export function Totals({ visit, groups }: { readonly visit: Visit; readonly grou
   ];
   return (
     <section>
-      <h2>{texts.day.totals}</h2>
+      <h2>{t('totals.title')}</h2>
       <form class="line">
-        <Field type="date" name="day" label={texts.day.quarter} value={dayIn(visit)} />
+        <Field type="date" name="day" label={t('totals.dayInQuarter')} value={dayIn(visit)} />
         {others.map((currency) => (
           <NumberField
             name={`rate-${currency}`}
-            label={texts.day.rate(currency, commonCurrency)}
+            label={t('totals.exchangeRate', { one: currency, other: commonCurrency })}
             value={typedRate(currency)}
           />
         ))}
-        <button>{texts.print.these}</button>
+        <button>{t('print.showPeriod')}</button>
       </form>
       {groupsWithTotals.length === 0 ? (
-        <p>{texts.day.noTotals}</p>
+        <p>{t('totals.empty')}</p>
       ) : (
         <table>
           <tr>
-            {['', words.members, words.takingPart, words.saved].map((title) => (
+            {[
+              '',
+              t('programme.cycle.figures.members'),
+              t('programme.cycle.figures.takingPart'),
+              t('programme.cycle.figures.saved'),
+            ].map((title) => (
               <th scope="col">{title}</th>
             ))}
           </tr>

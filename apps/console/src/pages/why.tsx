@@ -54,7 +54,7 @@ const document = graphql(
 
 /** Explains a saving: what the member would have paid alone, minus what it paid. Each amount has its source. */
 export const why: Page = async (visit, id) => {
-  const { texts, firm, linkAs } = visit;
+  const { t, firm, linkAs } = visit;
   if (!firm || !id) return undefined;
   const { bulkPurchase: purchase } = await visit.query(document, { id, firm: firm.id });
   const realised = provenSaving(purchase?.savings)?.realised;
@@ -66,7 +66,7 @@ export const why: Page = async (visit, id) => {
       <>
         <PageHeader
           back={[linkAs(firm.id, 'purchases', purchase.id), purchase.title]}
-          title={texts.why.stayed(firm.name)}
+          title={t('saving.title', { firm: firm.name })}
         />
         <div class="two">
           <section>
@@ -109,7 +109,7 @@ interface CalculationProps {
 }
 
 /** What the member would have paid alone, with the source; what it paid for each kind of cost; and the difference. */
-function Calculation({ visit: { texts, format }, purchase, realised }: CalculationProps) {
+function Calculation({ visit: { t, format }, purchase, realised }: CalculationProps) {
   const { baselineCost, jointCost, saving } = realised;
   const alone = purchase.baselines.find(({ status }) => status === 'VERIFIED');
   const acceptedQuantity = purchase.part?.acceptedQuantity;
@@ -121,14 +121,18 @@ function Calculation({ visit: { texts, format }, purchase, realised }: Calculati
           <b>
             {/* The colour of this part in the bar above. */}
             <i class="k" />
-            {texts.why.alone}
+            {t('saving.costAlone')}
           </b>
           <b>{format.exact(baselineCost)}</b>
         </p>
         {alone && acceptedQuantity && (
           <p class="small">
-            {texts.why.source(format.quantity(acceptedQuantity), alone.source, format.day(alone.quotedAt))}{' '}
-            {alone.verifiedBy?.name && texts.why.verified(alone.verifiedBy.name)}
+            {t('saving.baselineSource', {
+              amount: format.quantity(acceptedQuantity),
+              source: alone.source,
+              day: format.day(alone.quotedAt),
+            })}{' '}
+            {alone.verifiedBy?.name && t('saving.verifiedBy', { name: alone.verifiedBy.name })}
           </p>
         )}
       </li>
@@ -136,13 +140,13 @@ function Calculation({ visit: { texts, format }, purchase, realised }: Calculati
         <p class="ends">
           <b>
             <i class="k mine" />
-            {texts.why.paid}
+            {t('saving.costPaid')}
           </b>
           <b>−{format.exact(jointCost)}</b>
         </p>
         {lines.map(({ kind, amount }) => (
           <span class="item">
-            <span>{texts.why.kinds[kind]}</span>
+            <span>{t(`saving.costKinds.${kind}`)}</span>
             <span>{format.exact(amount)}</span>
           </span>
         ))}
@@ -151,7 +155,7 @@ function Calculation({ visit: { texts, format }, purchase, realised }: Calculati
         <p class="ends">
           <b>
             <i class="k ours" />
-            {texts.why.left}
+            {t('saving.saved')}
           </b>
           <b>{format.exact(saving)}</b>
         </p>

@@ -140,9 +140,9 @@ export class Formatter {
     return this.date(at, { weekday: 'long', day: 'numeric', month: 'long' });
   }
 
-  /** The whole days that are left; 0 on the last day, and below 0 once the deadline has passed. */
+  /** The whole days that are left; 0 on the last day, and -1 once the deadline has passed. */
   daysLeft(end: string): number {
-    return Math.ceil((Date.parse(end) - Date.parse(this.now)) / dayMs) - 1;
+    return Math.max(0, Math.ceil((Date.parse(end) - Date.parse(this.now)) / dayMs)) - 1;
   }
 
   /** A date in the form that a date field needs. */

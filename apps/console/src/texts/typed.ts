@@ -1,5 +1,6 @@
 // Reads numbers that people typed into forms.
 import { currencyDigits } from '@jointly/kernel';
+import { translatorFor, type NameIn } from '@jointly/languages';
 import { typedFigure, usualDecimals, type FigureField, type Language } from '@jointly/tables';
 
 /**
@@ -20,19 +21,9 @@ export interface Unclear {
   readonly values: readonly { readonly name: string; readonly text: string }[];
 }
 
-const messages = {
-  FIGURE_IN_TWO_WAYS: '“{typed}” can mean {one} or {other}. Write it as one of the two.',
-  NOT_A_FIGURE: '“{typed}” is not one figure in the unit of this field. Write the figure alone, such as 1250.5.',
-  FIGURE_BELOW_ZERO: '“{typed}” is below zero. Write it without the minus.',
-  FIGURE_TOO_FINE: '“{typed}” has more decimals than this field takes, which is {decimals}. Round it.',
-  DAY_IN_TWO_WAYS: '“{typed}” can be {one} or {other}. Write the month as a word, such as 2 March 2027.',
-  NOT_A_DAY: '“{typed}” is not a day. Write it as 2027-03-02.',
-} as const;
-
-export function unclear(code: keyof typeof messages, values: Readonly<Record<string, string>>): Unclear {
+export function unclear(code: NameIn<'formError'>, values: Readonly<Record<string, string>>): Unclear {
   const named = Object.entries(values).map(([name, text]) => ({ name, text }));
-  const message = named.reduce((said, { name, text }) => said.replaceAll(`{${name}}`, text), messages[code] as string);
-  return { code, message, values: named };
+  return { code, message: translatorFor('en')(`formError.${code}`, values), values: named };
 }
 
 /** The API keeps six decimals. */

@@ -89,7 +89,7 @@ const yearMs = 365 * 86_400_000;
  * 100 at most.
  */
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const { association, myObligations, memberStatement } = await visit.query(document, { firm: firm.id });
   // The API answers with the bills of all firms for which the person acts.
   const bills = myObligations?.filter(({ party }) => party?.id === firm.id) ?? [];
@@ -98,10 +98,10 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   const entries = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
   const yearAgo = Date.parse(format.now) - yearMs;
   return {
-    title: texts.tabs.money,
+    title: t('frame.tabs.money'),
     body: (
       <>
-        <PageHeader title={texts.tabs.money}>
+        <PageHeader title={t('frame.tabs.money')}>
           <p class="small">{firm.name}</p>
         </PageHeader>
         <div class="two">
@@ -129,24 +129,25 @@ interface PartProps {
 
 /** The bill that is due first, in large letters, and the later ones in a list. */
 function Bills({ visit, firm, bills }: PartProps & { readonly bills: readonly Bill[] }) {
-  const { texts, format, linkAs } = visit;
+  const { t, format, linkAs } = visit;
   const [first, ...laterBills] = bills;
   const { id, dueAt, open, dispute, standing } = first!;
   const what = billFor(visit, first!);
   return (
     <>
-      <h2>{dueAt ? texts.money.payBy(format.lastDay(dueAt)) : texts.money.pay}</h2>
+      <h2>{dueAt ? t('money.bill.payBy', { day: format.lastDay(dueAt) }) : t('money.bill.title')}</h2>
       <BigAmount of={open} />
       {what && <p class="small">{what}</p>}
       <p>
-        <a href={linkAs(firm.id, 'disputes', id)}>{dispute ? texts.dispute.isOpen : texts.dispute.title}</a>
+        <a href={linkAs(firm.id, 'disputes', id)}>{dispute ? t('dispute.isOpen') : t('dispute.title')}</a>
       </p>
-      {standing === 'OVERDUE' && <p class="alert">{texts.money.overdue}</p>}
+      {standing === 'OVERDUE' && <p class="alert">{t('money.bill.overdue')}</p>}
       <ul class="rows">
         {laterBills.map((bill) => (
           <li>
             <span>
-              {bill.dueAt && texts.money.by(format.lastDay(bill.dueAt))} <small>{billFor(visit, bill)}</small>
+              {bill.dueAt && t('money.dueBy', { day: format.lastDay(bill.dueAt) })}{' '}
+              <small>{billFor(visit, bill)}</small>
             </span>
             <b>{format.exact(bill.open)}</b>
           </li>
@@ -162,12 +163,12 @@ interface NothingToPayProps {
   readonly balance: Money | undefined;
 }
 
-const NothingToPay = ({ visit: { texts, format }, balance }: NothingToPayProps) => (
+const NothingToPay = ({ visit: { t, format }, balance }: NothingToPayProps) => (
   <>
-    <h2>{texts.home.nothingToPay}</h2>
+    <h2>{t('home.nothingToPay')}</h2>
     {balance?.amount.startsWith('-') && (
       <p>
-        {texts.money.toGet} <b>{format.exact({ ...balance, amount: balance.amount.slice(1) })}</b> {balance.currency}
+        {t('money.myCredit')} <b>{format.exact({ ...balance, amount: balance.amount.slice(1) })}</b> {balance.currency}
       </p>
     )}
   </>
@@ -175,16 +176,16 @@ const NothingToPay = ({ visit: { texts, format }, balance }: NothingToPayProps) 
 
 /** Entries, each with the balance after it. */
 function History({ visit, firm, entries }: PartProps & { readonly entries: readonly Entry[] }) {
-  const { texts, format, linkTo, linkAs } = visit;
+  const { t, format, linkTo, linkAs } = visit;
   return (
     <section>
-      <h2>{texts.money.account}</h2>
+      <h2>{t('money.history')}</h2>
       <p>
-        <a href={linkTo('print', 'statement', firm.id)}>{texts.print.statement}</a>
+        <a href={linkTo('print', 'statement', firm.id)}>{t('print.statementTitle')}</a>
       </p>
       <ul class="rows">
         {entries.map(({ at, kind, item, action, amount, balance }) => {
-          const name = entryName(texts, { kind, item });
+          const name = entryName(t, { kind, item });
           // The member can dispute every entry but a payment.
           const canBeDisputed = item && !item.paidAt;
           return (
@@ -194,7 +195,7 @@ function History({ visit, firm, entries }: PartProps & { readonly entries: reado
                 <small>{joinWithCommas(format.day(at), billFor(visit, { ...item, action }))}</small>
               </span>
               <b>{format.exact(amount)}</b>
-              <small>{texts.money.then(format.exact(balance))}</small>
+              <small>{t('money.balanceAfter', { balance: format.exact(balance) })}</small>
             </li>
           );
         })}

@@ -17,7 +17,7 @@ interface BankRowProps {
 }
 
 /** A row of the bank's list, with the party that it is from or for, or a choice of parties. */
-export function BankRow({ visit: { texts, format, who }, index, row }: BankRowProps) {
+export function BankRow({ visit: { t, format, who }, index, row }: BankRowProps) {
   const { day, text, amount, direction, certainty, items } = row;
   // A payment can't settle an item in another currency.
   const canBeEntered = certainty !== 'ENTERED' && items.every(({ open }) => open.currency === amount.currency);
@@ -35,10 +35,10 @@ export function BankRow({ visit: { texts, format, who }, index, row }: BankRowPr
         {certainty === 'SURE' && (
           <>
             <input type="hidden" name={fieldOf(index, '')} value={partyAndItem(row, items[0])} />
-            {items[0]!.party?.name ?? texts.erased}
+            {items[0]!.party?.name ?? t('common.erasedName')}
           </>
         )}
-        {certainty !== 'SURE' && canBeEntered && <PartyChoice texts={texts} format={format} index={index} row={row} />}
+        {certainty !== 'SURE' && canBeEntered && <PartyChoice t={t} format={format} index={index} row={row} />}
       </td>
     </tr>
   );
@@ -69,23 +69,17 @@ function partyAndItem(row: Row, item: Item | undefined): string {
 }
 
 /** A choice between the items that the payment may be for, and a field for the name of another party. */
-function PartyChoice({
-  texts,
-  format,
-  index,
-  row,
-}: Pick<MemberVisit, 'texts' | 'format'> & Omit<BankRowProps, 'visit'>) {
+function PartyChoice({ t, format, index, row }: Pick<MemberVisit, 't' | 'format'> & Omit<BankRowProps, 'visit'>) {
   const { items, party } = row;
-  const words = texts.money.bank;
   return (
     <fieldset class="pick">
-      <legend class="hide">{words.whose}</legend>
+      <legend class="hide">{t('money.bank.choosePayer')}</legend>
       {items.map((item) => (
         <label>
           <input type="radio" name={fieldOf(index, '')} value={partyAndItem(row, item)} />
           <span>
-            {item.party?.name ?? texts.erased}{' '}
-            <small>{joinWithCommas(format.exact(item.open), billFor({ texts, format }, item))}</small>
+            {item.party?.name ?? t('common.erasedName')}{' '}
+            <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
           </span>
         </label>
       ))}
@@ -93,15 +87,15 @@ function PartyChoice({
         <label>
           <input type="radio" name={fieldOf(index, '')} value={partyAndItem(row, undefined)} />
           <span>
-            {party.name ?? texts.erased} <small>{words.ahead}</small>
+            {party.name ?? t('common.erasedName')} <small>{t('money.bank.advancePayment')}</small>
           </span>
         </label>
       )}
       <input
         name={fieldOf(index, 'who')}
         list="parties"
-        placeholder={words.otherMember}
-        aria-label={words.otherMember}
+        placeholder={t('money.bank.otherMember')}
+        aria-label={t('money.bank.otherMember')}
       />
     </fieldset>
   );
@@ -113,14 +107,13 @@ interface NotReadProps {
 }
 
 /** Rows that were not read as payments, each with the reason, so that none is left out unnoticed. */
-export function NotRead({ visit: { texts }, rows }: NotReadProps) {
-  const words = texts.money.bank;
+export function NotRead({ visit: { t }, rows }: NotReadProps) {
   if (rows.length === 0) return null;
   return (
     <tbody>
       <tr>
         <th colSpan={4} scope="rowgroup">
-          {words.notRead(rows.length)}
+          {t('money.bank.skippedCount', { count: rows.length })}
         </th>
       </tr>
       {rows.map(({ row, text, reason }) => (
@@ -128,7 +121,7 @@ export function NotRead({ visit: { texts }, rows }: NotReadProps) {
           <td>{row}</td>
           <td>{text}</td>
           <td />
-          <td>{words.why[reason]}</td>
+          <td>{t(`money.bank.skipReasons.${reason}`)}</td>
         </tr>
       ))}
     </tbody>

@@ -1,6 +1,6 @@
 import { MutationForm } from '../../forms';
 import { PageHeader, type PageContent } from '../../frame';
-import type { Texts } from '../../texts';
+import type { Translate } from '@jointly/languages';
 import type { MemberVisit } from '../../visit';
 import { readList, partiesByName, type BankList, type Question, type Row } from './bank.query';
 import { optionsFor } from './bank-question';
@@ -21,24 +21,23 @@ const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'OUT', 'ENTERED'] as const;
  * or were chosen.
  */
 export async function bank(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo, form } = visit;
-  const words = texts.money.bank;
+  const { t, linkTo, form } = visit;
   // The list is read again with each form, so nothing is stored until its rows are entered.
   const list: Partial<BankList> = form ? await readList(visit, form) : {};
   const { text = '', rows } = list;
   const certainCount = rows?.filter(({ certainty }) => certainty === 'SURE').length ?? 0;
   return {
-    title: words.title,
+    title: t('money.bank.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('money'), texts.tabs.money]} title={words.title} />
+        <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={t('money.bank.title')} />
         <div class={rows ? 'side' : undefined}>
           <section>
             {rows && (
               <>
-                <h2>{words.sure}</h2>
+                <h2>{t('money.bank.matched')}</h2>
                 <p class="big">
-                  <b>{certainCount}</b> {words.of(rows.length)}
+                  <b>{certainCount}</b> {t('money.bank.ofRows', { count: rows.length })}
                 </p>
               </>
             )}
@@ -55,40 +54,39 @@ export async function bank(visit: MemberVisit): Promise<PageContent> {
 
 /** The form for the list, with what has to be answered or changed before it can be read. */
 function ListForm({ visit, text = '', rows, question, reason }: Partial<BankList> & { readonly visit: MemberVisit }) {
-  const words = visit.texts.money.bank;
+  const { t } = visit;
   return (
     <>
       {reason && (
         <p class="alert" role="alert">
-          {words.unreadable[reason as 'NO_ROWS']}
+          {t(`money.bank.unreadable.${reason as 'NO_ROWS'}`)}
         </p>
       )}
       <form method="post" encType="multipart/form-data" class="paste">
         {question && <ListQuestion visit={visit} {...question} />}
-        <label for="list">{words.bring}</label>
+        <label for="list">{t('money.bank.file')}</label>
         <input id="list" name="list" type="file" accept=".xlsx,.csv,.txt,.tsv,.xml,.sta,.mt940,.940,.ofx,.qfx" />
-        <label for="rows">{words.paste}</label>
+        <label for="rows">{t('money.bank.paste')}</label>
         <textarea id="rows" name="rows" rows={9} spellcheck={false}>
           {text}
         </textarea>
-        <button class={rows ? undefined : 'do'}>{rows ? words.again : words.read}</button>
+        <button class={rows ? undefined : 'do'}>{rows ? t('money.bank.previewAgain') : t('money.bank.preview')}</button>
       </form>
     </>
   );
 }
 
 /** A question about a day or an amount that can be read in two ways, with a button for each. */
-function ListQuestion({ visit: { texts, format }, question, example }: Question & { readonly visit: MemberVisit }) {
-  const words = texts.money.bank;
+function ListQuestion({ visit: { t, format }, question, example }: Question & { readonly visit: MemberVisit }) {
   if (question === 'COLUMNS')
     return (
       <p class="alert" role="alert">
-        {words.columns}
+        {t('money.bank.unclearColumns')}
       </p>
     );
   return (
     <div class="alert" role="alert">
-      <p>{question === 'DAY_ORDER' ? words.isDay(example) : words.isAmount(example)}</p>
+      <p>{question === 'DAY_ORDER' ? t('money.bank.askDay', { example }) : t('money.bank.askAmount', { example })}</p>
       {optionsFor({ question, example }, format).map(({ value, label }) => (
         <button name={question === 'DAY_ORDER' ? 'dayOrder' : 'decimalMark'} value={value}>
           {label}
@@ -109,8 +107,7 @@ interface RowsProps {
 
 /** The form that enters the payments. */
 function Rows({ visit, text, rows, parties }: RowsProps) {
-  const { texts, format, linkTo, form } = visit;
-  const words = texts.money.bank;
+  const { t, format, linkTo, form } = visit;
   const certainRows = rows.filter(({ certainty }) => certainty === 'SURE');
   const canChoose = rows.some(({ certainty }) => certainty === 'CHOOSE' || certainty === 'UNKNOWN');
   const total = certainRows.reduce(
@@ -140,9 +137,9 @@ function Rows({ visit, text, rows, parties }: RowsProps) {
         <div class="foot">
           <p>
             {certainRows.length > 0 && <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>}{' '}
-            {words.secondPerson}
+            {t('money.bank.approvalHelp')}
           </p>
-          <button class="do">{enterWords(words, certainRows.length, canChoose)}</button>
+          <button class="do">{enterWords(t, certainRows.length, canChoose)}</button>
         </div>
       )}
     </MutationForm>
@@ -161,7 +158,7 @@ function RowGroup({ visit, group, rows }: RowGroupProps) {
     <tbody>
       <tr>
         <th colSpan={4} scope="rowgroup">
-          {visit.texts.money.bank.groups[group](rowsOfGroup.length)}
+          {visit.t(`money.bank.groups.${group}`, { count: rowsOfGroup.length })}
         </th>
       </tr>
       {rowsOfGroup.map(([index, row]) => (
@@ -172,11 +169,7 @@ function RowGroup({ visit, group, rows }: RowGroupProps) {
 }
 
 /** The text of the button. It says how many certain rows will be entered, and whether chosen rows are too. */
-function enterWords(
-  { enter, enterAlso, enterChosen }: Texts['money']['bank'],
-  sure: number,
-  canChoose: boolean,
-): string {
-  if (!canChoose) return enter(sure);
-  return sure > 0 ? enterAlso(sure) : enterChosen;
+function enterWords(t: Translate, sure: number, canChoose: boolean): string {
+  if (!canChoose) return t('money.bank.submitMatched', { count: sure });
+  return sure > 0 ? t('money.bank.submitMatchedAndChosen', { count: sure }) : t('money.bank.submitChosen');
 }

@@ -89,7 +89,7 @@ type Item = NonNullable<ResultOf<typeof openDocument>['accountItems']>['nodes'][
  * to be paid. Overdue amounts come first, and the oldest of them at the top. Those of one day are in the order of names.
  */
 export async function books(visit: MemberVisit, consortium?: string): Promise<PageContent | undefined> {
-  const { texts } = visit;
+  const { t } = visit;
   const book = consortium ?? 'association';
   const [openItems, data, members, refused] = await Promise.all([
     allOf(async (after) => (await visit.query(openDocument, { after, book })).accountItems),
@@ -118,14 +118,14 @@ export async function books(visit: MemberVisit, consortium?: string): Promise<Pa
   const toPay = payable.filter((item) => !ahead.includes(item));
   const toConfirmCount = data.proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0;
   return {
-    title: texts.tabs.money,
+    title: t('frame.tabs.money'),
     body: (
       <>
-        <PageHeader title={texts.tabs.money} />
+        <PageHeader title={t('frame.tabs.money')} />
         <Links visit={visit} isAssociation={consortium === undefined} toConfirmCount={toConfirmCount} />
         <div class="two">
           <section>
-            <h2>{toReceive.length > 0 ? texts.money.toCome : texts.money.nothingToCome}</h2>
+            <h2>{toReceive.length > 0 ? t('money.receivables') : t('money.noReceivables')}</h2>
             {consortium === undefined ? (
               <ItemRows visit={visit} items={toReceive} isPaymentWaiting={isPaymentWaiting} />
             ) : (
@@ -169,29 +169,29 @@ interface LinksProps {
 }
 
 /** The links to the other pages about money. */
-const Links = ({ visit: { texts, linkTo }, isAssociation, toConfirmCount }: LinksProps) => (
+const Links = ({ visit: { t, linkTo }, isAssociation, toConfirmCount }: LinksProps) => (
   <section class="line">
     {isAssociation && (
       <>
         <a class="button do" href={linkTo('money', 'bank')}>
-          {texts.money.bank.title}
+          {t('money.bank.title')}
         </a>
         <a class="button" href={linkTo('money', 'cash')}>
-          {texts.money.cash.title}
+          {t('money.cash.title')}
         </a>
       </>
     )}
     {toConfirmCount > 0 && (
       <a class="button" href={linkTo('money', 'confirm')}>
-        {texts.home.confirm(toConfirmCount)}
+        {t('home.tasks.confirmPayments', { count: toConfirmCount })}
       </a>
     )}
     <a class="button" href={linkTo('disputes')}>
-      {texts.dispute.all}
+      {t('dispute.list.title')}
     </a>
     {isAssociation && (
       <a class="button" href={linkTo('people', 'suppliers')}>
-        {texts.people.suppliers.title}
+        {t('people.suppliers.title')}
       </a>
     )}
   </section>
@@ -207,11 +207,11 @@ const detailsOf = (visit: MemberVisit, item: Item, isWaiting = false): string =>
   joinWithCommas(
     billFor(visit, item.party ? item : { ...item, action: null }),
     item.note,
-    isWaiting ? visit.texts.purchase.record.waits : dueText(visit, item),
+    isWaiting ? visit.t('common.awaitingApproval') : dueText(visit, item),
   );
 
-const dueText = ({ texts, format }: MemberVisit, { dueAt, standing }: Item) =>
-  dueAt && (standing === 'OVERDUE' ? texts.money.overdueSince : texts.money.by)(format.lastDay(dueAt));
+const dueText = ({ t, format }: MemberVisit, { dueAt, standing }: Item) =>
+  dueAt && t(standing === 'OVERDUE' ? 'money.overdueSince' : 'money.dueBy', { day: format.lastDay(dueAt) });
 
 interface ItemRowsProps extends ItemsProps {
   readonly isPaymentWaiting: (item: Item) => boolean;
@@ -226,7 +226,7 @@ const ItemRows = ({ visit, items, isPaymentWaiting }: ItemRowsProps) => (
           <span>{item.action?.title}</span>
         ) : (
           <a href={visit.linkTo('print', 'statement', item.party?.id ?? '')}>
-            {item.party?.name ?? visit.texts.erased}
+            {item.party?.name ?? visit.t('common.erasedName')}
           </a>
         )}
         <b>{visit.format.exact(item.open)}</b>
@@ -244,7 +244,7 @@ const LoansToReceive = ({ visit, items, consortium }: ItemsProps & { readonly co
   <>
     {nextParts(items).map(({ item, partCount }) => (
       <Pay item={item} book={consortium}>
-        {joinWithCommas(dueText(visit, item), partCount > 1 && `${visit.texts.money.instalments}: ${partCount}`)}
+        {joinWithCommas(dueText(visit, item), partCount > 1 && `${visit.t('money.instalments')}: ${partCount}`)}
       </Pay>
     ))}
   </>
@@ -264,22 +264,22 @@ const ToPay = ({
   consortium,
 }: ItemRowsProps & { readonly consortium: string | undefined }) => (
   <section>
-    <h2>{items.length > 0 ? visit.texts.money.toPay : visit.texts.money.nothingToPay}</h2>
+    <h2>{items.length > 0 ? visit.t('money.payables') : visit.t('money.noPayables')}</h2>
     <ItemRows visit={visit} items={items.filter(isPaymentWaiting)} isPaymentWaiting={isPaymentWaiting} />
     {items
       .filter((item) => !isPaymentWaiting(item))
       .map((item) => (
         <Pay item={item} book={consortium}>
-          {item.kind === 'PAYMENT_IN' ? visit.texts.money.refund : detailsOf(visit, item)}
+          {item.kind === 'PAYMENT_IN' ? visit.t('money.refund') : detailsOf(visit, item)}
         </Pay>
       ))}
   </section>
 );
 
 /** The same list for a spreadsheet. */
-const tableOf = ({ texts, format }: MemberVisit, items: readonly Item[]): PageContent['table'] => ({
-  name: texts.tabs.money,
-  head: [texts.purchase.firm, texts.money.toCome, texts.money.toPay, texts.money.due],
+const tableOf = ({ t, format }: MemberVisit, items: readonly Item[]): PageContent['table'] => ({
+  name: t('frame.tabs.money'),
+  head: [t('purchase.fields.member'), t('money.receivables'), t('money.payables'), t('money.dueOn')],
   rows: items.map(({ party, action, note, open, inFavourOf, dueAt }) => {
     const amount = Number(open.amount);
     const [toReceive, toPay] = inFavourOf === 'ASSOCIATION' ? [amount, null] : [null, amount];

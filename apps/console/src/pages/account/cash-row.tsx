@@ -12,21 +12,22 @@ interface PaymentRowProps {
 
 /** A payment with its receipt, once another person has confirmed it, or why it does not count. */
 export function PaymentRow({ visit, payment, reversal }: PaymentRowProps) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const { status, party, amount, paidAt, reason } = payment;
-  const waits = texts.purchase.record.waits;
   const isTakenBack = reversal?.status === 'POSTED' && Number(amount.amount) === 0;
   return (
     <li>
       <span>
-        {party?.name ?? texts.erased} {/* Nothing is left of the amount of a payment that was taken back. */}
+        {party?.name ?? t('common.erasedName')} {/* Nothing is left of the amount of a payment that was taken back. */}
         {isTakenBack ? <s>{format.exact(reversal.amount)}</s> : <b>{format.exact(amount)}</b>}
         <small>{format.day(paidAt!)}</small>
       </span>
-      {status === 'ENTERED' && <small>{waits}</small>}
-      {status === 'REJECTED' && <small>{joinWithCommas(texts.dispute.outcomes.TURNED_DOWN, reason)}</small>}
-      {isTakenBack && <small>{texts.money.kinds.REVERSAL}</small>}
-      {reversal?.status === 'ENTERED' && <small>{joinWithCommas(texts.money.takeBack.title, waits)}</small>}
+      {status === 'ENTERED' && <small>{t('common.awaitingApproval')}</small>}
+      {status === 'REJECTED' && <small>{joinWithCommas(t('dispute.outcomes.TURNED_DOWN'), reason)}</small>}
+      {isTakenBack && <small>{t('money.entryKinds.REVERSAL')}</small>}
+      {reversal?.status === 'ENTERED' && (
+        <small>{joinWithCommas(t('money.reversal.title'), t('common.awaitingApproval'))}</small>
+      )}
       {status === 'POSTED' && !isTakenBack && (
         <Receipt visit={visit} payment={payment} isWrong={reversal?.status === 'ENTERED'} />
       )}
@@ -40,12 +41,16 @@ function Receipt({
   payment: { id, party, amount, paidAt },
   isWrong,
 }: Pick<PaymentRowProps, 'visit' | 'payment'> & { readonly isWrong: boolean }) {
-  const { texts, format, linkTo, address } = visit;
-  const message = texts.money.cash.sent(party?.name ?? texts.erased, format.money(amount), format.day(paidAt!));
+  const { t, format, linkTo, address } = visit;
+  const message = t('money.cash.receiptMessage', {
+    who: party?.name ?? t('common.erasedName'),
+    amount: format.money(amount),
+    day: format.day(paidAt!),
+  });
   if (isWrong) return null;
   return (
     <span>
-      <a href={`${address.origin}${linkTo('print', 'receipt', id)}`}>{texts.print.receipt}</a>{' '}
+      <a href={`${address.origin}${linkTo('print', 'receipt', id)}`}>{t('print.receiptTitle')}</a>{' '}
       <a href={`https://wa.me/?text=${encodeURIComponent(message)}`}>WhatsApp</a>{' '}
       <WrongPaymentLink visit={visit} id={id} />
     </span>

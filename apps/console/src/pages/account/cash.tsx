@@ -16,8 +16,7 @@ const mostShown = 100;
 
 /** Records cash that a member paid. Another person confirms it. Then there is a receipt to print or to send. */
 export async function cash(visit: MemberVisit): Promise<PageContent> {
-  const { texts, format, linkTo } = visit;
-  const words = texts.money.cash;
+  const { t, format, linkTo } = visit;
   const [members, owed, items] = await Promise.all([
     membersByName(visit),
     owedByParty(visit),
@@ -29,16 +28,16 @@ export async function cash(visit: MemberVisit): Promise<PageContent> {
     .slice(-mostShown)
     .reverse();
   return {
-    title: words.title,
+    title: t('money.cash.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('money'), texts.tabs.money]} title={words.title} />
+        <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={t('money.cash.title')} />
         <section>
           <CashForm visit={visit} members={members} owed={owedAfterWaiting(owed, items)} />
         </section>
         {payments.length > 0 && (
           <section>
-            <h2>{words.paid}</h2>
+            <h2>{t('money.cash.submit')}</h2>
             <ul class="rows">
               {payments.map((payment) => (
                 <PaymentRow
@@ -53,8 +52,8 @@ export async function cash(visit: MemberVisit): Promise<PageContent> {
       </>
     ),
     table: {
-      name: words.title,
-      head: [texts.print.column.day, texts.purchase.firm, texts.print.column.amount],
+      name: t('money.cash.title'),
+      head: [t('print.columns.day'), t('purchase.fields.member'), t('print.columns.amount')],
       rows: payments.map(({ party, amount, paidAt }) => [format.field(paidAt!), party?.name, Number(amount.amount)]),
     },
   };
@@ -68,15 +67,14 @@ interface CashFormProps {
 }
 
 /** The list of members says what each of them owes. An amount above that is saved only if the person says so again. */
-function CashForm({ visit: { texts, format, who, refused }, members, owed }: CashFormProps) {
+function CashForm({ visit: { t, format, who, refused }, members, owed }: CashFormProps) {
   const currency = who.association?.currency ?? '';
-  const words = texts.money.cash;
   const isAsked = refused?.reasons.some(({ code }) => code === moreThanOwed);
   const withBill = members.map(({ id, name }) => ({
     id,
     name: joinWithCommas(
-      name ?? texts.erased,
-      owed.has(id) && words.owes(format.exact({ amount: owed.get(id)!, currency })),
+      name ?? t('common.erasedName'),
+      owed.has(id) && t('money.cash.owes', { amount: format.exact({ amount: owed.get(id)!, currency }) }),
     ),
   }));
   return (
@@ -94,22 +92,22 @@ function CashForm({ visit: { texts, format, who, refused }, members, owed }: Cas
         name="owed"
         value={JSON.stringify(Object.fromEntries(members.map(({ id, name }) => [id, [name, owed.get(id) ?? '0.00']])))}
       />
-      <SelectByName name="payments.0.party.id" label={texts.purchase.firm} of={withBill} />
-      <MoneyField name="payments.0.amount" label={texts.money.cash.amount(currency)} currency={currency} required />
+      <SelectByName name="payments.0.party.id" label={t('purchase.fields.member')} of={withBill} />
+      <MoneyField name="payments.0.amount" label={t('money.cash.amount', { currency })} currency={currency} required />
       <DateField
         name="payments.0.paidAt"
         sentMoment="start"
-        label={texts.money.on}
+        label={t('money.paidOn')}
         value={format.field(format.now)}
         required
       />
-      <button class={isAsked ? undefined : 'do'}>{texts.writeDown}</button>
+      <button class={isAsked ? undefined : 'do'}>{t('common.save')}</button>
       {isAsked && (
         <button class="do" name="agreed" value={agreedPayment(refused!.form)}>
-          {words.isRight}
+          {t('money.cash.confirmAmount')}
         </button>
       )}
-      <p class="small wide">{texts.money.bank.secondPerson}</p>
+      <p class="small wide">{t('money.bank.approvalHelp')}</p>
     </MutationForm>
   );
 }

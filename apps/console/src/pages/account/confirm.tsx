@@ -58,13 +58,13 @@ const signedAmount = (one: Payment): number =>
  * What a transfer changes in each of its two accounts, such as "−50.00 in the bank, +50.00 in cash". The reserve is no
  * place for money: a transfer from it adds money that was not recorded before, and the reserve grows as well.
  */
-function changesOf({ texts, format }: MemberVisit, one: Payment): string {
-  const names = { ...texts.money.difference.places, ...texts.money.confirm.accounts };
+function changesOf({ t, format }: MemberVisit, one: Payment): string {
   const changes = (['from', 'to'] as const).map((side) => {
-    const account = term(one, side) as keyof typeof names | undefined;
+    const account = term(one, side);
     if (!account || !one.amount) return undefined;
     const isMore = (side === 'to') !== (account === 'RESERVE');
-    return `${isMore ? '+' : '−'}${format.exact(one.amount)} ${names[account]}`;
+    const name = t.optional(`money.difference.places.${account}`) ?? t.optional(`money.confirm.accounts.${account}`);
+    return `${isMore ? '+' : '−'}${format.exact(one.amount)} ${name}`;
   });
   return joinWithCommas(...changes);
 }
@@ -74,8 +74,7 @@ function changesOf({ texts, format }: MemberVisit, one: Payment): string {
  * only what the viewer may decide on, so payments of the viewer's own firm are not among them.
  */
 export async function confirm(visit: MemberVisit): Promise<PageContent> {
-  const { texts, format, linkTo, address } = visit;
-  const words = texts.money.confirm;
+  const { t, format, linkTo, address } = visit;
   // Officers of a consortium who don't keep the books of the association can't see its accounts.
   const [{ proposals }, owed, entries] = await Promise.all([
     visit.query(document, {}),
@@ -88,11 +87,11 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
   const total = realPayments.reduce((sum, one) => sum + signedAmount(one), 0);
   const isTicked = address.searchParams.get('all') !== 'none';
   return {
-    title: words.title,
+    title: t('money.confirm.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('money'), texts.tabs.money]} title={words.title} />
-        {payments.length === 0 && <p>{words.none}</p>}
+        <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={t('money.confirm.title')} />
+        {payments.length === 0 && <p>{t('money.confirm.empty')}</p>}
         {payments.length > 0 && (
           <section>
             {payments.length > 1 && <AllOrNone visit={visit} isTicked={isTicked} />}
@@ -110,10 +109,12 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
             <MutationForm mutation="decide" class="foot" id="chosen">
               {realPayments.length > 0 && (
                 <p>
-                  {words.inAll} <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>
+                  {t('money.confirm.total')} <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>
                 </p>
               )}
-              <button class="do">{payments.length === 1 ? words.all(1) : texts.people.confirm.go}</button>
+              <button class="do">
+                {payments.length === 1 ? t('money.confirm.submit', { count: 1 }) : t('people.confirm.submit')}
+              </button>
             </MutationForm>
           </section>
         )}
@@ -124,11 +125,10 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
 }
 
 /** The same list for a spreadsheet. */
-function tableOf({ texts, format }: MemberVisit, payments: readonly Payment[]): PageContent['table'] {
-  const { day, amount } = texts.print.column;
+function tableOf({ t, format }: MemberVisit, payments: readonly Payment[]): PageContent['table'] {
   return {
-    name: texts.money.confirm.title,
-    head: [day, texts.money.reference, texts.purchase.firm, amount],
+    name: t('money.confirm.title'),
+    head: [t('print.columns.day'), t('money.reference'), t('purchase.fields.member'), t('print.columns.amount')],
     rows: payments.map((one) => [
       ...[format.field(one.paidAt ?? one.proposedAt), one.reference, (one.enterprise ?? one.supplier)?.name],
       signedAmount(one),
@@ -155,17 +155,16 @@ interface OwedProps extends Pick<RowProps, 'visit' | 'one'> {
 }
 
 /** What the member owes, to notice an amount that was mistyped. */
-function Owed({ visit: { texts, format }, one: { enterprise, amount }, owed }: OwedProps) {
+function Owed({ visit: { t, format }, one: { enterprise, amount }, owed }: OwedProps) {
   const open = owed.get(enterprise!.id) ?? '0.00';
   const { amount: paid = '0', currency = '' } = amount ?? {};
   const more = less(paid, open);
-  const words = texts.money.cash;
   return (
     <small>
-      {words.owes(format.exact({ amount: open, currency }))}
+      {t('money.cash.owes', { amount: format.exact({ amount: open, currency }) })}
       {Number(more) > 0 && (
         <>
-          . <b>{words.paidMore(format.exact({ amount: more, currency }))}</b>
+          . <b>{t('money.cash.overpaid', { amount: format.exact({ amount: more, currency }) })}</b>
         </>
       )}
     </small>
@@ -174,9 +173,8 @@ function Owed({ visit: { texts, format }, one: { enterprise, amount }, owed }: O
 
 /** A payment with a tick box. `requestsIn` adds the value of each ticked box to the list `decisions` of the mutation. */
 function Row({ visit, one, place, isTicked, entry, children }: RowProps) {
-  const { texts, format, who } = visit;
+  const { t, format, who } = visit;
   const { id, paidAt, proposedAt, proposedBy, reference, amount, enterprise, supplier } = one;
-  const words = texts.money.confirm;
   const kind = changeKindOf(one);
   const changes = changesOf(visit, one);
   const party = (enterprise ?? supplier ?? who.association)?.name;
@@ -196,24 +194,24 @@ function Row({ visit, one, place, isTicked, entry, children }: RowProps) {
         </label>
       </td>
       <td>
-        {kind ? <b>{words.kinds[kind]}</b> : reference} {changes && `${changes}. `}
+        {kind ? <b>{t(`money.confirm.kinds.${kind}`)}</b> : reference} {changes && `${changes}. `}
         {entry?.reason && (
           <small>
-            {texts.reason}: {entry.reason}
+            {t('common.reason')}: {entry.reason}
           </small>
         )}
-        {!kind && enterprise && signedAmount(one) < 0 && <small>{words.paidToMember}</small>}
+        {!kind && enterprise && signedAmount(one) < 0 && <small>{t('money.confirm.paidToMember')}</small>}
       </td>
       <td class="r">
         {signedAmount(one) < 0 && '−'}
         {amount && format.exact(amount)}
       </td>
       <td>
-        {party} <small>{words.by(proposedBy?.name ?? texts.erased)}</small>
+        {party} <small>{t('money.confirm.enteredBy', { name: proposedBy?.name ?? t('common.erasedName') })}</small>
         {children}
       </td>
       <td>
-        <RejectForm id={id} title={words.refuse} button={words.refuse} />
+        <RejectForm id={id} title={t('money.confirm.reject')} button={t('money.confirm.reject')} />
       </td>
     </tr>
   );

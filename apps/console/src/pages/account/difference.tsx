@@ -1,3 +1,4 @@
+import type { Translate } from '@jointly/languages';
 import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
@@ -5,6 +6,8 @@ import { FoldedForm, MoneyField, SelectField } from '../../forms';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import { useVisit, type MemberVisit } from '../../visit';
 import type { RefusedChange } from './refused-changes';
+
+const placesIn = (t: Translate) => t.labels('money.difference.places', ['BANK', 'CASH', 'MOBILE']);
 
 export const recordedMoneyFields = graphql(`
   fragment RecordedMoney on LedgerAccount {
@@ -32,14 +35,13 @@ interface Props {
  * Shows where the money is by the records, which changes wait for a second person or were refused, and forms for changes.
  */
 export function Differences({ book, recorded, waiting, refused }: Props) {
-  const { texts, format, who } = useVisit() as MemberVisit;
-  const { title, places } = texts.money.difference;
+  const { t, format, who } = useVisit() as MemberVisit;
   const { currency = '' } = who.association ?? {};
   return (
     <section>
-      <h2>{title}</h2>
+      <h2>{t('money.difference.title')}</h2>
       <ul class="rows">
-        {Object.entries(places).map(([place, name]) => (
+        {Object.entries(placesIn(t)).map(([place, name]) => (
           <li>
             <span>{name}</span>
             <b>
@@ -58,14 +60,14 @@ export function Differences({ book, recorded, waiting, refused }: Props) {
             <li>
               <span>{reason}</span>
               <b>{format.exact({ ...amount, currency })}</b>
-              <small>{texts.purchase.record.waits}</small>
+              <small>{t('common.awaitingApproval')}</small>
             </li>
           ))}
         {refused.map(({ reason, amount }) => (
           <li>
-            <span>{texts.money.confirm.kinds.TRANSFER}</span>
+            <span>{t('money.confirm.kinds.TRANSFER')}</span>
             <b>{format.exact(amount)}</b>
-            <small>{joinWithCommas(texts.dispute.outcomes.TURNED_DOWN, reason)}</small>
+            <small>{joinWithCommas(t('dispute.outcomes.TURNED_DOWN'), reason)}</small>
           </li>
         ))}
       </ul>
@@ -79,22 +81,29 @@ export function Differences({ book, recorded, waiting, refused }: Props) {
  * money that was moved. The first two change the reserve.
  */
 function Changes({ book }: Pick<Props, 'book'>) {
-  const { texts } = useVisit();
-  const { more, less, moved, where, before, now, places: options, help } = texts.money.difference;
+  const { t } = useVisit();
   return (
     <>
-      <ChangeForm title={more} values={{ book, from: 'RESERVE' }} help={help}>
-        <SelectField name="to" label={where} options={options} />
+      <ChangeForm
+        title={t('money.difference.surplus')}
+        values={{ book, from: 'RESERVE' }}
+        help={t('money.difference.help')}
+      >
+        <SelectField name="to" label={t('money.difference.place')} options={placesIn(t)} />
       </ChangeForm>
       {/* The members of a consortium decide what is taken out of its books. */}
       {book === undefined && (
-        <ChangeForm title={less} values={{ to: 'RESERVE' }} help={help}>
-          <SelectField name="from" label={where} options={options} />
+        <ChangeForm
+          title={t('money.difference.shortfall')}
+          values={{ to: 'RESERVE' }}
+          help={t('money.difference.help')}
+        >
+          <SelectField name="from" label={t('money.difference.place')} options={placesIn(t)} />
         </ChangeForm>
       )}
-      <ChangeForm title={moved} values={{ book }} help={texts.money.bank.secondPerson}>
-        <SelectField name="from" label={before} options={options} value="CASH" />
-        <SelectField name="to" label={now} options={options} value="BANK" />
+      <ChangeForm title={t('money.difference.moved')} values={{ book }} help={t('money.bank.approvalHelp')}>
+        <SelectField name="from" label={t('money.difference.movedFrom')} options={placesIn(t)} value="CASH" />
+        <SelectField name="to" label={t('money.difference.movedTo')} options={placesIn(t)} value="BANK" />
       </ChangeForm>
     </>
   );
@@ -110,13 +119,13 @@ interface ChangeFormProps {
 }
 
 function ChangeForm({ title, values, help, children }: ChangeFormProps) {
-  const { texts, who } = useVisit() as MemberVisit;
+  const { t, who } = useVisit() as MemberVisit;
   const { currency = '' } = who.association ?? {};
   return (
     <FoldedForm mutation="enterTransfer" title={title} class="line" values={{ ...values, reason: title }}>
-      <MoneyField name="amount" label={texts.meeting.call.amount(currency)} currency={currency} required />
+      <MoneyField name="amount" label={t('meeting.call.amount', { currency })} currency={currency} required />
       {children}
-      <button>{texts.writeDown}</button>
+      <button>{t('common.save')}</button>
       <p class="small wide">{help}</p>
     </FoldedForm>
   );

@@ -1,4 +1,4 @@
-import { languages } from '../../texts';
+import { translatorFor } from '@jointly/languages';
 import { entryName, withJoinedSteps } from './entry-name';
 
 const entry = (id: string, amount: string, kind: 'CORRECTION' | 'CHARGE' = 'CORRECTION', at = 'noon') => ({
@@ -9,7 +9,7 @@ const entry = (id: string, amount: string, kind: 'CORRECTION' | 'CHARGE' = 'CORR
 describe('The history of an account', () => {
   it('says that a bill was lowered by a dispute', () => {
     const names = ['outcome_1', 'outcome_1_7', 'charge_a'].map((id) =>
-      entryName(languages['en']!, entry(id, '-20.00')),
+      entryName(translatorFor('en'), entry(id, '-20.00')),
     );
     expect(names).toEqual(['Corrected after a dispute', 'Corrected after a dispute', 'Corrected']);
   });

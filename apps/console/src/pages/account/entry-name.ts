@@ -1,4 +1,4 @@
-import type { Texts } from '../../texts';
+import type { NameIn, Translate } from '@jointly/languages';
 import { Formatter } from '../../texts/formatter';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import type { MemberVisit } from '../../visit';
@@ -6,7 +6,7 @@ import { plus } from './owed';
 
 interface Entry {
   readonly at: string;
-  readonly kind: keyof Texts['money']['kinds'];
+  readonly kind: NameIn<'money.entryKinds'>;
   readonly item: { readonly id: string; readonly isPrepayment: boolean } | null;
   readonly amount: { readonly amount: string; readonly currency: string };
 }
@@ -15,9 +15,11 @@ interface Entry {
  * What an entry of an account is called. A payment before the order has a name of its own, since it is no bill. What a
  * dispute took off a bill has the id of its outcome.
  */
-export function entryName({ money }: Texts, { kind, item }: Pick<Entry, 'kind' | 'item'>): string {
-  if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return money.beforeOrder[kind];
-  return kind === 'CORRECTION' && item?.id.startsWith('outcome_') ? money.afterDispute : money.kinds[kind];
+export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'item'>): string {
+  if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
+  return kind === 'CORRECTION' && item?.id.startsWith('outcome_')
+    ? t('money.afterDispute')
+    : t(`money.entryKinds.${kind}`);
 }
 
 export interface Bill {
@@ -32,7 +34,7 @@ export interface Bill {
  * same amount.
  */
 export function billFor(
-  { texts, format }: Pick<MemberVisit, 'texts' | 'format'>,
+  { t, format }: Pick<MemberVisit, 't' | 'format'>,
   { action, invoiceNumber, booking }: Bill,
 ): string {
   // An asset can have a time zone of its own.
@@ -40,7 +42,7 @@ export function billFor(
   return joinWithCommas(
     action?.title,
     booking && `${local.day(booking.start)}, ${local.span(booking)}`,
-    invoiceNumber && texts.purchase.record.invoice(invoiceNumber),
+    invoiceNumber && t('purchase.history.invoice', { number: invoiceNumber }),
   );
 }
 

@@ -33,21 +33,21 @@ interface PaidAheadProps {
 
 /** Money that was paid in advance. */
 export function PaidAhead({ items, reserved }: PaidAheadProps) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   if (items.length + reserved.length === 0) return null;
   return (
     <section>
-      <h2>{texts.money.kinds.DEPOSIT}</h2>
-      {items.length > 0 && <p class="small">{texts.money.paidAhead}</p>}
+      <h2>{t('money.entryKinds.DEPOSIT')}</h2>
+      {items.length > 0 && <p class="small">{t('money.paidAheadHelp')}</p>}
       {items.map((item) => (
         <Pay item={item} />
       ))}
       <ul class="rows">
         {reserved.map(({ party, open, action }) => (
           <li>
-            <span>{party?.name ?? texts.erased}</span>
+            <span>{party?.name ?? t('common.erasedName')}</span>
             <b>{format.exact(open)}</b>
-            <small>{texts.money.reservedFor(action?.title ?? '')}</small>
+            <small>{t('money.reservedFor', { action: action?.title ?? '' })}</small>
           </li>
         ))}
       </ul>

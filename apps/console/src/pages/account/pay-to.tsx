@@ -33,14 +33,14 @@ interface PayToProps {
 
 /** Where a member pays to, and the reference of each bill, by which the payment is found on the bank's list. */
 export function PayTo({ visit, bills, association }: PayToProps) {
-  const { texts, format, who } = visit;
+  const { t, format, who } = visit;
   const account = who.association?.paymentAccount;
   if (!account) return <PayInCash association={association} />;
   const { provider, number, holder, confirmedAt, before: replacedAccount } = account;
   const wasChangedLately = replacedAccount !== null && Date.parse(format.now) - Date.parse(confirmedAt) < newFor;
   return (
     <section>
-      <h2>{texts.money.payTo.title}</h2>
+      <h2>{t('money.paymentAccount.title')}</h2>
       <p>
         <b>{number}</b>
         <br />
@@ -48,18 +48,22 @@ export function PayTo({ visit, bills, association }: PayToProps) {
       </p>
       {bills.map((bill) => (
         <p>
-          {texts.money.reference}: <b>{bill.paymentReference}</b>{' '}
+          {t('money.reference')}: <b>{bill.paymentReference}</b>{' '}
           {bills.length > 1 && <small>{joinWithCommas(format.exact(bill.open), billFor(visit, bill))}</small>}
         </p>
       ))}
-      {wasChangedLately && <p class="alert">{texts.money.payTo.changed(format.day(confirmedAt), replacedAccount)}</p>}
+      {wasChangedLately && (
+        <p class="alert">
+          {t('money.paymentAccount.changed', { day: format.day(confirmedAt), before: replacedAccount })}
+        </p>
+      )}
     </section>
   );
 }
 
 /** Without a confirmed account, members pay the treasurer or, if there is none, the coordinator. */
 function PayInCash({ association }: Pick<PayToProps, 'association'>) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   // A role that still awaits confirmation does not count.
   const holders = (role: string): string[] =>
     (association?.roles ?? []).flatMap((one) =>
@@ -69,8 +73,8 @@ function PayInCash({ association }: Pick<PayToProps, 'association'>) {
   const cashiers = treasurers.length > 0 ? treasurers : holders('COORDINATOR');
   return (
     <section>
-      <h2>{texts.money.payTo.title}</h2>
-      <p>{texts.money.payTo.inCash(format.either(cashiers))}</p>
+      <h2>{t('money.paymentAccount.title')}</h2>
+      <p>{t('money.paymentAccount.payInCash', { names: format.either(cashiers) })}</p>
     </section>
   );
 }

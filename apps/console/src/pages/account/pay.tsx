@@ -26,7 +26,7 @@ interface InBook {
 
 /** Enters a payment of what a party owes or is owed. */
 export function Pay({ item, book, children }: InBook & { readonly item: Item; readonly children?: ComponentChildren }) {
-  const { texts, format, who } = useVisit() as MemberVisit;
+  const { t, format, who } = useVisit() as MemberVisit;
   const { id, kind, inFavourOf, party, action, open } = item;
   const isOut = inFavourOf === 'PARTY';
   // An item without a party is a cost of the book itself, shown by the name of its joint action. If the money comes in,
@@ -37,7 +37,7 @@ export function Pay({ item, book, children }: InBook & { readonly item: Item; re
   return (
     <details>
       <summary>
-        <span>{name ?? texts.erased}</span>
+        <span>{name ?? t('common.erasedName')}</span>
         <b class="r">{format.exact(open)}</b> {children && <small>{children}</small>}
       </summary>
       <MutationForm
@@ -63,20 +63,20 @@ export function Pay({ item, book, children }: InBook & { readonly item: Item; re
 
 /** The day and the reference of a payment, with the button that enters it. */
 function DateAndReference() {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   return (
     <>
       <DateField
         name="payments.0.paidAt"
         sentMoment="start"
-        label={texts.money.on}
+        label={t('money.paidOn')}
         value={format.field(format.now)}
         required
       />
-      <Field name="payments.0.reference" label={texts.money.referenceIfAny} size={24} />
+      <Field name="payments.0.reference" label={t('money.referenceIfAny')} size={24} />
       {/* Cash has no reference, but the API requires one. */}
       <input type="hidden" name="else.payments.0.reference" value="–" />
-      <button>{texts.money.order}</button>
+      <button>{t('money.submitPayment')}</button>
     </>
   );
 }
@@ -88,12 +88,11 @@ interface LendProps {
 
 /** A consortium lends one of its members a part of a loan that it took itself. */
 export function Lend({ book, members }: LendProps) {
-  const { texts, who } = useVisit() as MemberVisit;
-  const { amount, until } = texts.meeting.call;
+  const { t, who } = useVisit() as MemberVisit;
   const { currency = '' } = who.association ?? {};
   return (
     <section>
-      <h2>{texts.money.lend}</h2>
+      <h2>{t('money.lendTitle')}</h2>
       <MutationForm
         mutation="enterPayments"
         class="line"
@@ -105,12 +104,17 @@ export function Lend({ book, members }: LendProps) {
           'payments.0.advanceFor.id': book,
         }}
       >
-        <SelectByName name="payments.0.party.id" label={texts.purchase.firm} of={members} />
-        <MoneyField name="payments.0.amount" label={amount(currency)} currency={currency} required />
-        <DateField name="payments.0.dueAt" sentMoment="end" label={until} required />
+        <SelectByName name="payments.0.party.id" label={t('purchase.fields.member')} of={members} />
+        <MoneyField
+          name="payments.0.amount"
+          label={t('meeting.call.amount', { currency })}
+          currency={currency}
+          required
+        />
+        <DateField name="payments.0.dueAt" sentMoment="end" label={t('meeting.call.until')} required />
         <NumberField
           name="payments.0.instalments"
-          label={texts.money.instalments}
+          label={t('money.instalments')}
           inputMode="numeric"
           size={4}
           value="1"

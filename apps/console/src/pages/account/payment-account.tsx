@@ -31,22 +31,23 @@ interface PaymentAccountProps {
  * each change.
  */
 export function PaymentAccount({ visit, proposed }: PaymentAccountProps) {
-  const { texts, who } = visit;
+  const { t, who } = visit;
   const account = who.association?.paymentAccount;
-  const words = texts.money.payTo;
   return (
     <>
       <section>
-        <h2>{words.title}</h2>
-        <p>{account ? `${account.number}, ${account.provider}, ${account.holder}` : words.none}</p>
+        <h2>{t('money.paymentAccount.title')}</h2>
+        <p>
+          {account ? `${account.number}, ${account.provider}, ${account.holder}` : t('money.paymentAccount.missing')}
+        </p>
         <details open={!account && !proposed}>
-          <summary>{account ? words.change : words.set}</summary>
+          <summary>{account ? t('money.paymentAccount.change') : t('money.paymentAccount.add')}</summary>
           <MutationForm mutation="proposePaymentAccount" class="line">
-            <Field name="provider" label={words.provider} size={24} required />
-            <Field name="number" label={words.number} size={20} required />
-            <Field name="holder" label={words.holder} size={24} required />
-            <button>{texts.writeDown}</button>
-            <p class="small wide">{words.help}</p>
+            <Field name="provider" label={t('money.paymentAccount.provider')} size={24} required />
+            <Field name="number" label={t('money.paymentAccount.number')} size={20} required />
+            <Field name="holder" label={t('money.paymentAccount.holder')} size={24} required />
+            <button>{t('common.save')}</button>
+            <p class="small wide">{t('money.paymentAccount.help')}</p>
           </MutationForm>
         </details>
       </section>
@@ -63,23 +64,24 @@ function ProposedAccount({
   readonly visit: MemberVisit;
   readonly proposed: NonNullable<Proposed>;
 }) {
-  const { texts, format, linkTo, who } = visit;
+  const { t, format, linkTo, who } = visit;
   const { terms, waitsFor } = proposed;
-  const words = texts.money.payTo;
   // `terms` has the proposed values, each with the name of its field.
   const term = (name: string) => terms.find(({ field }) => field === name)?.value;
   if (waitsFor.some(({ id }) => id === who.me?.person?.id)) return <ProposalsToDecide visit={visit} all={[proposed]} />;
   return (
     <section>
-      <h2>{words.proposed}</h2>
+      <h2>{t('money.paymentAccount.awaitingApproval')}</h2>
       <p>
         <b>{['number', 'provider', 'holder'].map(term).join(', ')}</b>
       </p>
       <p>
         {waitsFor.length > 0 ? (
-          words.waitsFor(format.either(waitsFor.map(({ name }) => name ?? texts.erased)))
+          t('money.paymentAccount.approvers', {
+            names: format.either(waitsFor.map(({ name }) => name ?? t('common.erasedName'))),
+          })
         ) : (
-          <a href={linkTo('people')}>{words.waitsForNobody}</a>
+          <a href={linkTo('people')}>{t('money.paymentAccount.noApprover')}</a>
         )}
       </p>
     </section>

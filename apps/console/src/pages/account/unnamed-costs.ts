@@ -29,15 +29,15 @@ const isUnnamedCost = ({ party, action, inFavourOf }: Item): boolean =>
  * Adds a note to each cost that was recorded without a supplier. The note says that no payee was named and, for the
  * latest 100 running costs of a shared asset, what it is for. Such a cost has the same id as its item.
  */
-export async function withCostNotes<One extends Item>({ query, texts }: MemberVisit, items: readonly One[]) {
+export async function withCostNotes<One extends Item>({ query, t }: MemberVisit, items: readonly One[]) {
   const assetIds = new Set(
     items.filter(isUnnamedCost).flatMap(({ action }) => (action?.__typename === 'SharedAsset' ? action.id : [])),
   );
   const costs = await Promise.all(
     [...assetIds].map(async (id) => (await query(document, { id })).sharedAsset?.costs?.nodes ?? []),
   );
-  const purposes = new Map(costs.flat().map(({ id, category }) => [id, texts.money.costPurposes[category]]));
+  const purposes = new Map(costs.flat().map(({ id, category }) => [id, t(`money.costPurposes.${category}`)]));
   return items.map((item) =>
-    isUnnamedCost(item) ? { ...item, note: joinWithCommas(purposes.get(item.id), texts.money.noPayee) } : item,
+    isUnnamedCost(item) ? { ...item, note: joinWithCommas(purposes.get(item.id), t('money.noPayee')) } : item,
   );
 }

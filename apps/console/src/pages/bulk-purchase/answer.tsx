@@ -77,7 +77,7 @@ function StepButton({ id, sign, value, label }: StepButtonProps) {
 /** The field for the quantity, with − and +, while the member can answer. */
 export function Quantity(parts: Parts) {
   const { visit, purchase, quantity, problem } = parts;
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const { unit } = purchase.item;
   const value = Number(quantity?.value ?? 0);
   const step = stepOf(value, purchase);
@@ -85,10 +85,15 @@ export function Quantity(parts: Parts) {
   return (
     <section>
       <div class="take">
-        <label for="quantity">{texts.purchase.iTake}</label>
+        <label for="quantity">{t('purchase.answer.quantityLabel')}</label>
         <span>
           {value > step && (
-            <StepButton id="less" sign="−" value={value - step} label={texts.purchase.less(stepInWords)} />
+            <StepButton
+              id="less"
+              sign="−"
+              value={value - step}
+              label={t('purchase.answer.decrease', { step: stepInWords })}
+            />
           )}
           <span>
             <input
@@ -105,10 +110,15 @@ export function Quantity(parts: Parts) {
             />{' '}
             {unit}
           </span>
-          <StepButton id="more" sign="+" value={value + step} label={texts.purchase.more(stepInWords)} />
+          <StepButton
+            id="more"
+            sign="+"
+            value={value + step}
+            label={t('purchase.answer.increase', { step: stepInWords })}
+          />
         </span>
         <button id="ask" class="hide" name="ask" value="price" form={formId}>
-          {texts.purchase.showPrice}
+          {t('purchase.answer.showPrice')}
         </button>
       </div>
       <TermsToNote purchase={purchase} />
@@ -123,7 +133,7 @@ export function Quantity(parts: Parts) {
 
 /** The one button of the page. It says how much is bought, for which firm, and until when this can be changed. */
 export function AnswerForm({ visit, firm, purchase, quantity, quote }: Parts) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const mutation = answerMutation(purchase);
   if (!mutation) return null;
   const isCommitment = mutation === 'makeCommitment';
@@ -154,12 +164,21 @@ export function AnswerForm({ visit, firm, purchase, quantity, quote }: Parts) {
       }}
     >
       <p>
-        {isDeclined(purchase) && <b>{texts.purchase.declined} </b>}
-        {isCommitment && isTakenBack(purchase) && <b>{texts.purchase.myOrder.takenBack} </b>}
-        {isAnswered && <b>{(isCommitment ? texts.purchase.committed : texts.purchase.asked)(amount!)} </b>}
+        {isDeclined(purchase) && <b>{t('purchase.answer.declined')} </b>}
+        {isCommitment && isTakenBack(purchase) && <b>{t('purchase.myOrder.withdrawn')} </b>}
+        {isAnswered && (
+          <b>
+            {t(isCommitment ? 'purchase.answer.currentOrder' : 'purchase.answer.currentDemand', {
+              amount: amount!,
+            })}{' '}
+          </b>
+        )}
         {isAskedAgain
-          ? texts.purchase.priceRose
-          : (isCommitment ? texts.purchase.untilConfirmed : texts.purchase.untilClosed)(until)}
+          ? t('purchase.prepayment.priceRose')
+          : t.rich(isCommitment ? 'purchase.answer.changeUntilConfirmed' : 'purchase.answer.changeUntilClosed', {
+              day: until,
+              b: (content) => <b>{content}</b>,
+            })}
       </p>
       {isAnswered ? (
         // With a script, the price is shown as soon as the quantity is changed, so no button is needed.
@@ -171,8 +190,11 @@ export function AnswerForm({ visit, firm, purchase, quantity, quote }: Parts) {
       ) : (
         <button class="do">
           {isCommitment
-            ? (isBound ? texts.purchase.change : texts.purchase.commit)(amount!, firm.name)
-            : texts.purchase.ask(firm.name)}
+            ? t(isBound ? 'purchase.answer.submitChange' : 'purchase.answer.submitOrder', {
+                amount: amount!,
+                firm: firm.name,
+              })
+            : t('purchase.answer.submitDemand', { firm: firm.name })}
         </button>
       )}
     </MutationForm>
@@ -182,6 +204,6 @@ export function AnswerForm({ visit, firm, purchase, quantity, quote }: Parts) {
 /** Shows the price of the quantity in the field. A form that is sent with the button `ask` changes nothing. */
 const PriceButton = () => (
   <button name="ask" value="price">
-    {useVisit().texts.purchase.showPrice}
+    {useVisit().t('purchase.answer.showPrice')}
   </button>
 );

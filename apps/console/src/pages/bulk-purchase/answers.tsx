@@ -1,3 +1,4 @@
+import type { Key } from '@jointly/languages';
 import type { MemberVisit } from '../../visit';
 import { plus } from '../account/owed';
 import type { Participant, StaffPurchase } from './staff.query';
@@ -39,42 +40,42 @@ const quantityOf = ({ acceptedQuantity, commitment, demand }: Participant): numb
  * Empty lists are left out.
  */
 export function Answers({ visit, purchase }: AnswersProps) {
-  const { texts } = visit;
+  const { t } = visit;
   const all = [...purchase.participants].sort((a, b) => quantityOf(b) - quantityOf(a));
   // The lists of each phase. In every other phase, only the committed members are listed.
   const lists = {
     OPEN: [
-      [texts.purchase.lists.noAnswer, all.filter(({ response }) => response === 'NONE')],
-      [texts.purchase.lists.asked, all.filter(({ demand }) => demand)],
-      [texts.purchase.lists.declined, all.filter(({ response }) => response === 'DECLINED')],
+      ['purchase.participants.noAnswer', all.filter(({ response }) => response === 'NONE')],
+      ['purchase.participants.asked', all.filter(({ demand }) => demand)],
+      ['purchase.participants.declined', all.filter(({ response }) => response === 'DECLINED')],
     ],
     COMMITTING: [
-      [texts.purchase.lists.unpaid, all.filter(owesPrepayment)],
-      [texts.purchase.lists.notCommitted, all.filter(asksOnly)],
-      [texts.purchase.lists.noAnswer, all.filter(({ response }) => response === 'NONE')],
-      [texts.purchase.lists.declined, all.filter(({ response }) => response === 'DECLINED')],
-      [texts.purchase.lists.committed, all.filter((one) => isBound(one) && !owesPrepayment(one))],
+      ['purchase.participants.unpaid', all.filter(owesPrepayment)],
+      ['purchase.participants.notCommitted', all.filter(asksOnly)],
+      ['purchase.participants.noAnswer', all.filter(({ response }) => response === 'NONE')],
+      ['purchase.participants.declined', all.filter(({ response }) => response === 'DECLINED')],
+      ['purchase.participants.committed', all.filter((one) => isBound(one) && !owesPrepayment(one))],
     ],
     SETTLING: [
       [
-        texts.purchase.lists.shares,
+        'purchase.participants.shares',
         all.filter((one) => one.allocations.length === 0 && quantityOf(one) > 0 && isBound(one)),
       ],
-      [texts.purchase.lists.unpaid, all.filter((one) => !isPaid(one))],
-      [texts.purchase.lists.paid, all.filter((one) => one.allocations.length > 0 && isPaid(one))],
+      ['purchase.participants.unpaid', all.filter((one) => !isPaid(one))],
+      ['purchase.participants.paid', all.filter((one) => one.allocations.length > 0 && isPaid(one))],
     ],
-    CLOSED: [[texts.purchase.lists.received, all.filter(isBound)]],
+    CLOSED: [['purchase.participants.received', all.filter(isBound)]],
   } as const;
-  const shownLists = (
-    lists as Partial<Record<string, readonly (readonly [(count: number) => string, Participant[]])[]>>
-  )[purchase.phase] ?? [[texts.purchase.lists.committed, all.filter(isBound)]];
+  const shownLists = (lists as Partial<Record<string, readonly (readonly [Key, Participant[]])[]>>)[purchase.phase] ?? [
+    ['purchase.participants.committed', all.filter(isBound)],
+  ];
   return (
     <div class="three">
       {shownLists.map(
         ([title, people]) =>
           people.length > 0 && (
             <section>
-              <h2>{title(people.length)}</h2>
+              <h2>{t(title, { count: people.length })}</h2>
               <ul class="rows">
                 {people.map((one) => (
                   <Row visit={visit} one={one} />
@@ -87,17 +88,17 @@ export function Answers({ visit, purchase }: AnswersProps) {
   );
 }
 
-function Row({ visit: { texts, format, linkTo }, one }: { readonly visit: MemberVisit; readonly one: Participant }) {
+function Row({ visit: { t, format, linkTo }, one }: { readonly visit: MemberVisit; readonly one: Participant }) {
   const { enterprise, declineReason, acceptedQuantity } = one;
   const due = dueFrom(one);
   const quantity = quantityOf(one);
   return (
     <li>
-      <a href={linkTo('members', enterprise?.id ?? '')}>{enterprise?.name ?? texts.erased}</a>
+      <a href={linkTo('members', enterprise?.id ?? '')}>{enterprise?.name ?? t('common.erasedName')}</a>
       <b>{due ? format.exact(due) : quantity > 0 ? format.number(quantity) : ''}</b>
       {/* Whoever hands out the goods needs the member's share, also beside what it still has to pay. */}
       {due && acceptedQuantity && <small>{format.quantity(acceptedQuantity)}</small>}
-      {declineReason && declineReason !== 'OTHER' && <small>{texts.purchase.declineReasons[declineReason]}</small>}
+      {declineReason && declineReason !== 'OTHER' && <small>{t(`purchase.declineReasons.${declineReason}`)}</small>}
     </li>
   );
 }

@@ -9,21 +9,21 @@ interface ConflictsProps {
 }
 
 /** The officers who do not take part in the award because of a conflict of interest. Another officer can end this. */
-export const Conflicts = ({ visit: { texts, who }, purchase }: ConflictsProps) => (
+export const Conflicts = ({ visit: { t, who }, purchase }: ConflictsProps) => (
   <>
     {purchase.conflictsOfInterest.map(({ person }) => (
       <section>
-        <p>{texts.purchase.conflict.of(person?.name ?? texts.erased)}</p>
+        <p>{t('purchase.conflict.notice', { name: person?.name ?? t('common.erasedName') })}</p>
         {person && person.id !== who.me?.person?.id && maySend(purchase, 'endConflictOfInterest') && (
           <details class="plain">
-            <summary>{texts.purchase.conflict.end}</summary>
+            <summary>{t('purchase.conflict.withdraw')}</summary>
             <MutationForm
               mutation="endConflictOfInterest"
               values={{ purchaseId: purchase.id, personId: person.id }}
               class="line"
             >
               <ReasonField />
-              <button>{texts.writeDown}</button>
+              <button>{t('common.save')}</button>
             </MutationForm>
           </details>
         )}

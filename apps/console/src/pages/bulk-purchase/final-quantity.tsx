@@ -14,20 +14,19 @@ export function finalQuantity(purchase: MyPurchase) {
 }
 
 /** The member's quantity, while it can't be changed, and why it can't be or is less than the member ordered. */
-export function FinalQuantity({ visit: { texts, format }, purchase }: Parts) {
+export function FinalQuantity({ visit: { t, format }, purchase }: Parts) {
   const quantity = finalQuantity(purchase);
-  const words = texts.purchase.myOrder;
-  if (!quantity) return beforeOrders.includes(purchase.phase) ? null : <p>{words.none}</p>;
+  if (!quantity) return beforeOrders.includes(purchase.phase) ? null : <p>{t('purchase.myOrder.none')}</p>;
   const ordered = purchase.part?.commitment?.quantity;
   const isLess = ordered !== undefined && Number(quantity.value) < Number(ordered.value);
   return (
     <section>
       <div class="take">
-        <h2>{texts.purchase.iTake}</h2>
+        <h2>{t('purchase.answer.quantityLabel')}</h2>
         <p class="big">{format.quantity(quantity)}</p>
       </div>
-      {isLess && <p class="small">{words.less(format.quantity(ordered))}</p>}
-      {purchase.phase === 'ORDERED' && <p class="small">{words.isFinal}</p>}
+      {isLess && <p class="small">{t('purchase.myOrder.reduced', { ordered: format.quantity(ordered) })}</p>}
+      {purchase.phase === 'ORDERED' && <p class="small">{t('purchase.myOrder.confirmed')}</p>}
     </section>
   );
 }

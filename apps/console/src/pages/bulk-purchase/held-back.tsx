@@ -15,22 +15,32 @@ const highest = (amounts: readonly (string | undefined)[]): string =>
 
 /** Says that members' maximum prices keep a purchase from going ahead, whose they are, and what to do. */
 export function HeldBack({ purchase }: { readonly purchase: StaffPurchase }) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   const { phase, committed, currency, item } = purchase;
   const members = membersHoldingBack(purchase);
   if (!committed || members.length === 0 || (phase !== 'COMMITTING' && phase !== 'FAILED')) return null;
   const inWords = (amount: string): string =>
-    `${format.price({ amount, currency })} ${texts.perUnit(currency, item.unit)}`;
+    `${format.price({ amount, currency })} ${t('common.currencyPerUnit', { currency, unit: item.unit })}`;
   const most = inWords(highest(members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount)));
   const price = inWords(
     highest(members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount)),
   );
-  const words = texts.purchase.heldBack;
   return (
     <section>
-      <p class="alert">{words.why(committed.members, format.quantity(committed.quantity), members.length, most)}</p>
-      <p>{phase === 'FAILED' ? words.next(price) : words.now(price)}</p>
-      <p class="small">{members.map(({ enterprise }) => enterprise?.name ?? texts.erased).join(', ')}</p>
+      <p class="alert">
+        {t('purchase.heldBack.explanation', {
+          members: committed.members,
+          quantity: format.quantity(committed.quantity),
+          tooLow: members.length,
+          most,
+        })}
+      </p>
+      <p>
+        {phase === 'FAILED'
+          ? t('purchase.heldBack.adviceAfterFailure', { price })
+          : t('purchase.heldBack.adviceWhileOpen', { price })}
+      </p>
+      <p class="small">{members.map(({ enterprise }) => enterprise?.name ?? t('common.erasedName')).join(', ')}</p>
     </section>
   );
 }

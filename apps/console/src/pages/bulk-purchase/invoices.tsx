@@ -10,18 +10,18 @@ interface FieldsProps {
 /** The fields of the supplier's invoice: goods and freight. */
 export function NewInvoice({ data }: FieldsProps) {
   const { currency, award } = data.purchase;
-  const { texts } = useVisit();
+  const { t } = useVisit();
   const number = numberToKeep(data.purchase);
   return (
     <>
       <input type="hidden" name="supplierId" value={award?.supplier?.id} />
-      <Field name="number" label={texts.purchase.invoiceNumber} required />
+      <Field name="number" label={t('purchase.fields.invoiceNumber')} required />
       <input type="hidden" name="lines.0.kind" value="GOODS" />
-      <MoneyField name="lines.0.amount" label={texts.purchase.goods(currency)} currency={currency} required />
+      <MoneyField name="lines.0.amount" label={t('purchase.fields.goods', { currency })} currency={currency} required />
       <input type="hidden" name="lines.1.kind" value="FREIGHT" />
-      <MoneyField name="lines.1.amount" label={texts.purchase.freight(currency)} currency={currency} />
+      <MoneyField name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
       <EvidenceField required />
-      {number !== undefined && <p class="small wide">{texts.purchase.keepNumber(number)}</p>}
+      {number !== undefined && <p class="small wide">{t('purchase.keepInvoiceNumber', { number })}</p>}
     </>
   );
 }
@@ -31,14 +31,14 @@ export const validInvoices = ({ invoices }: StaffPurchase) => (invoices ?? []).f
 
 /** The fields that take back an invoice that was recorded wrongly. */
 export function WrongInvoice({ data: { purchase } }: FieldsProps) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   const invoices = validInvoices(purchase).map(({ id, number, total }) => ({
     id,
     name: `${number}, ${format.exact(total)}`,
   }));
   return (
     <>
-      <SelectByName name="invoiceId" label={texts.purchase.invoiceNumber} of={invoices} />
+      <SelectByName name="invoiceId" label={t('purchase.fields.invoiceNumber')} of={invoices} />
       <ReasonField />
     </>
   );

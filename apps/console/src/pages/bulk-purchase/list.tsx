@@ -50,8 +50,8 @@ interface Listed {
 }
 
 /** The name of the present stage or, if the action is over, how it ended. */
-const stageOf = ({ texts }: MemberVisit, { phase }: Listed, { stages, current }: StageProgress): string =>
-  stages[current] ?? texts.purchase.ended[phase as 'CLOSED'];
+const stageOf = ({ t }: MemberVisit, { phase }: Listed, { stages, current }: StageProgress): string =>
+  stages[current] ?? t(`purchase.ended.${phase as 'CLOSED'}`);
 
 /** A joint action with its stage, and the days left in it. */
 export const stageRow = (visit: MemberVisit, page: string, one: Listed, progress: StageProgress) => (
@@ -77,23 +77,23 @@ const Rows = ({ title, rows, isPast = false }: RowsProps) =>
   ) : null;
 
 /** The buttons to begin a purchase, a sale or a consortium. */
-const NewActions = ({ visit: { texts, linkTo } }: { readonly visit: MemberVisit }) => (
+const NewActions = ({ visit: { t, linkTo } }: { readonly visit: MemberVisit }) => (
   <section class="line">
     <a class="button" href={linkTo('purchases', 'new')}>
-      {texts.purchase.open.title}
+      {t('purchase.open.title')}
     </a>
     <a class="button" href={linkTo('sales', 'new')}>
-      {texts.sale.open.title}
+      {t('sale.open.title')}
     </a>
     <a class="button" href={linkTo('consortia', 'new')}>
-      {texts.meeting.propose.title}
+      {t('consortium.propose.title')}
     </a>
   </section>
 );
 
 /** All joint actions with their stages: purchases first, then sales, campaigns and consortia. */
 export async function purchaseList(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo } = visit;
+  const { t, linkTo } = visit;
   const data = await visit.query(document, {});
   const purchases = (data.bulkPurchases?.nodes ?? []).map((one) => ({ one, progress: purchaseProgress(one, visit) }));
   const sales = (data.jointSales?.nodes ?? []).map((one) => ({ one, progress: saleProgress(one, visit) }));
@@ -105,32 +105,32 @@ export async function purchaseList(visit: MemberVisit): Promise<PageContent> {
   const consortia = (data.consortia?.nodes ?? []).map(({ id, title, phase }) => (
     <li>
       <a href={linkTo('consortia', id)}>{title}</a>
-      <span>{texts.meeting.phases[phase]}</span>
+      <span>{t(`consortium.phases.${phase}`)}</span>
     </li>
   ));
   return {
-    title: texts.tabs.purchases,
+    title: t('frame.tabs.purchases'),
     body: (
       <>
-        <PageHeader title={texts.tabs.purchases} />
+        <PageHeader title={t('frame.tabs.purchases')} />
         {underway.length > 0 && <ul class="rows large">{rowsOf('purchases', underway)}</ul>}
-        {purchases.length + sales.length === 0 && <section>{texts.purchase.none}</section>}
+        {purchases.length + sales.length === 0 && <section>{t('purchase.list.empty')}</section>}
         {visit.who.me?.roles.includes('COORDINATOR') && <NewActions visit={visit} />}
-        <Rows title={texts.sale.title} rows={rowsOf('sales', sales)} />
-        <Rows title={texts.campaign.title} rows={rowsOf('campaigns', campaigns)} />
-        <Rows title={texts.meeting.all} rows={consortia} />
-        <Rows title={texts.purchase.past} rows={rowsOf('purchases', ended)} isPast />
+        <Rows title={t('sale.title')} rows={rowsOf('sales', sales)} />
+        <Rows title={t('campaign.title')} rows={rowsOf('campaigns', campaigns)} />
+        <Rows title={t('consortium.listTitle')} rows={consortia} />
+        <Rows title={t('purchase.list.past')} rows={rowsOf('purchases', ended)} isPast />
       </>
     ),
     table: {
-      name: texts.tabs.purchases,
-      head: [texts.print.column.action, texts.print.column.stage],
+      name: t('frame.tabs.purchases'),
+      head: [t('print.columns.action'), t('print.columns.stage')],
       rows: [
         ...[...underway, ...ended, ...sales, ...campaigns].map(({ one, progress }) => [
           one.title,
           stageOf(visit, one, progress),
         ]),
-        ...(data.consortia?.nodes ?? []).map(({ title, phase }) => [title, texts.meeting.phases[phase]]),
+        ...(data.consortia?.nodes ?? []).map(({ title, phase }) => [title, t(`consortium.phases.${phase}`)]),
       ],
     },
   };

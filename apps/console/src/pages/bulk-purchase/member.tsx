@@ -9,6 +9,7 @@ import { Quantity, quantityIn, answeredQuantity, AnswerForm, answerMutation, isD
 import { Ended } from './ended';
 import { FinalQuantity, finalQuantity, isBuyer } from './final-quantity';
 import { memberDocument, type MyPurchase, type Parts } from './member.query';
+import { declineReasonsIn } from './decline-reasons';
 import { Pool } from './pool';
 import { Price } from './price';
 import { purchaseProgress } from './stage';
@@ -24,7 +25,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
     title: purchase.title,
     body: (
       <>
-        <PageHeader back={[visit.linkTo('purchases'), visit.texts.tabs.purchases]} title={purchase.title}>
+        <PageHeader back={[visit.linkTo('purchases'), visit.t('frame.tabs.purchases')]} title={purchase.title}>
           <p>{purchase.item.name}</p>
         </PageHeader>
         <StageBar {...purchaseProgress(purchase, visit)} />
@@ -71,7 +72,7 @@ async function load(visit: MemberVisit, firm: Firm, id: string) {
   if (!purchase) return undefined;
   const { unit } = purchase.item;
   const hasPrice = !isRefused && !isUnclear;
-  const reason = isUnclear ? visit.texts.refusal(typedQuantity) : isRefused ? answer.errors[0]!.message : undefined;
+  const reason = isUnclear ? visit.t.refusal(typedQuantity) : isRefused ? answer.errors[0]!.message : undefined;
   const parts: Parts = {
     visit,
     firm,
@@ -86,33 +87,37 @@ async function load(visit: MemberVisit, firm: Firm, id: string) {
 }
 
 /** Where and when members collect their goods. */
-function Collection({ visit: { texts }, purchase }: Parts) {
+function Collection({ visit: { t }, purchase }: Parts) {
   const { collection } = purchase;
   if (!collection || !isBuyer(purchase)) return null;
   return (
     <section>
-      <h2>{texts.purchase.collectAt}</h2>
+      <h2>{t('purchase.collection.title')}</h2>
       <p>{collection}</p>
     </section>
   );
 }
 
 /** What the member pays before the goods are ordered, unless it looks at another quantity than it ordered. */
-function Prepayment({ visit: { texts, format }, purchase, quantity }: Parts) {
+function Prepayment({ visit: { t, format }, purchase, quantity }: Parts) {
   const { part, terms } = purchase;
   if (!part?.prepayment || !terms.prepayment) return null;
   if (quantity && Number(quantity.value) !== Number(knownQuantity(purchase)?.value)) return null;
   const { settled, amount } = part.prepayment;
   return (
     <section>
-      <h2>{settled ? texts.purchase.prepaid : texts.money.payBy(format.lastDay(terms.prepayment.dueAt))}</h2>
+      <h2>
+        {settled
+          ? t('purchase.prepayment.title')
+          : t('money.bill.payBy', { day: format.lastDay(terms.prepayment.dueAt) })}
+      </h2>
       <BigAmount of={amount} />
     </section>
   );
 }
 
 /** What the member owes after the costs are shared: the exact amount and the due date. */
-function Bill({ visit: { texts, format, linkAs, firm }, purchase }: Parts) {
+function Bill({ visit: { t, format, linkAs, firm }, purchase }: Parts) {
   const bills = purchase.part?.allocations ?? [];
   const openBills = bills.filter(({ settled }) => !settled);
   const latestBill = bills.at(-1);
@@ -122,19 +127,19 @@ function Bill({ visit: { texts, format, linkAs, firm }, purchase }: Parts) {
       {openBills.length > 0 ? (
         openBills.map(({ amount, charge, dueAt }) => (
           <>
-            <h2>{texts.money.payBy(format.lastDay(dueAt))}</h2>
+            <h2>{t('money.bill.payBy', { day: format.lastDay(dueAt) })}</h2>
             <BigAmount of={charge?.open ?? amount} />
           </>
         ))
       ) : (
-        <h2>{texts.purchase.allPaid}</h2>
+        <h2>{t('purchase.allPaid')}</h2>
       )}
       <p>
-        <a href={linkAs(firm!.id, 'why', purchase.id)}>{texts.purchase.why}</a>
+        <a href={linkAs(firm!.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>
       </p>
       {latestBill.charge && (
         <p>
-          <a href={linkAs(firm!.id, 'disputes', latestBill.charge.id)}>{texts.dispute.title}</a>
+          <a href={linkAs(firm!.id, 'disputes', latestBill.charge.id)}>{t('dispute.title')}</a>
         </p>
       )}
     </section>
@@ -142,7 +147,7 @@ function Bill({ visit: { texts, format, linkAs, firm }, purchase }: Parts) {
 }
 
 /** What the member agrees to by its order, in a few sentences. */
-function Terms({ visit: { texts, format }, purchase, quote, rules }: Parts) {
+function Terms({ visit: { t, format }, purchase, quote, rules }: Parts) {
   if (answerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt, terms } = purchase;
   // `present` is the price as things are now. A quote also has the price at the next tier.
@@ -150,27 +155,30 @@ function Terms({ visit: { texts, format }, purchase, quote, rules }: Parts) {
     terms.prepayment && new Decimal(quote.present.total.amount).times(terms.prepayment.share).toFixed(2);
   return (
     <section>
-      <h2>{texts.purchase.agree}</h2>
+      <h2>{t('purchase.terms.title')}</h2>
       <ol class="terms">
-        {texts.purchase
-          .terms({
+        <li>
+          {t('purchase.terms.threshold', {
             threshold: format.quantity(threshold.quantity),
             members: threshold.members,
             mine: format.quantity(quote.quantity),
+          })}
+        </li>
+        <li>
+          {t('purchase.terms.price', {
             price: `${format.price(quote.highest.unitPrice)} ${purchase.currency}`,
             unit: purchase.item.unit,
-            until: format.lastDay(commitmentsCloseAt),
-            days: rules?.paymentDueDays ?? 0,
-          })
-          .map((term) => (
-            <li>{term}</li>
-          ))}
+          })}
+        </li>
+        <li>{t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 })}</li>
+        <li>{t('purchase.terms.shortfall')}</li>
+        <li>{t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) })}</li>
         {terms.prepayment && prepaidAmount && (
           <li>
-            {texts.purchase.paysBefore(
-              format.exact({ amount: prepaidAmount, currency: purchase.currency }),
-              format.lastDay(terms.prepayment.dueAt),
-            )}
+            {t('purchase.prepayment.forMember', {
+              amount: format.exact({ amount: prepaidAmount, currency: purchase.currency }),
+              day: format.lastDay(terms.prepayment.dueAt),
+            })}
           </li>
         )}
       </ol>
@@ -179,27 +187,27 @@ function Terms({ visit: { texts, format }, purchase, quote, rules }: Parts) {
 }
 
 /** Takes the member's answer back or, if it is not bound by one, declines. */
-function Decline({ visit: { texts }, firm, purchase }: Parts) {
+function Decline({ visit: { t }, firm, purchase }: Parts) {
   const ids = { purchaseId: purchase.id, enterpriseId: firm.id };
   if (maySend(purchase, 'withdrawFromPurchase'))
     return (
       <details class="late">
-        <summary>{texts.purchase.takeBack}</summary>
+        <summary>{t('purchase.answer.withdraw')}</summary>
         <MutationForm mutation="withdrawFromPurchase" values={ids} class="line">
-          <Field name="reason" label={texts.reason} required />
-          <button>{texts.purchase.takeBack}</button>
+          <Field name="reason" label={t('common.reason')} required />
+          <button>{t('purchase.answer.withdraw')}</button>
         </MutationForm>
       </details>
     );
   // While the member can change its mind, the form for its answer says this.
-  if (isDeclined(purchase) && !answerMutation(purchase)) return <p>{texts.purchase.declined}</p>;
+  if (isDeclined(purchase) && !answerMutation(purchase)) return <p>{t('purchase.answer.declined')}</p>;
   if (!maySend(purchase, 'declineInvitation') || isDeclined(purchase)) return null;
   return (
     <details class="late">
-      <summary>{texts.purchase.notThisTime}</summary>
+      <summary>{t('purchase.answer.decline')}</summary>
       <MutationForm mutation="declineInvitation" values={ids} class="line">
-        <SelectField name="reason" label={texts.reason} options={texts.purchase.declineReasons} />
-        <button>{texts.purchase.notThisTime}</button>
+        <SelectField name="reason" label={t('common.reason')} options={declineReasonsIn(t)} />
+        <button>{t('purchase.answer.decline')}</button>
       </MutationForm>
     </details>
   );

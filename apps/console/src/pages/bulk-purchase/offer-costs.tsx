@@ -21,21 +21,20 @@ interface Parts {
 
 /** Until the award is decided: what each offer costs in total and per unit, beside buying alone. */
 export function OfferCosts({ visit, purchase }: Parts) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   // Null for viewers who may not see how much all members want.
   const { offerComparison: compared, phase, currency, item } = purchase;
   const offers = offersByCost(purchase);
   if (!compared || offers.length === 0 || (phase !== 'TENDERING' && phase !== 'AWARDED')) return null;
-  const words = texts.purchase.offerCosts;
   const alone = compared.alone && { total: compared.alone, unitPrice: compared.aloneUnitPrice, canBeOrdered: true };
   // What can't be ordered, because members want less than the smallest order, comes last.
   const rows = [
-    ...offers.map(({ supplier, ...cost }) => ({ who: supplier ?? texts.erased, ...cost })),
-    ...(alone ? [{ who: words.alone, ...alone, atHalf: null, atDouble: null, paper: null }] : []),
+    ...offers.map(({ supplier, ...cost }) => ({ who: supplier ?? t('common.erasedName'), ...cost })),
+    ...(alone ? [{ who: t('purchase.offerCosts.alone'), ...alone, atHalf: null, atDouble: null, paper: null }] : []),
   ].sort((a, b) => Number(b.canBeOrdered) - Number(a.canBeOrdered) || Number(a.total.amount) - Number(b.total.amount));
   return (
     <section>
-      <h2>{words.title(format.quantity(compared.quantity))}</h2>
+      <h2>{t('purchase.offerCosts.title', { quantity: format.quantity(compared.quantity) })}</h2>
       {warningsOf({ visit, purchase }).map((warning) => (
         <p class="alert">{warning}</p>
       ))}
@@ -46,12 +45,13 @@ export function OfferCosts({ visit, purchase }: Parts) {
               {who}
               <small>
                 {canBeOrdered
-                  ? unitPrice && `${format.price(unitPrice)} ${texts.perUnit(currency, item.unit)}`
-                  : words.tooLittle}
+                  ? unitPrice &&
+                    `${format.price(unitPrice)} ${t('common.currencyPerUnit', { currency, unit: item.unit })}`
+                  : t('purchase.offerCosts.tooLittle')}
               </small>
-              {atHalf && <small>{words.atHalf(format.price(atHalf))}</small>}
-              {atDouble && <small>{words.atDouble(format.price(atDouble))}</small>}
-              {paper && <a href={paper}>{texts.decide.paper}</a>}
+              {atHalf && <small>{t('purchase.offerCosts.atHalf', { price: format.price(atHalf) })}</small>}
+              {atDouble && <small>{t('purchase.offerCosts.atDouble', { price: format.price(atDouble) })}</small>}
+              {paper && <a href={paper}>{t('approval.viewPaper')}</a>}
             </span>
             <b>{format.money(total)}</b>
           </li>
@@ -62,29 +62,24 @@ export function OfferCosts({ visit, purchase }: Parts) {
 }
 
 /** Why the proposed offer may be the wrong one: another offer costs less, or buying alone does. */
-function warningsOf({ visit: { texts, format }, purchase }: Parts): string[] {
+function warningsOf({ visit: { t, format }, purchase }: Parts): string[] {
   const { offerComparison, award } = purchase;
   const offers = offersByCost(purchase);
   const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);
   if (!chosenOffer) return [];
-  const { offerCosts: words } = texts.purchase;
-  const name = chosenOffer.supplier ?? texts.erased;
+  const chosen = chosenOffer.supplier ?? t('common.erasedName');
   const [cheapest] = offers;
-  const warnIfDearer = (
-    alternative: Money | null | undefined,
-    warning: (chosen: string, extraCost: string) => string,
-  ): string[] => {
+  const warnIfDearer = (alternative: Money | null | undefined, warning: (more: string) => string): string[] => {
     if (!alternative) return [];
     const extraCost = new Decimal(chosenOffer.total.amount).minus(alternative.amount);
     if (extraCost.lte(0)) return [];
     const { currency } = alternative;
-    return [warning(name, `${format.whole({ amount: extraCost.toFixed(), currency }, 'ceil')} ${currency}`)];
+    return [warning(`${format.whole({ amount: extraCost.toFixed(), currency }, 'ceil')} ${currency}`)];
   };
   return [
-    ...warnIfDearer(
-      cheapest!.canBeOrdered ? cheapest!.total : undefined,
-      words.dearerThan(cheapest!.supplier ?? texts.erased),
+    ...warnIfDearer(cheapest!.canBeOrdered ? cheapest!.total : undefined, (more) =>
+      t('purchase.offerCosts.dearerThan', { chosen, more, other: cheapest!.supplier ?? t('common.erasedName') }),
     ),
-    ...warnIfDearer(offerComparison?.alone, words.dearerThanAlone),
+    ...warnIfDearer(offerComparison?.alone, (more) => t('purchase.offerCosts.dearerThanAlone', { chosen, more })),
   ];
 }

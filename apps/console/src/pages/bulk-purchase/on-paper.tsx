@@ -25,7 +25,7 @@ function priceToSign(purchase: StaffPurchase, enterpriseId: string | undefined) 
  * members shall not see what others buy.
  */
 export async function onPaper(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, format, linkTo, form, refused } = visit;
+  const { t, format, linkTo, form, refused } = visit;
   const data = await staffDataOf(visit, id);
   if (!data || !membersCanAnswer(data.purchase)) return undefined;
   const byName = new Intl.Collator(format.language, { numeric: true });
@@ -37,26 +37,25 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
   const rows = refused ? refusedRows(typedRows, participants, refused.reasons) : typedRows;
   const { answers, unclear } = answersIn(visit, purchase, rows);
   const isPreview = !refused && answers.length > 0 && unclear.size === 0;
-  const words = texts.purchase.onPaper;
   const table = <AnswerTable visit={visit} purchase={purchase} rows={rows} unclear={unclear} />;
   return {
-    title: words.title,
+    title: t('purchase.onPaper.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('purchases', id), purchase.title]} title={words.title}>
-          {!isPreview && <p class="small no-print">{words.help}</p>}
+        <PageHeader back={[linkTo('purchases', id), purchase.title]} title={t('purchase.onPaper.title')}>
+          {!isPreview && <p class="small no-print">{t('purchase.onPaper.help')}</p>}
           <TermsToNote purchase={purchase} />
         </PageHeader>
         {form && !refused && answers.length + unclear.size === 0 && (
           <p class="alert" role="alert">
-            {words.nothing}
+            {t('purchase.onPaper.noAnswers')}
           </p>
         )}
         {isPreview ? (
           <>
             <PaperPreview purchase={purchase} answers={answers} then={linkTo('purchases', id)} />
             <details>
-              <summary>{words.change}</summary>
+              <summary>{t('purchase.onPaper.edit')}</summary>
               {table}
             </details>
           </>
@@ -67,7 +66,11 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
     ),
     table: {
       name: purchase.title,
-      head: [texts.purchase.firm, texts.purchase.takes(purchase.item.unit), words.signature],
+      head: [
+        t('purchase.fields.member'),
+        t('purchase.fields.quantity', { unit: purchase.item.unit }),
+        t('purchase.onPaper.signature'),
+      ],
       rows: participants.map(({ enterprise, commitment, demand }) => {
         const quantity = (commitment ?? demand)?.quantity;
         return [enterprise?.name, quantity && Number(quantity.value), null];
@@ -97,7 +100,7 @@ function AnswerTable({ visit, purchase, rows, unclear }: TableProps) {
           })}
         </ul>
         <p class="no-print">
-          <button class="do">{visit.texts.purchase.onPaper.look}</button>
+          <button class="do">{visit.t('purchase.onPaper.preview')}</button>
         </p>
       </form>
     </VisitContext.Provider>
@@ -123,33 +126,33 @@ function answerOf({ enterprise, demand, commitment }: Participant, purchase: Sta
 
 /** What is known of the member's answer, in words. */
 function knownAnswer({ visit, purchase, member }: RowProps): string | undefined {
-  const { texts, format } = visit;
-  const words = texts.purchase.onPaper;
+  const { t, format } = visit;
   const unconfirmed = purchase.waiting.find(
     ({ kind, enterprise }) => kind === 'WORD' && enterprise?.id === member.enterprise?.id,
   );
-  if (unconfirmed) return words.unconfirmed(termsInWords(visit, unconfirmed.terms));
+  if (unconfirmed) return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmed.terms) });
   const answer = answerOf(member, purchase);
   if (answer) return format.quantity(answer.quantity);
-  return member.response === 'DECLINED' ? words.no : undefined;
+  return member.response === 'DECLINED' ? t('purchase.onPaper.declined') : undefined;
 }
 
 /** One member: its answer so far, and the fields for a new or a corrected one. */
 function Row(props: RowProps) {
   const { visit, purchase, member, place, typed, problem } = props;
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const { title, phase, item, currency } = purchase;
   const price = phase === 'COMMITTING' ? priceToSign(purchase, member.enterprise?.id) : undefined;
   const known = knownAnswer(props);
   const asked = phase === 'COMMITTING' && known === undefined ? member.demand?.quantity : undefined;
-  const name = member.enterprise?.name ?? texts.erased;
+  const name = member.enterprise?.name ?? t('common.erasedName');
   const field = `each..${place}`;
   return (
     <li>
       {/* Each slip says what its member signs. */}
       <span class="print-only wide">
         {joinWithCommas(title, item.name, format.dayAndYear(format.now))}
-        {price && `. ${texts.purchase.atMost} ${format.price(price)} ${texts.perUnit(currency, item.unit)}.`}
+        {price &&
+          `. ${t('purchase.price.maximum')} ${format.price(price)} ${t('common.currencyPerUnit', { currency, unit: item.unit })}.`}
       </span>
       <b>{name}</b>
       <span class="line">
@@ -158,14 +161,14 @@ function Row(props: RowProps) {
         {asked && (
           <label class="known">
             <input type="checkbox" name={`${field}.asAsked`} value="true" checked={typed?.isAsAsked} />{' '}
-            {texts.purchase.onPaper.asAsked(format.quantity(asked))}
+            {t('purchase.onPaper.asAsked', { quantity: format.quantity(asked) })}
           </label>
         )}
         <QuantityField
           name={`${field}.quantity`}
           label={
             <span>
-              <span class="hide">{name}</span> {texts.purchase.takes(item.unit)}
+              <span class="hide">{name}</span> {t('purchase.fields.quantity', { unit: item.unit })}
             </span>
           }
           unit={item.unit}
@@ -175,7 +178,9 @@ function Row(props: RowProps) {
           <span class="no-print">
             <MoneyField
               name={`${field}.maximumLandedUnitPrice`}
-              label={texts.purchase.most(texts.perUnit(currency, item.unit))}
+              label={t('purchase.fields.maximumPrice', {
+                currencyPerUnit: t('common.currencyPerUnit', { currency, unit: item.unit }),
+              })}
               currency={currency}
               value={typed?.price ?? format.typed(price.amount)}
             />
@@ -187,7 +192,7 @@ function Row(props: RowProps) {
           </span>
         )}
       </span>
-      <span class="print-only signature">{texts.purchase.onPaper.signature}</span>
+      <span class="print-only signature">{t('purchase.onPaper.signature')}</span>
     </li>
   );
 }

@@ -41,51 +41,69 @@ export const quantitySteps = (format: Formatter): Record<string, string> =>
 
 /** Opens a purchase. */
 export async function openPurchase(visit: MemberVisit): Promise<PageContent> {
-  const { texts, format, linkTo } = visit;
-  const words = texts.purchase.open;
+  const { t, format, linkTo } = visit;
   const { clusters } = await visit.query(clustersDocument, {});
   const inDays = (days: number): string =>
     format.field(new Date(Date.parse(format.now) + days * 86_400_000).toISOString());
   return {
-    title: words.title,
+    title: t('purchase.open.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), texts.tabs.purchases]} title={words.title} />
+        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={t('purchase.open.title')} />
         <section>
           <MutationForm mutation="openBulkPurchase" values={presetTerms} then={linkTo('purchases')} class="line">
-            <Field name="title" label={words.name} size={32} required />
-            <Cluster label={words.cluster} of={clusters?.nodes} />
-            <Field name="item.name" label={words.item} size={32} required />
-            <Field name="item.unit" label={words.unit} value="kg" size={4} required />
-            <SelectField name="item.unitDecimals" label={words.decimals} options={quantitySteps(format)} />
+            <Field name="title" label={t('purchase.open.name')} size={32} required />
+            <Cluster label={t('purchase.open.cluster')} of={clusters?.nodes} />
+            <Field name="item.name" label={t('purchase.open.item')} size={32} required />
+            <Field name="item.unit" label={t('purchase.open.unit')} value="kg" size={4} required />
+            <SelectField
+              name="item.unitDecimals"
+              label={t('purchase.open.quantityStep')}
+              options={quantitySteps(format)}
+            />
             {/* Begins a new line. */}
             <span class="wide" />
-            <QuantityField name="terms.minimumQuantity" unitFrom="item.unit" label={words.least} required />
-            <NumberField name="terms.packSize" label={words.packSize} />
-            <NumberField name="terms.minimumMembers" label={words.members} size={4} required />
+            <QuantityField
+              name="terms.minimumQuantity"
+              unitFrom="item.unit"
+              label={t('purchase.open.minimumQuantity')}
+              required
+            />
+            <NumberField name="terms.packSize" label={t('purchase.open.packSize')} />
+            <NumberField name="terms.minimumMembers" label={t('purchase.open.minimumMembers')} size={4} required />
             <span class="wide" />
             <DateField
               name="terms.demandClosesAt"
               sentMoment="end"
-              label={words.demandUntil}
+              label={t('purchase.open.demandUntil')}
               value={inDays(14)}
               required
             />
             <DateField
               name="terms.commitmentsCloseAt"
               sentMoment="end"
-              label={words.commitUntil}
+              label={t('purchase.open.orderUntil')}
               value={inDays(28)}
               required
             />
             <span class="wide" />
-            <SelectField name="terms.prepayment.share" label={words.payBefore} options={words.shares} />
+            <SelectField
+              name="terms.prepayment.share"
+              label={t('purchase.open.prepayment')}
+              options={{
+                '': t('purchase.open.prepaymentShares.none'),
+                '0.25': t('purchase.open.prepaymentShares.quarter'),
+                '0.5': t('purchase.open.prepaymentShares.half'),
+                // Written as 1, this key would come first.
+                '1.0': t('purchase.open.prepaymentShares.all'),
+              }}
+            />
             {/* The style sheet hides this field as long as no prepayment is chosen. */}
             <div class="if-chosen">
-              <DateField name="terms.prepayment.dueAt" sentMoment="end" label={words.payBeforeUntil} />
+              <DateField name="terms.prepayment.dueAt" sentMoment="end" label={t('purchase.open.prepaymentUntil')} />
             </div>
             <span class="wide" />
-            <button class="do">{words.go}</button>
+            <button class="do">{t('purchase.open.submit')}</button>
           </MutationForm>
         </section>
       </>

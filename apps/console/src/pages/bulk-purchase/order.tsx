@@ -11,18 +11,21 @@ interface OrderProps {
 
 /** The order as a text for the supplier, until the first delivery. An officer has to send it. */
 export function Order({ visit, purchase }: OrderProps) {
-  const { texts, who } = visit;
+  const { t, who } = visit;
   const { phase, title, award, book } = purchase;
   if (phase !== 'ORDERED' || !award || !keepsBooks(visit)) return null;
-  const words = texts.purchase.order;
-  const supplier = award.supplier?.name ?? texts.erased;
-  const text = words.message(supplier, book?.title ?? who.association?.name ?? '', goodsIn(visit, purchase));
+  const supplier = award.supplier?.name ?? t('common.erasedName');
+  const text = t('purchase.order.message', {
+    supplier,
+    association: book?.title ?? who.association?.name ?? '',
+    goods: goodsIn(visit, purchase),
+  });
   return (
     <section>
-      <h2>{words.title(supplier)}</h2>
-      <p class="small">{words.help}</p>
+      <h2>{t('purchase.order.title', { supplier })}</h2>
+      <p class="small">{t('purchase.order.help')}</p>
       <div class="line">
-        <TextToCopy label={words.text} text={text} />
+        <TextToCopy label={t('purchase.order.textLabel')} text={text} />
         <Send to={award.supplier} text={text} subject={title} />
       </div>
     </section>
@@ -33,7 +36,7 @@ export function Order({ visit, purchase }: OrderProps) {
  * What is ordered, how much, the price of the highest tier that this quantity reaches, and the agreed freight, other
  * charges and time of delivery.
  */
-function goodsIn({ texts, format }: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
+function goodsIn({ t, format }: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
   const quantity = confirmation?.quantity;
   const offer = offers.find(({ id }) => id === award?.offerId);
   const tiers = offer?.tiers ?? [];
@@ -41,12 +44,12 @@ function goodsIn({ texts, format }: MemberVisit, { item, offers, award, confirma
   const goods = joinWithCommas(
     item.name,
     quantity && format.quantity(quantity),
-    price && `${format.price(price)} ${texts.perUnit(price.currency, item.unit)}`,
+    price && `${format.price(price)} ${t('common.currencyPerUnit', { currency: price.currency, unit: item.unit })}`,
   );
   const charges = (offer?.charges ?? []).map(({ kind, amount }) => {
-    const label = kind === 'FREIGHT' ? texts.purchase.freight : texts.tender.otherCharges;
-    return `${label(amount.currency)}: ${format.exact(amount)}`;
+    const label = kind === 'FREIGHT' ? 'purchase.fields.freight' : 'tender.bid.otherCharges';
+    return `${t(label, { currency: amount.currency })}: ${format.exact(amount)}`;
   });
   const days = offer?.deliveryDays;
-  return [goods, ...charges, ...(days ? [`${texts.tender.deliveryDays}: ${format.number(days)}`] : [])].join('\n');
+  return [goods, ...charges, ...(days ? [`${t('tender.bid.deliveryDays')}: ${format.number(days)}`] : [])].join('\n');
 }

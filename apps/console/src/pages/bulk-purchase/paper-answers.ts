@@ -66,7 +66,7 @@ export function answersIn(visit: Visit, purchase: StaffPurchase, rows: ReadonlyM
     const { id = '' } = member.enterprise ?? {};
     const row = rows.get(id);
     const answer = row && answerIn(visit, purchase, member, row);
-    if (answer && 'code' in answer) unclear.set(id, visit.texts.refusal(answer));
+    if (answer && 'code' in answer) unclear.set(id, visit.t.refusal(answer));
     return answer && 'mutation' in answer ? [answer] : [];
   });
   return { answers, unclear };

@@ -13,12 +13,11 @@ interface PreviewProps {
 
 /** Names each answer that is going to be saved, and asks for the photo of the signed list. */
 export function PaperPreview({ purchase, answers, then }: PreviewProps) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   const { id, termsVersion, phase } = purchase;
-  const words = texts.purchase.onPaper;
   return (
     <section class="no-print">
-      <h2>{words.toSave(answers.length)}</h2>
+      <h2>{t('purchase.onPaper.answerCount', { count: answers.length })}</h2>
       <MutationForm mutation={mutationForYes(phase)} then={then} values={{ purchaseId: id, termsVersion }}>
         <ul class="rows">
           {answers.map((answer, place) => (
@@ -28,9 +27,9 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
         <div class="line">
           {/* Members can't open this photo, since it shows what the others buy. */}
           <input type="hidden" name="isSignedList" value="true" />
-          <EvidenceField label={words.photo} required />
-          <button class="do">{texts.writeDown}</button>
-          {phase === 'COMMITTING' && <p class="small wide">{words.secondPerson}</p>}
+          <EvidenceField label={t('purchase.onPaper.photo')} required />
+          <button class="do">{t('common.save')}</button>
+          {phase === 'COMMITTING' && <p class="small wide">{t('purchase.onPaper.approvalHelp')}</p>}
         </div>
       </MutationForm>
     </section>
@@ -45,11 +44,14 @@ interface AnswerProps {
 
 /** One answer in words, with the fields that send it. */
 function AnswerToSave({ answer, place, purchase: { item, currency } }: AnswerProps) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   const { member, mutation, quantity, price } = answer;
-  const words = texts.purchase.onPaper;
-  const name = member.enterprise?.name ?? texts.erased;
-  const atMost = price && texts.decide.atMost(`${format.price(price)} ${texts.perUnit(currency, item.unit)}`);
+  const name = member.enterprise?.name ?? t('common.erasedName');
+  const atMost =
+    price &&
+    t('approval.maximumPrice', {
+      price: `${format.price(price)} ${t('common.currencyPerUnit', { currency, unit: item.unit })}`,
+    });
   const fields = {
     do: mutation,
     about: name,
@@ -60,14 +62,14 @@ function AnswerToSave({ answer, place, purchase: { item, currency } }: AnswerPro
     'maximumLandedUnitPrice.amount': price && format.typed(price.amount),
     'maximumLandedUnitPrice.currency': price && currency,
     // Members choose a reason from a list if they decline, and write one if they take an answer back.
-    reason: mutation === 'declineInvitation' ? 'OTHER' : words.reason,
+    reason: mutation === 'declineInvitation' ? 'OTHER' : t('purchase.onPaper.declineReason'),
     declines: mutation === 'withdrawFromPurchase' && 'OTHER',
   };
   return (
     <li>
       <b>{name}</b>
       <span>
-        {quantity ? joinWithCommas(format.quantity(quantity), atMost) : words.no}
+        {quantity ? joinWithCommas(format.quantity(quantity), atMost) : t('purchase.onPaper.declined')}
         {/* Each row is a request of its own, see `requestsIn`. */}
         {Object.entries(fields).map(
           ([field, value]) => value && <input type="hidden" name={`each..${place}.${field}`} value={value} />,

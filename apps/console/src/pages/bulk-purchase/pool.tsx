@@ -12,7 +12,7 @@ interface PoolProps {
 }
 
 /** How full the pool is, and the price that members get now, at the next quantity with a lower price, and alone. */
-export function Pool({ visit: { texts, format }, purchase, quote }: PoolProps) {
+export function Pool({ visit: { t, format }, purchase, quote }: PoolProps) {
   const { progress, threshold, item, phase, currency } = purchase;
   if (phase !== 'OPEN' && phase !== 'COMMITTING') return null;
   // The least quantity with which the purchase goes ahead. `progress` is a percentage of it.
@@ -24,11 +24,16 @@ export function Pool({ visit: { texts, format }, purchase, quote }: PoolProps) {
   // At the goal it costs most. Once more is asked for, the present price is lower.
   const price = quote && format.price(quote.highest.unitPrice);
   const presentPrice = quote && format.price(quote.present.unitPrice);
+  const level = t('purchase.pool.level', { percent: progress });
   return (
     <section>
-      <h2>{texts.purchase.pool(progress)}</h2>
+      <h2>{level}</h2>
       <Vessel
-        label={texts.purchase.poolInWords(progress, format.quantity(threshold.quantity), threshold.members)}
+        label={t('purchase.pool.description', {
+          level,
+          goal: format.quantity(threshold.quantity),
+          members: threshold.members,
+        })}
         // `progress` includes demand that nobody has committed to yet, so no part of it is certain.
         sure={0}
         maybe={reachedQuantity / whole}
@@ -36,7 +41,7 @@ export function Pool({ visit: { texts, format }, purchase, quote }: PoolProps) {
         steps={publishedSteps
           .filter((step) => step > 0 && step <= progress && step < 100)
           .map((step) => (goal * step) / 100 / whole)}
-        head={price ? texts.perUnit(currency, item.unit) : undefined}
+        head={price ? t('common.currencyPerUnit', { currency, unit: item.unit }) : undefined}
         marks={[
           ...(nextPrice
             ? [
@@ -51,16 +56,24 @@ export function Pool({ visit: { texts, format }, purchase, quote }: PoolProps) {
             at: goal / whole,
             quantity: format.quantity(threshold.quantity),
             price: price ?? undefined,
-            says: texts.purchase.goesAheadHere,
+            says: t('purchase.progress.threshold'),
             goal: true,
           },
         ]}
-        alone={quote?.alone ? { says: texts.purchase.alone, price: format.price(quote.alone.unitPrice) } : undefined}
+        alone={
+          quote?.alone
+            ? { says: t('purchase.price.aloneLabel'), price: format.price(quote.alone.unitPrice) }
+            : undefined
+        }
       />
       {progress > 100 && presentPrice && presentPrice !== price && (
-        <p class="small">{texts.purchase.presentPrice(`${presentPrice} ${texts.perUnit(currency, item.unit)}`)}</p>
+        <p class="small">
+          {t('purchase.progress.currentPrice', {
+            price: `${presentPrice} ${t('common.currencyPerUnit', { currency, unit: item.unit })}`,
+          })}
+        </p>
       )}
-      <p class="small">{texts.purchase.inSteps(threshold.members)}</p>
+      <p class="small">{t('purchase.pool.help', { members: threshold.members })}</p>
     </section>
   );
 }

@@ -21,7 +21,7 @@ function sumsOf({ quote, quantity, rules }: Parts) {
 
 /** What the member pays at most, beside the cost of buying alone. */
 export function Price(parts: Parts) {
-  const { texts, format } = parts.visit;
+  const { t, format } = parts.visit;
   const sums = sumsOf(parts);
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
   const isCharged = Boolean(parts.purchase.part?.allocations.length);
@@ -30,14 +30,14 @@ export function Price(parts: Parts) {
   const [pay, alone, save] = [most, costAlone, saving].map((sum) => (sum ? format.number(sum.toFixed()) : ''));
   return (
     <section>
-      <h2>{texts.purchase.atMost}</h2>
+      <h2>{t('purchase.price.maximum')}</h2>
       <p class="big">
         <b>{pay}</b> {currency}
       </p>
       {costAlone && saving && (
         <>
           <Bar
-            label={texts.purchase.priceInWords(alone!, pay!, save!)}
+            label={t('purchase.price.description', { alone: alone!, together: pay!, saved: save! })}
             whole={costAlone.toNumber()}
             parts={[
               { of: 'mine', value: most.toNumber() },
@@ -48,14 +48,14 @@ export function Price(parts: Parts) {
             <span>
               {/* The colour of this part in the bar above. */}
               <i class="k mine" />
-              {texts.money.pay}
+              {t('money.bill.title')}
             </span>
             <span>
               <i class="k ours" />
-              {texts.purchase.stays(<b>{save}</b>)}
+              {t.rich('purchase.price.saving', { amount: <b>{save}</b> })}
             </span>
           </p>
-          <p class="small">{texts.purchase.everythingIn(alone!)}</p>
+          <p class="small">{t('purchase.price.allIncluded', { alone: alone! })}</p>
         </>
       )}
     </section>

@@ -6,21 +6,21 @@ import { useVisit } from '../../visit';
  * before it is filled in.
  */
 export function Prices({ name, rows, currency, unit }: { name: string; rows: number; currency: string; unit: string }) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   return (
     <>
       {Array.from({ length: rows }, (_, row) => (
         <fieldset class="line wide">
           <NumberField
             name={`${name}.${row}.from`}
-            label={texts.purchase.from(unit)}
+            label={t('purchase.fields.fromQuantity', { unit })}
             value={row === 0 ? '0' : undefined}
             required={row === 0}
             placeholder={showsNextRow}
           />
           <MoneyField
             name={`${name}.${row}.unitPrice`}
-            label={texts.perUnit(currency, unit)}
+            label={t('common.currencyPerUnit', { currency, unit })}
             currency={currency}
             required={row === 0}
             placeholder={showsNextRow}

@@ -15,33 +15,36 @@ export const PurchaseRecord = ({
   />
 );
 
-const invoicesAndDeliveries = (
-  { texts: { purchase: texts }, format }: MemberVisit,
-  { invoices, deliveries }: StaffPurchase,
-): Line[] => [
+const invoicesAndDeliveries = ({ t, format }: MemberVisit, { invoices, deliveries }: StaffPurchase): Line[] => [
   ...(invoices ?? [])
     .filter(({ voided }) => !voided)
     .map(({ number, total, allocationId, awaitsApproval }) => ({
-      what: texts.record.invoice(number),
+      what: t('purchase.history.invoice', { number }),
       figure: format.exact(total),
-      note: awaitsApproval ? texts.record.waits : allocationId ? texts.record.shared : texts.record.notShared,
+      note: awaitsApproval
+        ? t('common.awaitingApproval')
+        : allocationId
+          ? t('purchase.history.shared')
+          : t('purchase.history.notShared'),
     })),
   ...(deliveries ?? []).map(({ quantity, recordedAt, inspection }) => ({
-    what: texts.record.came(format.day(recordedAt)),
+    what: t('purchase.history.deliveredOn', { day: format.day(recordedAt) }),
     figure: format.quantity(quantity),
-    note: inspection ? texts.record.accepted(format.quantity(inspection.accepted)) : texts.record.notInspected,
+    note: inspection
+      ? t('purchase.history.accepted', { amount: format.quantity(inspection.accepted) })
+      : t('purchase.history.notInspected'),
   })),
 ];
 
-function orderLines({ texts, format }: MemberVisit, { award, confirmation, currency, item }: StaffPurchase): Line[] {
+function orderLines({ t, format }: MemberVisit, { award, confirmation, currency, item }: StaffPurchase): Line[] {
   if (!confirmation) return [];
   const { quantity, landedCost, unitPrice } = confirmation;
   return [
     {
-      what: texts.purchase.record.ordered(award?.supplier?.name ?? texts.erased),
+      what: t('purchase.history.ordered', { supplier: award?.supplier?.name ?? t('common.erasedName') }),
       figure: quantity ? format.quantity(quantity) : undefined,
       note: [
-        `${format.price(unitPrice)} ${texts.perUnit(currency, item.unit)}`,
+        `${format.price(unitPrice)} ${t('common.currencyPerUnit', { currency, unit: item.unit })}`,
         landedCost && `${format.exact(landedCost)} ${currency}`,
       ]
         .filter(Boolean)
@@ -50,28 +53,33 @@ function orderLines({ texts, format }: MemberVisit, { award, confirmation, curre
   ];
 }
 
-function offerLines({ texts, format }: MemberVisit, { phase, offers, award, baselines, item }: StaffPurchase): Line[] {
-  const { record } = texts.purchase;
+function offerLines({ t, format }: MemberVisit, { phase, offers, award, baselines, item }: StaffPurchase): Line[] {
   // In the phase AWARDED, the choice of an offer still waits for a second person.
-  const chosenOfferText = phase === 'AWARDED' ? record.proposed : record.awarded;
+  const chosenOfferText = phase === 'AWARDED' ? 'purchase.history.proposed' : 'purchase.history.awarded';
   const priceRows = (tiers: StaffPurchase['offers'][number]['tiers']) =>
     tiers.map(({ from, unitPrice }) => {
       const quantity =
-        Number(from) > 0 ? record.from(format.number(from)) : texts.perUnit(unitPrice.currency, item.unit);
+        Number(from) > 0
+          ? t('purchase.history.fromQuantity', { quantity: format.number(from) })
+          : t('common.currencyPerUnit', { currency: unitPrice.currency, unit: item.unit });
       return [quantity, format.price(unitPrice)] as const;
     });
   return [
     ...offers
       .filter(({ expired }) => !expired)
       .map(({ id, supplier, tiers, expiresAt }) => ({
-        what: (award?.offerId === id ? chosenOfferText : record.offer)(supplier?.name ?? texts.erased),
-        note: [record.until(format.lastDay(expiresAt)), tiers[0]?.unitPrice.currency].join(' · '),
+        what: t(award?.offerId === id ? chosenOfferText : 'purchase.history.offer', {
+          supplier: supplier?.name ?? t('common.erasedName'),
+        }),
+        note: [t('purchase.history.validUntil', { day: format.lastDay(expiresAt) }), tiers[0]?.unitPrice.currency].join(
+          ' · ',
+        ),
         prices: priceRows(tiers),
       })),
     // A baseline is a price list for members that buy alone.
     ...baselines.map(({ schedule, source, status }) => ({
-      what: texts.why.alone,
-      note: `${source}. ${record.baseline[status]}.`,
+      what: t('saving.costAlone'),
+      note: `${source}. ${t(`purchase.history.baseline.${status}`)}.`,
       prices: priceRows(schedule ?? []),
     })),
   ];

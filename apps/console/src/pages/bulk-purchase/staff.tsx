@@ -38,7 +38,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
     title: purchase.title,
     body: (
       <>
-        <PageHeader back={[visit.linkTo('purchases'), visit.texts.tabs.purchases]} title={purchase.title}>
+        <PageHeader back={[visit.linkTo('purchases'), visit.t('frame.tabs.purchases')]} title={purchase.title}>
           <p>{purchase.item.name}</p>
           <TermsToNote purchase={purchase} />
         </PageHeader>
@@ -63,7 +63,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
             {membersCanAnswer(purchase) && visit.who.me?.roles.includes('COORDINATOR') && (
               <section>
                 <a class="button" href={visit.linkTo('purchases', id, 'answers')}>
-                  {visit.texts.purchase.onPaper.title}
+                  {visit.t('purchase.onPaper.title')}
                 </a>
                 <AnswersWaiting visit={visit} purchase={purchase} />
               </section>
@@ -79,21 +79,29 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
 }
 
 /** Answers from a paper count only once a second person has confirmed them. They are proposals of the kind WORD. */
-function AnswersWaiting({ visit: { texts }, purchase: { waiting } }: Parts) {
+function AnswersWaiting({ visit: { t }, purchase: { waiting } }: Parts) {
   const count = waiting.filter(({ kind }) => kind === 'WORD').length;
-  return count > 0 ? <p class="small">{texts.purchase.onPaper.waiting(count)}</p> : null;
+  return count > 0 ? <p class="small">{t('purchase.onPaper.waiting', { count })}</p> : null;
 }
 
 /** A message for the members' group while they can answer, with a link to this page. */
 function ForGroup({ visit, purchase }: Parts) {
-  const { texts, format, address } = visit;
+  const { t, format, address } = visit;
   const { title, phase, demandClosesAt, commitmentsCloseAt } = purchase;
   const link = `${address.origin}${address.pathname}`;
   if (phase === 'OPEN')
-    return <GroupMessage visit={visit} text={texts.people.group.ask(title, format.lastDay(demandClosesAt), link)} />;
+    return (
+      <GroupMessage
+        visit={visit}
+        text={t('people.groupMessage.askForDemand', { title, day: format.lastDay(demandClosesAt), link })}
+      />
+    );
   if (phase !== 'COMMITTING') return null;
   return (
-    <GroupMessage visit={visit} text={texts.people.group.commit(title, format.lastDay(commitmentsCloseAt), link)} />
+    <GroupMessage
+      visit={visit}
+      text={t('people.groupMessage.askForOrders', { title, day: format.lastDay(commitmentsCloseAt), link })}
+    />
   );
 }
 
@@ -101,12 +109,12 @@ function ForGroup({ visit, purchase }: Parts) {
  * The quantity that is still missing, what members are committed to, and what would be added if everybody kept to their
  * demand.
  */
-function Filling({ visit: { texts, format }, purchase }: Parts) {
+function Filling({ visit: { t, format }, purchase }: Parts) {
   const { threshold, committed, demanded, gap, item, phase } = purchase;
   if (demanded && choosesSuppliers(phase))
     return (
       <section>
-        <h2>{texts.purchase.lists.asked(demanded.members)}</h2>
+        <h2>{t('purchase.participants.asked', { count: demanded.members })}</h2>
         <p class="big">
           <b>{format.number(demanded.quantity.value)}</b> {item.unit}
         </p>
@@ -123,24 +131,26 @@ function Filling({ visit: { texts, format }, purchase }: Parts) {
     phase === 'OPEN' ? { value: `${Math.max(0, goal - uncommittedDemand)}`, unit: item.unit } : gap.quantity;
   return (
     <section>
-      <h2>{texts.purchase.stillToCome}</h2>
+      <h2>{t('purchase.progress.missingQuantity')}</h2>
       <p class="big">
         <b>{format.number(missing.value)}</b> {item.unit}
       </p>
-      {gap.members > 0 && phase === 'COMMITTING' && <p class="small">{texts.purchase.andMembers(gap.members)}</p>}
+      {gap.members > 0 && phase === 'COMMITTING' && (
+        <p class="small">{t('purchase.progress.missingMembers', { count: gap.members })}</p>
+      )}
       <Vessel
-        label={texts.purchase.fillingInWords(
-          format.quantity(committed.quantity),
-          format.quantity({ value: `${uncommittedDemand}`, unit: item.unit }),
-          format.quantity(threshold.quantity),
-        )}
+        label={t('purchase.progress.description', {
+          committed: format.quantity(committed.quantity),
+          asked: format.quantity({ value: `${uncommittedDemand}`, unit: item.unit }),
+          goal: format.quantity(threshold.quantity),
+        })}
         sure={committedQuantity / whole}
         maybe={uncommittedDemand / whole}
         marks={[
           {
             at: goal / whole,
             quantity: format.quantity(threshold.quantity),
-            says: texts.purchase.goesAheadHere,
+            says: t('purchase.progress.threshold'),
             goal: true,
           },
           ...(committedQuantity > 0
@@ -148,7 +158,7 @@ function Filling({ visit: { texts, format }, purchase }: Parts) {
                 {
                   at: committedQuantity / whole,
                   quantity: format.quantity(committed.quantity),
-                  says: texts.purchase.committedBy(committed.members),
+                  says: t('purchase.progress.orderedBy', { count: committed.members }),
                 },
               ]
             : []),
@@ -158,7 +168,9 @@ function Filling({ visit: { texts, format }, purchase }: Parts) {
         <p class="small">
           {/* The colour of this part in the picture above. */}
           <i class="k maybe" />
-          {texts.purchase.askedNotCommitted(format.quantity({ value: `${uncommittedDemand}`, unit: item.unit }))}
+          {t('purchase.progress.notOrderedYet', {
+            amount: format.quantity({ value: `${uncommittedDemand}`, unit: item.unit }),
+          })}
         </p>
       )}
     </section>

@@ -28,15 +28,15 @@ interface Staged {
 /** The stages of a purchase, its current one, and the days left in it. */
 export function purchaseProgress(
   { phase, demandClosesAt, commitmentsCloseAt }: Staged,
-  { texts, format }: Visit,
+  { t, format }: Visit,
 ): StageProgress {
   const current = stages[phase];
   // Only the first and the third stage end at a fixed time.
   const end = [demandClosesAt, undefined, commitmentsCloseAt][current];
   return {
-    stages: texts.purchase.stages,
+    stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
     current,
-    timeLeft: end && end > format.now ? texts.daysLeft(format.daysLeft(end)) : undefined,
+    timeLeft: end && end > format.now ? t('common.daysLeft', { days: format.daysLeft(end) }) : undefined,
   };
 }
 

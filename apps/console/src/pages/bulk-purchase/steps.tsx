@@ -2,10 +2,9 @@ import Decimal from 'decimal.js';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../api/mutations';
 import { SelectField, DateField, Field, SelectByName, EvidenceField, QuantityField, ReasonField } from '../../forms';
-import type { Texts } from '../../texts';
 import { useVisit, type MemberVisit } from '../../visit';
 import { Exchange } from '../exchange';
-import { NextSteps } from '../next-steps';
+import { NextSteps, type StepIn } from '../next-steps';
 import { Invite } from '../tender/invite';
 import { NewInvoice, validInvoices, WrongInvoice } from './invoices';
 import { offersByCost } from './offer-costs';
@@ -41,18 +40,18 @@ const mostUnfolded = 12;
 /** The fields of each step. A step without fields is only a button. */
 const fields = {
   inviteEnterprises: ({ data }: StepProps) => {
-    const { texts } = useVisit();
+    const { t } = useVisit();
     const all = uninvitedMembers(data);
     return (
       <details class="wide" open={all.length <= mostUnfolded}>
-        <summary>{texts.purchase.toInvite(all.length)}</summary>
+        <summary>{t('purchase.notInvitedCount', { count: all.length })}</summary>
         <ul class="rows">
           {all.map(({ id, name }, place) => (
             <li>
               <label>
                 {/* `requestsIn` makes the list `enterpriseIds` from the ticked members. "=" marks a plain value. */}
                 <input type="checkbox" name={`each.enterpriseIds.${place}.`} value={`=${id}`} checked />{' '}
-                {name ?? texts.erased}
+                {name ?? t('common.erasedName')}
               </label>
             </li>
           ))}
@@ -60,20 +59,20 @@ const fields = {
       </details>
     );
   },
-  registerSupplier: () => <Field name="name" label={useVisit().texts.purchase.supplier} size={32} required />,
+  registerSupplier: () => <Field name="name" label={useVisit().t('purchase.fields.supplier')} size={32} required />,
   declareBaseline: ({ data }: StepProps) => {
     const { currency, item } = data.purchase;
-    const { texts, format } = useVisit();
+    const { t, format } = useVisit();
     return (
       <>
         {/* What a member would pay if it bought alone. */}
         <input type="hidden" name="basis" value="STANDALONE" />
         <Prices name="schedule" rows={3} currency={currency} unit={item.unit} />
-        <Field name="source" label={texts.purchase.source} size={24} required />
+        <Field name="source" label={t('purchase.fields.priceSource')} size={24} required />
         <DateField
           name="quotedAt"
           sentMoment="start"
-          label={texts.purchase.quotedOn}
+          label={t('purchase.fields.quotedOn')}
           value={format.field(format.now)}
           required
         />
@@ -82,12 +81,12 @@ const fields = {
     );
   },
   recordOffer: ({ data }: StepProps) => {
-    const { texts, address } = useVisit();
+    const { t, address } = useVisit();
     const { currency: ownCurrency, item } = data.purchase;
     const currency = address.searchParams.get('currency') ?? ownCurrency;
     return (
       <>
-        <SelectByName name="supplierId" label={texts.purchase.supplier} of={data.suppliers} />
+        <SelectByName name="supplierId" label={t('purchase.fields.supplier')} of={data.suppliers} />
         <Exchange of={ownCurrency} named={currency} />
         <OfferFields currency={currency} unit={item.unit} />
         <EvidenceField required />
@@ -95,15 +94,15 @@ const fields = {
     );
   },
   awardDirectly: ({ data }: StepProps) => {
-    const { texts, format } = useVisit();
+    const { t, format } = useVisit();
     const validOffers = offersByCost(data.purchase).map(({ offerId, supplier, total }) => ({
       id: offerId,
-      name: `${supplier ?? texts.erased}: ${format.money(total)}`,
+      name: `${supplier ?? t('common.erasedName')}: ${format.money(total)}`,
     }));
     return (
       <>
-        <SelectByName name="offerId" label={texts.purchase.offer} of={validOffers} />
-        <Field name="reason" label={texts.purchase.whyThis} size={32} />
+        <SelectByName name="offerId" label={t('purchase.fields.offer')} of={validOffers} />
+        <Field name="reason" label={t('purchase.fields.awardReason')} size={32} />
       </>
     );
   },
@@ -111,25 +110,27 @@ const fields = {
     // Answers from a signed paper, which wait for a second person.
     const unconfirmedAnswers = purchase.waiting.filter(({ kind }) => kind === 'WORD').length;
     return (
-      unconfirmedAnswers > 0 && <p class="alert wide">{useVisit().texts.purchase.unconfirmed(unconfirmedAnswers)}</p>
+      unconfirmedAnswers > 0 && (
+        <p class="alert wide">{useVisit().t('purchase.unconfirmedAnswers', { count: unconfirmedAnswers })}</p>
+      )
     );
   },
   withdrawAward: ReasonField,
   stateConflictOfInterest: ReasonField,
   inviteSuppliers: Invite,
   answerBidder: () => {
-    const { texts } = useVisit();
+    const { t } = useVisit();
     return (
       <>
-        <Field name="question" label={texts.tender.question} size={32} required />
-        <Field name="answer" label={texts.tender.answer} size={32} required />
+        <Field name="question" label={t('tender.question')} size={32} required />
+        <Field name="answer" label={t('tender.answer')} size={32} required />
       </>
     );
   },
   withdrawInvitation: ReasonField,
   recordDelivery: ({ data }: StepProps) => {
     const { item, confirmation, deliveries } = data.purchase;
-    const { texts, format } = useVisit();
+    const { t, format } = useVisit();
     const missingQuantity = (deliveries ?? []).reduce(
       (rest, { quantity, inspection }) => rest.minus((inspection?.accepted ?? quantity).value),
       new Decimal(confirmation?.quantity?.value ?? 0),
@@ -139,18 +140,18 @@ const fields = {
         <QuantityField
           required
           name="quantity"
-          label={texts.purchase.came(item.unit)}
+          label={t('purchase.fields.delivered', { unit: item.unit })}
           unit={item.unit}
           value={missingQuantity.gt(0) ? format.typed(missingQuantity.toFixed()) : undefined}
         />
-        <Field name="reference" label={texts.purchase.noteNumber} />
-        <Field name="collection" label={texts.purchase.collect} size={32} />
+        <Field name="reference" label={t('purchase.fields.deliveryNote')} />
+        <Field name="collection" label={t('purchase.collection.label')} size={32} />
         <EvidenceField />
       </>
     );
   },
   inspectDelivery: ({ data: { purchase } }: StepProps) => {
-    const { texts, format } = useVisit();
+    const { t, format } = useVisit();
     const { unit } = purchase.item;
     const delivery = uninspectedDelivery(purchase);
     return (
@@ -159,15 +160,24 @@ const fields = {
         <QuantityField
           required
           name="accepted"
-          label={texts.purchase.accepted(unit)}
+          label={t('purchase.fields.accepted', { unit })}
           unit={unit}
           value={delivery && format.typed(delivery.quantity.value)}
         />
-        <QuantityField required name="rejected" label={texts.purchase.rejected(unit)} unit={unit} value="0" />
+        <QuantityField required name="rejected" label={t('purchase.fields.rejected', { unit })} unit={unit} value="0" />
         <SelectField
           name="rejectionReason"
-          label={texts.reason}
-          options={{ '': '', ...texts.purchase.rejectionReasons }}
+          label={t('common.reason')}
+          options={{
+            '': '',
+            ...t.labels('purchase.rejectionReasons', [
+              'DAMAGED',
+              'WRONG_SPECIFICATION',
+              'QUALITY',
+              'SHORT_WEIGHT',
+              'OTHER',
+            ]),
+          }}
         />
       </>
     );
@@ -175,7 +185,7 @@ const fields = {
   recordInvoice: NewInvoice,
   voidInvoice: WrongInvoice,
   absorbExcessCost: ({ data: { purchase } }: StepProps) => {
-    const { texts, format } = useVisit();
+    const { t, format } = useVisit();
     const amounts = amountsAboveReserve(purchase);
     if (!amounts) return null;
     const [excess, reserve] = ['excess', 'reserve'].map((named) =>
@@ -184,7 +194,7 @@ const fields = {
     return (
       <>
         <input type="hidden" name="asLoss" value="true" />
-        <p class="wide">{texts.purchase.aboveReserve(excess!, reserve!)}</p>
+        <p class="wide">{t('purchase.aboveReserve', { excess: excess!, reserve: reserve! })}</p>
       </>
     );
   },
@@ -216,7 +226,7 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
   CLOSED: ['voidInvoice'],
 };
 
-type Step = keyof Texts['purchase']['steps'];
+type Step = StepIn<'purchase.steps'>;
 
 /** What only some purchases need, or what also happens by itself. It is never the next step. */
 const ifNeeded: readonly Step[] = [
@@ -268,7 +278,7 @@ function Forms({ visit, data, steps, also }: FormsProps) {
     <NextSteps
       steps={steps.filter(isOffered)}
       also={also.filter(isOffered)}
-      words={visit.texts.purchase.steps}
+      textsAt="purchase.steps"
       values={{ purchaseId: purchase.id }}
       fieldsOf={(step) => {
         const Fields = (fields as Partial<Record<Step, (props: StepProps) => ComponentChildren>>)[step];

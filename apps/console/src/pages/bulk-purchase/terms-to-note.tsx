@@ -12,19 +12,21 @@ interface TermsToNoteProps {
 
 /** The terms that only some purchases have: whole packages, and a payment before the order. */
 export function TermsToNote({ purchase: { item, terms } }: TermsToNoteProps) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   const { packSize, prepayment } = terms;
   return (
     <>
       {packSize !== null && (
-        <p class="small">{texts.purchase.inPacks(format.quantity({ value: packSize, unit: item.unit }))}</p>
+        <p class="small">
+          {t('purchase.answer.packSize', { size: format.quantity({ value: packSize, unit: item.unit }) })}
+        </p>
       )}
       {prepayment && (
         <p class="small">
-          {texts.purchase.payBefore(
-            format.number(prepayment.share, { style: 'percent' }),
-            format.lastDay(prepayment.dueAt),
-          )}
+          {t('purchase.prepayment.forOfficers', {
+            share: format.number(prepayment.share, { style: 'percent' }),
+            day: format.lastDay(prepayment.dueAt),
+          })}
         </p>
       )}
     </>

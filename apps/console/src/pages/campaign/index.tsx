@@ -13,7 +13,7 @@ import { Steps } from './steps';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign: Page = async (visit, id) => {
-  const { texts, format, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   if (id === undefined) return undefined;
   // The member whose own part the page shows. Officers see only the campaign as a whole.
   const firm = isStaff(visit) ? undefined : visit.firm;
@@ -30,11 +30,12 @@ export const campaign: Page = async (visit, id) => {
   const funding = fundings.at(-1);
   const realised = provenSaving(savings)?.realised;
   const isBudgetProposed = proposalsAbout(id, proposals).some(({ kind }) => kind === 'BUDGET');
+  const subsidy = realised?.subsidy && format.whole(realised.subsidy, 'floor');
   return {
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), texts.tabs.purchases]} title={title}>
+        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={title}>
           <p class="small">{purpose}</p>
         </PageHeader>
         <StageBar {...campaignProgress({ ...found, dueAt: funding?.closesAt }, visit)} />
@@ -45,10 +46,9 @@ export const campaign: Page = async (visit, id) => {
             {firm ? <Contribution firm={firm} action={found} funding={funding} /> : <Steps visit={visit} data={data} />}
             <Gain
               of={realised}
-              title={texts.campaign.saved}
-              compare={(together, alone) =>
-                texts.campaign.compared(together, alone, realised?.subsidy && format.whole(realised.subsidy, 'floor'))
-              }
+              title={t('campaign.saved')}
+              comparison="campaign.comparison"
+              note={subsidy && subsidy !== '0' ? t('campaign.subsidy', { subsidy }) : undefined}
             />
             {firm && <SalesReport firm={firm} campaign={found} />}
           </div>

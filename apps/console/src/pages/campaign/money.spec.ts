@@ -1,6 +1,6 @@
+import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { languages } from '../../texts';
 import { Formatter } from '../../texts/formatter';
 import type { MemberVisit } from '../../visit';
 import { Raised } from './money';
@@ -9,7 +9,7 @@ import type { Funding } from './query';
 /** The total that is shown for a funding of 100 to which members pledged 70. */
 function totalShown(outcome: string | null): string | undefined {
   const birr = (amount: string) => ({ amount, currency: 'ETB' });
-  const visit = { texts: languages['en'], format: new Formatter('en', 'UTC', '2026-03-01T08:00:00Z') };
+  const visit = { t: translatorFor('en'), format: new Formatter('en', 'UTC', '2026-03-01T08:00:00Z') };
   const sums = { target: birr('100.00'), pledged: birr('70.00'), granted: birr('0.00') };
   const funding = { ...sums, outcome, pledges: [], grants: [] };
   const html = renderToString(

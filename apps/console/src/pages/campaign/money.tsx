@@ -14,7 +14,7 @@ interface RaisedProps {
 }
 
 /** What was contributed, and by whom. If the viewer may not see the sum yet, what is needed. */
-export function Raised({ visit: { texts, format }, funding }: RaisedProps) {
+export function Raised({ visit: { t, format }, funding }: RaisedProps) {
   const { target, pledged, granted, outcome, pledges, grants } = funding;
   const maySeeSums = pledged !== null;
   const fromGrants = Number(granted.amount);
@@ -26,10 +26,10 @@ export function Raised({ visit: { texts, format }, funding }: RaisedProps) {
   const validPledges = pledges.filter(({ status }) => status !== 'WITHDRAWN' && status !== 'NOT_CALLED');
   return (
     <section>
-      <h2>{maySeeSums ? texts.campaign.raised : texts.campaign.takes}</h2>
+      <h2>{maySeeSums ? t('campaign.raised') : t('campaign.needed')}</h2>
       <p class="big">
         <b>{maySeeSums ? format.number(fromMembers + fromGrants) : format.whole(target, 'ceil')}</b>{' '}
-        {maySeeSums ? texts.sale.of(goal) : target.currency}
+        {maySeeSums ? t('common.ofTotal', { figure: goal }) : target.currency}
       </p>
       {maySeeSums ? (
         <Bar
@@ -45,18 +45,18 @@ export function Raised({ visit: { texts, format }, funding }: RaisedProps) {
           }
         />
       ) : (
-        <p class="small">{texts.campaign.hidden}</p>
+        <p class="small">{t('campaign.totalHidden')}</p>
       )}
       <ul class="rows">
         {grants.map(({ grantor, amount }) => (
           <li>
-            <span>{grantor ?? texts.erased}</span>
+            <span>{grantor ?? t('common.erasedName')}</span>
             <b>{format.exact(amount)}</b>
           </li>
         ))}
         {validPledges.map((pledge) => (
           <li>
-            <span>{pledge.enterprise?.name ?? texts.erased}</span>
+            <span>{pledge.enterprise?.name ?? t('common.erasedName')}</span>
             <b>{format.exact(latestAmount(pledge))}</b>
           </li>
         ))}
@@ -67,7 +67,7 @@ export function Raised({ visit: { texts, format }, funding }: RaisedProps) {
 
 /** Each budget line with what was spent. */
 export function Budget({
-  visit: { texts, format },
+  visit: { t, format },
   campaign,
 }: {
   readonly visit: MemberVisit;
@@ -78,7 +78,7 @@ export function Budget({
   const longest = Math.max(...budget.lines.map(({ amount }) => Number(amount.amount)));
   return (
     <section class="saved">
-      <h2>{texts.campaign.budget}</h2>
+      <h2>{t('campaign.budget')}</h2>
       {budget.lines.map(({ name, amount }) => {
         const spent = sum(costs.filter(({ line, status }) => line === name && status === 'COUNTED'));
         const whole = Math.max(Number(amount.amount), spent);
@@ -87,7 +87,7 @@ export function Budget({
             <p class="ends">
               {name}
               <span>
-                <b>{format.number(spent)}</b> {texts.sale.of(format.whole(amount, 'floor'))}
+                <b>{format.number(spent)}</b> {t('common.ofTotal', { figure: format.whole(amount, 'floor') })}
               </span>
             </p>
             <Bar length={whole / Math.max(longest, whole)} whole={whole} parts={[{ of: 'ours', value: spent }]} />

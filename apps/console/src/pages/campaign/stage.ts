@@ -10,8 +10,8 @@ interface Staged {
 }
 
 /** The stages of a campaign, its current one, and the days left in it. */
-export const campaignProgress = ({ phase, dueAt }: Staged, { texts, format }: Visit): StageProgress => ({
-  stages: texts.campaign.stages,
+export const campaignProgress = ({ phase, dueAt }: Staged, { t, format }: Visit): StageProgress => ({
+  stages: Object.values(t.labels('campaign.stages', ['planning', 'funding', 'running', 'settling'])),
   current: stages[phase],
-  timeLeft: phase === 'FUNDING' && dueAt ? texts.daysLeft(format.daysLeft(dueAt)) : undefined,
+  timeLeft: phase === 'FUNDING' && dueAt ? t('common.daysLeft', { days: format.daysLeft(dueAt) }) : undefined,
 });

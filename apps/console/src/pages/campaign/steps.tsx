@@ -9,17 +9,17 @@ import type { Campaign, CampaignData } from './query';
  * these members saved something.
  */
 function MembersWithStand({ campaign: { fundings } }: { readonly campaign: Campaign }) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   const calledPledges = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called));
   const members = new Map(
     calledPledges.flatMap(({ enterprise }) => (enterprise ? [[enterprise.id, enterprise.name]] : [])),
   );
   return (
     <fieldset class="wide">
-      <legend>{texts.campaign.had}</legend>
+      <legend>{t('campaign.membersWithOwnStand')}</legend>
       {[...members].map(([id, name]) => (
         <Checkbox name="enterpriseIds" value={id}>
-          {name ?? texts.erased}
+          {name ?? t('common.erasedName')}
         </Checkbox>
       ))}
     </fieldset>
@@ -27,7 +27,7 @@ function MembersWithStand({ campaign: { fundings } }: { readonly campaign: Campa
 }
 
 /** The next steps for people who run a campaign. */
-export function Steps({ visit: { texts }, data }: { readonly visit: MemberVisit; readonly data: CampaignData }) {
+export function Steps({ visit: { t }, data }: { readonly visit: MemberVisit; readonly data: CampaignData }) {
   const { id, currency, budget, fundings } = data.campaign!;
   const conditions = {
     closeFunding: fundings.at(-1)?.outcome === null,
@@ -40,7 +40,7 @@ export function Steps({ visit: { texts }, data }: { readonly visit: MemberVisit;
     <NextSteps
       steps={(['closeFunding', 'recordCampaignCost'] as const).filter(isOffered)}
       also={(['endCampaign'] as const).filter(isOffered)}
-      words={texts.campaign.steps}
+      textsAt="campaign.steps"
       // Every form sends both. The mutation `closeFunding` takes `actionId`, and the others `campaignId`.
       values={{ campaignId: id, actionId: id }}
       fieldsOf={(step) => {
@@ -50,7 +50,7 @@ export function Steps({ visit: { texts }, data }: { readonly visit: MemberVisit;
             <>
               {/* `alone` is what a member would pay for the same thing without the others. */}
               {budget?.lines.some(({ alone }) => alone) && <MembersWithStand campaign={data.campaign!} />}
-              <Field name="reason" label={texts.campaign.whyNot} size={32} />
+              <Field name="reason" label={t('campaign.cancelReason')} size={32} />
             </>
           );
         // The form for `recordCampaignCost`. Budget lines have no ids: a cost names its line.
@@ -58,12 +58,12 @@ export function Steps({ visit: { texts }, data }: { readonly visit: MemberVisit;
         const suppliers = data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
         return (
           <>
-            <SelectByName name="line" label={texts.sale.costOf} of={lines} />
-            <MoneyField name="amount" label={texts.meeting.call.amount(currency)} currency={currency} required />
+            <SelectByName name="line" label={t('sale.fields.costPurpose')} of={lines} />
+            <MoneyField name="amount" label={t('meeting.call.amount', { currency })} currency={currency} required />
             <SelectByName
               name="supplierId"
-              label={texts.sale.owedTo}
-              of={[{ id: '', name: texts.sale.ourselves }, ...suppliers]}
+              label={t('sale.fields.owedTo')}
+              of={[{ id: '', name: t('sale.fields.owedToUs') }, ...suppliers]}
             />
             <EvidenceField required />
           </>

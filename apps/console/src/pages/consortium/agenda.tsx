@@ -1,7 +1,6 @@
 // The agenda of a new meeting: the questions on which members can vote, each with its fields.
 import { SelectField, DateField, Field, MoneyField, SelectByName, Checkbox } from '../../forms';
-import type { Texts } from '../../texts';
-import type { Moved } from './en';
+import type { Translate } from '@jointly/languages';
 import { useVisit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 
@@ -30,7 +29,7 @@ type FieldName = (typeof fieldsOf)[Subject][number];
 interface Motion {
   readonly subject: Subject;
   /** The values that its question names already. */
-  readonly moved?: Partial<Moved>;
+  readonly moved?: Partial<typeof blank>;
   readonly values?: Readonly<Record<string, string>>;
   /** Another row of the same kind, which appears when the one above it is ticked. */
   readonly isMore?: boolean;
@@ -46,21 +45,21 @@ const otherSubjects = (Object.keys(fieldsOf) as Subject[]).filter((subject) => !
  * The questions about each signer, office and officer, and one for each of the other subjects. A signer joins the
  * consortium or, if there is a `seller`, takes over that member's shares.
  */
-const motionsOn = ({ signatures, officers }: NonNullable<MeetingCallData['consortium']>, texts: Texts): Motion[] => [
+const motionsOn = ({ signatures, officers }: NonNullable<MeetingCallData['consortium']>, t: Translate): Motion[] => [
   ...signatures.map(({ enterprise, seller }) => ({
     subject: seller ? ('TRANSFER' as const) : ('ADMIT' as const),
-    moved: { who: enterprise?.name ?? texts.erased },
+    moved: { who: enterprise?.name ?? t('common.erasedName') },
     values: { enterpriseId: enterprise?.id ?? '' },
   })),
   ...offices.map((office, place) => ({
     subject: 'ELECT' as const,
-    moved: { what: texts.meeting.offices[office] },
+    moved: { what: t(`consortium.offices.${office}`) },
     values: { office },
     isMore: office === offices[place - 1],
   })),
   ...officers.map(({ person }) => ({
     subject: 'DISMISS' as const,
-    moved: { who: person?.name ?? texts.erased },
+    moved: { who: person?.name ?? t('common.erasedName') },
     values: { personId: person?.id ?? '' },
   })),
   // The form for SPEND asks for no recipient, so its question names nobody.
@@ -98,17 +97,17 @@ interface MotionFieldProps {
 }
 
 function MotionField({ field, row, of }: MotionFieldProps) {
-  const words = useVisit().texts.meeting.call;
+  const { t } = useVisit();
   const { currency, rules } = of.consortium!;
   const name = `${row}${field}`;
   switch (field) {
     case 'amount':
-      return <MoneyField name={name} label={words.amount(currency)} currency={currency} />;
+      return <MoneyField name={name} label={t('meeting.call.amount', { currency })} currency={currency} />;
     case 'closesAt':
     case 'dueAt':
-      return <DateField name={name} sentMoment="end" label={words.until} />;
+      return <DateField name={name} sentMoment="end" label={t('meeting.call.until')} />;
     case 'part':
-      return <Field name={name} label={words.part} size={6} />;
+      return <Field name={name} label={t('meeting.call.guaranteedPart')} size={6} />;
     case 'rules': {
       // The person chooses a clause and types its new value. Each option contains the other fields of its rule, which
       // `requestsIn` reads from `with`.
@@ -122,23 +121,23 @@ function MotionField({ field, row, of }: MotionFieldProps) {
       });
       return (
         <>
-          <SelectField name={`${row}with`} label={words.clause} options={Object.fromEntries(options)} />
-          <Field name={`${name}.0.value`} label={words.value} size={6} />
+          <SelectField name={`${row}with`} label={t('meeting.call.clause')} options={Object.fromEntries(options)} />
+          <Field name={`${name}.0.value`} label={t('meeting.call.newValue')} size={6} />
         </>
       );
     }
     default:
-      return <SelectByName name={name} label={words.about[field]} of={choicesIn(of)[field]} />;
+      return <SelectByName name={name} label={t(`meeting.call.about.${field}`)} of={choicesIn(of)[field]} />;
   }
 }
 
-const blank: Moved = { who: '…', what: '…', amount: '…' };
+const blank = { hasPayee: 'true', who: '…', what: '…', amount: '…' };
 
 /** The questions on which members can vote. The ticked ones are on the agenda. */
 export function Agenda({ of }: { readonly of: MeetingCallData }) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   const choices = choicesIn(of);
-  const motions = motionsOn(of.consortium!, texts).filter(({ subject }) =>
+  const motions = motionsOn(of.consortium!, t).filter(({ subject }) =>
     fieldsOf[subject].every((field) => choices[field]?.length !== 0),
   );
   return (
@@ -146,7 +145,7 @@ export function Agenda({ of }: { readonly of: MeetingCallData }) {
       {motions.map(({ subject, moved, values, isMore }, place) => {
         // `requestsIn` makes the agenda from fields with these names. It leaves out rows that are not ticked.
         const row = `each.agenda.${place}.`;
-        const question = texts.meeting.motions[subject]({ ...blank, ...moved });
+        const question = t(`meeting.motions.${subject}`, { ...blank, ...moved });
         return (
           <li class={isMore ? 'more' : undefined}>
             <Checkbox name={row} value={new URLSearchParams({ subject, ...values }).toString()}>

@@ -69,7 +69,7 @@ type Data = ResultOf<typeof document>;
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium: Page = async (visit, id, part) => {
-  const { texts, linkTo, firm, who } = visit;
+  const { t, linkTo, firm, who } = visit;
   if (id === undefined) return undefined;
   if (id === 'new') return who.me?.roles.includes('COORDINATOR') ? proposeConsortium(visit) : undefined;
   if (part === 'money') return books(visit, id);
@@ -81,8 +81,8 @@ export const consortium: Page = async (visit, id, part) => {
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), texts.tabs.purchases]} title={title}>
-          <p class="small">{texts.meeting.phases[phase]}</p>
+        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={title}>
+          <p class="small">{t(`consortium.phases.${phase}`)}</p>
         </PageHeader>
         <ProposalsToDecide
           visit={visit}
@@ -102,7 +102,7 @@ export const consortium: Page = async (visit, id, part) => {
               <>
                 <Balance of={balanceSheet} />
                 <a class="button" href={linkTo('consortia', id, 'money')}>
-                  {texts.tabs.money}
+                  {t('frame.tabs.money')}
                 </a>
               </>
             )}
@@ -119,13 +119,13 @@ interface Parts {
 }
 
 /** The meetings with their days, and a button to call one. */
-function Meetings({ visit: { texts, format, linkTo }, of }: Parts) {
+function Meetings({ visit: { t, format, linkTo }, of }: Parts) {
   const meetings = of.meetings.nodes;
   const mayCall = maySend(of, 'callMeeting');
   if (meetings.length === 0 && !mayCall) return null;
   return (
     <section>
-      <h2>{texts.meeting.title}</h2>
+      <h2>{t('meeting.title')}</h2>
       <ul class="rows large">
         {meetings.map(({ id, title, startsAt, isCancelled, items }) => {
           // The tellers' count of an item waits for a second person.
@@ -135,9 +135,9 @@ function Meetings({ visit: { texts, format, linkTo }, of }: Parts) {
               <a href={linkTo('meetings', id)}>{title}</a>
               <span>
                 {countWaits
-                  ? texts.decide.title.VOTE_COUNT
+                  ? t('approval.question.VOTE_COUNT')
                   : isCancelled
-                    ? texts.meeting.cancelled
+                    ? t('meeting.cancelled')
                     : format.day(startsAt)}
               </span>
             </li>
@@ -146,23 +146,23 @@ function Meetings({ visit: { texts, format, linkTo }, of }: Parts) {
       </ul>
       {mayCall && (
         <a class="button do" href={linkTo('consortia', of.id, 'call')}>
-          {texts.meeting.call.title}
+          {t('meeting.call.title')}
         </a>
       )}
     </section>
   );
 }
 
-function Officers({ visit: { texts }, of: { officers } }: Parts) {
+function Officers({ visit: { t }, of: { officers } }: Parts) {
   if (officers.length === 0) return null;
   return (
     <section>
-      <h2>{texts.meeting.officers}</h2>
+      <h2>{t('consortium.officers')}</h2>
       <ul class="rows">
         {officers.map(({ office, person }) => (
           <li>
-            <span>{person?.name ?? texts.erased}</span>
-            <span>{texts.meeting.offices[office]}</span>
+            <span>{person?.name ?? t('common.erasedName')}</span>
+            <span>{t(`consortium.offices.${office}`)}</span>
           </li>
         ))}
       </ul>
@@ -171,26 +171,26 @@ function Officers({ visit: { texts }, of: { officers } }: Parts) {
 }
 
 /** The member's own shares first, then those of all others. */
-function Shares({ visit: { texts, format, firm }, of: { capTable, shares, accounts } }: Parts) {
+function Shares({ visit: { t, format, firm }, of: { capTable, shares, accounts } }: Parts) {
   const own = capTable.find(({ enterprise }) => enterprise?.id === firm?.id);
   if (capTable.length === 0) return null;
   return (
     <section>
       {own && firm && (
         <>
-          <h2>{texts.meeting.holds(firm.name)}</h2>
+          <h2>{t('consortium.shares.heldBy', { firm: firm.name })}</h2>
           <p class="big">
-            <b>{format.number(own.shares)}</b> {texts.meeting.ofShares(format.number(shares))}
+            <b>{format.number(own.shares)}</b> {t('consortium.shares.ofTotal', { all: format.number(shares) })}
           </p>
         </>
       )}
-      {accounts && <p>{texts.meeting.worth(format.money(accounts.perShare))}</p>}
+      {accounts && <p>{t('consortium.shares.value', { amount: format.money(accounts.perShare) })}</p>}
       <details open={!own}>
-        <summary>{texts.meeting.members}</summary>
+        <summary>{t('consortium.shares.title')}</summary>
         <ul class="rows">
           {capTable.map((one) => (
             <li>
-              <span>{one.enterprise?.name ?? texts.erased}</span>
+              <span>{one.enterprise?.name ?? t('common.erasedName')}</span>
               <b>{format.number(one.shares)}</b>
             </li>
           ))}

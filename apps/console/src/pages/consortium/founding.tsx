@@ -63,16 +63,15 @@ interface FoundingProps {
 
 /** The statutes and who signed them, with the forms to sign, to found the consortium and to register it. */
 export function FoundingSteps({ of, members }: FoundingProps) {
-  const { texts, who } = useVisit() as MemberVisit;
-  const words = texts.meeting.found;
+  const { t, who } = useVisit() as MemberVisit;
   const isOpen = isSigning(of.phase);
   return (
     <>
       {maySend(of, 'foundConsortium') && (
         <section>
-          <h2>{words.foundConsortium.title}</h2>
+          <h2>{t('consortium.steps.foundConsortium.title')}</h2>
           <MutationForm mutation="foundConsortium" values={{ consortiumId: of.id }}>
-            <button class="do">{words.foundConsortium.go}</button>
+            <button class="do">{t('consortium.steps.foundConsortium.submit')}</button>
           </MutationForm>
         </section>
       )}
@@ -89,30 +88,29 @@ export function FoundingSteps({ of, members }: FoundingProps) {
  */
 function Statutes({ of, isOpen }: { readonly of: Founding; readonly isOpen: boolean }) {
   const visit = useVisit();
-  const { texts } = visit;
+  const { t } = visit;
   const { id: consortiumId, statutesVersion, rules, law, exchange, currency } = of;
-  const words = texts.meeting.statutes;
   const ownRules = new Set(rules.map(({ rule }) => rule));
   return (
     <details open={isOpen}>
-      <summary>{words.title}</summary>
+      <summary>{t('consortium.statutes.title')}</summary>
       {exchange && <p>{rateOf(visit, exchange, { of: currency, named: exchange.currency })}</p>}
       {exchange && maySend(of, 'draftStatutes') && (
         <FoldedForm
-          title={texts.purchase.exchange.correct}
+          title={t('purchase.exchange.correct')}
           mutation="draftStatutes"
           values={{ consortiumId, statutesVersion, 'exchange.currency': exchange.currency }}
           class="line"
         >
           <Rate of={currency} named={exchange.currency} required />
-          <button>{texts.writeDown}</button>
+          <button>{t('common.save')}</button>
         </FoldedForm>
       )}
       <ul class="rows">
         {[...rules, ...law.filter(({ rule }) => !ownRules.has(rule))].map(({ rule, value, clause }) => (
           <li>
             <span>
-              {words.rules[rule]}
+              {t(`consortium.statutes.rules.${rule}`)}
               <small>{clause}</small>
             </span>
             <b>{value}</b>
@@ -125,8 +123,7 @@ function Statutes({ of, isOpen }: { readonly of: Founding; readonly isOpen: bool
 
 function Sign({ of, members }: { readonly of: Founding; readonly members: Members }) {
   const visit = useVisit() as MemberVisit;
-  const { texts, format, firm } = visit;
-  const words = texts.meeting.sign;
+  const { t, format, firm } = visit;
   const { id: consortiumId, statutesVersion, signatures } = of;
   const signerIds = new Set(signatures.map(({ enterprise }) => enterprise?.id));
   const otherMembers = members.filter(({ id }) => !signerIds.has(id));
@@ -134,11 +131,15 @@ function Sign({ of, members }: { readonly of: Founding; readonly members: Member
   return (
     <section>
       {/* Members see only their own signature, so its number would be wrong for them. */}
-      <h2>{keepsBooks(visit) ? words.signed(signatures.length) : words.title}</h2>
+      <h2>
+        {keepsBooks(visit)
+          ? t('consortium.sign.signedCount', { count: signatures.length })
+          : t('consortium.sign.title')}
+      </h2>
       <ul class="rows">
         {signatures.map(({ enterprise, shares }) => (
           <li>
-            <span>{enterprise?.name ?? texts.erased}</span>
+            <span>{enterprise?.name ?? t('common.erasedName')}</span>
             <b>{format.number(shares)}</b>
           </li>
         ))}
@@ -149,16 +150,23 @@ function Sign({ of, members }: { readonly of: Founding; readonly members: Member
           values={{ consortiumId, statutesVersion, enterpriseId: firm?.id }}
           class="line"
         >
-          {!firm && <SelectByName name="enterpriseId" label={texts.purchase.firm} of={otherMembers} />}
-          <NumberField name="shares" label={words.shares} inputMode="numeric" size={4} value="1" required />
+          {!firm && <SelectByName name="enterpriseId" label={t('purchase.fields.member')} of={otherMembers} />}
+          <NumberField
+            name="shares"
+            label={t('consortium.sign.shares')}
+            inputMode="numeric"
+            size={4}
+            value="1"
+            required
+          />
           {!firm && <EvidenceField required />}
-          <button class="do">{firm ? words.go(firm.name) : texts.writeDown}</button>
-          <p class="small wide">{words.help}</p>
+          <button class="do">{firm ? t('consortium.sign.submit', { firm: firm.name }) : t('common.save')}</button>
+          <p class="small wide">{t('consortium.sign.help')}</p>
         </MutationForm>
       )}
       {firm && signerIds.has(firm.id) && maySend(of, 'leaveConsortium') && (
         <MutationForm mutation="leaveConsortium" values={{ consortiumId, enterpriseId: firm.id }}>
-          <button class="link">{words.takeBack}</button>
+          <button class="link">{t('consortium.sign.withdraw')}</button>
         </MutationForm>
       )}
     </section>
@@ -166,15 +174,14 @@ function Sign({ of, members }: { readonly of: Founding; readonly members: Member
 }
 
 function Register({ id }: { readonly id: string }) {
-  const { texts } = useVisit();
-  const words = texts.meeting.register;
+  const { t } = useVisit();
   return (
     <section>
-      <h2>{words.title}</h2>
+      <h2>{t('consortium.register.title')}</h2>
       <MutationForm mutation="registerConsortium" values={{ consortiumId: id }} class="line">
-        <Field name="registrationNumber" label={words.number} size={20} required />
-        <EvidenceField label={words.extract} required />
-        <button class="do">{words.go}</button>
+        <Field name="registrationNumber" label={t('consortium.register.number')} size={20} required />
+        <EvidenceField label={t('consortium.register.extract')} required />
+        <button class="do">{t('consortium.register.submit')}</button>
       </MutationForm>
     </section>
   );

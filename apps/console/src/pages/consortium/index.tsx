@@ -15,7 +15,7 @@ import { onWall } from './wall';
  */
 export const meeting: Page = async (visit, id, place) => {
   if (id === undefined) return undefined;
-  const { texts, format, linkTo, firm } = visit;
+  const { t, format, linkTo, firm } = visit;
   const { node: found, proposals } = await visit.query(meetingDocument, { id, firm: firm?.id ?? null });
   if (found?.__typename !== 'Meeting' || !found.consortium) return undefined;
   const { title, startsAt, endsAt, items, consortium, isSecondCall, isCancelled, minutes } = found;
@@ -31,9 +31,13 @@ export const meeting: Page = async (visit, id, place) => {
       <>
         <PageHeader back={[linkTo('consortia', consortium.id), consortium.title]} title={title}>
           <p class="small">
-            {texts.meeting.times(format.day(startsAt), format.time(startsAt), format.end(endsAt, startsAt))}
-            {isSecondCall && `. ${texts.meeting.secondCall}`}
-            {isCancelled && `, ${texts.meeting.cancelled}`}
+            {t('meeting.times', {
+              day: format.day(startsAt),
+              from: format.time(startsAt),
+              until: format.end(endsAt, startsAt),
+            })}
+            {isSecondCall && `. ${t('meeting.secondCall')}`}
+            {isCancelled && `, ${t('meeting.cancelled')}`}
           </p>
         </PageHeader>
         <Steps visit={visit} meeting={found} />
@@ -48,16 +52,16 @@ export const meeting: Page = async (visit, id, place) => {
         )}
         {minutes?.path && (
           <p>
-            <a href={minutes.path}>{texts.meeting.signedMinutes}</a>
+            <a href={minutes.path}>{t('meeting.signedMinutes')}</a>
           </p>
         )}
         <section>
           <div class="line">
             <a class="button" href={linkTo('meetings', id, `${current + 1}`)}>
-              {texts.meeting.onWall}
+              {t('meeting.showOnWall')}
             </a>
             <a class="button" href={linkTo('print', 'minutes', id)}>
-              {texts.meeting.minutes}
+              {t('meeting.minutes')}
             </a>
           </div>
         </section>
@@ -77,18 +81,18 @@ interface OnAgendaProps {
 
 function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
   const visit = useVisit();
-  const { texts, format } = visit;
+  const { t, format } = visit;
   // `standing` is the presence while voting is open; before and after that, it is null.
   const { standing, result, ballots } = item;
   const notVoted = ballots.filter(({ choice, proxy }) => !choice && !proxy);
   return (
     <section>
-      <p class="small">{texts.meeting.place(place, meeting.items.length)}</p>
+      <p class="small">{t('meeting.itemNumber', { place, all: meeting.items.length })}</p>
       <h2 id={item.id}>{questionOf(visit, item)}</h2>
       {result && (
         <>
           <p>
-            <b>{texts.meeting.outcomes[result.outcome]}</b>
+            <b>{t(`meeting.outcomes.${result.outcome}`)}</b>
           </p>
           <Why result={result} />
           <SignedList of={item} />
@@ -96,16 +100,16 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
       )}
       {standing && standing.present > 0 && (
         <p>
-          {format.number(standing.present)} {texts.meeting.present(format.number(standing.electorate))},{' '}
-          {texts.meeting.needed(format.number(standing.quorum.votes), standing.quorum.clause)}.
+          {format.number(standing.present)} {t('meeting.result.present', { all: format.number(standing.electorate) })},{' '}
+          {t('meeting.result.quorum', { votes: format.number(standing.quorum.votes), clause: standing.quorum.clause })}.
         </p>
       )}
-      {waitsForOthers(item) && <p>{texts.meeting.waitsForOthers}</p>}
+      {waitsForOthers(item) && <p>{t('meeting.countAwaitingOthers')}</p>}
       {firm && <Ballot meeting={meeting} item={item} firm={firm} />}
       {/* The tellers' count waits for a second person. */}
       {item.reportId && (
         <>
-          <p>{texts.meeting.waits}</p>
+          <p>{t('meeting.countAwaitingApproval')}</p>
           <ProposalsToDecide
             visit={visit as MemberVisit}
             all={proposalsAbout(meeting.consortium!.id, proposals).filter(
@@ -117,11 +121,11 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
       {/* Officers see who has not voted. If tellers count the votes in the room, nobody votes here. */}
       {standing && !meeting.byTellers && !firm && notVoted.length > 0 && (
         <details>
-          <summary>{texts.meeting.silent(notVoted.length)}</summary>
+          <summary>{t('meeting.notVotedCount', { count: notVoted.length })}</summary>
           <ul class="rows">
             {notVoted.map(({ enterprise }) => (
               <li>
-                <a href={`../members/${enterprise?.id ?? ''}`}>{enterprise?.name ?? texts.erased}</a>
+                <a href={`../members/${enterprise?.id ?? ''}`}>{enterprise?.name ?? t('common.erasedName')}</a>
               </li>
             ))}
           </ul>

@@ -2,14 +2,17 @@ import type { Visit } from '../../visit';
 import type { Item } from './query';
 
 /** A motion as a question in the reader's language. */
-export function questionOf({ texts, format }: Visit, { motion }: Pick<Item, 'motion'>): string {
+export function questionOf({ t, format }: Visit, { motion }: Pick<Item, 'motion'>): string {
   const { subject, office, part, enterprise, person, supplier, asset, purchase, amount, rules } = motion;
   const changedRules = rules?.map(({ clause, value }) => `${clause}: ${value}`) ?? [];
-  return texts.meeting.motions[subject]({
+  return t(`meeting.motions.${subject}`, {
     // Without a registered supplier, the question does not say who is paid.
-    who: subject === 'SPEND' && !supplier ? '' : ((enterprise ?? person ?? supplier)?.name ?? texts.erased),
+    hasPayee: String(Boolean(supplier)),
+    who: (enterprise ?? person ?? supplier)?.name ?? t('common.erasedName'),
     // `part` is the fraction of a debt that a guarantee covers.
-    what: office ? texts.meeting.offices[office] : (part ?? (asset ?? purchase)?.title ?? format.list(changedRules)),
+    what: office
+      ? t(`consortium.offices.${office}`)
+      : (part ?? (asset ?? purchase)?.title ?? format.list(changedRules)),
     amount: amount ? format.money(amount) : '',
   });
 }

@@ -42,20 +42,19 @@ const daysToRegister = 180;
 
 /** Proposes to found a consortium, under a law that is chosen first. */
 export async function proposeConsortium(visit: MemberVisit): Promise<PageContent> {
-  const { texts, format, linkTo, query, address, who } = visit;
+  const { t, format, linkTo, query, address, who } = visit;
   const ownCurrency = who.association?.currency ?? '';
   const currency = address.searchParams.get('currency') ?? ownCurrency;
-  const words = texts.meeting.propose;
   const [{ rulePacks }, { clusters }] = await Promise.all([query(document, {}), query(clustersDocument, {})]);
   const law = rulePacks?.find(({ id }) => id === address.searchParams.get('law'));
   const registrationDueAt = new Date(Date.parse(format.now) + daysToRegister * 86_400_000).toISOString();
   return {
-    title: words.title,
+    title: t('consortium.propose.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), texts.tabs.purchases]} title={words.title} />
+        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={t('consortium.propose.title')} />
         <section>
-          <h2>{words.law}</h2>
+          <h2>{t('consortium.propose.law')}</h2>
           <LawLinks laws={rulePacks ?? []} chosen={law?.id ?? ''} />
           <MutationForm
             mutation="proposeConsortium"
@@ -63,12 +62,12 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
             then={linkTo('purchases')}
             class="line"
           >
-            <Field name="title" label={texts.people.name} size={32} required />
-            <Cluster label={texts.purchase.open.cluster} of={clusters?.nodes} />
+            <Field name="title" label={t('people.name')} size={32} required />
+            <Cluster label={t('purchase.open.cluster')} of={clusters?.nodes} />
             <DateField
               name="registrationDueAt"
               sentMoment="end"
-              label={words.due}
+              label={t('consortium.propose.due')}
               value={format.field(registrationDueAt)}
               required
             />
@@ -76,8 +75,8 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
             <Exchange of={ownCurrency} named={currency} />
             {currency !== ownCurrency && <input type="hidden" name="exchange.currency" value={currency} />}
             <StatutesFields law={law} currency={currency} />
-            <button class="do">{words.go}</button>
-            <p class="small wide">{words.help}</p>
+            <button class="do">{t('consortium.propose.submit')}</button>
+            <p class="small wide">{t('consortium.propose.help')}</p>
           </MutationForm>
         </section>
       </>
@@ -89,7 +88,7 @@ function LawLinks({ laws, chosen }: { readonly laws: Laws; readonly chosen: stri
   const visit = useVisit();
   return (
     <p class="as">
-      {[...laws, { id: '', name: visit.texts.meeting.propose.noLaw }].map(({ id, name }) => (
+      {[...laws, { id: '', name: visit.t('consortium.propose.noLaw') }].map(({ id, name }) => (
         <a href={withParameter(visit, 'law', id)} aria-current={id === chosen ? 'true' : undefined}>
           {name}
         </a>
@@ -108,15 +107,17 @@ interface StatutesProps {
  * shown, and the others are folded.
  */
 function StatutesFields({ law, currency }: StatutesProps) {
-  const { texts } = useVisit();
-  const words = texts.meeting.statutes;
+  const { t } = useVisit();
   const fields = Object.entries(usualRules).map(([rule, value], index) => (
     <>
       <input type="hidden" name={`rules.${index}.rule`} value={rule} />
       <input type="hidden" name={`rules.${index}.clause`} value={`art. ${index + 1}`} />
       <Field
         name={`rules.${index}.value`}
-        label={joinWithCommas(words.rules[rule as keyof typeof usualRules], rule === 'SHARE_PRICE' && currency)}
+        label={joinWithCommas(
+          t(`consortium.statutes.rules.${rule as keyof typeof usualRules}`),
+          rule === 'SHARE_PRICE' && currency,
+        )}
         value={law?.rules.find((one) => one.rule === rule)?.value ?? value}
         size={8}
         required
@@ -127,7 +128,7 @@ function StatutesFields({ law, currency }: StatutesProps) {
     <>
       {fields.slice(0, 2)}
       <details class="plain wide">
-        <summary>{words.title}</summary>
+        <summary>{t('consortium.statutes.title')}</summary>
         <div class="line">{fields.slice(2)}</div>
       </details>
     </>

@@ -13,7 +13,7 @@ interface StepsProps {
 
 /** The next steps for people who run a meeting: the count of each item, the signed minutes, or a second call. */
 export function Steps({ visit, meeting }: StepsProps) {
-  const { texts } = visit;
+  const { t } = visit;
   const { id, consortium, items, byTellers, minutes, isCancelled, isCalledAgain } = meeting;
   // An item has a `standing` while voting is open, and a `reportId` while the tellers' count waits for a second person.
   const uncounted = byTellers ? items.find(({ standing, reportId }) => standing && !reportId) : undefined;
@@ -31,7 +31,7 @@ export function Steps({ visit, meeting }: StepsProps) {
     <NextSteps
       steps={minutes ? [] : offeredSteps('reportVotes', 'recordMinutes', 'callMeeting')}
       also={minutes ? offeredSteps('callMeeting', 'recordMinutes') : offeredSteps('cancelMeeting')}
-      words={texts.meeting.steps}
+      textsAt="meeting.steps"
       // Every form sends all of these. The API takes those that the mutation has.
       values={{ consortiumId: consortium!.id, meetingId: id, secondCallOf: id, itemId: uncounted?.id ?? '' }}
       fieldsOf={(step) => {
@@ -43,15 +43,15 @@ export function Steps({ visit, meeting }: StepsProps) {
               <MeetingTimes visit={visit} />
             </>
           );
-        if (step === 'recordMinutes') return <EvidenceField label={texts.meeting.signedMinutes} required />;
+        if (step === 'recordMinutes') return <EvidenceField label={t('meeting.signedMinutes')} required />;
         // The fields of `reportVotes`.
         return (
           <>
             <p class="wide">{questionOf(visit, uncounted!)}</p>
             {(['votesFor', 'votesAgainst', 'abstained'] as const).map((name) => (
-              <NumberField name={name} label={texts.meeting.counts[name]} inputMode="numeric" size={4} required />
+              <NumberField name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} required />
             ))}
-            <EvidenceField label={texts.meeting.list} required />
+            <EvidenceField label={t('meeting.signedList')} required />
           </>
         );
       }}
@@ -63,7 +63,7 @@ export function Steps({ visit, meeting }: StepsProps) {
  * Says that the board has free seats although this meeting elected it, and offers to call the next meeting. For example,
  * somebody was elected to the board, and became chair when the votes for the chair were counted later.
  */
-export function FreeSeats({ visit: { texts, linkTo }, meeting: { items, consortium } }: StepsProps) {
+export function FreeSeats({ visit: { t, linkTo }, meeting: { items, consortium } }: StepsProps) {
   const { id, rules, law, officers } = consortium!;
   const hasElectedBoard = items.some(({ motion }) => motion.office === 'BOARD') && items.every(({ result }) => result);
   const seats = [...rules, ...law].find(({ rule }) => rule === 'BOARD_SEATS');
@@ -71,10 +71,10 @@ export function FreeSeats({ visit: { texts, linkTo }, meeting: { items, consorti
   if (!hasElectedBoard || freeSeats <= 0) return null;
   return (
     <section>
-      <p>{texts.meeting.freeSeats(freeSeats)}</p>
+      <p>{t('meeting.freeSeats', { count: freeSeats })}</p>
       {maySend(consortium!, 'callMeeting') && (
         <a class="button" href={linkTo('consortia', id, 'call')}>
-          {texts.meeting.call.title}
+          {t('meeting.call.title')}
         </a>
       )}
     </section>

@@ -11,7 +11,7 @@ interface BallotProps {
 
 /** A firm's vote. It also counts for members that named the firm as their proxy. */
 export function Ballot({ meeting, item, firm }: BallotProps) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   const { consortium, endsAt, byTellers } = meeting;
   const ballot = item.ballots.find(({ enterprise }) => enterprise?.id === firm.id);
   // Tellers count votes in the room. An item has a `standing` only while its vote is open.
@@ -20,7 +20,7 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
   return (
     <MutationForm mutation="castBallot" values={{ itemId: item.id, enterpriseId: firm.id }} class="line">
       <fieldset>
-        <legend>{texts.meeting.firmVotes(firm.name)}</legend>
+        <legend>{t('meeting.vote.title', { firm: firm.name })}</legend>
         <span class="line">
           {(['FOR', 'AGAINST', 'ABSTAIN'] as const).map((choice) => {
             const id = `${item.id}-${firm.id}-${choice}`;
@@ -35,7 +35,7 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
                 class={ballot.choice === choice ? 'do' : undefined}
               >
                 {ballot.choice === choice && '✓ '}
-                {texts.meeting.choices[choice]}
+                {t(`meeting.choices.${choice}`)}
               </button>
             );
           })}
@@ -43,8 +43,8 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
       </fieldset>
       <p class="small wide">
         {represented.length > 0 &&
-          `${texts.meeting.alsoFor(format.list(represented.map(({ enterprise }) => enterprise?.name ?? texts.erased)))} `}
-        {ballot.choice && texts.meeting.until(format.end(endsAt, format.now))}
+          `${t('meeting.vote.alsoFor', { firms: format.list(represented.map(({ enterprise }) => enterprise?.name ?? t('common.erasedName'))) })} `}
+        {ballot.choice && t('meeting.vote.changeUntil', { time: format.end(endsAt, format.now) })}
       </p>
     </MutationForm>
   );
@@ -52,7 +52,7 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
 
 /** The proxy of a firm that can't come, the firms for which it votes itself, and forms to name or withdraw a proxy. */
 export function Proxies({ meeting, firm }: Omit<BallotProps, 'item'>) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   const { id, consortium, endsAt, items } = meeting;
   // If somebody is the proxy of more members than the statutes allow, only the first ones count. The ballots of the
   // other members then name no proxy.
@@ -70,20 +70,25 @@ export function Proxies({ meeting, firm }: Omit<BallotProps, 'item'>) {
       {proxies
         .filter((one) => one === ownProxy || one.proxy?.id === firm.id)
         .map(({ enterprise, proxy }) => (
-          <p>{texts.meeting.represented(proxy?.name ?? texts.erased, enterprise?.name ?? texts.erased)}</p>
+          <p>
+            {t('meeting.proxy.given', {
+              holder: proxy?.name ?? t('common.erasedName'),
+              firm: enterprise?.name ?? t('common.erasedName'),
+            })}
+          </p>
         ))}
       {/* Without a holder, the mutation withdraws the proxy. */}
       {ownProxy && mayChange && (
         <MutationForm mutation="giveProxy" values={ids}>
-          <button>{texts.meeting.takeBack(firm.name)}</button>
+          <button>{t('meeting.proxy.revoke', { firm: firm.name })}</button>
         </MutationForm>
       )}
       {!ownProxy && mayChange && others.length > 0 && (
         <details>
-          <summary>{texts.meeting.proxy}</summary>
+          <summary>{t('meeting.proxy.title')}</summary>
           <MutationForm mutation="giveProxy" values={ids} class="line">
-            <SelectByName name="holderId" label={texts.meeting.holder} of={others} />
-            <button>{texts.meeting.giveProxy(firm.name)}</button>
+            <SelectByName name="holderId" label={t('meeting.proxy.holder')} of={others} />
+            <button>{t('meeting.proxy.submit', { firm: firm.name })}</button>
           </MutationForm>
         </details>
       )}

@@ -13,7 +13,7 @@ export function onWall(
   { id, title, startsAt, items, isCancelled }: Meeting,
   place: number,
 ): PageContent {
-  const { texts, format, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const item = items[place - 1]!;
   // `standing` is the turnout while the vote is open.
   const { standing, result } = item;
@@ -27,13 +27,13 @@ export function onWall(
             <span>
               {title}, {format.day(startsAt)}
             </span>
-            <span>{texts.meeting.place(place, items.length)}</span>
+            <span>{t('meeting.itemNumber', { place, all: items.length })}</span>
           </p>
           <h1>{questionOf(visit, item)}</h1>
         </header>
         <section class="result">
           <p class="big">
-            <b>{result ? texts.meeting.outcomes[result.outcome] : standing && texts.meeting.open}</b>
+            <b>{result ? t(`meeting.outcomes.${result.outcome}`) : standing && t('meeting.voteOpen')}</b>
           </p>
           {result ? (
             <Why result={result} />
@@ -41,10 +41,10 @@ export function onWall(
             !standing && (
               <p>
                 {isCancelled
-                  ? texts.meeting.cancelled
+                  ? t('meeting.cancelled')
                   : waitsForOthers(item)
-                    ? texts.meeting.waitsForOthers
-                    : texts.meeting.begins(format.day(startsAt), format.time(startsAt))}
+                    ? t('meeting.countAwaitingOthers')
+                    : t('meeting.voteBegins', { day: format.day(startsAt), time: format.time(startsAt) })}
               </p>
             )
           )}
@@ -54,14 +54,14 @@ export function onWall(
           {result && result.outcome !== 'NO_QUORUM' && <Votes result={result} />}
         </div>
         <p class="ends small">
-          <a href={linkTo('meetings', id)}>‹ {texts.meeting.title}</a>
+          <a href={linkTo('meetings', id)}>‹ {t('meeting.title')}</a>
           {result && result.abstained > 0 && (
             <span>
-              {format.number(result.abstained)} {texts.meeting.counts.abstained}
+              {format.number(result.abstained)} {t('meeting.counts.abstained')}
             </span>
           )}
           {result && <SignedList of={item} />}
-          {place < items.length && <a href={linkTo('meetings', id, `${place + 1}`)}>{texts.meeting.next} ›</a>}
+          {place < items.length && <a href={linkTo('meetings', id, `${place + 1}`)}>{t('meeting.nextItem')} ›</a>}
         </p>
       </>
     ),

@@ -17,7 +17,7 @@ import { joinWithCommas } from '../../texts/join-with-commas';
  * member can dispute: an item of its account, a booking or its part in a sale.
  */
 export const dispute: Page = async (visit, id) => {
-  const { texts, linkTo, firm } = visit;
+  const { t, linkTo, firm } = visit;
   if (id === undefined) return disputes(visit);
   const isLine = !id.startsWith('dispute_') && firm !== undefined;
   // The query requires an id for the firm, and uses it only if `isLine` is true. `lineActions` says whether the member
@@ -31,7 +31,7 @@ export const dispute: Page = async (visit, id) => {
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('money'), texts.tabs.money]} title={title}>
+        <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={title}>
           <p class="small">
             {joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name)}
           </p>
@@ -51,8 +51,8 @@ export const dispute: Page = async (visit, id) => {
             {firm && lineActions && maySend({ viewerActions: lineActions }, 'openDispute') && (
               <DisputeForm firm={firm} lineId={id} />
             )}
-            {!found && lineActions?.length === 0 && <p>{texts.dispute.none}</p>}
-            {!found && lineActions?.map(({ refusal }) => refusal && <p>{texts.refusal(refusal)}</p>)}
+            {!found && lineActions?.length === 0 && <p>{t('dispute.nothingToDispute')}</p>}
+            {!found && lineActions?.map(({ refusal }) => refusal && <p>{t.refusal(refusal)}</p>)}
           </div>
         </div>
       </>
@@ -74,17 +74,17 @@ function disputeIn(node: DisputeOrLine, id: string, firm: Firm | undefined): Dis
   return all?.findLast(({ subject, enterprise }) => subject?.id === id && (!firm || enterprise?.id === firm.id));
 }
 
-function titleOf({ texts, format }: MemberVisit, node: DisputeOrLine): string {
+function titleOf({ t, format }: MemberVisit, node: DisputeOrLine): string {
   switch (node.__typename) {
     case 'AccountItem':
-      return texts.money.kinds[node.kind];
+      return t(`money.entryKinds.${node.kind}`);
     case 'Booking':
       return joinWithCommas(node.asset?.title, format.day(node.start));
     case 'JointSale':
       return node.title;
     case 'Dispute':
-      return node.action?.title ?? texts.dispute.title;
+      return node.action?.title ?? t('dispute.title');
     default:
-      return texts.dispute.title;
+      return t('dispute.title');
   }
 }

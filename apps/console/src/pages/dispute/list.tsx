@@ -36,17 +36,19 @@ type Listed = Action['disputes'][number] & Pick<Action, 'title'>;
 
 /** All disputes that the viewer may see, the latest first. */
 export async function disputes(visit: MemberVisit): Promise<PageContent> {
-  const { texts, format, linkTo } = visit;
-  const words = texts.dispute;
+  const { t, format, linkTo } = visit;
   const actions = await allOf(async (after) => (await visit.query(document, { after })).jointActions);
   const all = actions
     .flatMap((action): Listed[] => action.disputes.map((one) => ({ ...one, title: action.title })))
     .sort((a, b) => (a.openedAt < b.openedAt ? 1 : -1));
   return {
-    title: words.all,
+    title: t('dispute.list.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('money'), texts.tabs.money]} title={all.length > 0 ? words.all : words.noneYet} />
+        <PageHeader
+          back={[linkTo('money'), t('frame.tabs.money')]}
+          title={all.length > 0 ? t('dispute.list.title') : t('dispute.list.empty')}
+        />
         <ul class="rows large">
           {all.map(({ id, title, status, openedAt, enterprise }) => (
             <li>
@@ -54,29 +56,29 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
                 <a href={linkTo('disputes', id)}>{title}</a>
                 <small>{joinWithCommas(enterprise?.name, format.day(openedAt))}</small>
               </span>
-              <span>{words.listed[status]}</span>
+              <span>{t(`dispute.list.statuses.${status}`)}</span>
             </li>
           ))}
         </ul>
       </>
     ),
     table: {
-      name: words.all,
+      name: t('dispute.list.title'),
       head: [
-        texts.print.column.day,
-        texts.purchase.firm,
-        texts.print.column.action,
-        texts.reason,
-        texts.print.column.amount,
-        words.state,
+        t('print.columns.day'),
+        t('purchase.fields.member'),
+        t('print.columns.action'),
+        t('common.reason'),
+        t('print.columns.amount'),
+        t('dispute.list.statusColumn'),
       ],
       rows: all.map(({ openedAt, enterprise, title, reason, amount, status }) => [
         format.field(openedAt),
         enterprise?.name,
         title,
-        words.reasons[reason],
+        t(`dispute.reasons.${reason}`),
         amount && Number(amount.amount),
-        words.listed[status],
+        t(`dispute.list.statuses.${status}`),
       ]),
     },
   };

@@ -8,31 +8,34 @@ interface StatementsProps {
 
 /** The status of a dispute, and all statements, the oldest first. */
 export function Statements({ visit, dispute }: StatementsProps) {
-  const { texts, format, linkTo, who } = visit;
+  const { t, format, linkTo, who } = visit;
   const { status, reason, endsAt, statements, outcomes } = dispute;
-  const words = texts.dispute;
   // Without an amount or an excuse, the disputed item stays as it was.
   const result = ({ amount, excused }: Dispute['outcomes'][number]): string =>
-    [amount && words.instead(format.money(amount)), excused && words.excused, !amount && !excused && words.stands]
+    [
+      amount && t('dispute.correctedAmount', { amount: format.money(amount) }),
+      excused && t('dispute.excused'),
+      !amount && !excused && t('dispute.unchanged'),
+    ]
       .filter(Boolean)
       .join('. ');
   return (
     <section>
-      <h2>{words.reasons[reason]}</h2>
-      <p>{words.states[status](format.lastDay(endsAt))}</p>
+      <h2>{t(`dispute.reasons.${reason}`)}</h2>
+      <p>{t(`dispute.statuses.${status}`, { until: format.lastDay(endsAt) })}</p>
       {status === 'OPENED' && dispute.mediators.length === 0 && who.me?.roles.includes('COORDINATOR') && (
         <p class="alert">
-          {words.nobodyDecides} <a href={linkTo('people')}>{texts.people.title}</a>
+          {t('dispute.noMediators')} <a href={linkTo('people')}>{t('people.title')}</a>
         </p>
       )}
       <ul class="rows">
         {statements.map(({ saidAt, saidBy, statement, evidence }) => (
           <li class="item">
             <span class="wide">
-              {statement ?? texts.erased}
+              {statement ?? t('common.erasedName')}
               <small>
-                {saidBy?.name ?? texts.erased}, {format.day(saidAt)}{' '}
-                {evidence?.path && <a href={evidence.path}>{texts.decide.paper}</a>}
+                {saidBy?.name ?? t('common.erasedName')}, {format.day(saidAt)}{' '}
+                {evidence?.path && <a href={evidence.path}>{t('approval.viewPaper')}</a>}
               </small>
             </span>
           </li>
@@ -44,7 +47,7 @@ export function Statements({ visit, dispute }: StatementsProps) {
               <br />
               {outcome.grounds}
               <small>
-                {outcome.proposedBy?.name ?? texts.erased}, {words.outcomes[outcome.status]}
+                {outcome.proposedBy?.name ?? t('common.erasedName')}, {t(`dispute.outcomes.${outcome.status}`)}
               </small>
             </span>
           </li>

@@ -6,16 +6,20 @@ import type { Dispute } from './query';
 
 /** The form with which a member disputes an item on its account, or a booking, a run or a sale of its own. */
 export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly lineId: string }) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   return (
     <section>
-      <h2>{texts.dispute.title}</h2>
+      <h2>{t('dispute.title')}</h2>
       <MutationForm mutation="openDispute" values={{ lineId, enterpriseId: firm.id }} class="line">
-        <SelectField name="reason" label={texts.reason} options={texts.dispute.reasons} />
-        <LongTextField name="statement" label={texts.dispute.what} />
+        <SelectField
+          name="reason"
+          label={t('common.reason')}
+          options={t.labels('dispute.reasons', ['WRONG_FIGURE', 'NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER'])}
+        />
+        <LongTextField name="statement" label={t('dispute.statementLabel')} />
         <EvidenceField />
-        <button class="do">{texts.dispute.open(firm.name)}</button>
-        <p class="small wide">{texts.dispute.help}</p>
+        <button class="do">{t('dispute.submit', { firm: firm.name })}</button>
+        <p class="small wide">{t('dispute.help')}</p>
       </MutationForm>
     </section>
   );
@@ -26,7 +30,7 @@ export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly li
  * withdraw it.
  */
 export function Steps({ visit, dispute }: { readonly visit: MemberVisit; readonly dispute: Dispute }) {
-  const { texts } = visit;
+  const { t } = visit;
   const { id, amount, status } = dispute;
   // Only the member that opened the dispute can withdraw it.
   const isMine = maySend(dispute, 'withdrawDispute');
@@ -39,26 +43,30 @@ export function Steps({ visit, dispute }: { readonly visit: MemberVisit; readonl
     <NextSteps
       steps={isFolded ? [] : offeredSteps}
       also={isFolded ? offeredSteps : []}
-      words={texts.dispute.steps}
+      textsAt="dispute.steps"
       values={{ disputeId: id }}
       fieldsOf={(step) => {
         if (step === 'withdrawDispute') return null;
         if (step === 'addDisputeStatement')
           return (
             <>
-              <LongTextField name="statement" label={texts.dispute.what} />
+              <LongTextField name="statement" label={t('dispute.statementLabel')} />
               <EvidenceField />
             </>
           );
         return (
           <>
             {amount && (
-              <MoneyField name="amount" label={texts.dispute.comesTo(amount.currency)} currency={amount.currency} />
+              <MoneyField
+                name="amount"
+                label={t('dispute.newAmount', { currency: amount.currency })}
+                currency={amount.currency}
+              />
             )}
             <span class="wide">
-              <Checkbox name="excused">{texts.dispute.excused}</Checkbox>
+              <Checkbox name="excused">{t('dispute.excused')}</Checkbox>
             </span>
-            <LongTextField name="grounds" label={texts.reason} />
+            <LongTextField name="grounds" label={t('common.reason')} />
           </>
         );
       }}

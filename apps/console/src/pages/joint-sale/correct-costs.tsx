@@ -9,21 +9,20 @@ import type { StaffSale } from './staff.query';
  * a second person.
  */
 export function CorrectCosts({ sale }: { readonly sale: StaffSale }) {
-  const { texts, format, refused } = useVisit();
+  const { t, format, refused } = useVisit();
   const { id: saleId, currency, costs } = sale;
   if (!costs || costs.length === 0 || !maySend(sale, 'recordSaleCost')) return null;
-  const words = texts.sale.correctCosts;
   return (
     <section>
       <details open={Boolean(refused?.form.get('costId'))}>
-        <summary>{words.title}</summary>
+        <summary>{t('sale.correctCosts.title')}</summary>
         {costs.map(({ id: costId, what, amount, borneBy, supplier }) => (
           <MutationForm
             mutation="recordSaleCost"
             values={{ saleId, costId, borneBy, supplierId: supplier?.id }}
             class="line"
           >
-            <Field name="what" label={texts.sale.costOf} value={what} required />
+            <Field name="what" label={t('sale.fields.costPurpose')} value={what} required />
             <MoneyField
               name="amount"
               label={currency}
@@ -32,10 +31,10 @@ export function CorrectCosts({ sale }: { readonly sale: StaffSale }) {
               required
             />
             <EvidenceField />
-            <button>{texts.writeDown}</button>
+            <button>{t('common.save')}</button>
           </MutationForm>
         ))}
-        <p class="small">{words.help}</p>
+        <p class="small">{t('sale.correctCosts.help')}</p>
       </details>
     </section>
   );

@@ -17,7 +17,7 @@ import { BigAmount } from '../amount';
 export const sale: Page = async (visit, id) => {
   if (id === undefined) return undefined;
   if (id === 'new') return openSale(visit);
-  const { texts, format, linkTo, firm } = visit;
+  const { t, format, linkTo, firm } = visit;
   if (isStaff(visit)) return staffSale(visit, id);
   const { jointSale: found, savings, proposals } = await visit.query(saleDocument, { id, firm: firm?.id ?? null });
   if (!found) return undefined;
@@ -28,7 +28,7 @@ export const sale: Page = async (visit, id) => {
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), texts.tabs.purchases]} title={title}>
+        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={title}>
           <p class="small">{item.name}</p>
         </PageHeader>
         <StageBar {...saleProgress(found, visit)} />
@@ -38,15 +38,15 @@ export const sale: Page = async (visit, id) => {
             <Credited visit={visit} sale={found} />
             <Gain
               of={realised ?? contracted}
-              title={realised ? texts.sale.gained : texts.sale.wouldGain}
-              compare={texts.sale.compared}
+              title={realised ? t('sale.gain') : t('sale.expectedGain')}
+              comparison="sale.comparison"
             />
             {firm && maySend(found, 'promiseToSell') && <MyPromise firm={firm} sale={found} />}
           </div>
           <div>
             {phase === 'OPEN' && (
               <section>
-                <h2>{texts.sale.pool(progress, format.quantity(terms.target))}</h2>
+                <h2>{t('sale.promisedShare', { percent: progress, goal: format.quantity(terms.target) })}</h2>
                 <Bar whole={100} parts={[{ of: 'ours', value: Math.min(100, progress) }]} />
               </section>
             )}
@@ -64,17 +64,19 @@ interface Parts {
 }
 
 /** What the member delivered, and what it was credited for it. */
-function Credited({ visit: { texts, format, linkAs, firm }, sale: { id, part } }: Parts) {
+function Credited({ visit: { t, format, linkAs, firm }, sale: { id, part } }: Parts) {
   if (!part || part.deliveries.length === 0) return null;
   const { credited, share, deliveries } = part;
   return (
     <section>
-      <h2>{texts.sale.credited}</h2>
+      <h2>{t('sale.myCredit')}</h2>
       <BigAmount of={credited} />
       {share && Number(share.costs.amount) > 0 && (
-        <p class="small">{texts.sale.share(format.exact(share.proceeds), format.exact(share.costs))}</p>
+        <p class="small">
+          {t('sale.myProceeds', { proceeds: format.exact(share.proceeds), costs: format.exact(share.costs) })}
+        </p>
       )}
-      <h3>{texts.sale.handedOver}</h3>
+      <h3>{t('sale.myDeliveries')}</h3>
       <ul class="rows">
         {deliveries.map(({ grade, weighedAt, quantity, advance }) => (
           <li>
@@ -83,12 +85,12 @@ function Credited({ visit: { texts, format, linkAs, firm }, sale: { id, part } }
               <small>{format.day(weighedAt)}</small>
             </span>
             <b>{format.quantity(quantity)}</b>
-            {Number(advance.amount) > 0 && <small>{texts.sale.advance(format.exact(advance))}</small>}
+            {Number(advance.amount) > 0 && <small>{t('sale.advance', { amount: format.exact(advance) })}</small>}
           </li>
         ))}
       </ul>
       <p>
-        <a href={linkAs(firm?.id, 'disputes', id)}>{texts.dispute.title}</a>
+        <a href={linkAs(firm?.id, 'disputes', id)}>{t('dispute.title')}</a>
       </p>
     </section>
   );
@@ -101,10 +103,7 @@ const inGrade = <One extends { readonly grade: string }>(all: readonly One[] | u
  * For each grade: the promised quantity, and its price alone and together. Gate prices are those that traders pay a
  * member that sells alone.
  */
-function Grades({
-  visit: { texts, format },
-  sale: { contract, dueAt, gatePrices, part, terms, currency, item },
-}: Parts) {
+function Grades({ visit: { t, format }, sale: { contract, dueAt, gatePrices, part, terms, currency, item } }: Parts) {
   const alone = gatePrices.at(-1)?.prices;
   if (!alone) return null;
   const quantity = (grade: string) => {
@@ -118,13 +117,15 @@ function Grades({
   };
   return (
     <section>
-      <h2>{dueAt ? texts.sale.until(format.lastDay(dueAt)) : texts.sale.brings(item.unit)}</h2>
+      <h2>
+        {dueAt ? t('sale.deliverUntil', { day: format.lastDay(dueAt) }) : t('sale.pricePerUnit', { unit: item.unit })}
+      </h2>
       <table>
         <tr>
-          <th>{texts.perUnit(currency, item.unit)}</th>
-          {contract && part && <th class="r">{texts.sale.promised}</th>}
-          <th class="r">{texts.why.alone}</th>
-          {contract && <th class="r">{texts.sale.together}</th>}
+          <th>{t('common.currencyPerUnit', { currency, unit: item.unit })}</th>
+          {contract && part && <th class="r">{t('sale.myPromise')}</th>}
+          <th class="r">{t('saving.costAlone')}</th>
+          {contract && <th class="r">{t('sale.together')}</th>}
         </tr>
         {terms.grades.map((grade) => (
           <tr>

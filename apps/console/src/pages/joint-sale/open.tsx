@@ -5,24 +5,23 @@ import { Cluster, clustersDocument, quantitySteps } from '../bulk-purchase/open'
 
 /** Opens a joint sale. Fields that are not in the form have the defaults of the API. */
 export async function openSale(visit: MemberVisit): Promise<PageContent> {
-  const { texts, format, linkTo } = visit;
-  const words = texts.sale.open;
+  const { t, format, linkTo } = visit;
   const { clusters } = await visit.query(clustersDocument, {});
   return {
-    title: words.title,
+    title: t('sale.open.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), texts.tabs.purchases]} title={words.title} />
+        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={t('sale.open.title')} />
         <section>
           <MutationForm mutation="openJointSale" then={linkTo('purchases')} class="line">
-            <Field name="title" label={texts.purchase.open.name} size={32} required />
-            <Cluster label={texts.purchase.open.cluster} of={clusters?.nodes} />
-            <Field name="item.name" label={texts.purchase.open.item} size={32} required />
-            <Field name="item.unit" label={texts.purchase.open.unit} value="kg" size={4} required />
+            <Field name="title" label={t('purchase.open.name')} size={32} required />
+            <Cluster label={t('purchase.open.cluster')} of={clusters?.nodes} />
+            <Field name="item.name" label={t('purchase.open.item')} size={32} required />
+            <Field name="item.unit" label={t('purchase.open.unit')} value="kg" size={4} required />
             {/* The smallest step of a quantity, by the number of its decimals. */}
             <SelectField
               name="item.unitDecimals"
-              label={texts.purchase.open.decimals}
+              label={t('purchase.open.quantityStep')}
               options={quantitySteps(format)}
             />
             {/* Begins a new line. */}
@@ -30,17 +29,17 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
             {[1, 2, 3].map((place) => (
               <Field
                 name={`terms.grades.${place}`}
-                label={`${texts.sale.grade} ${place}`}
+                label={`${t('sale.fields.grade')} ${place}`}
                 size={12}
                 required={place === 1}
               />
             ))}
             <span class="wide" />
-            <QuantityField name="terms.target" unitFrom="item.unit" label={words.target} required />
-            <NumberField name="terms.advance" label={words.advance} />
-            <Field name="terms.priceAlone" label={words.priceAlone} size={32} required />
+            <QuantityField name="terms.target" unitFrom="item.unit" label={t('sale.open.target')} required />
+            <NumberField name="terms.advance" label={t('sale.open.advance')} />
+            <Field name="terms.priceAlone" label={t('sale.open.priceAlone')} size={32} required />
             <span class="wide" />
-            <button class="do">{texts.purchase.open.go}</button>
+            <button class="do">{t('purchase.open.submit')}</button>
           </MutationForm>
         </section>
       </>

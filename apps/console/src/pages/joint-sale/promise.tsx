@@ -9,12 +9,12 @@ interface PromiseProps {
 
 /** The member's promise for each grade. A new promise replaces the earlier one. */
 export function MyPromise({ firm, sale: { id, item, terms, currency, part } }: PromiseProps) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   const hasPromised = (part?.promised.length ?? 0) > 0;
   return (
     <section>
-      <h2>{hasPromised ? texts.sale.promised : texts.sale.promise}</h2>
-      <p class="small">{texts.sale.binds}</p>
+      <h2>{hasPromised ? t('sale.myPromise') : t('sale.promise.title')}</h2>
+      <p class="small">{t('sale.promise.terms')}</p>
       <MutationForm mutation="promiseToSell" values={{ saleId: id, enterpriseId: firm.id }}>
         {terms.grades.map((grade, index) => {
           const { quantity, leastPrice } = part?.promised.find((one) => one.grade === grade) ?? {};
@@ -31,14 +31,18 @@ export function MyPromise({ firm, sale: { id, item, terms, currency, part } }: P
               />
               <MoneyField
                 name={`${name}.leastPrice`}
-                label={texts.sale.least(texts.perUnit(currency, item.unit))}
+                label={t('sale.promise.minimumPrice', {
+                  per: t('common.currencyPerUnit', { currency, unit: item.unit }),
+                })}
                 currency={currency}
                 value={leastPrice ? format.typed(leastPrice.amount) : undefined}
               />
             </fieldset>
           );
         })}
-        <button class="do">{(hasPromised ? texts.sale.change : texts.sale.go)(firm.name)}</button>
+        <button class="do">
+          {t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
+        </button>
       </MutationForm>
     </section>
   );

@@ -15,7 +15,7 @@ import { joinWithCommas } from '../../texts/join-with-commas';
 
 /** A sale for officers: the next step, the buyers' offers, and the members that still have to deliver. */
 export async function staffSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, format, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const found = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
   const sale = found.jointSale;
   if (!sale) return undefined;
@@ -26,7 +26,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), texts.tabs.purchases]} title={title}>
+        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={title}>
           <p class="small">{item.name}</p>
         </PageHeader>
         <StageBar {...saleProgress(sale, visit)} />
@@ -34,11 +34,13 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
           <div>
             {amount && (
               <section>
-                <h2>{contract ? texts.sale.broughtIn : texts.sale.promisedInAll}</h2>
+                <h2>{contract ? t('sale.deliveredTotal') : t('sale.promisedTotal')}</h2>
                 <p class="big">
                   <b>{format.number(amount.value)}</b> {item.unit}
                 </p>
-                <p class="small">{texts.sale.of(format.quantity(contract && promised ? promised : terms.target))}</p>
+                <p class="small">
+                  {t('common.ofTotal', { figure: format.quantity(contract && promised ? promised : terms.target) })}
+                </p>
               </section>
             )}
             <Lines lines={[...saleLines(visit, sale), ...offerLines(visit, sale)]} />
@@ -57,37 +59,39 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
   };
 }
 
-const saleLines = ({ texts, format }: MemberVisit, { lots, costs }: StaffSale): Line[] => [
+const saleLines = ({ t, format }: MemberVisit, { lots, costs }: StaffSale): Line[] => [
   ...(costs ?? []).map(({ what, amount }) => ({ what, figure: `−${format.exact(amount)}` })),
   ...lots.map(({ reference, grade, deliveries, result }) => ({
-    what: `${texts.sale.lot} ${reference}`,
+    what: `${t('sale.fields.lot')} ${reference}`,
     figure: result ? format.exact(result.amount) : undefined,
     note: result?.accepted
-      ? `${grade}, ${texts.purchase.record.accepted(format.quantity(result.accepted))}`
+      ? `${grade}, ${t('purchase.history.accepted', { amount: format.quantity(result.accepted) })}`
       : `${grade}, ${format.number(totalOf(deliveries))}`,
   })),
 ];
 
 /** The highest price first, and at the end the price that members would get alone. */
 function offerLines(visit: MemberVisit, { offers, contract, gatePrices, currency }: StaffSale): Line[] {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const priceRows = (prices: readonly GradePrice[]) =>
     prices.map(({ grade, unitPrice }) => [grade, format.price(unitPrice)] as const);
   const byPrice = [...offers].sort((a, b) => Number(b.value?.amount ?? 0) - Number(a.value?.amount ?? 0));
   const alone = gatePrices.at(-1);
   return [
     ...byPrice.map(({ buyer, value, prices, expiresAt, exchange }) => ({
-      what: (contract?.buyer?.id === buyer?.id ? texts.purchase.record.awarded : texts.purchase.record.offer)(
-        buyer?.name ?? texts.erased,
-      ),
+      what: t(contract?.buyer?.id === buyer?.id ? 'purchase.history.awarded' : 'purchase.history.offer', {
+        supplier: buyer?.name ?? t('common.erasedName'),
+      }),
       figure: value ? format.exact(value) : undefined,
       note: joinWithCommas(
-        texts.purchase.record.until(format.lastDay(expiresAt)),
+        t('purchase.history.validUntil', { day: format.lastDay(expiresAt) }),
         rateOf(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),
       ),
       prices: priceRows(prices),
     })),
-    ...(alone ? [{ what: texts.why.alone, note: format.day(alone.notedAt), prices: priceRows(alone.prices) }] : []),
+    ...(alone
+      ? [{ what: t('saving.costAlone'), note: format.day(alone.notedAt), prices: priceRows(alone.prices) }]
+      : []),
   ];
 }
 
@@ -95,13 +99,7 @@ const totalOf = (all: readonly { readonly quantity: { readonly value: string } }
   all.reduce((sum, { quantity }) => sum + Number(quantity.value), 0);
 
 /** Members to call, because a part of their quantity is missing. A member is excused if its harvest was lost. */
-function Missing({
-  visit: { texts, format, linkTo },
-  sale,
-}: {
-  readonly visit: MemberVisit;
-  readonly sale: StaffSale;
-}) {
+function Missing({ visit: { t, format, linkTo }, sale }: { readonly visit: MemberVisit; readonly sale: StaffSale }) {
   const { contract } = sale;
   // The buyer's price in the sale's currency, in which members state their least price. If the buyer takes no goods of
   // this grade, the price is -1, and no promise of it is binding.
@@ -118,13 +116,13 @@ function Missing({
   if (incompleteParts.length === 0) return null;
   return (
     <section>
-      <h2>{texts.sale.missing(incompleteParts.length)}</h2>
+      <h2>{t('sale.notDeliveredCount', { count: incompleteParts.length })}</h2>
       <ul class="rows">
         {incompleteParts.map(({ enterprise, owedQuantity, deliveredQuantity }) => (
           <li>
-            <a href={linkTo('members', enterprise?.id ?? '')}>{enterprise?.name ?? texts.erased}</a>
+            <a href={linkTo('members', enterprise?.id ?? '')}>{enterprise?.name ?? t('common.erasedName')}</a>
             <b>{format.number(deliveredQuantity)}</b>
-            <small>{texts.sale.of(`${format.number(owedQuantity)} ${sale.item.unit}`)}</small>
+            <small>{t('common.ofTotal', { figure: `${format.number(owedQuantity)} ${sale.item.unit}` })}</small>
           </li>
         ))}
       </ul>

@@ -19,8 +19,8 @@ interface Staged {
 }
 
 /** The stages of a sale, its current one, and the days left in it. */
-export const saleProgress = ({ phase, dueAt }: Staged, { texts, format }: Visit): StageProgress => ({
-  stages: texts.sale.stages,
+export const saleProgress = ({ phase, dueAt }: Staged, { t, format }: Visit): StageProgress => ({
+  stages: Object.values(t.labels('sale.stages', ['promises', 'delivery', 'selling', 'payout'])),
   current: stages[phase],
-  timeLeft: dueAt ? texts.daysLeft(format.daysLeft(dueAt)) : undefined,
+  timeLeft: dueAt ? t('common.daysLeft', { days: format.daysLeft(dueAt) }) : undefined,
 });

@@ -9,10 +9,9 @@ import {
   QuantityField,
   ReasonField,
 } from '../../forms';
-import type { Texts } from '../../texts';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../exchange';
-import { NextSteps } from '../next-steps';
+import { NextSteps, type StepIn } from '../next-steps';
 import type { StaffData, StaffSale } from './staff.query';
 
 interface StepProps {
@@ -33,15 +32,15 @@ type Delivery = ReturnType<typeof unsentDeliveries>[number];
 const nextLot = (sale: StaffSale): Delivery[] =>
   unsentDeliveries(sale).filter(({ grade }, _place, [first]) => grade === first!.grade);
 
-const deliveryInWords = ({ texts, format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
-  [enterprise?.name ?? texts.erased, format.quantity(quantity), format.day(weighedAt)].join(', ');
+const deliveryInWords = ({ t, format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
+  [enterprise?.name ?? t('common.erasedName'), format.quantity(quantity), format.day(weighedAt)].join(', ');
 
 /** A price for each grade. */
 function Prices({
   sale: { terms, currency: ownCurrency, item },
   currency = ownCurrency,
 }: StepProps & { readonly currency?: string }) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   return (
     <>
       {terms.grades.map((grade, place) => (
@@ -49,7 +48,7 @@ function Prices({
           <input type="hidden" name={`prices.${place}.grade`} value={grade} />
           <MoneyField
             name={`prices.${place}.unitPrice`}
-            label={`${grade}, ${texts.perUnit(currency, item.unit)}`}
+            label={`${grade}, ${t('common.currencyPerUnit', { currency, unit: item.unit })}`}
             currency={currency}
           />
         </>
@@ -62,14 +61,14 @@ function Prices({
 const fields = {
   // Gate prices are those that traders pay a member that sells alone.
   noteGatePrices: (props: StepProps) => {
-    const { texts, format } = useVisit();
+    const { t, format } = useVisit();
     return (
       <>
         <Prices {...props} />
         <DateField
           name="notedAt"
           sentMoment="start"
-          label={texts.purchase.quotedOn}
+          label={t('purchase.fields.quotedOn')}
           value={format.field(format.now)}
           required
         />
@@ -78,26 +77,26 @@ const fields = {
     );
   },
   recordSaleOffer: (props: StepProps) => {
-    const { texts, address } = useVisit();
+    const { t, address } = useVisit();
     // A buyer from abroad can offer prices in another currency, which the officer chooses with a link in `Exchange`.
     const currency = address.searchParams.get('currency') ?? props.sale.currency;
     const buyers = props.data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE');
     return (
       <>
-        <SelectByName name="buyerId" label={texts.sale.buyer} of={buyers} />
+        <SelectByName name="buyerId" label={t('sale.fields.buyer')} of={buyers} />
         <Exchange of={props.sale.currency} named={currency} />
         <Prices {...props} currency={currency} />
-        <DateField name="deliveryDueAt" sentMoment="end" label={texts.sale.takesUntil} required />
-        <DateField name="expiresAt" sentMoment="end" label={texts.purchase.expiresAt} required />
+        <DateField name="deliveryDueAt" sentMoment="end" label={t('sale.fields.deliverUntil')} required />
+        <DateField name="expiresAt" sentMoment="end" label={t('purchase.fields.validUntil')} required />
         <EvidenceField required />
       </>
     );
   },
   proposeSaleContract: ({ sale: { offers } }: StepProps) => {
-    const { texts } = useVisit();
+    const { t } = useVisit();
     return (
       <>
-        <SelectByName name="buyerId" label={texts.sale.buyer} of={offers.flatMap(({ buyer }) => buyer ?? [])} />
+        <SelectByName name="buyerId" label={t('sale.fields.buyer')} of={offers.flatMap(({ buyer }) => buyer ?? [])} />
         <ReasonField />
       </>
     );
@@ -105,30 +104,30 @@ const fields = {
   recordSaleDelivery: ({ sale, data }: StepProps) => {
     const { item, terms } = sale;
     const visit = useVisit();
-    const { texts, format } = visit;
+    const { t, format } = visit;
     const earlier = unsentDeliveries(sale).map((one) => [one.id, deliveryInWords(visit, one)] as const);
     return (
       <>
-        <SelectByName name="enterpriseId" label={texts.purchase.firm} of={data.members} />
+        <SelectByName name="enterpriseId" label={t('purchase.fields.member')} of={data.members} />
         <SelectByName
           name="grade"
-          label={texts.sale.grade}
+          label={t('sale.fields.grade')}
           of={terms.grades.map((grade) => ({ id: grade, name: grade }))}
         />
-        <QuantityField name="quantity" label={texts.sale.weighs(item.unit)} unit={item.unit} required />
+        <QuantityField name="quantity" label={t('sale.fields.weight', { unit: item.unit })} unit={item.unit} required />
         <DateField
           name="weighedAt"
           sentMoment="start"
-          label={texts.sale.weighedOn}
+          label={t('sale.fields.weighedOn')}
           value={format.field(format.now)}
           required
         />
-        <EvidenceField label={texts.sale.slip} required />
+        <EvidenceField label={t('sale.fields.weighingSlip')} required />
         {earlier.length > 0 && (
           <SelectField
             name="corrects"
-            label={texts.sale.corrects(item.unit)}
-            options={{ '': texts.sale.isNew, ...Object.fromEntries(earlier) }}
+            label={t('sale.fields.replacesDelivery', { unit: item.unit })}
+            options={{ '': t('sale.fields.replacesNothing'), ...Object.fromEntries(earlier) }}
           />
         )}
       </>
@@ -136,7 +135,7 @@ const fields = {
   },
   sendSaleLot: ({ sale }: StepProps) => {
     const visit = useVisit();
-    const { texts } = visit;
+    const { t } = visit;
     return (
       <>
         <fieldset class="wide">
@@ -150,12 +149,12 @@ const fields = {
             </span>
           ))}
         </fieldset>
-        <Field name="reference" label={texts.sale.waybill} required />
+        <Field name="reference" label={t('sale.fields.waybill')} required />
       </>
     );
   },
   recordSaleLotResult: ({ sale }: StepProps) => {
-    const { texts } = useVisit();
+    const { t } = useVisit();
     const { lots, item, contract, currency: ownCurrency } = sale;
     // A contract has an exchange rate if its prices are in another currency.
     const currency = (contract?.exchange && contract.prices[0]?.unitPrice.currency) ?? ownCurrency;
@@ -164,26 +163,31 @@ const fields = {
       <>
         <SelectByName
           name="lotId"
-          label={texts.sale.lot}
+          label={t('sale.fields.lot')}
           of={offeredLots.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
         />
-        <QuantityField name="accepted" label={texts.purchase.accepted(item.unit)} unit={item.unit} required />
-        <MoneyField name="deduction" label={texts.sale.deduction(currency)} currency={currency} />
+        <QuantityField
+          name="accepted"
+          label={t('purchase.fields.accepted', { unit: item.unit })}
+          unit={item.unit}
+          required
+        />
+        <MoneyField name="deduction" label={t('sale.fields.deduction', { currency })} currency={currency} />
         {currency !== ownCurrency && <Rate of={ownCurrency} named={currency} />}
         <EvidenceField required />
       </>
     );
   },
   recordSaleCost: ({ sale: { currency }, data }: StepProps) => {
-    const { texts } = useVisit();
+    const { t } = useVisit();
     return (
       <>
-        <Field name="what" label={texts.sale.costOf} required />
+        <Field name="what" label={t('sale.fields.costPurpose')} required />
         <MoneyField name="amount" label={currency} currency={currency} required />
         <SelectByName
           name="supplierId"
-          label={texts.sale.owedTo}
-          of={[{ id: '', name: texts.sale.ourselves }, ...(data.suppliers?.nodes ?? [])]}
+          label={t('sale.fields.owedTo')}
+          of={[{ id: '', name: t('sale.fields.owedToUs') }, ...(data.suppliers?.nodes ?? [])]}
         />
         <EvidenceField />
       </>
@@ -193,7 +197,7 @@ const fields = {
   shareSaleProceeds: () => null,
 } as const;
 
-type Step = keyof Texts['sale']['steps'];
+type Step = StepIn<'sale.steps'>;
 
 /**
  * The first possible one is the next step. So the steps after the contract come first, in the order of the sale. The
@@ -229,7 +233,7 @@ export function Steps({ visit, sale, data }: StepProps & { readonly visit: Membe
     <NextSteps
       steps={order.filter((step) => isOffered(step) && !ifNeeded.includes(step))}
       also={ifNeeded.filter(isOffered)}
-      words={visit.texts.sale.steps}
+      textsAt="sale.steps"
       // A new cost has no id yet. The empty id tells its form from those that correct a cost.
       values={{ saleId: sale.id, costId: '' }}
       fieldsOf={(step) => {

@@ -1,17 +1,17 @@
+import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { languages } from '../../texts';
 import { Formatter } from '../../texts/formatter';
 import { VisitContext, type MemberVisit } from '../../visit';
 import { ApproveCodes, type Sheet } from './approve-codes';
 
 const now = '2026-04-02T00:00:00.000Z';
-const texts = languages['en']!;
+const t = translatorFor('en');
 
 function pageFor(phone: string | null): string {
   const visit = {
     address: new URL('https://example.org/addis/people/codes'),
-    texts,
+    t,
     format: new Formatter('en-GB', 'UTC', now),
     who: { me: null },
     linkTo: () => '',
@@ -30,7 +30,7 @@ function pageFor(phone: string | null): string {
 
 describe('Codes to approve', () => {
   it('ask to compare unchecked telephone numbers only if there are any', () => {
-    expect(pageFor('+251911000000')).toContain(texts.people.unchecked);
-    expect(pageFor(null)).not.toContain(texts.people.unchecked);
+    expect(pageFor('+251911000000')).toContain(t('people.uncheckedContact'));
+    expect(pageFor(null)).not.toContain(t('people.uncheckedContact'));
   });
 });

@@ -60,7 +60,7 @@ interface ApproveCodesProps {
  * Codes that another person asked for. The viewer checks who will get one and agrees. After that, the viewer sends the
  * other halves.
  */
-export const ApproveCodes = ({ visit: { texts, format, linkTo, who }, sheets }: ApproveCodesProps) => (
+export const ApproveCodes = ({ visit: { t, format, linkTo, who }, sheets }: ApproveCodesProps) => (
   <>
     {sheets.map((sheet) => {
       const { proposal, preparedBy, persons } = sheet;
@@ -69,18 +69,21 @@ export const ApproveCodes = ({ visit: { texts, format, linkTo, who }, sheets }: 
       const areAllUnchecked = unchecked.length > 0 && unchecked.length === persons.filter(({ phone }) => phone).length;
       return (
         <section>
-          <h2>{texts.people.confirm.SIGN_IN(persons.length)}</h2>
+          <h2>{t('people.confirm.SIGN_IN', { count: persons.length })}</h2>
           <p class="small">
-            {texts.people.confirm.codesBy(preparedBy?.name ?? texts.erased, format.day(proposal.proposedAt))}
+            {t('people.confirm.codesRequestedBy', {
+              name: preparedBy?.name ?? t('common.erasedName'),
+              day: format.day(proposal.proposedAt),
+            })}
           </p>
-          {areAllUnchecked && <p class="small">{texts.people.unchecked}</p>}
+          {areAllUnchecked && <p class="small">{t('people.uncheckedContact')}</p>}
           <ul class="rows large">
             {persons.map((person) => (
               <li>
                 <span>
-                  {person.name ?? texts.erased}
-                  <small>{tellApart(texts, { name: person.name }, representedBy(sheet, person.id))}</small>
-                  {!areAllUnchecked && unchecked.includes(person) && <small>{texts.people.unchecked}</small>}
+                  {person.name ?? t('common.erasedName')}
+                  <small>{tellApart(t, { name: person.name }, representedBy(sheet, person.id))}</small>
+                  {!areAllUnchecked && unchecked.includes(person) && <small>{t('people.uncheckedContact')}</small>}
                 </span>
                 <span>{person.phone}</span>
               </li>
@@ -92,9 +95,9 @@ export const ApproveCodes = ({ visit: { texts, format, linkTo, who }, sheets }: 
             values={{ 'decisions.0.proposalId': proposal.id, 'decisions.0.verdict': 'FOR' }}
             then={linkTo('people', 'codes')}
           >
-            <button class="do">{texts.people.confirm.goCodes}</button>
+            <button class="do">{t('people.confirm.approveCodes')}</button>
           </MutationForm>
-          <RejectForm id={proposal.id} title={texts.people.confirm.refuse} />
+          <RejectForm id={proposal.id} title={t('people.confirm.reject')} />
         </section>
       );
     })}

@@ -62,12 +62,11 @@ type Data = ResultOf<typeof document>;
  * sends one half of every code, from their own phone or on paper.
  */
 export async function codes(visit: MemberVisit): Promise<PageContent> {
-  const { texts, format, linkTo, address, who } = visit;
+  const { t, format, linkTo, address, who } = visit;
   const data = await visit.query(document, {
     search: address.searchParams.get('q'),
     after: address.searchParams.get('after'),
   });
-  const words = texts.people.codes;
   // Codes that were requested with an API token are whole, with ten letters. They are not shown here.
   const sheets = (data.signInSheets ?? []).filter(({ codes }) => codes?.[0]?.half.length !== 10);
   // A sheet has no codes until another person has approved it.
@@ -75,28 +74,31 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
   // After a list was imported, the address says how many members it added and changed.
   const [entered, updated] = ['entered', 'updated'].map((name) => Number(address.searchParams.get(name)));
   return {
-    title: words.title,
+    title: t('people.codes.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('people'), texts.people.title]} title={words.title} />
+        <PageHeader back={[linkTo('people'), t('people.title')]} title={t('people.codes.title')} />
         {address.searchParams.has('entered') && (
           <p>
-            <b>{texts.people.list.done(entered!, updated!)}</b>
+            <b>{t('people.import.done', { entered: entered!, updated: updated! })}</b>
           </p>
         )}
         {data.expiredSignInCodes && (
           <p class="alert">
-            {words.ranOut(data.expiredSignInCodes.persons.length, format.day(data.expiredSignInCodes.expiredAt))}
+            {t('people.codes.expired', {
+              count: data.expiredSignInCodes.persons.length,
+              day: format.day(data.expiredSignInCodes.expiredAt),
+            })}
           </p>
         )}
         {ownUnapprovedSheets.map(({ persons }) => (
           <p>
-            <b>{words.waits(persons.length)}</b>
+            <b>{t('people.codes.awaitingApproval', { count: persons.length })}</b>
           </p>
         ))}
         <ApproveCodes visit={visit} sheets={sheets} />
         {sheets.map((sheet) => sheet.codes && <Halves visit={visit} sheet={sheet} />)}
-        {sheets.length === 0 && !keepsBooks(visit) && <p>{words.none}</p>}
+        {sheets.length === 0 && !keepsBooks(visit) && <p>{t('people.codes.empty')}</p>}
         {keepsBooks(visit) && <Prepare visit={visit} data={data} sheets={sheets} />}
       </>
     ),
@@ -105,24 +107,23 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
 
 /** The viewer's half of each unused code, with buttons to send it, and a sheet to print and cut into strips. */
 function Halves({ visit, sheet }: { readonly visit: MemberVisit; readonly sheet: Sheet }) {
-  const { texts, format, address, who } = visit;
-  const words = texts.people.codes;
+  const { t, format, address, who } = visit;
   const codes = sheet.codes ?? [];
   const unused = codes.filter(({ isUsed }) => !isUsed);
   const signedIn = codes.length - unused.length;
   const all = unused.map(({ half, person }) => ({
     half,
     person,
-    name: person?.name ?? texts.erased,
-    about: tellApart(texts, person, representedBy(sheet, person?.id)),
+    name: person?.name ?? t('common.erasedName'),
+    about: tellApart(t, person, representedBy(sheet, person?.id)),
     // Several people may share a phone, so the link contains the end of the person's id. It reveals nothing else.
     link: `${address.origin}/enter/${half}?of=${person?.id.slice(-6) ?? ''}`,
   }));
-  if (all.length === 0) return <p>{words.signedIn(signedIn, codes.length)}</p>;
+  if (all.length === 0) return <p>{t('people.codes.signedInCount', { count: signedIn, all: codes.length })}</p>;
   return (
     <section>
-      <h2>{words.mine(format.lastDay(sheet.expiresAt!))}</h2>
-      {signedIn > 0 && <p class="small">{words.signedIn(signedIn, codes.length)}</p>}
+      <h2>{t('people.codes.sendHelp', { day: format.lastDay(sheet.expiresAt!) })}</h2>
+      {signedIn > 0 && <p class="small">{t('people.codes.signedInCount', { count: signedIn, all: codes.length })}</p>}
       <ul class="rows large">
         {all.map(({ person, name, about, link }) => (
           <li class="to">
@@ -132,14 +133,14 @@ function Halves({ visit, sheet }: { readonly visit: MemberVisit; readonly sheet:
             </span>
             <Send
               to={person}
-              text={words.message(name, who.association?.name ?? '', link)}
-              subject={texts.enter.title}
+              text={t('people.codes.message', { name, association: who.association?.name ?? '', link })}
+              subject={t('signIn.title')}
             />
           </li>
         ))}
       </ul>
       <details>
-        <summary>{words.print}</summary>
+        <summary>{t('people.codes.print')}</summary>
         <ul class="codes">
           {all.map(({ half, name, about, link }) => (
             <li>
@@ -167,14 +168,13 @@ interface PrepareProps {
 
 /** The form to ask for codes. The parameter `all` of the address says who is ticked: `people`, `members` or `none`. */
 function Prepare({ visit, data, sheets }: PrepareProps) {
-  const { texts, address } = visit;
-  const words = texts.people.codes;
+  const { t, address } = visit;
   const ticked = address.searchParams.get('all');
   const all = needingCodes(visit, data, sheets);
   return (
     <section>
-      <h2>{words.who}</h2>
-      <p class="small">{words.two}</p>
+      <h2>{t('people.codes.choosePeople')}</h2>
+      <p class="small">{t('people.codes.twoPeopleHelp')}</p>
       <Search visit={visit} found={all.length} />
       {all.length > 0 && <AllOrNone visit={visit} isTicked={ticked === 'people' || ticked === 'members'} />}
       <MutationForm mutation="prepareSignInSheet" then={address.pathname}>
@@ -196,7 +196,7 @@ function Prepare({ visit, data, sheets }: PrepareProps) {
         </ul>
         <NextNames visit={visit} page={data.enterprises?.pageInfo} />
         <div class="foot">
-          <button class="do">{words.go}</button>
+          <button class="do">{t('people.codes.submit')}</button>
         </div>
       </MutationForm>
     </section>
@@ -217,22 +217,24 @@ const withCode = ({ codes, persons }: Sheet): string[] =>
 
 /** Officers and delegates of members, without the viewer and people who have a code already. */
 function needingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]): Choosable[] {
-  const { texts, who, address } = visit;
+  const { t, who, address } = visit;
   const excludedIds = new Set([who.me?.person?.id, ...sheets.flatMap(withCode)]);
   // The API searches only among members. So the officers are shown only without a search.
   const officers = address.searchParams.get('q') ? [] : (data.association?.roles ?? []);
   const all = [
-    ...officers.map(({ person, role }) => ({ person, as: texts.roles[role], isOfficer: true })),
+    ...officers.map(({ person, role }) => ({ person, as: t(`role.${role}`), isOfficer: true })),
     ...(data.enterprises?.nodes ?? []).flatMap((firm) =>
       currentMandates(visit, firm).map(({ person }) => ({
         person,
-        as: tellApart(texts, person, [firm]),
+        as: tellApart(t, person, [firm]),
         isOfficer: false,
       })),
     ),
   ];
   const found = all.flatMap(({ person, ...of }) =>
-    person && !excludedIds.has(person.id) ? [{ id: person.id, name: person.name ?? texts.erased, ...of }] : [],
+    person && !excludedIds.has(person.id)
+      ? [{ id: person.id, name: person.name ?? t('common.erasedName'), ...of }]
+      : [],
   );
   return [...new Map(found.map((one) => [one.id, one])).values()];
 }

@@ -5,7 +5,7 @@ import { SelectField, MutationForm } from '../../forms';
 import { keepsBooks, type MemberVisit } from '../../visit';
 import { RejectForm } from '../decisions';
 import type { Sheet } from './approve-codes';
-import type { Texts } from '../../texts';
+import type { Translate } from '@jointly/languages';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import { AllOrNone } from './search';
 
@@ -75,18 +75,22 @@ interface GroupProps extends Omit<ConfirmProps, 'all'> {
 
 /** People with a tick box each. `requestsIn` turns the fields `each.decisions.…` into a decision on each ticked one. */
 function Group({ visit, kind, group, sheets, officers }: GroupProps) {
-  const { texts, format, address } = visit;
+  const { t, format, address } = visit;
   const isTicked = address.searchParams.get('all') !== 'none';
-  const words = texts.people.confirm;
   const [{ proposedBy, proposedAt, evidence }] = group as [Waiting];
-  const nameOf = (one: Waiting): string => one.person?.name ?? texts.erased;
+  const nameOf = (one: Waiting): string => one.person?.name ?? t('common.erasedName');
   return (
     <section>
-      <h2>{words[kind](group.length)}</h2>
-      <p class="small">{words.by(proposedBy?.name ?? texts.erased, format.day(proposedAt))}</p>
+      <h2>{t(`people.confirm.${kind}`, { count: group.length })}</h2>
+      <p class="small">
+        {t('people.confirm.enteredBy', {
+          name: proposedBy?.name ?? t('common.erasedName'),
+          day: format.day(proposedAt),
+        })}
+      </p>
       {evidence?.path && (
         <p>
-          <a href={evidence.path}>{words.list}</a>
+          <a href={evidence.path}>{t('people.confirm.viewList')}</a>
         </p>
       )}
       {kind === 'ROLE' && keepsBooks(visit) && <CodesFirst visit={visit} group={group} sheets={sheets} />}
@@ -103,20 +107,22 @@ function Group({ visit, kind, group, sheets, officers }: GroupProps) {
                   checked={isTicked}
                 />
                 {nameOf(one)}
-                <small>{aboutWhom(one, texts, officers)}</small>
+                <small>{aboutWhom(one, t, officers)}</small>
               </label>
               <span>{one.contact ?? one.person?.phone}</span>
             </li>
           ))}
         </ul>
         <div class="foot">
-          <button class="do">{group.length === 1 ? words.all(1) : words.go}</button>
+          <button class="do">
+            {group.length === 1 ? t('people.confirm.task', { count: 1 }) : t('people.confirm.submit')}
+          </button>
         </div>
       </MutationForm>
-      <RejectForm title={words.refuse}>
+      <RejectForm title={t('people.confirm.reject')}>
         <SelectField
           name="decisions.0.proposalId"
-          label={texts.people.officers.person}
+          label={t('people.officers.person')}
           options={Object.fromEntries(group.map((one) => [one.id, nameOf(one)]))}
         />
       </RejectForm>
@@ -128,7 +134,7 @@ function Group({ visit, kind, group, sheets, officers }: GroupProps) {
  * Asks for sign-in codes for new officers before their roles are confirmed. Two officers each send one half of a code.
  * An officer whose role passes to the new one can't do this any more after the confirmation.
  */
-function CodesFirst({ visit: { texts, format, linkTo }, group, sheets }: Omit<GroupProps, 'kind' | 'officers'>) {
+function CodesFirst({ visit: { t, format, linkTo }, group, sheets }: Omit<GroupProps, 'kind' | 'officers'>) {
   const peopleWithCode = new Set(sheets.flatMap(({ persons }) => persons.map(({ id }) => id)));
   const people = group.flatMap(({ person }) => (person && !peopleWithCode.has(person.id) ? [person] : []));
   if (people.length === 0) return null;
@@ -137,8 +143,12 @@ function CodesFirst({ visit: { texts, format, linkTo }, group, sheets }: Omit<Gr
       {people.map(({ id }) => (
         <input type="hidden" name="personIds" value={id} />
       ))}
-      <p class="small">{texts.people.confirm.codeFirst(format.list(people.map(({ name }) => name ?? texts.erased)))}</p>
-      <button>{texts.people.codes.go}</button>
+      <p class="small">
+        {t('people.confirm.codeFirst', {
+          names: format.list(people.map(({ name }) => name ?? t('common.erasedName'))),
+        })}
+      </p>
+      <button>{t('people.codes.submit')}</button>
     </MutationForm>
   );
 }
@@ -147,16 +157,12 @@ function CodesFirst({ visit: { texts, format, linkTo }, group, sheets }: Omit<Gr
  * The member that the person will represent, the person’s new role and whose role ends with it, or the phone number or
  * e-mail address that will be replaced.
  */
-function aboutWhom(
-  { enterprise, terms, contact, person }: Waiting,
-  { roles, people }: Texts,
-  officers: ConfirmProps['officers'],
-) {
+function aboutWhom({ enterprise, terms, contact, person }: Waiting, t: Translate, officers: ConfirmProps['officers']) {
   if (contact) return (contact.includes('@') ? person?.email : person?.phone) ?? null;
   const term = (name: string) => terms.find(({ field }) => field === name)?.value;
   const [role, predecessor] = [term('role'), term('predecessorId')];
   return joinWithCommas(
-    enterprise?.name ?? (role && ((roles as Readonly<Record<string, string>>)[role] ?? role)),
-    predecessor && people.confirm.replaces(officers[predecessor] ?? predecessor),
+    enterprise?.name ?? (role && (t.optional(`role.${role}`) ?? role)),
+    predecessor && t('people.confirm.replaces', { name: officers[predecessor] ?? predecessor }),
   );
 }

@@ -19,5 +19,5 @@ interface FindProps {
 /** Forms list a hundred suppliers at most. Where there are more, this finds the others by name. */
 export function FindSupplier({ visit, of }: FindProps) {
   if (!of || (!of.pageInfo.hasNextPage && !searchedSupplier(visit))) return null;
-  return <Search visit={visit} found={of.nodes.length} name={name} label={visit.texts.people.suppliers.find} />;
+  return <Search visit={visit} found={of.nodes.length} name={name} label={visit.t('people.suppliers.search')} />;
 }

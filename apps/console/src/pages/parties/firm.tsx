@@ -76,19 +76,18 @@ interface Parts {
 
 /** A member: its delegates with their phone numbers, its figures, and what a coordinator can change. */
 export async function firm(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, linkTo, who } = visit;
+  const { t, linkTo, who } = visit;
   const { enterprise, association } = await visit.query(document, { id });
   if (!enterprise) return undefined;
   const { memberNumber, village, sector, membership } = enterprise;
-  const words = texts.people.members;
-  const name = enterprise.name ?? texts.erased;
-  const number = memberNumber && words.memberNumber(memberNumber);
-  const formerText = membership === 'FORMER' && words.former;
+  const name = enterprise.name ?? t('common.erasedName');
+  const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
+  const formerText = membership === 'FORMER' && t('people.members.former');
   return {
     title: name,
     body: (
       <>
-        <PageHeader back={[linkTo('members'), words.title]} title={name}>
+        <PageHeader back={[linkTo('members'), t('people.members.title')]} title={name}>
           <p class="small">{joinWithCommas(formerText, sector, village, number)}</p>
         </PageHeader>
         <Delegates visit={visit} enterprise={enterprise} />
@@ -103,26 +102,26 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
 }
 
 /** The people who act for the member, with their numbers and addresses. A coordinator can end their mandates. */
-const Delegates = ({ visit, visit: { texts, who }, enterprise }: Parts) => (
+const Delegates = ({ visit, visit: { t, who }, enterprise }: Parts) => (
   <section>
     <ul class="rows large">
       {currentMandates(visit, enterprise).map(({ id: mandateId, person, given }) => (
         <li>
           <span>
-            {person?.name ?? texts.erased}
+            {person?.name ?? t('common.erasedName')}
             {/* A coordinator entered the delegate, and no second person has confirmed it yet. */}
-            {given === 'RECORDED_ON_BEHALF' && <small>{texts.people.waits}</small>}
+            {given === 'RECORDED_ON_BEHALF' && <small>{t('people.awaitingApproval')}</small>}
           </span>
           {[person?.phone, ...(person?.otherPhones?.split(' ') ?? [])].map(
             (phone) => phone && <a href={`tel:${phone}`}>{phone}</a>,
           )}
           {person?.email && <a href={`mailto:${person.email}`}>{person.email}</a>}
           {[person?.newPhone, person?.newEmail].map(
-            (contact) => contact && <small class="wide">{texts.people.newContact(contact)}</small>,
+            (contact) => contact && <small class="wide">{t('people.newContact', { contact })}</small>,
           )}
           {who.me?.roles.includes('COORDINATOR') && (
             <MutationForm mutation="endMandate" values={{ enterpriseId: enterprise.id, mandateId }}>
-              <button class="link">{texts.people.members.noMore}</button>
+              <button class="link">{t('people.members.removeDelegate')}</button>
             </MutationForm>
           )}
         </li>
@@ -131,23 +130,25 @@ const Delegates = ({ visit, visit: { texts, who }, enterprise }: Parts) => (
   </section>
 );
 
-function Figures({ visit: { texts, format, linkTo }, enterprise: { id, participation, savings } }: Parts) {
-  const { total: saved, others } = savingsIn(texts, savings);
+function Figures({ visit: { t, format, linkTo }, enterprise: { id, participation, savings } }: Parts) {
+  const { total: saved, others } = savingsIn(t, savings);
   return (
     <>
       {/* Whoever may see the savings may also see the account. */}
       {savings && (
         <p>
-          <a href={linkTo('print', 'statement', id)}>{texts.print.statement}</a>
+          <a href={linkTo('print', 'statement', id)}>{t('print.statementTitle')}</a>
         </p>
       )}
       {participation && (
         <section>
-          <p>{texts.people.tookPart(participation.committed, participation.invited)}</p>
+          <p>{t('people.participation', { joined: participation.committed, invited: participation.invited })}</p>
           {participation.paymentsOnTime.n > 0 && (
-            <p>{texts.home.onTime(participation.paymentsOnTime.k, participation.paymentsOnTime.n)}</p>
+            <p>
+              {t('home.paymentsOnTime', { kept: participation.paymentsOnTime.k, all: participation.paymentsOnTime.n })}
+            </p>
           )}
-          {saved && <p>{texts.people.saved(`${format.whole(saved, 'floor')} ${saved.currency}`)}</p>}
+          {saved && <p>{t('people.saved', { amount: `${format.whole(saved, 'floor')} ${saved.currency}` })}</p>}
           <OtherAdvantages others={others} />
         </section>
       )}
@@ -156,30 +157,29 @@ function Figures({ visit: { texts, format, linkTo }, enterprise: { id, participa
 }
 
 /** Where the member's harvest grows. The mutation removes a plot if it gets no coordinates. */
-function Plots({ visit: { texts, who }, enterprise: { id: enterpriseId, plots } }: Parts) {
-  const words = texts.people.plots;
+function Plots({ visit: { t, who }, enterprise: { id: enterpriseId, plots } }: Parts) {
   const mayLocate = who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'INSPECTOR');
   if (!mayLocate && plots.length === 0) return null;
   return (
     <section>
       <details open={plots.length > 0}>
-        <summary>{words.title}</summary>
+        <summary>{t('people.plots.title')}</summary>
         <ul class="rows">
           {plots.map(({ plot, latitude, longitude }) => (
             <li>
               <span>{plot}</span>
-              <b>{latitude ? `${latitude}, ${longitude}` : texts.erased}</b>
+              <b>{latitude ? `${latitude}, ${longitude}` : t('common.erasedName')}</b>
               <MutationForm mutation="locatePlot" values={{ enterpriseId, plot }}>
-                <button class="link">{words.remove}</button>
+                <button class="link">{t('people.plots.remove')}</button>
               </MutationForm>
             </li>
           ))}
         </ul>
         <MutationForm mutation="locatePlot" class="line" values={{ enterpriseId }}>
-          <Field name="plot" label={words.code} size={8} required />
-          <Field name="latitude" label={words.latitude} size={12} required />
-          <Field name="longitude" label={words.longitude} size={12} required />
-          <button>{texts.people.save}</button>
+          <Field name="plot" label={t('people.plots.code')} size={8} required />
+          <Field name="latitude" label={t('people.plots.latitude')} size={12} required />
+          <Field name="longitude" label={t('people.plots.longitude')} size={12} required />
+          <button>{t('people.save')}</button>
         </MutationForm>
       </details>
     </section>
@@ -192,26 +192,25 @@ interface PersonProps {
 }
 
 /** Each field has a form of its own, since only a new number or address has to be confirmed by a second person. */
-function Person({ visit: { texts }, person: { id, name, phone, email } }: PersonProps) {
-  const words = texts.people.members;
+function Person({ visit: { t }, person: { id, name, phone, email } }: PersonProps) {
   return (
     <>
       {[
-        <Field name="name" label={words.person} value={name ?? ''} size={32} required />,
-        <Field name="phone" type="tel" label={texts.people.phone} value={phone ?? ''} size={20} required />,
-        <Field name="email" label={texts.people.email} value={email ?? ''} size={24} required />,
+        <Field name="name" label={t('people.members.delegate')} value={name ?? ''} size={32} required />,
+        <Field name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
+        <Field name="email" label={t('people.email')} value={email ?? ''} size={24} required />,
       ].map((field) => (
         <MutationForm mutation="correctEntry" class="line" values={{ id }}>
           {field}
-          <button>{texts.people.save}</button>
+          <button>{t('people.save')}</button>
         </MutationForm>
       ))}
-      <p class="small">{words.contactHelp}</p>
+      <p class="small">{t('people.members.contactHelp')}</p>
       {Object.entries({ PHONE: phone, EMAIL: email }).map(
         ([contact, value]) =>
           value && (
             <MutationForm mutation="correctEntry" values={{ id, removes: contact }}>
-              <button class="link">{words.remove(value)}</button>
+              <button class="link">{t('people.members.removeContact', { contact: value })}</button>
             </MutationForm>
           ),
       )}
@@ -224,22 +223,21 @@ interface ChangesProps extends Parts {
 }
 
 function Changes({ visit, enterprise, officers }: ChangesProps) {
-  const { texts } = visit;
-  const words = texts.people.members;
+  const { t } = visit;
   const { id, name, village, membership } = enterprise;
   return (
     <section>
       <details>
-        <summary>{words.correct}</summary>
+        <summary>{t('people.members.edit')}</summary>
         <MutationForm mutation="correctEntry" class="line" values={{ id }}>
-          <Field name="name" label={texts.people.name} value={name ?? ''} size={32} required />
-          <Field name="village" label={texts.people.village} value={village ?? ''} size={20} />
-          <button>{texts.people.save}</button>
+          <Field name="name" label={t('people.name')} value={name ?? ''} size={32} required />
+          <Field name="village" label={t('people.village')} value={village ?? ''} size={20} />
+          <button>{t('people.save')}</button>
         </MutationForm>
         {currentMandates(visit, enterprise).map(({ person }) => person && <Person visit={visit} person={person} />)}
       </details>
       <details>
-        <summary>{words.more}</summary>
+        <summary>{t('people.members.addDelegate')}</summary>
         {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
         <MutationForm
           mutation="registerEnterprises"
@@ -247,7 +245,7 @@ function Changes({ visit, enterprise, officers }: ChangesProps) {
           values={{ 'members.0.id': id, 'members.0.name': name ?? undefined }}
         >
           <DelegateFields visit={visit} />
-          <button>{texts.people.save}</button>
+          <button>{t('people.save')}</button>
         </MutationForm>
         <OfficerSpeaks
           enterpriseId={id}
@@ -257,16 +255,16 @@ function Changes({ visit, enterprise, officers }: ChangesProps) {
       </details>
       {membership === 'MEMBER' ? (
         <details>
-          <summary>{words.end}</summary>
+          <summary>{t('people.members.endMembership')}</summary>
           <MutationForm mutation="endMembership" class="line" values={{ enterpriseId: id }}>
-            <Field name="reason" label={words.reason} size={32} required />
-            <button>{words.end}</button>
-            <p class="small wide">{words.endHelp}</p>
+            <Field name="reason" label={t('people.members.reason')} size={32} required />
+            <button>{t('people.members.endMembership')}</button>
+            <p class="small wide">{t('people.members.endMembershipHelp')}</p>
           </MutationForm>
         </details>
       ) : (
         <MutationForm mutation="admitMember" values={{ enterpriseId: id }}>
-          <button>{words.again}</button>
+          <button>{t('people.members.readmit')}</button>
         </MutationForm>
       )}
     </section>

@@ -41,26 +41,29 @@ interface Step {
  * What a coordinator still has to set up in a new association. Each step links to its page, and disappears when it is
  * done.
  */
-export async function firstSteps({ texts, linkTo, query, who }: MemberVisit): Promise<readonly Step[]> {
+export async function firstSteps({ t, linkTo, query, who }: MemberVisit): Promise<readonly Step[]> {
   if (!who.me?.roles.includes('COORDINATOR')) return [];
   const has = await query(document, {});
-  const words = texts.people.first;
   // A role has no effect as long as it waits for a second person.
   const officers = new Set(
     has.association?.roles.flatMap(({ awaits, person }) => (awaits || !person ? [] : [person.id])),
   );
   const steps = [
-    { isDone: Boolean(has.enterprises?.totalCount), title: words.members, href: linkTo('members', 'import') },
-    { isDone: officers.size > 1, title: words.officers, href: linkTo('people') },
+    { isDone: Boolean(has.enterprises?.totalCount), title: t('firstSteps.members'), href: linkTo('members', 'import') },
+    { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
     {
       isDone: has.suppliers?.nodes.some(({ status }) => status === 'ACTIVE'),
-      title: words.supplier,
+      title: t('firstSteps.supplier'),
       href: linkTo('people', 'suppliers'),
     },
-    { isDone: Boolean(has.bulkPurchases?.nodes.length), title: words.purchase, href: linkTo('purchases', 'new') },
+    {
+      isDone: Boolean(has.bulkPurchases?.nodes.length),
+      title: t('firstSteps.purchase'),
+      href: linkTo('purchases', 'new'),
+    },
     {
       isDone: Boolean(who.association?.paymentAccount ?? has.association?.proposedPaymentAccount),
-      title: words.account,
+      title: t('firstSteps.account'),
       href: linkTo('money'),
     },
   ];
@@ -72,12 +75,11 @@ interface FirstStepsProps {
   readonly steps: readonly Step[];
 }
 
-export function FirstSteps({ visit: { texts }, steps }: FirstStepsProps) {
-  const words = texts.people.first;
+export function FirstSteps({ visit: { t }, steps }: FirstStepsProps) {
   if (steps.length === 0) return null;
   return (
     <section>
-      <h2>{words.title}</h2>
+      <h2>{t('firstSteps.title')}</h2>
       <ol class="todo">
         {steps.map(({ title, href }, index) => (
           <li>
@@ -90,7 +92,7 @@ export function FirstSteps({ visit: { texts }, steps }: FirstStepsProps) {
               class={index === 0 ? 'button do' : 'button'}
               href={href}
             >
-              {words.go}
+              {t('firstSteps.start')}
             </a>
           </li>
         ))}

@@ -7,12 +7,12 @@ interface GroupMessageProps {
 }
 
 /** A text for the members’ WhatsApp group, to copy or to send from the viewer’s own phone. */
-export const GroupMessage = ({ visit: { texts }, text }: GroupMessageProps) => (
+export const GroupMessage = ({ visit: { t }, text }: GroupMessageProps) => (
   <section>
     <details>
-      <summary>{texts.people.group.title}</summary>
+      <summary>{t('people.groupMessage.title')}</summary>
       <div class="line">
-        <TextToCopy label={texts.people.group.text} text={text} />
+        <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
         <a class="button" target="_blank" rel="noreferrer" href={`https://wa.me/?text=${encodeURIComponent(text)}`}>
           WhatsApp
         </a>
@@ -31,7 +31,7 @@ export const TextToCopy = ({ label, text }: { readonly label: string; readonly t
       </textarea>
     </label>
     <button type="button" data-copy={text}>
-      {useVisit().texts.people.group.copy}
+      {useVisit().t('people.groupMessage.copy')}
     </button>
   </>
 );

@@ -21,17 +21,16 @@ const document = graphql(`
 
 /** Enters members from the association's own list: upload or paste it, check it, and enter it with one button. */
 export async function importMembers(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo } = visit;
-  const words = texts.people.list;
+  const { t, linkTo } = visit;
   const { association, clusters } = await visit.query(document, {});
   const content = contentOf(visit.form);
   const listOrFault = refusedList(visit.form) ?? (content ? await readList(visit, content, association!) : undefined);
   return {
-    title: words.title,
+    title: t('people.import.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('members'), texts.people.members.title]} title={words.title} />
-        {typeof listOrFault === 'string' && <p class="alert">{texts.people.unreadable[listOrFault]}</p>}
+        <PageHeader back={[linkTo('members'), t('people.members.title')]} title={t('people.import.title')} />
+        {typeof listOrFault === 'string' && <p class="alert">{t(`people.import.unreadable.${listOrFault}`)}</p>}
         {typeof listOrFault === 'object' ? (
           <Preview visit={visit} list={listOrFault} isFirst={clusters?.totalCount === 0} />
         ) : (
@@ -77,18 +76,17 @@ async function readList(
   return membersIn(table.rows, countryOf(association)) ?? 'NO_TABLE';
 }
 
-function ListForm({ visit: { texts, form } }: { readonly visit: MemberVisit }) {
-  const words = texts.people.list;
+function ListForm({ visit: { t, form } }: { readonly visit: MemberVisit }) {
   return (
     <form method="post" encType="multipart/form-data" class="paste">
-      <label for="file">{words.file}</label>
+      <label for="file">{t('people.import.file')}</label>
       <input type="file" id="file" name="file" accept=".xlsx,.csv,.txt,.tsv" />
-      <label for="cells">{words.paste}</label>
+      <label for="cells">{t('people.import.paste')}</label>
       <textarea id="cells" name="cells" rows={8} spellcheck={false}>
         {form?.get('cells') as string | null}
       </textarea>
-      <button class="do">{words.read}</button>
-      <p class="small">{words.help}</p>
+      <button class="do">{t('people.import.preview')}</button>
+      <p class="small">{t('people.import.help')}</p>
     </form>
   );
 }
@@ -108,17 +106,18 @@ const packed = (members: readonly ListedMember[]): string =>
 
 /** Cells of the list that can't be used, each with the reason. */
 function WrongCells({ cells }: { readonly cells: MemberList['wrong'] }) {
-  const words = useVisit().texts.people.list;
+  const { t } = useVisit();
   return (
     <>
-      <h3>{words.wrong(cells.length)}</h3>
+      <h3>{t('people.import.problemCount', { count: cells.length })}</h3>
       <ul class="rows">
         {cells.map(({ cell, holds, why, sameAs }) => (
           <li>
             <span>
-              <b>{words.cell(cell)}</b> {holds}
+              <b>{t('people.import.cell', { cell })}</b> {holds}
               <small>
-                {words.why[why]} {sameAs !== undefined && words.row(sameAs)}
+                {t(`people.import.problems.${why}`)}{' '}
+                {sameAs !== undefined && t('people.import.seeRow', { row: sameAs })}
               </small>
             </span>
           </li>
@@ -129,39 +128,42 @@ function WrongCells({ cells }: { readonly cells: MemberList['wrong'] }) {
 }
 
 /** The members that were found in the list, and the form that enters them. */
-function Preview({ visit: { texts, linkTo }, list: { members, wrong, notTaken }, isFirst }: PreviewProps) {
-  const words = texts.people.list;
+function Preview({ visit: { t, linkTo }, list: { members, wrong, notTaken }, isFirst }: PreviewProps) {
   const withoutNumber = members.filter((one) => !isNumbered(one));
   // The form asks about members without a number, so their cells are not reported.
   const reportedCells = wrong.filter(({ why }) => why !== 'NO_NUMBER');
   return (
     <div class="side">
       <section>
-        <h2>{words.found(members.length)}</h2>
+        <h2>{t('people.import.foundCount', { count: members.length })}</h2>
         {notTaken.length > 0 && (
           <p>
-            {words.notTaken(joinWithCommas(...notTaken.map(({ heading, column }) => heading || words.column(column))))}
+            {t('people.import.ignoredColumns', {
+              columns: joinWithCommas(
+                ...notTaken.map(({ heading, column }) => heading || t('people.import.column', { column })),
+              ),
+            })}
           </p>
         )}
         {reportedCells.length > 0 && <WrongCells cells={reportedCells} />}
         {/* The next page asks for codes to sign in, with all members ticked. */}
         <MutationForm mutation="registerEnterprises" then={`${linkTo('people', 'codes')}?all=members`} class="stack">
           <input type="hidden" name="packed.members" value={packed(members.filter(isNumbered))} />
-          {isFirst && <Field name="sector" label={texts.people.members.sector} required />}
+          {isFirst && <Field name="sector" label={t('people.members.sector')} required />}
           {withoutNumber.length > 0 && (
             <p>
               <label>
                 <input type="checkbox" name="packed.members" value={packed(withoutNumber)} checked />{' '}
-                {words.withoutNumber(withoutNumber.length)}
+                {t('people.import.withoutNumber', { count: withoutNumber.length })}
               </label>
             </p>
           )}
-          <EvidenceField label={words.paper} required />
-          <p class="small">{words.paperHelp}</p>
-          <button class="do">{words.enter(members.length)}</button>
+          <EvidenceField label={t('people.import.paper')} required />
+          <p class="small">{t('people.import.paperHelp')}</p>
+          <button class="do">{t('people.import.submit', { count: members.length })}</button>
         </MutationForm>
         <p>
-          <a href={linkTo('members', 'import')}>{words.again}</a>
+          <a href={linkTo('members', 'import')}>{t('people.import.chooseAnother')}</a>
         </p>
       </section>
       <ul class="rows">

@@ -37,8 +37,7 @@ type Enterprise = NonNullable<ResultOf<typeof document>['enterprises']>['nodes']
 
 /** All members by name, each with its delegates. */
 export async function members(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo, who, address } = visit;
-  const words = texts.people.members;
+  const { t, linkTo, who, address } = visit;
   const search = address.searchParams.get('q');
   const loadPage = async (after: string | null) => (await visit.query(document, { search, after })).enterprises;
   const enterprises = await loadPage(address.searchParams.get('after'));
@@ -48,20 +47,20 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const isCoordinator = who.me?.roles.includes('COORDINATOR');
   const isEmpty = nodes.length === 0 && !search;
   return {
-    title: words.title,
+    title: t('people.members.title'),
     body: (
       <>
         <PageHeader
-          back={[linkTo('people'), texts.people.title]}
-          title={isEmpty ? words.none : words.count(totalCount ?? 0)}
+          back={[linkTo('people'), t('people.title')]}
+          title={isEmpty ? t('people.members.empty') : t('people.members.count', { count: totalCount ?? 0 })}
         />
         {isCoordinator && (
           <p class="line">
             <a class={isEmpty ? 'button do' : 'button'} href={linkTo('members', 'import')}>
-              {words.import}
+              {t('people.members.import')}
             </a>
             <a class="button" href={linkTo('members', 'new')}>
-              {words.add}
+              {t('people.members.add')}
             </a>
           </p>
         )}
@@ -79,8 +78,8 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       </>
     ),
     table: {
-      name: words.title,
-      head: [texts.people.name, texts.people.village, texts.people.members.person, texts.people.phone],
+      name: t('people.members.title'),
+      head: [t('people.name'), t('people.village'), t('people.members.delegate'), t('people.phone')],
       rows: listEntries.map((one) => {
         const people = currentMandates(visit, one).map(({ person }) => person);
         const names = joinWithCommas(...people.map((person) => person?.name));
@@ -92,17 +91,17 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
 }
 
 function Row({ visit, one }: { readonly visit: MemberVisit; readonly one: Enterprise }) {
-  const { texts, linkTo } = visit;
+  const { t, linkTo } = visit;
   const delegates = currentMandates(visit, one);
   const [first] = delegates;
   // A coordinator entered the delegate, and no second person has confirmed it yet.
   const isWaiting = first?.given === 'RECORDED_ON_BEHALF';
-  const delegateNames = delegates.map(({ person }) => person?.name ?? texts.erased).join(', ');
+  const delegateNames = delegates.map(({ person }) => person?.name ?? t('common.erasedName')).join(', ');
   return (
     <li>
       <span>
-        <a href={linkTo('members', one.id)}>{one.name ?? texts.erased}</a>
-        <small>{joinWithCommas(delegateNames, one.village, isWaiting && texts.people.waits)}</small>
+        <a href={linkTo('members', one.id)}>{one.name ?? t('common.erasedName')}</a>
+        <small>{joinWithCommas(delegateNames, one.village, isWaiting && t('people.awaitingApproval'))}</small>
       </span>
       {first?.person?.phone && <a href={`tel:${first.person.phone}`}>{first.person.phone}</a>}
     </li>

@@ -23,25 +23,24 @@ const document = graphql(`
 
 /** The newest message to each person. People whom messages do not reach come first. */
 export async function messages(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo, format } = visit;
-  const words = texts.people.messages;
+  const { t, linkTo, format } = visit;
   const { messages: all } = await visit.query(document, {});
   // An installation without a message service reaches nobody. The page says so once, and not for each person.
   const sendsNone = all?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
   return {
-    title: words.title,
+    title: t('people.messages.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('people'), texts.people.title]} title={words.title} />
-        {sendsNone && <p>{words.obstacles.NO_SERVICE}</p>}
+        <PageHeader back={[linkTo('people'), t('people.title')]} title={t('people.messages.title')} />
+        {sendsNone && <p>{t('people.messages.obstacles.NO_SERVICE')}</p>}
         <ul class="rows large">
           {(all ?? []).map(({ obstacle, writtenAt, person, subjects }) => (
             <li>
               <span>
-                {person?.name ?? texts.erased}
+                {person?.name ?? t('common.erasedName')}
                 <small>
                   {joinWithCommas(
-                    !sendsNone && obstacle && words.obstacles[obstacle],
+                    !sendsNone && obstacle && t(`people.messages.obstacles.${obstacle}`),
                     writtenAt && `${format.day(writtenAt)}, ${format.time(writtenAt)}`,
                     ...(subjects ?? []).map((one) => one && 'title' in one && one.title),
                   )}

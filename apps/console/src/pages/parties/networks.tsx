@@ -32,29 +32,37 @@ const document = graphql(`
 
 /** The networks of members that act through a leader: who leads each, and who belongs to it. */
 export async function networks(visit: MemberVisit): Promise<PageContent> {
-  const { texts, format, linkTo } = visit;
-  const words = texts.people.networks;
+  const { t, format, linkTo } = visit;
   const all = await allOf(async (after) => (await visit.query(document, { after })).networks);
   return {
-    title: words.title,
+    title: t('people.networks.title'),
     body: (
       <>
-        <PageHeader back={[linkTo(), texts.tabs.home]} title={all.length === 0 ? words.none : words.title} />
+        <PageHeader
+          back={[linkTo(), t('frame.tabs.home')]}
+          title={all.length === 0 ? t('people.networks.empty') : t('people.networks.title')}
+        />
         {all.map(({ name, members, leader, leadershipEndsAt, parent, enterprises }) => (
           <section>
             <h2>{name}</h2>
             <p>
               {leadershipEndsAt && leadershipEndsAt > format.now
-                ? words.leader(leader?.name ?? texts.erased, format.lastDay(leadershipEndsAt))
-                : words.noLeader}
+                ? t('people.networks.leader', {
+                    name: leader?.name ?? t('common.erasedName'),
+                    day: format.lastDay(leadershipEndsAt),
+                  })
+                : t('people.networks.noLeader')}
             </p>
             <p class="small">
-              {joinWithCommas(texts.people.members.count(members), parent && words.within(parent.name))}
+              {joinWithCommas(
+                t('people.members.count', { count: members }),
+                parent && t('people.networks.parent', { name: parent.name }),
+              )}
             </p>
             <ul class="rows">
               {enterprises.map((one) => (
                 <li>
-                  <a href={linkTo('members', one.id)}>{one.name ?? texts.erased}</a>
+                  <a href={linkTo('members', one.id)}>{one.name ?? t('common.erasedName')}</a>
                 </li>
               ))}
             </ul>

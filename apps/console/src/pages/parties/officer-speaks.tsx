@@ -13,17 +13,17 @@ interface OfficerSpeaksProps {
 
 /** Lets an officer also speak for a member, so that the officer needs only one sign-in for both. */
 export function OfficerSpeaks({ enterpriseId, officers, speaking }: OfficerSpeaksProps) {
-  const { texts } = useVisit();
+  const { t } = useVisit();
   const others = officers.flatMap((one) => (one && !speaking.includes(one.id) ? [one] : []));
   if (others.length === 0) return null;
   return (
     <MutationForm mutation="appointDelegate" class="line" values={{ enterpriseId }}>
-      <SelectByName name="personId" label={texts.people.members.officer} of={others} />
+      <SelectByName name="personId" label={t('people.members.officerAsDelegate')} of={others} />
       {allScopes.map((scope) => (
         <input type="hidden" name="scopes" value={scope} />
       ))}
-      <EvidenceField label={texts.people.members.paper} required />
-      <button>{texts.people.save}</button>
+      <EvidenceField label={t('people.members.paper')} required />
+      <button>{t('people.save')}</button>
     </MutationForm>
   );
 }

@@ -10,6 +10,19 @@ import { currentMandates } from './current-mandates';
 import { Search } from './search';
 import { joinWithCommas } from '../../texts/join-with-commas';
 
+/** The roles that are given on this page. An auditor needs a purpose and an end date, which it does not ask for. */
+const grantedRoles = [
+  'COORDINATOR',
+  'TREASURER',
+  'INSPECTOR',
+  'VERIFIER',
+  'MEDIATOR',
+  'AWARD_COMMITTEE',
+  'COMMISSION',
+  'CDA',
+  'PROGRAMME',
+] as const;
+
 const document = graphql(
   `
     query People($search: String) {
@@ -93,32 +106,32 @@ const confirmedInGroups = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'SIGN_IN'];
 
 /** The officers, what a second person has to confirm about people, and links to the other pages about people. */
 export async function officers(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo, address } = visit;
+  const { t, linkTo, address } = visit;
   const data = await visit.query(document, { search: address.searchParams.get('q') });
   const id = address.searchParams.get('former');
   const former = id ? (await visit.query(formerDocument, { id })).person : null;
   // Proposals about joint actions, disputes and payments are decided on pages of their own.
   const waiting = (data.proposals ?? []).filter((one) => !actionOf(one) && one.kind !== 'PAYMENT');
   return {
-    title: texts.people.title,
+    title: t('people.title'),
     body: (
       <>
-        <PageHeader title={texts.people.title} />
+        <PageHeader title={t('people.title')} />
         <div class="side">
           <ul class="rows large">
             <li>
-              <a href={linkTo('members')}>{texts.people.members.count(data.members?.totalCount ?? 0)}</a>
+              <a href={linkTo('members')}>{t('people.members.count', { count: data.members?.totalCount ?? 0 })}</a>
             </li>
             <li>
-              <a href={linkTo('people', 'codes')}>{texts.people.codes.title}</a>
+              <a href={linkTo('people', 'codes')}>{t('people.codes.title')}</a>
             </li>
             <li>
-              <a href={linkTo('people', 'suppliers')}>{texts.people.suppliers.title}</a>
+              <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>
             </li>
             {visit.who.me?.roles.includes('COORDINATOR') &&
               (['messages', 'settings'] as const).map((page) => (
                 <li>
-                  <a href={linkTo('people', page)}>{texts.people[page].title}</a>
+                  <a href={linkTo('people', page)}>{t(`people.${page}`).title}</a>
                 </li>
               ))}
           </ul>
@@ -132,9 +145,9 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
       </>
     ),
     table: {
-      name: texts.people.officers.title,
-      head: [texts.people.name, texts.people.officers.role, texts.people.phone],
-      rows: currentRoles(visit, data).map(({ person, role }) => [person?.name, texts.roles[role], person?.phone]),
+      name: t('people.officers.title'),
+      head: [t('people.name'), t('people.officers.role'), t('people.phone')],
+      rows: currentRoles(visit, data).map(({ person, role }) => [person?.name, t(`role.${role}`), person?.phone]),
     },
   };
 }
@@ -144,29 +157,30 @@ const currentRoles = ({ format }: MemberVisit, { association }: Data) =>
   (association?.roles ?? []).filter(({ end }) => !end || end > format.now);
 
 /** The names of people with a role, by their ids. */
-const officersIn = ({ texts }: MemberVisit, { association }: Data): Readonly<Record<string, string>> =>
+const officersIn = ({ t }: MemberVisit, { association }: Data): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    (association?.roles ?? []).flatMap(({ person }) => (person ? [[person.id, person.name ?? texts.erased]] : [])),
+    (association?.roles ?? []).flatMap(({ person }) =>
+      person ? [[person.id, person.name ?? t('common.erasedName')]] : [],
+    ),
   );
 
 function Roles({ visit, data, former }: Parts) {
-  const { texts, who, address } = visit;
-  const words = texts.people.officers;
+  const { t, who, address } = visit;
   const isCoordinator = who.me?.roles.includes('COORDINATOR');
   return (
     <section>
-      <h2>{words.title}</h2>
+      <h2>{t('people.officers.title')}</h2>
       <ul class="rows large">
         {currentRoles(visit, data).map(({ role, person, awaits: awaitsConfirmation, clusters, actions }) => (
           <li>
             <span>
-              {person?.name ?? texts.erased}
+              {person?.name ?? t('common.erasedName')}
               <small>
                 {joinWithCommas(
-                  texts.roles[role],
+                  t(`role.${role}`),
                   ...clusters.map((one) => one?.name),
                   ...actions.map((one) => one?.title),
-                  awaitsConfirmation && texts.people.waits,
+                  awaitsConfirmation && t('people.awaitingApproval'),
                 )}
               </small>
             </span>
@@ -178,7 +192,7 @@ function Roles({ visit, data, former }: Parts) {
                 values={{ personId: person.id, role, ...(awaitsConfirmation && { onlyProposed: 'true' }) }}
                 then={`${address.pathname}?former=${person.id}`}
               >
-                <button class="link">{words.end}</button>
+                <button class="link">{t('people.officers.revoke')}</button>
               </MutationForm>
             )}
           </li>
@@ -191,8 +205,7 @@ function Roles({ visit, data, former }: Parts) {
 
 /** Gives a role to an officer or delegate, who is found by name, or to a new person. */
 function Appoint({ visit, data, former }: Parts) {
-  const { texts, address } = visit;
-  const words = texts.people.officers;
+  const { t, address } = visit;
   const isSearched = address.searchParams.has('q');
   const delegates = (data.enterprises?.nodes ?? []).flatMap((one) =>
     currentMandates(visit, one).map(({ person }) => ({ person, of: one.name })),
@@ -201,7 +214,7 @@ function Appoint({ visit, data, former }: Parts) {
   // `of` is the enterprise of a delegate. The set drops it if it has the same name as the person.
   const people = Object.fromEntries(
     [{ person: former, of: null }, ...delegates, ...officers].flatMap(({ person, of }) =>
-      person ? [[person.id, joinWithCommas(...new Set([person.name ?? texts.erased, of]))]] : [],
+      person ? [[person.id, joinWithCommas(...new Set([person.name ?? t('common.erasedName'), of]))]] : [],
     ),
   );
   // The person whose role was just taken back comes first and is selected. Otherwise, nobody among several people is
@@ -209,31 +222,34 @@ function Appoint({ visit, data, former }: Parts) {
   const offered = former || Object.keys(people).length === 1 ? people : { '': '–', ...people };
   const holders = officersIn(visit, data);
   // An auditor's role needs a scope, for which these forms have no field.
-  const { AUDITOR: _auditor, ...roles } = texts.roles;
   const anyOf = (all: readonly (readonly [string, string])[]) => ({ '': '–', ...Object.fromEntries(all) });
   const clusters = anyOf((data.clusters?.nodes ?? []).map(({ id, name }) => [id, name]));
   const actions = anyOf((data.jointActions?.nodes ?? []).map(({ id, title }) => [id, title]));
   return (
     <>
       <details open={isSearched || former !== null}>
-        <summary>{words.add}</summary>
-        <Search visit={visit} found={Object.keys(people).length} label={words.find} />
+        <summary>{t('people.officers.add')}</summary>
+        <Search visit={visit} found={Object.keys(people).length} label={t('people.officers.search')} />
         <MutationForm mutation="grantRole" class="line" then={address.pathname}>
-          <SelectField name="personId" label={words.person} options={offered} required />
-          <SelectField name="role" label={words.role} options={roles} />
-          <SelectField name="predecessorId" label={words.predecessor} options={{ '': '–', ...holders }} />
-          <SelectField name="clusterIds.0" label={texts.purchase.open.cluster} options={clusters} />
-          <SelectField name="actionIds.0" label={texts.results.action} options={actions} />
-          <button>{words.go}</button>
-          <p class="small wide">{words.help}</p>
+          <SelectField name="personId" label={t('people.officers.person')} options={offered} required />
+          <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
+          <SelectField
+            name="predecessorId"
+            label={t('people.officers.predecessor')}
+            options={{ '': '–', ...holders }}
+          />
+          <SelectField name="clusterIds.0" label={t('purchase.open.cluster')} options={clusters} />
+          <SelectField name="actionIds.0" label={t('results.action')} options={actions} />
+          <button>{t('people.officers.submit')}</button>
+          <p class="small wide">{t('people.officers.help')}</p>
         </MutationForm>
       </details>
-      <FoldedForm title={words.new} mutation="grantRole" class="line">
-        <Field name="person.name" label={texts.people.name} size={24} required />
-        <Field name="person.phone" type="tel" label={texts.people.phone} size={20} />
-        <SelectField name="role" label={words.role} options={roles} />
-        <SelectField name="predecessorId" label={words.predecessor} options={{ '': '–', ...holders }} />
-        <button>{words.go}</button>
+      <FoldedForm title={t('people.officers.newPerson')} mutation="grantRole" class="line">
+        <Field name="person.name" label={t('people.name')} size={24} required />
+        <Field name="person.phone" type="tel" label={t('people.phone')} size={20} />
+        <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
+        <SelectField name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
+        <button>{t('people.officers.submit')}</button>
       </FoldedForm>
     </>
   );

@@ -10,7 +10,7 @@ interface SearchProps {
 }
 
 /** Searches for names in the list below. */
-export function Search({ visit: { texts, address }, found, label = texts.people.search, name = 'q' }: SearchProps) {
+export function Search({ visit: { t, address }, found, label = t('people.search.label'), name = 'q' }: SearchProps) {
   const search = address.searchParams.get(name) ?? '';
   return (
     <>
@@ -18,9 +18,9 @@ export function Search({ visit: { texts, address }, found, label = texts.people.
         <label>
           {label} <input type="search" name={name} id={name} value={search} autocomplete="off" />
         </label>
-        <button>{texts.people.find}</button>
+        <button>{t('people.search.submit')}</button>
       </form>
-      {found === 0 && <p>{texts.people.nobody}</p>}
+      {found === 0 && <p>{t('people.search.noMatch')}</p>}
     </>
   );
 }
@@ -34,7 +34,7 @@ interface AllOrNoneProps {
 export const AllOrNone = ({ visit, isTicked }: AllOrNoneProps) => (
   <p>
     <a href={withParameter(visit, 'all', isTicked ? 'none' : 'people')}>
-      {isTicked ? visit.texts.people.none : visit.texts.people.all}
+      {isTicked ? visit.t('people.selectNone') : visit.t('people.selectAll')}
     </a>
   </p>
 );
@@ -52,7 +52,7 @@ export const NextNames = ({ visit, page }: NextProps) =>
   page?.hasNextPage && page.endCursor ? (
     <p>
       <a class="button" href={withParameter(visit, 'after', page.endCursor)}>
-        {visit.texts.people.next(namesPerPage)}
+        {visit.t('people.nextPage', { count: namesPerPage })}
       </a>
     </p>
   ) : null;

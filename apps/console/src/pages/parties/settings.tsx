@@ -18,26 +18,25 @@ const document = graphql(`
 
 /** The rules that a coordinator can change. */
 export async function settings(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo, format } = visit;
-  const words = texts.people.settings;
+  const { t, linkTo, format } = visit;
   const { association } = await visit.query(document, {});
   const { currency, rules } = association!;
   return {
-    title: words.title,
+    title: t('people.settings.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('people'), texts.people.title]} title={words.title} />
+        <PageHeader back={[linkTo('people'), t('people.title')]} title={t('people.settings.title')} />
         <MutationForm mutation="changeRules" class="line">
           {/* Zero means the same as no amount: no purchase needs sealed bids. */}
           <MoneyField
             name="sealedBidsAbove"
-            label={words.sealedBidsAbove(currency)}
+            label={t('people.settings.sealedBidsAbove', { currency })}
             currency={currency}
             value={format.typed(rules.sealedBidsAbove?.amount ?? '0')}
             required
           />
-          <button class="do">{texts.writeDown}</button>
-          <p class="small wide">{words.help}</p>
+          <button class="do">{t('common.save')}</button>
+          <p class="small wide">{t('people.settings.help')}</p>
         </MutationForm>
       </>
     ),

@@ -6,6 +6,7 @@ import { PageHeader, type PageContent } from '../../frame';
 import { keepsBooks, type MemberVisit } from '../../visit';
 import { NextNames, Search } from './search';
 import { joinWithCommas } from '../../texts/join-with-commas';
+import { stakeholdersIn } from '../programme/stakeholders';
 
 const document = graphql(`
   query Suppliers($after: String, $search: String) {
@@ -33,21 +34,21 @@ const document = graphql(`
 type SupplierRecord = NonNullable<ResultOf<typeof document>['suppliers']>['nodes'][number]['record'];
 
 /** How the supplier kept its orders, as far as enough of them are known. */
-function recordOf({ texts, format }: MemberVisit, record: SupplierRecord): string {
-  const words = texts.people.suppliers.record;
+function recordOf({ t, format }: MemberVisit, record: SupplierRecord): string {
   const shares = (['onTime', 'accepted', 'priceHeld'] as const).flatMap((name) => {
     const share = record?.[name];
-    return share ? [words[name](format.number(share, { style: 'percent' }))] : [];
+    return share ? [t(`people.suppliers.record.${name}`, { count: format.number(share, { style: 'percent' }) })] : [];
   });
   if (!record || record.orders === 0) return '';
-  return [words.orders(record.orders), shares.join(', ') || words.tooFew].join(', ');
+  return [
+    t('people.suppliers.record.orders', { count: record.orders }),
+    shares.join(', ') || t('people.suppliers.record.tooFew'),
+  ].join(', ');
 }
 
 /** The association's suppliers, each with a link to its account, and a form to add one. */
 export async function suppliers(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo, who, address } = visit;
-  const words = texts.people.suppliers;
-  const institutions = texts.programme.bodies.stakeholders;
+  const { t, linkTo, who, address } = visit;
   const search = address.searchParams.get('q');
   const loadPage = async (after: string | null) => (await visit.query(document, { search, after })).suppliers;
   const currentPage = await loadPage(address.searchParams.get('after'));
@@ -58,20 +59,20 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
   const showsSearch = search !== null || currentPage?.pageInfo.hasNextPage;
   const isCoordinator = who.me?.roles.includes('COORDINATOR');
   return {
-    title: words.title,
+    title: t('people.suppliers.title'),
     body: (
       <>
         <PageHeader
-          back={[linkTo('people'), texts.people.title]}
-          title={active.length === 0 && !showsSearch ? words.none : words.title}
+          back={[linkTo('people'), t('people.title')]}
+          title={active.length === 0 && !showsSearch ? t('people.suppliers.empty') : t('people.suppliers.title')}
         />
         {isCoordinator && (
           <section>
             <MutationForm mutation="registerSupplier" class="line">
-              <Field name="name" label={texts.people.name} size={32} required />
-              <Field name="phone" type="tel" label={texts.people.phone} size={20} />
-              <SelectField name="institution" label={words.institution} options={{ '': '–', ...institutions }} />
-              <button class="do">{words.add}</button>
+              <Field name="name" label={t('people.name')} size={32} required />
+              <Field name="phone" type="tel" label={t('people.phone')} size={20} />
+              <SelectField name="institution" label={t('people.suppliers.institution')} options={stakeholdersIn(t)} />
+              <button class="do">{t('people.suppliers.add')}</button>
             </MutationForm>
           </section>
         )}
@@ -81,15 +82,20 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
             <li>
               <span>
                 {keepsBooks(visit) ? (
-                  <a href={linkTo('print', 'statement', id)}>{name ?? texts.erased}</a>
+                  <a href={linkTo('print', 'statement', id)}>{name ?? t('common.erasedName')}</a>
                 ) : (
-                  (name ?? texts.erased)
+                  (name ?? t('common.erasedName'))
                 )}
-                <small>{joinWithCommas(institution && institutions[institution], recordOf(visit, record))}</small>
+                <small>
+                  {joinWithCommas(
+                    institution && t(`programme.bodies.stakeholders.${institution}`),
+                    recordOf(visit, record),
+                  )}
+                </small>
               </span>
               {isCoordinator && (
                 <MutationForm mutation="deactivateSupplier" values={{ supplierId: id }}>
-                  <button class="link">{words.end}</button>
+                  <button class="link">{t('people.suppliers.remove')}</button>
                 </MutationForm>
               )}
             </li>
@@ -99,8 +105,8 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
       </>
     ),
     table: {
-      name: words.title,
-      head: [texts.people.name, words.kept],
+      name: t('people.suppliers.title'),
+      head: [t('people.name'), t('people.suppliers.recordColumn')],
       rows: tableEntries.filter(isActive).map(({ name, record }) => [name, recordOf(visit, record)]),
     },
   };

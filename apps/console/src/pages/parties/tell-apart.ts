@@ -1,5 +1,5 @@
 import { joinWithCommas } from '../../texts/join-with-commas';
-import type { Texts } from '../../texts';
+import type { Translate } from '@jointly/languages';
 
 interface Represented {
   readonly name: string | null;
@@ -11,13 +11,13 @@ interface Represented {
  * without one, the end of the telephone number.
  */
 export function tellApart(
-  { people }: Texts,
+  t: Translate,
   person: { readonly name: string | null; readonly phone?: string | null } | null,
   represented: readonly (Represented | null)[],
 ): string {
   const names = represented.map((one) => one?.name).filter((name) => name !== person?.name);
   const numbers = represented.flatMap((one) =>
-    one?.memberNumber ? [people.members.memberNumber(one.memberNumber)] : [],
+    one?.memberNumber ? [t('people.members.memberNumber', { number: one.memberNumber })] : [],
   );
   const phone = numbers.length === 0 && person?.phone && `…${person.phone.slice(-3)}`;
   return joinWithCommas(...names, ...numbers, phone);

@@ -20,20 +20,24 @@ const document = graphql(
 
 /** The minutes of a meeting, to be signed by its chair. */
 export async function minutes(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, format, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   // The firm is needed only for what a viewer can do in the meeting, which the minutes don't show.
   const { node: found } = await visit.query(meetingDocument, { id, firm: null });
   if (found?.__typename !== 'Meeting') return undefined;
   const { checkpoint } = await visit.query(document, {});
   const { title, startsAt, endsAt, items, consortium } = found;
   return {
-    title: texts.meeting.minutes,
+    title: t('meeting.minutes'),
     body: (
       <>
-        <PageHeader back={[linkTo('meetings', id), title]} title={`${texts.meeting.minutes}: ${title}`}>
+        <PageHeader back={[linkTo('meetings', id), title]} title={`${t('meeting.minutes')}: ${title}`}>
           <p>{joinWithCommas(consortium?.enterprise?.name ?? consortium?.title, consortium?.registrationNumber)}</p>
           <p class="small">
-            {texts.meeting.times(format.day(startsAt), format.time(startsAt), format.end(endsAt, startsAt))}
+            {t('meeting.times', {
+              day: format.day(startsAt),
+              from: format.time(startsAt),
+              until: format.end(endsAt, startsAt),
+            })}
           </p>
         </PageHeader>
         {items.map((item) => (
@@ -42,20 +46,21 @@ export async function minutes(visit: MemberVisit, id: string): Promise<PageConte
             {item.result && (
               <>
                 <p>
-                  <b>{texts.meeting.outcomes[item.result.outcome]}</b>
+                  <b>{t(`meeting.outcomes.${item.result.outcome}`)}</b>
                 </p>
                 <Why result={item.result} />
                 <p class="small">
-                  {format.number(item.result.present)} {texts.meeting.present(format.number(item.result.electorate))},{' '}
+                  {format.number(item.result.present)}{' '}
+                  {t('meeting.result.present', { all: format.number(item.result.electorate) })},{' '}
                   {(['votesFor', 'votesAgainst', 'abstained'] as const)
-                    .map((name) => `${format.number(item.result![name])} ${texts.meeting.counts[name]}`)
+                    .map((name) => `${format.number(item.result![name])} ${t(`meeting.counts.${name}`)}`)
                     .join(', ')}
                 </p>
               </>
             )}
           </section>
         ))}
-        <p class="sign">{texts.print.signed}</p>
+        <p class="sign">{t('print.chairSignature')}</p>
         <Seal checkpoint={checkpoint} />
       </>
     ),

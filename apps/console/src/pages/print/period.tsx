@@ -16,14 +16,14 @@ export function periodIn(visit: MemberVisit) {
 
 /** Chooses other days. */
 export function PeriodForm({ visit }: { readonly visit: MemberVisit }) {
-  const { texts } = visit;
+  const { t } = visit;
   const { from, until, moments } = typedPeriod(visit);
   return (
     <form class="line no-print">
-      {moments.map((moment) => typeof moment === 'object' && <p role="alert">{texts.refusal(moment)}</p>)}
-      <Field type="date" name="from" label={texts.print.from} value={from} />
-      <Field type="date" name="until" label={texts.print.until} value={until} />
-      <button>{texts.print.these}</button>
+      {moments.map((moment) => typeof moment === 'object' && <p role="alert">{t.refusal(moment)}</p>)}
+      <Field type="date" name="from" label={t('print.periodFrom')} value={from} />
+      <Field type="date" name="until" label={t('print.periodUntil')} value={until} />
+      <button>{t('print.showPeriod')}</button>
     </form>
   );
 }

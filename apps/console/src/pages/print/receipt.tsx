@@ -50,29 +50,29 @@ const document = graphql(
 
 /** The receipt of a confirmed payment, with the two people who recorded and confirmed it. */
 export async function receipt(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, format, linkTo, who } = visit;
+  const { t, format, linkTo, who } = visit;
   const { node: item, history, checkpoint } = await visit.query(document, { id });
   if (item?.__typename !== 'AccountItem' || item.status !== 'POSTED' || !item.paidAt) return undefined;
   // The amount of a payment that was taken back is zero.
   if (Number(item.amount.amount) === 0) return undefined;
   const { party, amount, paidAt, kind, reference, action, enteredBy, decidedBy } = item;
   return {
-    title: texts.print.receipt,
+    title: t('print.receiptTitle'),
     body: (
       <>
         <PageHeader
-          back={[linkTo('print', 'statement', party?.id ?? ''), texts.print.statement]}
-          title={texts.print.receipt}
+          back={[linkTo('print', 'statement', party?.id ?? ''), t('print.statementTitle')]}
+          title={t('print.receiptTitle')}
         >
           <p>{who.association?.name}</p>
         </PageHeader>
         <section>
-          <p>{party?.name ?? texts.erased}</p>
+          <p>{party?.name ?? t('common.erasedName')}</p>
           <BigAmount of={amount} />
-          <p>{joinWithCommas(texts.money.kinds[kind], format.day(paidAt), action?.title)}</p>
+          <p>{joinWithCommas(t(`money.entryKinds.${kind}`), format.day(paidAt), action?.title)}</p>
           <p class="small">
-            {reference}, {texts.money.confirm.by(enteredBy?.name ?? texts.erased)}.{' '}
-            {texts.why.verified(decidedBy?.name ?? texts.erased)}
+            {reference}, {t('money.confirm.enteredBy', { name: enteredBy?.name ?? t('common.erasedName') })}.{' '}
+            {t('saving.verifiedBy', { name: decidedBy?.name ?? t('common.erasedName') })}
           </p>
         </section>
         <Seal checkpoint={checkpoint} covers={history?.nodes.at(-1)?.sequence} />

@@ -20,14 +20,14 @@ interface SealProps {
 
 /** A signed checkpoint of the log. With the paper, its holder can prove that the events were not changed since. */
 export function Seal({ checkpoint, covers }: SealProps) {
-  const { texts, format } = useVisit();
+  const { t, format } = useVisit();
   if (!checkpoint) return null;
   const { note, onPaper } = checkpoint;
   return (
     <section class="seal">
       <span dangerouslySetInnerHTML={{ __html: renderSVG(note, { border: 2 }) }} />
       <p class="small">
-        {texts.print.seal} {covers !== undefined && texts.print.covers(format.number(covers))}
+        {t('print.sealHelp')} {covers !== undefined && t('print.entryNumber', { entry: format.number(covers) })}
         <br />
         <code>{onPaper}</code>
       </p>

@@ -71,7 +71,7 @@ type StatementLine = NonNullable<ResultOf<typeof document>['memberStatement']>['
 
 /** The account of a member or supplier for a period, to print. */
 export async function statement(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, format, linkTo, who, address } = visit;
+  const { t, format, linkTo, who, address } = visit;
   const { start, end } = periodIn(visit);
   const loadPage = (after: string | null) => visit.query(document, { id, start, end, after });
   const data = await loadPage(null);
@@ -79,12 +79,11 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
   if (!lines) return undefined;
   // The page shows the first 100 entries. The table for a spreadsheet has all of them.
   const tableEntries = await entriesFor(address, lines, async (after) => (await loadPage(after)).memberStatement);
-  const { day, what, action, amount, balance } = texts.print.column;
   return {
-    title: texts.print.statement,
+    title: t('print.statementTitle'),
     body: (
       <>
-        <PageHeader back={[linkTo('money'), texts.tabs.money]} title={texts.print.statement}>
+        <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={t('print.statementTitle')}>
           <p>{joinWithCommas(data.node && 'name' in data.node && data.node.name, who.association?.name)}</p>
           <p class="small">{format.day(format.now)}</p>
         </PageHeader>
@@ -95,17 +94,23 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
               <Line visit={visit} line={line} />
             ))}
           </table>
-          {lines.pageInfo.hasNextPage && <p class="alert">{texts.print.more}</p>}
+          {lines.pageInfo.hasNextPage && <p class="alert">{t('print.tooManyLines')}</p>}
         </section>
         <Seal checkpoint={data.checkpoint} />
       </>
     ),
     table: {
-      name: texts.print.statement,
-      head: [day, what, action, amount, balance],
+      name: t('print.statementTitle'),
+      head: [
+        t('print.columns.day'),
+        t('print.columns.what'),
+        t('print.columns.action'),
+        t('print.columns.amount'),
+        t('print.columns.balance'),
+      ],
       rows: withJoinedSteps(tableEntries).map((line) => [
         format.field(line.at),
-        entryName(texts, line),
+        entryName(t, line),
         line.action?.title,
         Number(line.amount.amount),
         Number(line.balance.amount),
@@ -124,8 +129,8 @@ interface LineProps {
  * its receipt.
  */
 function Line({ visit, line: { at: day, kind, item, action, amount, balance } }: LineProps) {
-  const { texts, format, linkTo } = visit;
-  const name = entryName(texts, { kind, item });
+  const { t, format, linkTo } = visit;
+  const name = entryName(t, { kind, item });
   // Nothing is left of a payment that was taken back, and it has no receipt.
   const hasReceipt = item?.paidAt && Number(item.amount.amount) !== 0;
   return (
@@ -137,7 +142,7 @@ function Line({ visit, line: { at: day, kind, item, action, amount, balance } }:
           {joinWithCommas(format.day(day), billFor(visit, { ...item, action }))}
           {item?.paymentReference && item.standing !== 'SETTLED' && (
             <>
-              , {texts.money.reference}: <b>{item.paymentReference}</b>
+              , {t('money.reference')}: <b>{item.paymentReference}</b>
             </>
           )}
           {hasReceipt && keepsBooks(visit) && (

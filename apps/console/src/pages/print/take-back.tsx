@@ -11,31 +11,30 @@ interface Props {
 const parameter = 'wrong';
 
 /** A link to the form below. */
-export function WrongPaymentLink({ visit: { texts, linkTo }, id }: Props) {
+export function WrongPaymentLink({ visit: { t, linkTo }, id }: Props) {
   const receipt = linkTo('print', 'receipt', id);
   return (
     <a class="no-print" href={`${receipt}${receipt.includes('?') ? '&' : '?'}${parameter}=#${parameter}`}>
-      {texts.money.takeBack.title}
+      {t('money.reversal.title')}
     </a>
   );
 }
 
 /** Takes back a payment that was entered wrongly, once another person agrees. */
-export function TakeBack({ visit: { texts, linkTo, address }, id }: Props) {
-  const words = texts.money.takeBack;
+export function TakeBack({ visit: { t, linkTo, address }, id }: Props) {
   return (
     <section class="no-print" id={parameter}>
       <FoldedForm
         mutation="reverseItem"
-        title={words.title}
+        title={t('money.reversal.title')}
         isOpen={address.searchParams.has(parameter)}
         values={{ itemId: id }}
         then={linkTo('money')}
         class="line"
       >
         <ReasonField />
-        <button>{words.go}</button>
-        <p class="small wide">{words.help}</p>
+        <button>{t('money.reversal.submit')}</button>
+        <p class="small wide">{t('money.reversal.help')}</p>
       </FoldedForm>
     </section>
   );

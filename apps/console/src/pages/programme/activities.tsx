@@ -18,8 +18,7 @@ interface ActivitiesProps {
 
 /** The planned activities, each with its joint actions and trainings. What belongs to no activity follows below. */
 export function Activities({ visit, clusterId, cluster, plan, actions, trainings }: ActivitiesProps) {
-  const { texts, format, linkTo } = visit;
-  const words = texts.programme;
+  const { t, format, linkTo } = visit;
   const activities = plan?.activities ?? [];
   const plannedActionIds = new Set(activities.flatMap((one) => one.actions.map(({ id }) => id)));
   const row = ({ __typename, id, title, stage, result }: ActivitiesProps['actions'][number]) => (
@@ -28,7 +27,7 @@ export function Activities({ visit, clusterId, cluster, plan, actions, trainings
         <a href={linkTo(folders[__typename]!, id)}>{title}</a>
         {result && <small>{result}</small>}
       </span>
-      <span>{words.stages[stage]}</span>
+      <span>{t(`programme.actionStages.${stage}`)}</span>
     </li>
   );
   const trainingRows = (belongs: (activity: string | null) => boolean) =>
@@ -43,7 +42,7 @@ export function Activities({ visit, clusterId, cluster, plan, actions, trainings
     <>
       {plan && plan.objectives.length > 0 && (
         <section>
-          <h2>{words.objectives}</h2>
+          <h2>{t('programme.plan.objectives')}</h2>
           <ul>
             {plan.objectives.map((objective) => (
               <li>{objective}</li>
@@ -55,7 +54,10 @@ export function Activities({ visit, clusterId, cluster, plan, actions, trainings
         <section>
           <h2>{activity.name}</h2>
           <p class="small">
-            {joinWithCommas(activity.responsible, words.until(format.lastDay(activity.dueAt ?? plan!.endsAt)))}
+            {joinWithCommas(
+              activity.responsible,
+              t('programme.deadline', { day: format.lastDay(activity.dueAt ?? plan!.endsAt) }),
+            )}
           </p>
           {/* Members say whether they would take part only in the current plan, which is the last one. */}
           {cluster && plan === cluster.plans.at(-1) && (
@@ -69,7 +71,7 @@ export function Activities({ visit, clusterId, cluster, plan, actions, trainings
       ))}
       {others.length > 0 && (
         <section>
-          <h2>{words.alsoHappened}</h2>
+          <h2>{t('programme.unplanned')}</h2>
           <ul class="rows">{others}</ul>
         </section>
       )}

@@ -12,6 +12,7 @@ import { useVisit, type MemberVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
 import { withEmptyRows } from './text-rows';
+import { stakeholdersIn } from './stakeholders';
 
 interface BodiesProps {
   readonly visit: MemberVisit;
@@ -21,49 +22,46 @@ interface BodiesProps {
 }
 
 /** The commission and the steering committee: who has a seat, what they decided, and the forms for both. */
-export function Bodies({
-  visit: { texts, format },
-  cluster: { id: clusterId, bodies, minutes },
-  isPlanner,
-}: BodiesProps) {
-  const words = texts.programme.bodies;
-  return Object.entries(words.names).map(([body, name]) => {
-    const seats = bodies.find((one) => one.body === body)?.seats ?? [];
-    const minutesOfBody = minutes.filter((one) => one.body === body);
-    if (!isPlanner && seats.length + minutesOfBody.length === 0) return null;
-    return (
-      <section>
-        <h2>{name}</h2>
-        <ul class="rows">
-          {seats.map((seat) => (
-            <li>
-              {seat.name ?? texts.erased}
-              <span>{words.stakeholders[seat.stakeholder]}</span>
-            </li>
-          ))}
-          {minutesOfBody.map(({ id, heldAt, decided, evidence }) => (
-            <li class="item">
-              <span class="lines">
-                {decided}
-                <small>
-                  <PaperLink evidence={evidence}>{format.day(heldAt)}</PaperLink>
-                </small>
-              </span>
-              {isPlanner && (
-                <FormWithReason
-                  title={words.void}
-                  mutation="voidClusterMinutes"
-                  values={{ clusterId, minutesId: id }}
-                />
-              )}
-            </li>
-          ))}
-        </ul>
-        {isPlanner && <SeatsForm seats={seats} values={{ clusterId, body }} />}
-        {isPlanner && <MinutesForm values={{ clusterId, body }} />}
-      </section>
-    );
-  });
+export function Bodies({ visit: { t, format }, cluster: { id: clusterId, bodies, minutes }, isPlanner }: BodiesProps) {
+  return Object.entries(t.labels('programme.bodies.names', ['COMMISSION', 'STEERING_COMMITTEE'])).map(
+    ([body, name]) => {
+      const seats = bodies.find((one) => one.body === body)?.seats ?? [];
+      const minutesOfBody = minutes.filter((one) => one.body === body);
+      if (!isPlanner && seats.length + minutesOfBody.length === 0) return null;
+      return (
+        <section>
+          <h2>{name}</h2>
+          <ul class="rows">
+            {seats.map((seat) => (
+              <li>
+                {seat.name ?? t('common.erasedName')}
+                <span>{t(`programme.bodies.stakeholders.${seat.stakeholder}`)}</span>
+              </li>
+            ))}
+            {minutesOfBody.map(({ id, heldAt, decided, evidence }) => (
+              <li class="item">
+                <span class="lines">
+                  {decided}
+                  <small>
+                    <PaperLink evidence={evidence}>{format.day(heldAt)}</PaperLink>
+                  </small>
+                </span>
+                {isPlanner && (
+                  <FormWithReason
+                    title={t('programme.bodies.voidMinutes')}
+                    mutation="voidClusterMinutes"
+                    values={{ clusterId, minutesId: id }}
+                  />
+                )}
+              </li>
+            ))}
+          </ul>
+          {isPlanner && <SeatsForm seats={seats} values={{ clusterId, body }} />}
+          {isPlanner && <MinutesForm values={{ clusterId, body }} />}
+        </section>
+      );
+    },
+  );
 }
 
 interface FormProps {
@@ -72,41 +70,50 @@ interface FormProps {
 
 /** Who has a seat, with empty rows for more. Each row is hidden until the one before it is filled in. */
 function SeatsForm({ seats, values }: FormProps & { readonly seats: Cluster['bodies'][number]['seats'] }) {
-  const { texts } = useVisit();
-  const words = texts.programme.bodies;
+  const { t } = useVisit();
   return (
-    <FoldedForm title={words.seats} mutation="seatClusterBody" values={values}>
+    <FoldedForm title={t('programme.bodies.fillSeats')} mutation="seatClusterBody" values={values}>
       {withEmptyRows(seats, 10).map((seat, row) => (
         <fieldset class="line">
           <Field
             name={`seats.${row}.name`}
-            label={words.who}
+            label={t('programme.bodies.seatHolder')}
             value={seat?.name ?? undefined}
             size={24}
             placeholder={showsNextRow}
           />
           <SelectField
             name={`seats.${row}.stakeholder`}
-            label={words.stakeholder}
-            options={{ '': '–', ...words.stakeholders }}
+            label={t('programme.bodies.stakeholder')}
+            options={stakeholdersIn(t)}
             value={seat?.stakeholder ?? ''}
           />
         </fieldset>
       ))}
-      <button>{texts.writeDown}</button>
+      <button>{t('common.save')}</button>
     </FoldedForm>
   );
 }
 
 function MinutesForm({ values }: FormProps) {
-  const { texts, format } = useVisit();
-  const words = texts.programme.bodies;
+  const { t, format } = useVisit();
   return (
-    <FoldedForm title={words.minutes} mutation="recordClusterMinutes" values={values} class="line">
-      <DateField name="heldAt" sentMoment="start" label={words.day} value={format.field(format.now)} required />
-      <LongTextField name="decided" label={words.decided} />
+    <FoldedForm
+      title={t('programme.bodies.recordMeeting')}
+      mutation="recordClusterMinutes"
+      values={values}
+      class="line"
+    >
+      <DateField
+        name="heldAt"
+        sentMoment="start"
+        label={t('programme.bodies.metOn')}
+        value={format.field(format.now)}
+        required
+      />
+      <LongTextField name="decided" label={t('programme.bodies.decisions')} />
       <EvidenceField required />
-      <button>{texts.writeDown}</button>
+      <button>{t('common.save')}</button>
     </FoldedForm>
   );
 }

@@ -51,8 +51,7 @@ const year = 365 * 86_400_000;
 
 /** How a cluster develops, month by month, and who acted together with whom. */
 export async function cycle(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, format, linkTo } = visit;
-  const words = texts.programme.cycle;
+  const { t, format, linkTo } = visit;
   const chosenPeriod = periodIn(visit);
   const end = chosenPeriod.end ?? format.now;
   const start = chosenPeriod.start ?? new Date(Date.parse(end) - year).toISOString();
@@ -64,21 +63,21 @@ export async function cycle(visit: MemberVisit, id: string): Promise<PageContent
   const rounded = (figure: string | number | null) =>
     figure === null ? '–' : format.number(figure, { maximumFractionDigits: 0 });
   return {
-    title: words.title,
+    title: t('programme.cycle.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('clusters', id), texts.programme.title]} title={words.title} />
+        <PageHeader back={[linkTo('clusters', id), t('programme.title')]} title={t('programme.cycle.title')} />
         <section>
           <PeriodForm visit={visit} />
         </section>
         <div class="two">
           {Object.entries(parts).map(([part, figures]) => (
             <section>
-              <h2>{words.parts[part as keyof typeof parts]}</h2>
+              <h2>{t(`programme.cycle.parts.${part as keyof typeof parts}`)}</h2>
               {figures.map((figure) => (
                 <>
                   <p class="ends">
-                    {words.figures[figure]}
+                    {t(`programme.cycle.figures.${figure}`)}
                     <b>{rounded(months.at(-1)![figure])}</b>
                   </p>
                   <OverTime values={months.map((month) => Number(month[figure] ?? 0))} />
@@ -88,16 +87,32 @@ export async function cycle(visit: MemberVisit, id: string): Promise<PageContent
           ))}
         </div>
         <section>
-          <h2>{words.linked(format.number(ties.linked), format.number(ties.members))}</h2>
+          <h2>
+            {t('programme.cycle.linked', { linked: format.number(ties.linked), members: format.number(ties.members) })}
+          </h2>
           <Links
-            label={words.picture}
+            label={t('programme.cycle.picture')}
             // Only coordinators and treasurers get the members' names.
             members={Array.from({ length: ties.members }, (_, place) => ties.enterprises[place]?.name ?? undefined)}
             actions={ties.actions.map(({ places }) => places)}
           />
-          <p>{words.density(format.number(ties.density, { style: 'percent', maximumFractionDigits: 0 }))}</p>
-          <p>{words.withoutAgent(format.number(ties.withoutAgent), format.number(ties.members))}</p>
-          <p>{words.withoutFirst(format.number(ties.withoutFirst), format.number(ties.members))}</p>
+          <p>
+            {t('programme.cycle.density', {
+              share: format.number(ties.density, { style: 'percent', maximumFractionDigits: 0 }),
+            })}
+          </p>
+          <p>
+            {t('programme.cycle.withoutAgent', {
+              linked: format.number(ties.withoutAgent),
+              members: format.number(ties.members),
+            })}
+          </p>
+          <p>
+            {t('programme.cycle.withoutFirst', {
+              linked: format.number(ties.withoutFirst),
+              members: format.number(ties.members),
+            })}
+          </p>
         </section>
       </>
     ),

@@ -10,46 +10,56 @@ interface DutiesProps {
 }
 
 /** What partners of a cluster have to do, whether they did it, and the forms for both. */
-export function Duties({ visit: { texts, format }, data: { cluster, suppliers }, isPlanner }: DutiesProps) {
-  const { duties: words, ...programmeWords } = texts.programme;
+export function Duties({ visit: { t, format }, data: { cluster, suppliers }, isPlanner }: DutiesProps) {
   const { id: clusterId, duties } = cluster!;
   // Only suppliers that support clusters, such as banks and universities, have an `institution`.
   const partners = (suppliers?.nodes ?? []).filter(({ status, institution }) => institution && status === 'ACTIVE');
   if (duties.length + partners.length === 0) return null;
   return (
     <section>
-      <h2>{words.title}</h2>
+      <h2>{t('programme.duties.title')}</h2>
       <ul class="rows">
         {duties.map(({ id, supplier, task, dueAt, outcome, evidence }) => (
           <li class="item">
             <span>
-              {supplier?.name ?? texts.erased}
+              {supplier?.name ?? t('common.erasedName')}
               <small>
-                <PaperLink evidence={evidence}>{task}</PaperLink>, {programmeWords.until(format.lastDay(dueAt))}
+                <PaperLink evidence={evidence}>{task}</PaperLink>,{' '}
+                {t('programme.deadline', { day: format.lastDay(dueAt) })}
               </small>
             </span>
-            <b>{words.outcomes[outcome]}</b>
+            <b>{t(`programme.duties.outcomes.${outcome}`)}</b>
             {isPlanner && (
-              <FoldedForm title={words.settle} mutation="settleDuty" values={{ clusterId, dutyId: id }} class="line">
-                <SelectField name="outcome" label={words.settle} options={words.outcomes} value={outcome} />
+              <FoldedForm
+                title={t('programme.duties.outcomeLabel')}
+                mutation="settleDuty"
+                values={{ clusterId, dutyId: id }}
+                class="line"
+              >
+                <SelectField
+                  name="outcome"
+                  label={t('programme.duties.outcomeLabel')}
+                  options={t.labels('programme.duties.outcomes', ['OPEN', 'KEPT', 'MISSED', 'WITHDRAWN'])}
+                  value={outcome}
+                />
                 <EvidenceField />
-                <button>{texts.writeDown}</button>
+                <button>{t('common.save')}</button>
               </FoldedForm>
             )}
           </li>
         ))}
       </ul>
       {isPlanner && partners.length > 0 && (
-        <FoldedForm title={words.add} mutation="agreeOnDuty" values={{ clusterId }} class="line">
+        <FoldedForm title={t('programme.duties.add')} mutation="agreeOnDuty" values={{ clusterId }} class="line">
           <SelectField
             name="supplierId"
-            label={programmeWords.responsible}
-            options={Object.fromEntries(partners.map(({ id, name }) => [id, name ?? texts.erased]))}
+            label={t('programme.plan.responsible')}
+            options={Object.fromEntries(partners.map(({ id, name }) => [id, name ?? t('common.erasedName')]))}
           />
-          <Field name="task" label={programmeWords.what} size={32} required />
-          <DateField name="dueAt" sentMoment="end" label={programmeWords.by} required />
+          <Field name="task" label={t('programme.plan.activityName')} size={32} required />
+          <DateField name="dueAt" sentMoment="end" label={t('programme.plan.dueOn')} required />
           <EvidenceField required />
-          <button>{texts.writeDown}</button>
+          <button>{t('common.save')}</button>
         </FoldedForm>
       )}
     </section>

@@ -11,13 +11,12 @@ interface FiguresProps {
 }
 
 /** What people reported because the log can't know it, each with its source, and the form for the next figure. */
-export function Figures({ visit: { texts, format }, clusterId, plan, figures }: FiguresProps) {
-  const words = texts.programme;
+export function Figures({ visit: { t, format }, clusterId, plan, figures }: FiguresProps) {
   // The system computes the targets with an indicator. People count the others.
   const names = (plan?.targets ?? []).filter(({ indicator }) => !indicator).map(({ name }) => [name, name]);
   return (
     <section>
-      <h2>{words.reported}</h2>
+      <h2>{t('programme.figures.title')}</h2>
       <ul class="rows">
         {figures.map(({ id, name, value, countedAt, method, evidence }) => (
           <li class="item">
@@ -28,27 +27,35 @@ export function Figures({ visit: { texts, format }, clusterId, plan, figures }: 
               </small>
             </span>
             <b>{format.number(value)}</b>
-            <FormWithReason title={words.void} mutation="voidClusterFigure" values={{ figureId: id }} />
+            <FormWithReason
+              title={t('programme.figures.void')}
+              mutation="voidClusterFigure"
+              values={{ figureId: id }}
+            />
           </li>
         ))}
       </ul>
-      <FoldedForm title={words.reportFigure} mutation="reportClusterFigure" values={{ clusterId }} class="line">
+      <FoldedForm title={t('programme.figures.add')} mutation="reportClusterFigure" values={{ clusterId }} class="line">
         {names.length > 0 ? (
-          <SelectField name="name" label={words.figure} options={Object.fromEntries(names) as Record<string, string>} />
+          <SelectField
+            name="name"
+            label={t('programme.figures.name')}
+            options={Object.fromEntries(names) as Record<string, string>}
+          />
         ) : (
-          <Field name="name" label={words.figure} required />
+          <Field name="name" label={t('programme.figures.name')} required />
         )}
-        <NumberField name="value" label={words.value} required />
+        <NumberField name="value" label={t('programme.figures.value')} required />
         <DateField
           name="countedAt"
           sentMoment="start"
-          label={words.countedOn}
+          label={t('programme.figures.countedOn')}
           value={format.field(format.now)}
           required
         />
-        <Field name="method" label={words.method} size={32} required />
+        <Field name="method" label={t('programme.figures.method')} size={32} required />
         <EvidenceField required />
-        <button>{texts.writeDown}</button>
+        <button>{t('common.save')}</button>
       </FoldedForm>
     </section>
   );

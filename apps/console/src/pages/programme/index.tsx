@@ -22,8 +22,7 @@ const planners = ['COORDINATOR', 'CDA', 'COMMISSION'];
 
 /** `/clusters/…`: what a cluster wants to reach, how far it is, and who does what for it. */
 export const clusters: Page = async (visit, askedId, part, trainingId) => {
-  const { texts, format, linkTo, who, address } = visit;
-  const words = texts.programme;
+  const { t, format, linkTo, who, address } = visit;
   const all = (await visit.query(clustersDocument, {})).clusters?.nodes ?? [];
   const chosenCluster = askedId === undefined ? all[0] : all.find((one) => one.id === askedId);
   if (!chosenCluster) return undefined;
@@ -41,21 +40,25 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   const mayPlan = targets !== null && (who.me?.roles ?? []).some((role) => planners.includes(role));
   const actions = data.jointActions?.nodes ?? [];
   // An earlier version of the plan can be adopted again.
-  const title = !plan ? words.write : version ? words.again : words.revise;
+  const title = !plan
+    ? t('programme.plan.write')
+    : version
+      ? t('programme.plan.adoptAgain')
+      : t('programme.plan.revise');
   const revise = mayPlan && <Revise visit={visit} title={title} clusterId={id} plan={plan} actions={actions} />;
   return {
-    title: words.title,
+    title: t('programme.title'),
     body: (
       <>
-        <PageHeader back={[linkTo(), texts.tabs.home]} title={plan?.vision ?? words.none}>
+        <PageHeader back={[linkTo(), t('frame.tabs.home')]} title={plan?.vision ?? t('programme.noPlan')}>
           <p class="small">
             {joinWithCommas(
               chosenCluster.name,
-              version !== null && plan && words.earlier(format.day(plan.adoptedAt)),
-              plan && words.until(format.lastDay(plan.endsAt)),
+              version !== null && plan && t('programme.earlierPlan', { day: format.day(plan.adoptedAt) }),
+              plan && t('programme.deadline', { day: format.lastDay(plan.endsAt) }),
             )}
             <br />
-            <PaperLink evidence={stageEvidence}>{words.clusterStages[stage]}</PaperLink>
+            <PaperLink evidence={stageEvidence}>{t(`programme.clusterStages.${stage}`)}</PaperLink>
           </p>
         </PageHeader>
         {!plan && revise}
@@ -84,11 +87,11 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
             />
             {targets && (
               <p>
-                <a href={linkTo('clusters', id, 'report')}>{words.report.title}</a>
+                <a href={linkTo('clusters', id, 'report')}>{t('programme.report.title')}</a>
                 <br />
-                <a href={linkTo('clusters', id, 'cycle')}>{words.cycle.title}</a>
+                <a href={linkTo('clusters', id, 'cycle')}>{t('programme.cycle.title')}</a>
                 <br />
-                {mayPlan && <a href={linkTo('clusters', id, 'training')}>{words.training.record}</a>}
+                {mayPlan && <a href={linkTo('clusters', id, 'training')}>{t('programme.training.record')}</a>}
               </p>
             )}
             {plan && revise}
@@ -114,20 +117,20 @@ interface OtherPagesProps {
 }
 
 /** Links to the other versions of the plan, to other clusters and, if there are any, to the networks. */
-function OtherPages({ visit: { texts, format, linkTo }, data, plan, otherClusters }: OtherPagesProps) {
+function OtherPages({ visit: { t, format, linkTo }, data, plan, otherClusters }: OtherPagesProps) {
   const { id, plans } = data.cluster!;
   const links = [
     ...plans
       .filter((one) => one !== plan)
       .map(({ version, adoptedAt }) => ({
         href: `${linkTo('clusters', id)}?version=${version}`,
-        name: texts.programme.earlier(format.day(adoptedAt)),
+        name: t('programme.earlierPlan', { day: format.day(adoptedAt) }),
       })),
     ...otherClusters.map((one) => ({ href: linkTo('clusters', one.id), name: one.name })),
     // The query asks for one network only, to know whether there are any.
     ...(data.networks?.nodes ?? []).map(() => ({
       href: linkTo('people', 'networks'),
-      name: texts.people.networks.title,
+      name: t('people.networks.title'),
     })),
   ];
   return (

@@ -12,17 +12,16 @@ interface ReadyProps {
  * How many members would take part in an activity. If the visitor acts for a member (`firm`), the button to say that it
  * would, or to take this back.
  */
-export function Ready({ visit: { texts, firm }, cluster: { id: clusterId, readiness }, activity }: ReadyProps) {
-  const words = texts.programme.readiness;
+export function Ready({ visit: { t, firm }, cluster: { id: clusterId, readiness }, activity }: ReadyProps) {
   const found = readiness.find((one) => one.activity === activity);
-  if (!firm) return found?.members ? <p>{words.members(found.members)}</p> : null;
+  if (!firm) return found?.members ? <p>{t('programme.readiness.count', { count: found.members })}</p> : null;
   const isReady = found?.enterprises.some((one) => one?.id === firm.id);
   return (
     <MutationForm
       mutation={isReady ? 'withdrawReadiness' : 'stateReadiness'}
       values={{ clusterId, activity, enterpriseId: firm.id }}
     >
-      <button>{isReady ? words.withdraw : words.state}</button>
+      <button>{isReady ? t('programme.readiness.withdraw') : t('programme.readiness.submit')}</button>
     </MutationForm>
   );
 }

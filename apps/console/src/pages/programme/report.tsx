@@ -58,8 +58,8 @@ const document = graphql(
 type Target = NonNullable<NonNullable<ResultOf<typeof document>['cluster']>['targets']>[number];
 
 /** A computed figure has a name in each language. Others have the name that people gave them. */
-const nameOf = ({ texts }: MemberVisit, { indicator, name }: Target): string =>
-  indicator ? texts.programme.indicators[indicator] : name;
+const nameOf = ({ t }: MemberVisit, { indicator, name }: Target): string =>
+  indicator ? t(`programme.indicators.${indicator}`) : name;
 
 interface Cluster {
   readonly id: string;
@@ -68,9 +68,7 @@ interface Cluster {
 
 /** A cluster’s plan, targets, trainings and joint actions in a period, to print or to save for a spreadsheet. */
 export async function report(visit: MemberVisit, { id, name }: Cluster): Promise<PageContent | undefined> {
-  const { texts, format, linkTo } = visit;
-  const words = texts.programme.report;
-  const { counts } = texts.programme.training;
+  const { t, format, linkTo } = visit;
   const { start, end } = periodIn(visit);
   const { cluster, checkpoint } = await visit.query(document, { id, start, end });
   const { targets, results, attendance } = cluster!;
@@ -79,10 +77,13 @@ export async function report(visit: MemberVisit, { id, name }: Cluster): Promise
   const plan = cluster!.plans.findLast(({ adoptedAt }) => !end || adoptedAt < end);
   const trainings = cluster!.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end));
   return {
-    title: words.title,
+    title: t('programme.report.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('clusters', id), texts.programme.title]} title={plan?.vision ?? words.title}>
+        <PageHeader
+          back={[linkTo('clusters', id), t('programme.title')]}
+          title={plan?.vision ?? t('programme.report.title')}
+        >
           <p>
             {[name, start && format.day(start), end ? format.lastDay(end) : format.day(format.now)]
               .filter(Boolean)
@@ -92,7 +93,7 @@ export async function report(visit: MemberVisit, { id, name }: Cluster): Promise
         <PeriodForm visit={visit} />
         <TargetsTable visit={visit} targets={targets} />
         <section>
-          <h2>{words.trainings}</h2>
+          <h2>{t('programme.report.trainings')}</h2>
           <p>{attendanceIn(visit, attendance)}</p>
         </section>
         <Activities
@@ -100,7 +101,7 @@ export async function report(visit: MemberVisit, { id, name }: Cluster): Promise
           clusterId={id}
           plan={plan}
           actions={results.flatMap(({ action, members, saved }) => {
-            const result = `${counts.members}: ${format.number(members)}, ${words.saved}: ${format.money(saved)}`;
+            const result = `${t('programme.training.counts.members')}: ${format.number(members)}, ${t('programme.report.saved')}: ${format.money(saved)}`;
             return action ? [{ ...action, result }] : [];
           })}
           trainings={trainings}
@@ -109,23 +110,31 @@ export async function report(visit: MemberVisit, { id, name }: Cluster): Promise
       </>
     ),
     table: {
-      name: `${words.title} ${name}`,
+      name: `${t('programme.report.title')} ${name}`,
       head: [
-        ...['', words.name, texts.print.column.day, words.start, words.end, words.target, words.saved],
-        ...Object.values(counts),
+        ...[
+          '',
+          t('programme.report.name'),
+          t('print.columns.day'),
+          t('programme.report.start'),
+          t('programme.report.end'),
+          t('programme.report.target'),
+          t('programme.report.saved'),
+        ],
+        ...Object.values(t.labels('programme.training.counts', ['members', 'women', 'men', 'under35'])),
       ],
       // The rows of targets, joint actions and trainings share these columns. Each kind leaves some of them empty.
       rows: [
         ...targets.map((target) => [
-          ...[texts.programme.levels[target.level], nameOf(visit, target), null],
+          ...[t(`programme.levels.${target.level}`), nameOf(visit, target), null],
           ...[target.first, target.reached, target.value].map((value) => value && Number(value)),
         ]),
         ...results.map(({ action, members, saved }) => [
-          ...[words.actions, action?.title, null, null, null, null],
+          ...[t('programme.report.actions'), action?.title, null, null, null, null],
           ...[Number(saved.amount), members],
         ]),
         ...trainings.map(({ topic, heldAt, attendance: came }) => [
-          ...[words.trainings, topic, format.field(heldAt), null, null, null, null],
+          ...[t('programme.report.trainings'), topic, format.field(heldAt), null, null, null, null],
           ...(came ? [came.members, came.women, came.men, came.under35] : []),
         ]),
       ],
@@ -135,12 +144,17 @@ export async function report(visit: MemberVisit, { id, name }: Cluster): Promise
 
 /** Each target with its figure at the start of the period, at its end, and the one to reach. */
 function TargetsTable({ visit, targets }: { readonly visit: MemberVisit; readonly targets: readonly Target[] }) {
-  const words = visit.texts.programme.report;
+  const { t } = visit;
   return (
     <section>
       <table>
         <tr>
-          {[words.name, words.start, words.end, words.target].map((title, place) => (
+          {[
+            t('programme.report.name'),
+            t('programme.report.start'),
+            t('programme.report.end'),
+            t('programme.report.target'),
+          ].map((title, place) => (
             <th scope="col" class={place > 0 ? 'r' : undefined}>
               {title}
             </th>

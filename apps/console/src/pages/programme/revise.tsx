@@ -2,6 +2,7 @@ import { SelectField, DateField, Field, LongTextField, FoldedForm, NumberField, 
 import type { MemberVisit } from '../../visit';
 import type { Action, Plan } from './query';
 import { unitOf } from './targets';
+import { levels } from './targets';
 import { TextRows, withEmptyRows } from './text-rows';
 
 interface ReviseProps {
@@ -29,8 +30,7 @@ const lastDay = ({ format }: MemberVisit, end: string | null | undefined): strin
 
 /** The form for the next version of a plan. It begins with the present one. */
 export function Revise({ visit, title, clusterId, plan, actions }: ReviseProps) {
-  const { texts, format, linkTo } = visit;
-  const words = texts.programme;
+  const { t, format, linkTo } = visit;
   return (
     <FoldedForm
       title={title}
@@ -39,58 +39,64 @@ export function Revise({ visit, title, clusterId, plan, actions }: ReviseProps) 
       values={{ clusterId }}
       then={linkTo('clusters', clusterId)}
     >
-      <LongTextField name="vision" label={words.vision} value={plan?.vision} />
+      <LongTextField name="vision" label={t('programme.plan.vision')} value={plan?.vision} />
       <p class="line">
         <DateField
           name="startsAt"
           sentMoment="start"
-          label={words.startsOn}
+          label={t('programme.plan.startsOn')}
           value={format.field(plan?.startsAt ?? format.now)}
           required
         />
-        <DateField name="endsAt" sentMoment="end" label={words.by} value={lastDay(visit, plan?.endsAt)} required />
+        <DateField
+          name="endsAt"
+          sentMoment="end"
+          label={t('programme.plan.dueOn')}
+          value={lastDay(visit, plan?.endsAt)}
+          required
+        />
       </p>
-      <TextRows name="objectives" title={words.objectives} texts={plan?.objectives} />
+      <TextRows name="objectives" title={t('programme.plan.objectives')} texts={plan?.objectives} />
       <ActivityFields visit={visit} plan={plan} actions={actions} />
       <TargetFields visit={visit} present={plan?.targets ?? []} />
-      <button class="do">{words.adopt}</button>
+      <button class="do">{t('programme.plan.submit')}</button>
     </FoldedForm>
   );
 }
 
 /** The planned activities, with empty rows for more. */
 function ActivityFields({ visit, plan, actions }: Pick<ReviseProps, 'visit' | 'plan' | 'actions'>) {
-  const words = visit.texts.programme;
+  const { t } = visit;
   const titles = { '': '–', ...Object.fromEntries(actions.map(({ id, title }) => [id, title])) };
   return (
     <>
       {withEmptyRows(plan?.activities, 5).map((activity, row) => (
         <fieldset class="line">
-          <legend>{words.activity}</legend>
+          <legend>{t('programme.plan.activity')}</legend>
           <Field
             name={`activities.${row}.name`}
-            label={words.what}
+            label={t('programme.plan.activityName')}
             value={activity?.name}
             size={24}
             placeholder={showsNextRow}
           />
           <Field
             name={`activities.${row}.responsible`}
-            label={words.responsible}
+            label={t('programme.plan.responsible')}
             value={activity?.responsible ?? undefined}
             size={20}
           />
           <DateField
             name={`activities.${row}.dueAt`}
             sentMoment="end"
-            label={words.by}
+            label={t('programme.plan.dueOn')}
             value={lastDay(visit, activity?.dueAt)}
           />
           {/* An empty field follows, for one more joint action. */}
           {[...(activity?.actions ?? []), { id: '' }].map(({ id }, place) => (
             <SelectField
               name={`activities.${row}.actionIds.${place}`}
-              label={words.action}
+              label={t('programme.plan.jointAction')}
               options={titles}
               value={id}
             />
@@ -109,8 +115,7 @@ interface TargetFieldsProps {
 
 /** A target for each figure that the log knows, and rows for figures that people count themselves. */
 function TargetFields({ visit, present }: TargetFieldsProps) {
-  const { texts, format } = visit;
-  const words = texts.programme;
+  const { t, format } = visit;
   const indicators = Object.keys(computed) as Indicator[];
   const ownTargets = withEmptyRows(
     present.filter(({ indicator }) => !indicator),
@@ -119,17 +124,19 @@ function TargetFields({ visit, present }: TargetFieldsProps) {
   return (
     <>
       <fieldset class="line">
-        <legend>{words.targets}</legend>
+        <legend>{t('programme.plan.automaticTargets')}</legend>
         {indicators.map((indicator, row) => {
           const { level = computed[indicator], value } = present.find((one) => one.indicator === indicator) ?? {};
           return (
             <>
-              {Object.entries({ indicator, level, name: words.indicators[indicator] }).map(([field, preset]) => (
-                <input type="hidden" name={`targets.${row}.${field}`} value={preset} />
-              ))}
+              {Object.entries({ indicator, level, name: t(`programme.indicators.${indicator}`) }).map(
+                ([field, preset]) => (
+                  <input type="hidden" name={`targets.${row}.${field}`} value={preset} />
+                ),
+              )}
               <NumberField
                 name={`targets.${row}.value`}
-                label={`${words.indicators[indicator]}${unitOf(visit, indicator)}`}
+                label={`${t(`programme.indicators.${indicator}`)}${unitOf(visit, indicator)}`}
                 value={value && format.typed(value)}
               />
             </>
@@ -140,23 +147,23 @@ function TargetFields({ visit, present }: TargetFieldsProps) {
         const row = indicators.length + place;
         return (
           <fieldset class="line">
-            <legend>{words.ownFigure}</legend>
+            <legend>{t('programme.plan.ownFigure')}</legend>
             <Field
               name={`targets.${row}.name`}
-              label={words.figure}
+              label={t('programme.figures.name')}
               value={target?.name}
               size={20}
               placeholder={showsNextRow}
             />
             <SelectField
               name={`targets.${row}.level`}
-              label={words.level}
-              options={words.levels}
+              label={t('programme.plan.level')}
+              options={t.labels('programme.levels', levels)}
               value={target?.level ?? 'IMPACT'}
             />
             <NumberField
               name={`targets.${row}.value`}
-              label={words.value}
+              label={t('programme.figures.value')}
               value={target && format.typed(target.value)}
             />
           </fieldset>

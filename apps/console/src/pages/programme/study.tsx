@@ -1,6 +1,7 @@
 // Where a cluster stands: the section of its page, and the form for a study.
 import { FoldedForm, EvidenceField, Checkbox } from '../../forms';
 import { useVisit, type MemberVisit } from '../../visit';
+import { declineReasonsIn } from '../bulk-purchase/decline-reasons';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
 import { TextRows } from './text-rows';
@@ -15,11 +16,10 @@ interface StudyProps {
 
 /** Where a cluster stands: what hinders it, by the latest study and by how often members declined, and what was found. */
 export function Study({ visit, cluster, isPlanner }: StudyProps) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const { id, study, declined } = cluster;
-  const words = texts.programme.study;
   // Members that decline a purchase choose from the same reasons as the people who make a study.
-  const reasons = Object.entries(texts.purchase.declineReasons).flatMap(([reason, word]) => {
+  const reasons = Object.entries(declineReasonsIn(t)).flatMap(([reason, word]) => {
     const { count = 0 } = declined?.find((one) => one.reason === reason) ?? {};
     const isFound = study?.hindrances.some((one) => one === reason);
     return count > 0 || isFound ? [{ word, count }] : [];
@@ -27,18 +27,18 @@ export function Study({ visit, cluster, isPlanner }: StudyProps) {
   if (!isPlanner && !study && reasons.length === 0) return null;
   return (
     <section>
-      <h2>{words.title}</h2>
+      <h2>{t('programme.study.title')}</h2>
       {study && (
         <p class="small">
           <PaperLink evidence={study.evidence}>{format.day(study.studiedAt)}</PaperLink>
         </p>
       )}
-      {reasons.length > 0 && <h3>{words.hindrances}</h3>}
+      {reasons.length > 0 && <h3>{t('programme.study.hindrances')}</h3>}
       <ul class="rows">
         {reasons.map(({ word, count }) => (
           <li>
             <span>{word}</span>
-            {count > 0 && <span>{texts.purchase.lists.declined(count)}</span>}
+            {count > 0 && <span>{t('purchase.participants.declined', { count })}</span>}
           </li>
         ))}
       </ul>
@@ -47,7 +47,7 @@ export function Study({ visit, cluster, isPlanner }: StudyProps) {
           study &&
           study[list].length > 0 && (
             <>
-              <h3>{words[list]}</h3>
+              <h3>{t(`programme.study.${list}`)}</h3>
               <ul class="rows">
                 {study[list].map((found) => (
                   <li>{found}</li>
@@ -68,23 +68,22 @@ interface StudyFormProps {
 
 /** Records a study. The form begins with what the latest one found. */
 function StudyForm({ clusterId, study }: StudyFormProps) {
-  const { texts } = useVisit();
-  const words = texts.programme.study;
+  const { t } = useVisit();
   return (
-    <FoldedForm title={words.record} mutation="recordClusterStudy" values={{ clusterId }}>
+    <FoldedForm title={t('programme.study.record')} mutation="recordClusterStudy" values={{ clusterId }}>
       <fieldset class="stack">
-        <legend>{words.hindrances}</legend>
-        {Object.entries(texts.purchase.declineReasons).map(([reason, word]) => (
+        <legend>{t('programme.study.hindrances')}</legend>
+        {Object.entries(declineReasonsIn(t)).map(([reason, word]) => (
           <Checkbox name="hindrances" value={reason} checked={study?.hindrances.some((one) => one === reason) ?? false}>
             {word}
           </Checkbox>
         ))}
       </fieldset>
       {lists.map((list) => (
-        <TextRows name={list} title={words[list]} texts={study?.[list]} />
+        <TextRows name={list} title={t(`programme.study.${list}`)} texts={study?.[list]} />
       ))}
       <EvidenceField required />
-      <button>{texts.writeDown}</button>
+      <button>{t('common.save')}</button>
     </FoldedForm>
   );
 }

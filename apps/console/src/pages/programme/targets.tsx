@@ -17,27 +17,30 @@ export const unitOf = ({ who }: MemberVisit, indicator: Target['indicator']): st
 export const figureOf = (visit: MemberVisit, { indicator }: Pick<Target, 'indicator'>, value: string): string =>
   `${visit.format.number(value, { maximumFractionDigits: indicator === 'SAVED' ? 0 : 6 })}${unitOf(visit, indicator)}`;
 
+/** The levels of a plan, the highest first. */
+export const levels = ['IMPACT', 'OUTCOME', 'OUTPUT', 'ACTIVITY', 'INPUT'] as const;
+
 /** Each target with its figure when the plan started, the one now, and the one to reach. */
 export function Targets({ visit, targets, results }: TargetsProps) {
-  const { texts } = visit;
-  const words = texts.programme;
+  const { t } = visit;
   const figure = (target: Target, value: string) => figureOf(visit, target, value);
-  const levels = Object.keys(words.levels) as Target['level'][];
   const rows = targets.map((target, index) => ({ ...target, ...results?.[index] }));
   return levels.map((level) => {
     const levelRows = rows.filter((row) => row.level === level);
     if (levelRows.length === 0) return null;
     return (
       <section class="saved">
-        <h2>{words.levels[level]}</h2>
+        <h2>{t(`programme.levels.${level}`)}</h2>
         {levelRows.map(({ first, reached, ...target }) => (
           <div class="item">
             <p class="ends">
-              {target.indicator ? words.indicators[target.indicator] : target.name}
+              {target.indicator ? t(`programme.indicators.${target.indicator}`) : target.name}
               <span>
                 {/* KEPT is the percentage of obligations that were met. "90 % of 95 %" would be misleading. */}
                 {reached && <b>{figure(target, reached)}</b>}{' '}
-                {(reached && target.indicator !== 'KEPT' ? texts.sale.of : words.target)(figure(target, target.value))}
+                {t(reached && target.indicator !== 'KEPT' ? 'common.ofTotal' : 'programme.target', {
+                  figure: figure(target, target.value),
+                })}
               </span>
             </p>
             {reached && (
@@ -46,7 +49,7 @@ export function Targets({ visit, targets, results }: TargetsProps) {
                 parts={[{ of: 'ours', value: Math.max(0, Number(reached)) }]}
               />
             )}
-            {first && <p class="small">{words.first(figure(target, first))}</p>}
+            {first && <p class="small">{t('programme.startValue', { figure: figure(target, first) })}</p>}
           </div>
         ))}
       </section>

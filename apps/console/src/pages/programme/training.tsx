@@ -9,11 +9,11 @@ import { membersByName } from '../parties/members-by-name';
 import { joinWithCommas } from '../../texts/join-with-commas';
 
 /** Counts with their words, such as "Members: 12, Women: 7". */
-export const attendanceIn = ({ texts, format }: MemberVisit, came: Attendance): string =>
+export const attendanceIn = ({ t, format }: MemberVisit, came: Attendance): string =>
   (['members', 'women', 'men', 'under35'] as const)
     .flatMap((one) => {
       const count = came[one];
-      return count === null ? [] : `${texts.programme.training.counts[one]}: ${format.number(count)}`;
+      return count === null ? [] : `${t(`programme.training.counts.${one}`)}: ${format.number(count)}`;
     })
     .join(', ');
 
@@ -67,24 +67,23 @@ export async function trainingPage(
   clusterId: string,
   id?: string,
 ): Promise<PageContent | undefined> {
-  const { texts, linkTo } = visit;
-  const words = texts.programme.training;
+  const { t, linkTo } = visit;
   const { cluster } = await visit.query(trainingDocument, { id: clusterId });
   const training = cluster?.trainings.find((one) => one.id === id);
   if (!cluster || (id && !training)) return undefined;
   const members = await membersByName(visit, clusterId);
   const then = linkTo('clusters', clusterId);
   return {
-    title: words.record,
+    title: t('programme.training.record'),
     body: (
       <>
-        <PageHeader back={[then, texts.programme.title]} title={training?.topic ?? words.record}>
-          {training?.evidence.path && <a href={training.evidence.path}>{words.list}</a>}
+        <PageHeader back={[then, t('programme.title')]} title={training?.topic ?? t('programme.training.record')}>
+          {training?.evidence.path && <a href={training.evidence.path}>{t('programme.training.signedList')}</a>}
         </PageHeader>
         <TrainingForm visit={visit} clusterId={clusterId} cluster={cluster} training={training} members={members} />
         {training && (
           <FormWithReason
-            title={words.remove}
+            title={t('programme.training.remove')}
             mutation="removeTraining"
             values={{ clusterId, trainingId: id }}
             then={then}
@@ -108,8 +107,7 @@ interface TrainingFormProps {
 
 /** What the training was about, and who came. Members that came are first in the list, even if they have left since. */
 function TrainingForm({ visit, clusterId, cluster, training, members }: TrainingFormProps) {
-  const { texts, format, linkTo } = visit;
-  const words = texts.programme.training;
+  const { t, format, linkTo } = visit;
   const presentMembers = training?.enterprises ?? [];
   const wasPresent = ({ id }: { readonly id: string }) => presentMembers.some((one) => one.id === id);
   const activityOptions = cluster.plans.at(-1)?.activities.map(({ name }) => [name, name]) ?? [];
@@ -120,33 +118,33 @@ function TrainingForm({ visit, clusterId, cluster, training, members }: Training
       then={linkTo('clusters', clusterId)}
       class="line"
     >
-      <Field name="topic" label={words.topic} value={training?.topic} size={32} required />
-      <Field name="place" label={words.place} value={training?.place} size={20} required />
+      <Field name="topic" label={t('programme.training.topic')} value={training?.topic} size={32} required />
+      <Field name="place" label={t('programme.training.place')} value={training?.place} size={20} required />
       <DateField
         name="heldAt"
         sentMoment="start"
-        label={words.day}
+        label={t('programme.training.day')}
         value={format.field(training?.heldAt ?? format.now)}
         required
       />
       <SelectField
         name="activity"
-        label={words.activity}
+        label={t('programme.training.activity')}
         options={{ '': '–', ...(Object.fromEntries(activityOptions) as Record<string, string>) }}
         value={training?.activity ?? ''}
       />
       <fieldset class="wide">
-        <legend>{words.came}</legend>
+        <legend>{t('programme.training.attendees')}</legend>
         {[...presentMembers, ...members.filter((one) => !wasPresent(one))].map((one) => (
           <Checkbox name="enterpriseIds" value={one.id} checked={wasPresent(one)}>
-            {one.name ?? texts.erased}
+            {one.name ?? t('common.erasedName')}
           </Checkbox>
         ))}
       </fieldset>
       {/* Members can't open the signed list, since it shows who else came. */}
       <input type="hidden" name="isSignedList" value="true" />
-      <EvidenceField label={words.list} required={!training} />
-      <button class="do">{texts.writeDown}</button>
+      <EvidenceField label={t('programme.training.signedList')} required={!training} />
+      <button class="do">{t('common.save')}</button>
     </MutationForm>
   );
 }

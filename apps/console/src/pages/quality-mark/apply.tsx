@@ -14,8 +14,7 @@ interface ApplyProps {
 /** The forms by which a member applies for the mark, renews it, answers findings, or gives it up. */
 export function Apply({ visit, mark, members }: ApplyProps) {
   // The member that the viewer acts for. Undefined for people with a role, who apply for one of `members`.
-  const { texts, firm } = visit;
-  const words = texts.mark.apply;
+  const { t, firm } = visit;
   const own = mark.holders.nodes.find(({ enterprise }) => enterprise?.id === firm?.id);
   // Versions are numbered from 1, so the number of versions is the latest one.
   const values = { markId: mark.id, enterpriseId: firm?.id, criteriaVersion: mark.criteria.length };
@@ -27,21 +26,21 @@ export function Apply({ visit, mark, members }: ApplyProps) {
         <Answer mark={mark} firm={firm.id} own={own} visit={visit} />
       )}
       <details open={firm && !own}>
-        <summary>{isHeld ? words.renew : words.title}</summary>
+        <summary>{isHeld ? t('qualityMark.apply.renew') : t('qualityMark.apply.title')}</summary>
         <MutationForm mutation="applyForMark" values={values} class="line">
-          {!firm && <SelectByName name="enterpriseId" label={texts.purchase.firm} of={members} />}
-          <TextRows name="products" title={texts.mark.products} texts={own?.licences.at(-1)?.products} />
+          {!firm && <SelectByName name="enterpriseId" label={t('purchase.fields.member')} of={members} />}
+          <TextRows name="products" title={t('qualityMark.products')} texts={own?.licences.at(-1)?.products} />
           {!firm && <EvidenceField required />}
-          <button class="do">{words.go}</button>
-          <p class="small wide">{words.help}</p>
+          <button class="do">{t('qualityMark.apply.submit')}</button>
+          <p class="small wide">{t('qualityMark.apply.help')}</p>
         </MutationForm>
       </details>
       {firm && (isHeld || own?.application) && (
         <details>
-          <summary>{own?.application ? words.withdraw : words.giveUp}</summary>
+          <summary>{own?.application ? t('qualityMark.apply.withdraw') : t('qualityMark.apply.giveUp')}</summary>
           <MutationForm mutation="applyForMark" values={values}>
             {/* Without products, the mutation withdraws the application or gives the licence up. */}
-            <button>{own?.application ? words.withdraw : words.giveUp}</button>
+            <button>{own?.application ? t('qualityMark.apply.withdraw') : t('qualityMark.apply.giveUp')}</button>
           </MutationForm>
         </details>
       )}
@@ -65,16 +64,15 @@ interface AnswerProps {
 }
 
 /** What was found wrong with the member's products, and its answer. */
-function Answer({ visit: { texts, format }, mark, firm, own }: AnswerProps) {
+function Answer({ visit: { t, format }, mark, firm, own }: AnswerProps) {
   const { findings, decidableAt } = openNotice(own, format.now)!;
-  const words = texts.mark.answer;
   return (
     <>
-      <h2>{words.title(format.day(decidableAt!))}</h2>
+      <h2>{t('qualityMark.answer.title', { day: format.day(decidableAt!) })}</h2>
       <p>{findings}</p>
       <MutationForm mutation="answerMarkNotice" values={{ markId: mark.id, enterpriseId: firm }} class="line">
-        <Field name="reply" label={words.reply} size={32} required />
-        <button class="do">{words.go}</button>
+        <Field name="reply" label={t('qualityMark.answer.reply')} size={32} required />
+        <button class="do">{t('qualityMark.answer.submit')}</button>
       </MutationForm>
     </>
   );

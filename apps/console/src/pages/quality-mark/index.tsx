@@ -19,15 +19,15 @@ const document = graphql(`
 /** `/marks`: the quality marks that the association gives to members' products, or one of them. */
 export const marks: Page = async (visit, id) => {
   if (id !== undefined) return mark(visit, id);
-  const { texts, linkTo, who } = visit;
+  const { t, linkTo, who } = visit;
   const all = (await visit.query(document, {})).qualityMarks?.nodes ?? [];
   const isCoordinator = who.me?.roles.includes('COORDINATOR');
   return {
-    title: texts.mark.all,
+    title: t('qualityMark.listTitle'),
     body: (
       <>
-        <PageHeader title={texts.mark.all} />
-        {all.length === 0 && <p>{texts.mark.noneYet}</p>}
+        <PageHeader title={t('qualityMark.listTitle')} />
+        {all.length === 0 && <p>{t('qualityMark.empty')}</p>}
         <ul class="rows large">
           {all.map(({ id: markId, title }) => (
             <li>
@@ -42,17 +42,23 @@ export const marks: Page = async (visit, id) => {
 };
 
 function SetUp({ isFirst }: { readonly isFirst: boolean }) {
-  const { texts } = useVisit();
-  const words = texts.mark.setUp;
+  const { t } = useVisit();
   return (
     <details open={isFirst}>
-      <summary>{words.title}</summary>
+      <summary>{t('qualityMark.create.title')}</summary>
       <MutationForm mutation="setUpQualityMark" class="line">
-        <Field name="title" label={words.name} size={32} required />
-        <LongTextField name="requirements" label={words.requirements} />
-        <NumberField name="years" label={words.years} inputMode="numeric" size={4} value="1" required />
-        <EvidenceField label={words.paper} required />
-        <button class="do">{words.go}</button>
+        <Field name="title" label={t('qualityMark.create.name')} size={32} required />
+        <LongTextField name="requirements" label={t('qualityMark.create.requirements')} />
+        <NumberField
+          name="years"
+          label={t('qualityMark.create.years')}
+          inputMode="numeric"
+          size={4}
+          value="1"
+          required
+        />
+        <EvidenceField label={t('qualityMark.create.paper')} required />
+        <button class="do">{t('qualityMark.create.submit')}</button>
       </MutationForm>
     </details>
   );

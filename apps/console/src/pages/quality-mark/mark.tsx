@@ -9,10 +9,9 @@ import { joinWithCommas } from '../../texts/join-with-commas';
 
 /** A quality mark: who has it and until when, with the forms to apply for it, to check products, and to give it up. */
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, format, linkTo, firm, who } = visit;
+  const { t, format, linkTo, firm, who } = visit;
   const { qualityMark: found, proposals } = await visit.query(markDocument, { id, firm: firm?.id ?? null });
   if (!found) return undefined;
-  const words = texts.mark;
   const { requirements, evidence } = found.criteria.at(-1)!;
   const holders = found.holders.nodes;
   // Coordinators can apply for any member that signed a paper.
@@ -21,11 +20,11 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
     title: found.title,
     body: (
       <>
-        <PageHeader back={[linkTo('marks'), words.all]} title={found.title}>
+        <PageHeader back={[linkTo('marks'), t('qualityMark.listTitle')]} title={found.title}>
           <p>{requirements}</p>
           {evidence.path && (
             <p>
-              <a href={evidence.path}>{words.setUp.paper}</a>
+              <a href={evidence.path}>{t('qualityMark.create.paper')}</a>
             </p>
           )}
         </PageHeader>
@@ -37,7 +36,12 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
     ),
     table: {
       name: found.title,
-      head: [texts.purchase.firm, words.products, words.state, texts.print.until],
+      head: [
+        t('purchase.fields.member'),
+        t('qualityMark.products'),
+        t('qualityMark.statusColumn'),
+        t('print.periodUntil'),
+      ],
       rows: holders.map((one) => [
         one.enterprise?.name,
         productsOf(one),
@@ -53,8 +57,8 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
 const endOf = ({ licences }: Holder) => licences.at(-1)?.endsAt;
 
 /** Whether the member's licence is in force (its `standing`), and whether the member has applied for one. */
-const stateOf = ({ texts: { mark: words } }: MemberVisit, { standing, application }: Holder): string =>
-  joinWithCommas(standing && words.standings[standing], application && words.appliedFor);
+const stateOf = ({ t }: MemberVisit, { standing, application }: Holder): string =>
+  joinWithCommas(standing && t(`qualityMark.standings.${standing}`), application && t('qualityMark.appliedFor'));
 
 /** The products for which the member has applied or, without an application, those that have the mark. */
 const productsOf = ({ licences, application }: Holder): string =>
@@ -67,14 +71,14 @@ interface HoldersProps {
 
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
 function Holders({ visit, holders }: HoldersProps) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   return (
     <section>
-      <h2>{texts.mark.holders}</h2>
-      {holders.length === 0 && <p>{texts.mark.nobody}</p>}
+      <h2>{t('qualityMark.holders')}</h2>
+      {holders.length === 0 && <p>{t('qualityMark.noHolders')}</p>}
       <ul class="rows large">
         {holders.map((one) => {
-          const name = one.enterprise?.name ?? texts.erased;
+          const name = one.enterprise?.name ?? t('common.erasedName');
           const end = endOf(one);
           return (
             <li>
@@ -86,7 +90,7 @@ function Holders({ visit, holders }: HoldersProps) {
                 {stateOf(visit, one)}
                 {end && (
                   <small>
-                    {texts.print.until} {format.lastDay(end)}
+                    {t('print.periodUntil')} {format.lastDay(end)}
                   </small>
                 )}
               </span>

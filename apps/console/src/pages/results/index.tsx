@@ -55,9 +55,8 @@ const figureClass = (place: number): string => (place < 2 ? 'r laptop' : 'r');
  * currency.
  */
 export const results: Page = async (visit) => {
-  const { texts, linkTo } = visit;
+  const { t, linkTo } = visit;
   if (!keepsBooks(visit)) return undefined;
-  const words = texts.results;
   const [actions, items] = await Promise.all([
     allOf(async (after) => (await visit.query(actionsDocument, { after })).jointActions),
     openItems(visit),
@@ -71,17 +70,17 @@ export const results: Page = async (visit) => {
     );
   });
   const groups = [...groupBy(rows, ({ basis, saving }) => `${basis} ${saving.currency}`).values()];
-  const difference = rows.some(({ basis }) => basis === gatePrice) ? words.savingOrGain : words.saving;
+  const difference = rows.some(({ basis }) => basis === gatePrice) ? t('results.savingOrGain') : t('results.saving');
   return {
-    title: words.title,
+    title: t('results.title'),
     body: (
       <>
-        <PageHeader back={[linkTo(), texts.tabs.home]} title={words.title}>
-          {groups.length > 1 && <p>{words.apart}</p>}
+        <PageHeader back={[linkTo(), t('frame.tabs.home')]} title={t('results.title')}>
+          {groups.length > 1 && <p>{t('results.totalsHelp')}</p>}
         </PageHeader>
         {groups.length === 0 && (
           <section>
-            <h2>{texts.home.notYet}</h2>
+            <h2>{t('home.noSavingsYet')}</h2>
           </section>
         )}
         {groups.map((group) => (
@@ -90,8 +89,16 @@ export const results: Page = async (visit) => {
       </>
     ),
     table: {
-      name: words.title,
-      head: [words.action, words.alone, words.together, difference, words.open, words.currency, words.basis],
+      name: t('results.title'),
+      head: [
+        t('results.action'),
+        t('results.alone'),
+        t('results.together'),
+        difference,
+        t('results.unpaid'),
+        t('results.currency'),
+        t('results.basis'),
+      ],
       rows: rows.map(({ title, basis, baselineCost, jointCost, saving, open }) => [
         title,
         ...[baselineCost, jointCost, saving].map(({ amount }) => Number(amount)),
@@ -103,8 +110,7 @@ export const results: Page = async (visit) => {
   };
 };
 
-const basisText = ({ texts }: MemberVisit, basis: string): string | undefined =>
-  (texts.results.bases as Readonly<Record<string, string>>)[basis];
+const basisText = ({ t }: MemberVisit, basis: string): string | undefined => t.optional(`results.bases.${basis}`);
 
 /** A joint action: its amounts alone and together, and the difference. */
 interface Row {
@@ -122,13 +128,13 @@ interface Row {
 
 /** Joint actions with the same basis and currency, at least one, and their total. */
 function Group({ visit, rows }: { readonly visit: MemberVisit; readonly rows: readonly Row[] }) {
-  const { texts, format, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const {
     basis,
     saving: { currency },
   } = rows[0]!;
   // The amounts of a sale are income, not costs.
-  const words = { ...texts.results, ...(basis === gatePrice && texts.results.sale) };
+  const words = t.labels(basis === gatePrice ? 'results.sale' : 'results', ['saved', 'alone', 'together', 'saving']);
   const total = (column: 'baselineCost' | 'jointCost' | 'saving'): Money => ({
     amount: rows.map((row) => row[column].amount).reduce(plus),
     currency,
@@ -144,8 +150,8 @@ function Group({ visit, rows }: { readonly visit: MemberVisit; readonly rows: re
       <table>
         <thead>
           <tr>
-            <th scope="col">{words.action}</th>
-            {[words.alone, words.together, words.saving, words.open].map((title, place) => (
+            <th scope="col">{t('results.action')}</th>
+            {[words.alone, words.together, words.saving, t('results.unpaid')].map((title, place) => (
               <th scope="col" class={figureClass(place)}>
                 {title}
               </th>
@@ -165,7 +171,7 @@ function Group({ visit, rows }: { readonly visit: MemberVisit; readonly rows: re
           ))}
           <tr>
             <td>
-              <b>{words.all}</b>
+              <b>{t('results.total')}</b>
             </td>
             {[total('baselineCost'), total('jointCost'), total('saving'), allOpen].map((amount, place) => (
               <td class={figureClass(place)}>

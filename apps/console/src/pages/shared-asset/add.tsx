@@ -23,32 +23,31 @@ const values = { kind: 'EQUIPMENT', 'owner.kind': 'ASSOCIATION', ...otherRules(u
 
 /** Adds a machine that members will share. */
 export async function addMachine(visit: MemberVisit): Promise<PageContent> {
-  const { texts, linkTo, who, query } = visit;
-  const words = texts.equipment;
+  const { t, linkTo, who, query } = visit;
   const [{ association }, { clusters }] = await Promise.all([query(document, {}), query(clustersDocument, {})]);
   const officers = (association?.roles ?? []).flatMap(({ person }) => person ?? []);
   return {
-    title: words.add,
+    title: t('equipment.add'),
     body: (
       <>
-        <PageHeader back={[linkTo('equipment'), texts.tabs.equipment]} title={words.add} />
+        <PageHeader back={[linkTo('equipment'), t('frame.tabs.equipment')]} title={t('equipment.add')} />
         <section>
           <MutationForm mutation="registerAsset" values={values} then={linkTo('equipment')} class="line">
-            <Field name="title" label={texts.people.name} size={32} required />
-            <Cluster label={texts.purchase.open.cluster} of={clusters?.nodes} />
+            <Field name="title" label={t('people.name')} size={32} required />
+            <Cluster label={t('purchase.open.cluster')} of={clusters?.nodes} />
             <SelectField
               name="custodians"
-              label={words.custodian}
+              label={t('equipment.custodian')}
               value={who.me?.person?.id ?? ''}
-              options={Object.fromEntries(officers.map(({ id, name }) => [id, name ?? texts.erased]))}
+              options={Object.fromEntries(officers.map(({ id, name }) => [id, name ?? t('common.erasedName')]))}
             />
             <details class="plain wide">
-              <summary>{words.steps.changeAccessRules.title}</summary>
+              <summary>{t('equipment.steps.changeAccessRules.title')}</summary>
               <div class="line">
                 <RulesFields rules={usualRules} />
               </div>
             </details>
-            <button class="do">{words.add}</button>
+            <button class="do">{t('equipment.add')}</button>
           </MutationForm>
         </section>
       </>

@@ -18,7 +18,7 @@ const week = 7 * 86_400_000;
 
 /** The days of a week with the free times of an asset, the member's own bookings, and what they saved. */
 export async function asset(member: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { texts, linkTo, address } = member;
+  const { t, linkTo, address } = member;
   const firm = firmShown(member);
   // How many weeks later than now the shown week begins.
   const later = Math.min(12, Math.max(0, Number(address.searchParams.get('later')) || 0));
@@ -47,10 +47,11 @@ export async function asset(member: MemberVisit, id: string): Promise<PageConten
     title: found.title,
     body: (
       <>
-        <PageHeader back={[linkTo('equipment'), texts.tabs.equipment]} title={found.title}>
+        <PageHeader back={[linkTo('equipment'), t('frame.tabs.equipment')]} title={found.title}>
           {currentTariff && (
             <p class="small">
-              {format.price(currentTariff.member)} {texts.equipment.per[currentTariff.basis](found.currency)}
+              {format.price(currentTariff.member)}{' '}
+              {t(`equipment.tariffs.${currentTariff.basis}`, { currency: found.currency })}
             </p>
           )}
           <OutOfService visit={visit} asset={found} />
@@ -83,8 +84,8 @@ export async function asset(member: MemberVisit, id: string): Promise<PageConten
             {firm && (
               <Gain
                 of={provenSaving(data.savings)?.realised}
-                title={texts.why.stayed(firm.name)}
-                compare={texts.equipment.hired}
+                title={t('saving.title', { firm: firm.name })}
+                comparison="equipment.comparison"
               />
             )}
           </div>

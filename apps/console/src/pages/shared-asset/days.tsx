@@ -49,20 +49,22 @@ interface DaysProps extends Parts {
 
 /** The free times of each day, to book any part of them. For a full day, a member can join the waiting list. */
 export function Days({ visit, asset, from, later, firm, isOnPaper }: DaysProps) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const days = daysOf(visit, asset, from);
   const refusedStart = visit.refused?.form.get('start');
   return (
     <section class="free">
-      <h2>{days.some(({ isFull }) => !isFull) ? texts.equipment.free : texts.equipment.notFree}</h2>
+      <h2>
+        {days.some(({ isFull }) => !isFull) ? t('equipment.booking.freeTimes') : t('equipment.booking.noFreeTimes')}
+      </h2>
       {days.map(({ day, choices, isFull }) => (
         <>
           <h3>{format.weekday(day.span.start)}</h3>
           {choices.map((choice) => {
             const time = (
               <b>
-                {isFull && `${texts.equipment.full}: `}
-                {isWhole(choice, day) ? texts.equipment.wholeDay : inWords(visit, choice)}
+                {isFull && `${t('equipment.booking.taken')}: `}
+                {isWhole(choice, day) ? t('equipment.booking.allDay') : inWords(visit, choice)}
               </b>
             );
             if (!firm) return <p>{time}</p>;
@@ -76,7 +78,7 @@ export function Days({ visit, asset, from, later, firm, isOnPaper }: DaysProps) 
         </>
       ))}
       <p>
-        <a href={withParameter(visit, 'later', `${later + 1}`)}>{texts.equipment.later}</a>
+        <a href={withParameter(visit, 'later', `${later + 1}`)}>{t('equipment.booking.laterDays')}</a>
       </p>
     </section>
   );
@@ -110,14 +112,16 @@ interface RequestProps extends Parts, Pick<DaysProps, 'isOnPaper'> {
 
 /** Books a free time, or joins the waiting list for one that is taken. */
 function Request({ visit, asset, choice, isFull, firm, isOnPaper }: RequestProps) {
-  const { texts } = visit;
+  const { t } = visit;
   const values = { assetId: asset.id, enterpriseId: firm.id, ...(isFull && { orWait: 'true' }) };
   return (
     <MutationForm mutation="requestBooking" values={values} class="line">
       <Times visit={visit} of={choice} />
-      {isOnPaper && <EvidenceField label={texts.equipment.onBehalf.paper} required />}
-      <button class="do">{isFull ? texts.equipment.wait : texts.equipment.book(firm.name)}</button>
-      {isOnPaper && <p class="small wide">{texts.money.bank.secondPerson}</p>}
+      {isOnPaper && <EvidenceField label={t('equipment.onBehalf.paper')} required />}
+      <button class="do">
+        {isFull ? t('equipment.booking.joinWaitingList') : t('equipment.booking.submit', { firm: firm.name })}
+      </button>
+      {isOnPaper && <p class="small wide">{t('money.bank.approvalHelp')}</p>}
     </MutationForm>
   );
 }

@@ -26,25 +26,30 @@ export function OutOfService({ visit, asset }: OutOfServiceProps) {
 }
 
 /** A downtime may last longer than was expected. */
-function whyUnusable({ texts, format }: MemberVisit, { downtime, retiredAt }: OutOfServiceProps['asset']) {
-  const { phases, retired, unusable } = texts.equipment;
-  if (retiredAt) return retired(format.day(retiredAt));
+function whyUnusable({ t, format }: MemberVisit, { downtime, retiredAt }: OutOfServiceProps['asset']) {
+  if (retiredAt) return t('equipment.retiredSince', { day: format.day(retiredAt) });
   if (!downtime) return undefined;
   const { expectedEndAt: end } = downtime;
-  return end > format.now ? unusable(format.weekday(end), format.time(end)) : phases.OUT_OF_SERVICE;
+  return end > format.now
+    ? t('equipment.outOfServiceUntil', { day: format.weekday(end), time: format.time(end) })
+    : t('equipment.phases.OUT_OF_SERVICE');
 }
 
 /** Records that the asset can't be used and, later, that it works again. For its custodians and coordinators. */
 export function Downtime({ visit, asset }: DowntimeProps) {
-  const words = visit.texts.equipment;
-  const end = { name: 'expectedEndAt', label: words.worksAgain, required: true };
+  const { t } = visit;
+  const end = { name: 'expectedEndAt', label: t('equipment.worksAgain'), required: true };
   const fields = {
     reportDowntime: () => (
       <>
-        <SelectField name="cause" label={visit.texts.reason} options={words.causes} />
+        <SelectField
+          name="cause"
+          label={visit.t('common.reason')}
+          options={t.labels('equipment.causes', ['BREAKDOWN', 'MAINTENANCE', 'INSPECTION', 'OTHER'])}
+        />
         <WhenField visit={visit} asset={asset} />
         {canSayWhen(visit, asset) ? <DateTimeField {...end} /> : <DateField {...end} sentMoment="end" />}
-        <Field name="note" label={words.noticed} size={24} />
+        <Field name="note" label={t('equipment.damageNote')} size={24} />
       </>
     ),
     endDowntime: () => <WhenField visit={visit} asset={asset} />,
@@ -53,7 +58,7 @@ export function Downtime({ visit, asset }: DowntimeProps) {
     <NextSteps
       steps={(['endDowntime'] as const).filter((step) => maySend(asset, step))}
       also={(['reportDowntime'] as const).filter((step) => maySend(asset, step))}
-      words={words.steps}
+      textsAt="equipment.steps"
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]()}
     />

@@ -34,10 +34,14 @@ export const canSayWhen = ({ who }: MemberVisit, { timeZone }: InputsProps['asse
 
 /** Asks when something happened that is recorded later. */
 export const WhenField = ({ visit, asset, isLate }: InputsProps) => {
-  const words = visit.texts.equipment;
+  const { t } = visit;
   return (
     canSayWhen(visit, asset) && (
-      <DateTimeField name="occurredAt" label={isLate ? words.missed.when : words.when} required={isLate} />
+      <DateTimeField
+        name="occurredAt"
+        label={isLate ? t('equipment.missed.when') : t('equipment.actualTime')}
+        required={isLate}
+      />
     )
   );
 };
@@ -45,13 +49,19 @@ export const WhenField = ({ visit, asset, isLate }: InputsProps) => {
 /** The fields of a hand-over or a return. Members pay by the hour, so whoever records it later can say when it was. */
 export function ExchangeInputs(props: InputsProps) {
   const { visit, asset } = props;
-  const words = visit.texts.equipment;
+  const { t } = visit;
   return (
     <>
-      {asset.meterUnit && <NumberField name="reading" label={words.reading(asset.meterUnit)} required />}
+      {asset.meterUnit && (
+        <NumberField name="reading" label={t('equipment.meterReading', { unit: asset.meterUnit })} required />
+      )}
       <WhenField {...props} />
-      <SelectField name="condition" label={words.condition} options={words.conditions} />
-      <Field name="note" label={words.noticed} size={24} />
+      <SelectField
+        name="condition"
+        label={t('equipment.condition')}
+        options={t.labels('equipment.conditions', ['GOOD', 'DAMAGED'])}
+      />
+      <Field name="note" label={t('equipment.damageNote')} size={24} />
     </>
   );
 }
@@ -67,7 +77,7 @@ interface ExchangesProps extends Omit<InputsProps, 'isLate'> {
 
 /** What the viewer hands over to members now, and what comes back from them. */
 export function HandOversAndReturns({ visit, asset, toDo }: ExchangesProps) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   return (
     <>
       {toDo.map(({ command, subject }) => {
@@ -77,12 +87,12 @@ export function HandOversAndReturns({ visit, asset, toDo }: ExchangesProps) {
           <NextSteps
             steps={[command]}
             also={[]}
-            words={texts.equipment.steps}
+            textsAt="equipment.steps"
             values={{ bookingId: subject.id }}
             fieldsOf={() => (
               <>
                 <p class="wide">
-                  <b>{subject.enterprise?.name ?? texts.erased}</b>, {format.weekday(subject.start)},{' '}
+                  <b>{subject.enterprise?.name ?? t('common.erasedName')}</b>, {format.weekday(subject.start)},{' '}
                   {format.span(subject)}
                 </p>
                 <ExchangeInputs visit={visit} asset={asset} />

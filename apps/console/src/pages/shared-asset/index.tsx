@@ -18,26 +18,26 @@ const document = graphql(`
 
 /** `/equipment`: all shared assets, one of them, or the form to add a machine. */
 export const equipment: Page = async (visit, id) => {
-  const { texts, linkTo, linkAs, firm } = visit;
+  const { t, linkTo, linkAs, firm } = visit;
   const isCoordinator = visit.who.me?.roles.includes('COORDINATOR');
   if (id === 'new') return isCoordinator ? addMachine(visit) : undefined;
   if (id !== undefined) return asset(visit, id);
   const { sharedAssets } = await visit.query(document, {});
   const all = sharedAssets?.nodes ?? [];
   return {
-    title: texts.tabs.equipment,
+    title: t('frame.tabs.equipment'),
     body: (
       <>
-        <PageHeader title={texts.tabs.equipment} />
+        <PageHeader title={t('frame.tabs.equipment')} />
         {all.length === 0 ? (
-          <p>{texts.equipment.none}</p>
+          <p>{t('equipment.empty')}</p>
         ) : (
           <ul class="rows large">
             {/* Unlike `linkTo`, `linkAs` opens the asset for the firm even if the person also has a role. */}
             {all.map(({ id: assetId, title, phase }) => (
               <li>
                 <a href={linkAs(firm?.id, 'equipment', assetId)}>{title}</a>
-                <span>{texts.equipment.phases[phase]}</span>
+                <span>{t(`equipment.phases.${phase}`)}</span>
               </li>
             ))}
           </ul>
@@ -45,7 +45,7 @@ export const equipment: Page = async (visit, id) => {
         {isCoordinator && (
           <section class="line">
             <a class={all.length === 0 ? 'button do' : 'button'} href={linkTo('equipment', 'new')}>
-              {texts.equipment.add}
+              {t('equipment.add')}
             </a>
           </section>
         )}

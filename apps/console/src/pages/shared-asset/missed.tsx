@@ -19,7 +19,7 @@ interface MissedProps {
  */
 export function Missed({ visit, asset }: MissedProps) {
   const { who } = visit;
-  const words = visit.texts.equipment;
+  const { t } = visit;
   const { missed, released } = asset;
   if (!isCoordinator(visit) && !asset.custodians.some(({ id }) => id === who.me?.person?.id)) return null;
   const own = new Set(who.me?.enterprises.map(({ id }) => id));
@@ -29,14 +29,14 @@ export function Missed({ visit, asset }: MissedProps) {
   return (
     <>
       {!asset.retiredAt && canSayWhen(visit, asset) && (
-        <Bookings visit={visit} all={missed.nodes} words={words.missed} mutation="recordHandOver">
+        <Bookings visit={visit} all={missed.nodes} textsAt="equipment.missed" mutation="recordHandOver">
           <ExchangeInputs visit={visit} asset={asset} isLate />
-          <button>{words.steps.recordHandOver.go}</button>
+          <button>{t('equipment.steps.recordHandOver.submit')}</button>
         </Bookings>
       )}
-      <Bookings visit={visit} all={toExcuse} words={words.excuse} mutation="excuseBooking">
+      <Bookings visit={visit} all={toExcuse} textsAt="equipment.excuse" mutation="excuseBooking">
         <ReasonField />
-        <button>{words.excuse.go}</button>
+        <button>{t('equipment.excuse.submit')}</button>
       </Bookings>
     </>
   );
@@ -45,25 +45,25 @@ export function Missed({ visit, asset }: MissedProps) {
 interface BookingsProps {
   readonly visit: MemberVisit;
   readonly all: Asset['missed']['nodes'];
-  readonly words: Readonly<Record<'title' | 'help', string>>;
+  readonly textsAt: 'equipment.missed' | 'equipment.excuse';
   readonly mutation: Mutation;
   readonly children: ComponentChildren;
 }
 
 /** A list of bookings, each with the same folded form. */
-function Bookings({ visit: { texts, format }, all, words, mutation, children }: BookingsProps) {
+function Bookings({ visit: { t, format }, all, textsAt, mutation, children }: BookingsProps) {
   if (all.length === 0) return null;
   return (
     <section>
-      <h2>{words.title}</h2>
-      <p class="small">{words.help}</p>
+      <h2>{t(`${textsAt}.title`)}</h2>
+      <p class="small">{t(`${textsAt}.help`)}</p>
       {all.map(({ id, enterprise, excused, ...booked }) => (
         <FoldedForm
           title={joinWithCommas(
-            enterprise?.name ?? texts.erased,
+            enterprise?.name ?? t('common.erasedName'),
             format.weekday(booked.start),
             format.span(booked),
-            excused && texts.equipment.excuse.done,
+            excused && t('equipment.excuse.done'),
           )}
           mutation={mutation}
           values={{ bookingId: id }}

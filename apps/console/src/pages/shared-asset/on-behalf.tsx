@@ -20,27 +20,31 @@ export const membersToBookFor = async (visit: MemberVisit): Promise<ChoiceProps[
 /** The chosen member. */
 export function memberIn({ visit, members }: ChoiceProps): Firm | undefined {
   const found = members?.find(({ id }) => id === visit.address.searchParams.get('member'));
-  return found && { id: found.id, name: found.name ?? visit.texts.erased };
+  return found && { id: found.id, name: found.name ?? visit.t('common.erasedName') };
 }
 
 export const isCoordinator = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('COORDINATOR'));
 
 /** Chooses a member without a phone, for which the coordinator then books a free time from a signed paper. */
 export function ChooseMember({ visit, members }: ChoiceProps) {
-  const { texts } = visit;
-  const words = texts.equipment.onBehalf;
+  const { t } = visit;
   if (!members)
     return (
       <p>
         <a class="button" href={withParameter(visit, 'member', '')}>
-          {words.title}
+          {t('equipment.onBehalf.title')}
         </a>
       </p>
     );
   return (
     <form method="get" class="line">
-      <SelectByName name="member" label={texts.purchase.firm} of={members} value={memberIn({ visit, members })?.id} />
-      <button>{words.choose}</button>
+      <SelectByName
+        name="member"
+        label={t('purchase.fields.member')}
+        of={members}
+        value={memberIn({ visit, members })?.id}
+      />
+      <button>{t('equipment.onBehalf.choose')}</button>
     </form>
   );
 }
@@ -54,7 +58,7 @@ interface WaitingProps {
 
 /** What was entered from signed papers and waits for a second person, so that nobody enters it again. */
 export function WaitingOnPaper({ visit, asset, toDecide }: WaitingProps) {
-  const { texts } = visit;
+  const { t } = visit;
   const waiting = asset.proposals.filter(
     ({ id, kind }) => kind === 'WORD' && !toDecide.some((proposal) => proposal.id === id),
   );
@@ -64,8 +68,8 @@ export function WaitingOnPaper({ visit, asset, toDecide }: WaitingProps) {
       {waiting.map(({ enterprise, terms }) => (
         <li>
           <span>
-            {joinWithCommas(enterprise?.name ?? texts.erased, termsInWords(visit, terms))}
-            <small>{texts.purchase.record.waits}</small>
+            {joinWithCommas(enterprise?.name ?? t('common.erasedName'), termsInWords(visit, terms))}
+            <small>{t('common.awaitingApproval')}</small>
           </span>
         </li>
       ))}

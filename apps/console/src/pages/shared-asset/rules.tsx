@@ -41,8 +41,7 @@ export function otherRules({ openingHours: _hours, maximumMinutes: _longest, quo
 
 /** Asks on which days an asset can be used, and for how long. */
 export function RulesFields({ rules }: { readonly rules: Rules }) {
-  const { texts, format } = useVisit();
-  const words = texts.equipment;
+  const { t, format } = useVisit();
   const hours = [...new Set([2, 4, 8, 24, 72, 168, rules.maximumMinutes / 60])].sort((one, other) => one - other);
   const days = weekdays.flatMap((weekday, place) => {
     const openings = rules.openingHours.filter((one) => one.weekday === weekday);
@@ -51,7 +50,7 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
   return (
     <>
       <fieldset class="wide">
-        <legend>{words.days}</legend>
+        <legend>{t('equipment.openingDays')}</legend>
         <ul class="agenda">
           {days.map(({ weekday, place, opening }, index) => {
             // Only the ticked days are sent, each with the times beside it. `requestsIn` reads names with `each.`.
@@ -63,8 +62,8 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
                   {format.dayOfWeek(place)}
                 </Checkbox>
                 <div class="line" role="group" aria-label={format.dayOfWeek(place)}>
-                  <Field name={`${row}start`} label={words.from} value={start} size={5} />
-                  <Field name={`${row}end`} label={words.until} value={end} size={5} />
+                  <Field name={`${row}start`} label={t('equipment.booking.from')} value={start} size={5} />
+                  <Field name={`${row}end`} label={t('equipment.booking.until')} value={end} size={5} />
                 </div>
               </li>
             );
@@ -73,7 +72,7 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
       </fieldset>
       <SelectField
         name="rules.maximumMinutes"
-        label={words.longest}
+        label={t('equipment.longestBooking')}
         value={`${rules.maximumMinutes}`}
         options={Object.fromEntries(hours.map((count) => [count * 60, format.hours(count)]))}
       />

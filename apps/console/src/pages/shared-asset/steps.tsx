@@ -17,9 +17,8 @@ import { otherRules, RulesFields } from './rules';
 
 /** What a coordinator does before members can book an asset, and what can be changed later. */
 export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly asset: Asset }) {
-  const { texts, format } = visit;
+  const { t, format } = visit;
   const { id, currency, meterUnit, phase, tariffs, rules, rulesVersion } = asset;
-  const words = texts.equipment;
   // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
   // more day is added, since a price begins at the start of a day.
   const nextPrice = new Date(Date.parse(format.now) + (rules.cutOffHours + 48) * 3_600_000).toISOString();
@@ -27,9 +26,15 @@ export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly 
   const fields = {
     recordAcquisition: () => (
       <>
-        <MoneyField name="price" label={words.price(currency)} currency={currency} required />
-        <NumberField name="lifeYears" label={words.lifeYears} inputMode="numeric" size={4} required />
-        <MoneyField name="salvage" label={words.salvage(currency)} currency={currency} value="0" required />
+        <MoneyField name="price" label={t('equipment.purchasePrice', { currency })} currency={currency} required />
+        <NumberField name="lifeYears" label={t('equipment.lifeYears')} inputMode="numeric" size={4} required />
+        <MoneyField
+          name="salvage"
+          label={t('equipment.salvageValue', { currency })}
+          currency={currency}
+          value="0"
+          required
+        />
         <EvidenceField />
       </>
     ),
@@ -37,9 +42,15 @@ export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly 
       <>
         <input type="hidden" name="basis" value="HOUR" />
         {tariffs.length > 0 && (
-          <DateField name="startsAt" sentMoment="start" label={words.from} value={format.field(nextPrice)} required />
+          <DateField
+            name="startsAt"
+            sentMoment="start"
+            label={t('equipment.booking.from')}
+            value={format.field(nextPrice)}
+            required
+          />
         )}
-        <MoneyField name="member" label={words.per.HOUR(currency)} currency={currency} required />
+        <MoneyField name="member" label={t('equipment.tariffs.HOUR', { currency })} currency={currency} required />
         {/* Others pay the same price as members. */}
         <input type="hidden" name="same.nonMember.amount" value="member.amount" />
         <input type="hidden" name="nonMember.currency" value={currency} />
@@ -53,7 +64,8 @@ export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly 
         <RulesFields rules={rules} />
       </>
     ),
-    commissionAsset: () => meterUnit && <NumberField name="reading" label={words.reading(meterUnit)} required />,
+    commissionAsset: () =>
+      meterUnit && <NumberField name="reading" label={t('equipment.meterReading', { unit: meterUnit })} required />,
     correctUse: () => <CorrectionFields visit={visit} uses={uses} />,
     retireAsset: ReasonField,
   };
@@ -69,7 +81,7 @@ export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly 
   const canCorrectUse = isCoordinator(visit) && canSayWhen(visit, asset) && uses.length > 0;
   return (
     <>
-      {waits && maySend(asset, 'recordAcquisition') && <p>{words.costWaits}</p>}
+      {waits && maySend(asset, 'recordAcquisition') && <p>{t('equipment.costAwaitingApproval')}</p>}
       <NextSteps
         steps={next.filter((step) => maySend(asset, step))}
         // A higher price needs notice, so the API says that `setTariff` is not possible now. It is possible for a later
@@ -79,7 +91,7 @@ export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly 
           ...(canCorrectUse ? (['correctUse'] as const) : []),
           ...(maySend(asset, 'retireAsset') ? (['retireAsset'] as const) : []),
         ]}
-        words={words.steps}
+        textsAt="equipment.steps"
         values={{ assetId: id }}
         fieldsOf={(step) => fields[step]()}
       />
@@ -93,18 +105,20 @@ interface CorrectionProps {
 }
 
 /** Asks which use of the last week was recorded with a wrong time, and when the member really had the asset. */
-function CorrectionFields({ visit: { texts, format }, uses }: CorrectionProps) {
-  const words = texts.equipment;
+function CorrectionFields({ visit: { t, format }, uses }: CorrectionProps) {
   const options = uses.map(({ id, enterprise, handOver, return: returned, ...booked }) => {
     const use = { start: handOver?.at ?? booked.start, end: returned?.at ?? booked.end };
-    return [id, `${enterprise?.name ?? texts.erased}, ${format.weekday(use.start)}, ${format.span(use)}`] as const;
+    return [
+      id,
+      `${enterprise?.name ?? t('common.erasedName')}, ${format.weekday(use.start)}, ${format.span(use)}`,
+    ] as const;
   });
   return (
     <>
-      <SelectField name="bookingId" label={words.use} options={Object.fromEntries(options)} />
-      <DateTimeField name="start" label={words.missed.when} required />
-      <DateTimeField name="end" label={words.returnedAt} required />
-      <EvidenceField label={words.onBehalf.paper} required />
+      <SelectField name="bookingId" label={t('equipment.recordedUse')} options={Object.fromEntries(options)} />
+      <DateTimeField name="start" label={t('equipment.missed.when')} required />
+      <DateTimeField name="end" label={t('equipment.returnedAt')} required />
+      <EvidenceField label={t('equipment.onBehalf.paper')} required />
     </>
   );
 }

@@ -11,13 +11,13 @@ interface TimesProps {
 }
 
 /** The fields for the start and the end of a booking. */
-export function Times({ visit: { texts, format }, of: { starts, ends }, end = ends[0]! }: TimesProps) {
+export function Times({ visit: { t, format }, of: { starts, ends }, end = ends[0]! }: TimesProps) {
   // A time on another day than the first start is shown with its day.
   const named = (times: readonly string[]) => Object.fromEntries(times.map((at) => [at, format.end(at, starts[0]!)]));
   return (
     <>
-      <SelectField name="start" label={texts.equipment.from} options={named(starts)} />
-      <SelectField name="end" label={texts.equipment.until} options={named(ends)} value={end} />
+      <SelectField name="start" label={t('equipment.booking.from')} options={named(starts)} />
+      <SelectField name="end" label={t('equipment.booking.until')} options={named(ends)} value={end} />
     </>
   );
 }

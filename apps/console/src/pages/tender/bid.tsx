@@ -38,15 +38,15 @@ export async function bidPage(
  * Asks for the other half of the secret, since one alone opens nothing. The hidden field `of` is the end of the
  * supplier's id, since several suppliers may share a phone.
  */
-const otherHalfPage = ({ texts, address }: Visit): PageContent => ({
-  title: texts.tender.bid,
+const otherHalfPage = ({ t, address }: Visit): PageContent => ({
+  title: t('tender.bid.title'),
   body: (
     <>
-      <PageHeader title={texts.tender.otherHalf} />
+      <PageHeader title={t('tender.bid.openSecondLink')} />
       <form class="line">
         <input type="hidden" name="of" value={address.searchParams.get('of') ?? ''} />
-        <Field name="other" label={texts.tender.paste} size={32} required />
-        <button class="do">{texts.enter.go}</button>
+        <Field name="other" label={t('tender.bid.pasteSecondLink')} size={32} required />
+        <button class="do">{t('signIn.submit')}</button>
       </form>
     </>
   ),
@@ -58,15 +58,14 @@ const otherHalfPage = ({ texts, address }: Visit): PageContent => ({
  * price.
  */
 function invitationPage(visit: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
-  const { texts, format } = visit;
-  const words = texts.tender;
+  const { t, format } = visit;
   const { title, item, about, packSize, specification, delivery, closesAt, answers, takes, result, winningPrice } =
     invitation;
   const { unit } = item;
   const facts = [
     [
-      ...[item.name, words.about(format.quantity({ value: about, unit }))],
-      ...(packSize ? [words.inPacks(format.quantity({ value: packSize, unit }))] : []),
+      ...[item.name, t('tender.bid.approximateQuantity', { quantity: format.quantity({ value: about, unit }) })],
+      ...(packSize ? [t('tender.bid.packSize', { size: format.quantity({ value: packSize, unit }) })] : []),
     ].join(', '),
     ...[specification, delivery],
   ];
@@ -75,25 +74,39 @@ function invitationPage(visit: Visit, invitation: Invitation, receipt: Receipt |
     body: (
       <>
         <PageHeader title={title}>
-          <p class="small">{words.from(invitation.association)}</p>
+          <p class="small">{t('tender.bid.invitedBy', { association: invitation.association })}</p>
         </PageHeader>
         {receipt && (
           <section role="status">
-            <h2>{receipt.code ? words.sealed : words.withdrawn}</h2>
-            <p>{words.receipt(`${format.day(receipt.at)}, ${format.time(receipt.at)}`, receipt.code)}</p>
+            <h2>{receipt.code ? t('tender.bid.sealed') : t('tender.bid.withdrawn')}</h2>
+            <p>
+              {t('tender.bid.receivedAt', { time: `${format.day(receipt.at)}, ${format.time(receipt.at)}` })}
+              {receipt.code && ` ${t('tender.bid.receiptCode', { code: receipt.code })}`}
+            </p>
           </section>
         )}
         <section>
           {facts.map((fact) => fact && <p>{fact}</p>)}
           <p>
-            <b>{takes ? words.until(`${format.day(closesAt)}, ${format.time(closesAt)}`) : words.results[result]}</b>
+            <b>
+              {takes
+                ? t('tender.deadline', { time: `${format.day(closesAt)}, ${format.time(closesAt)}` })
+                : t(`tender.results.${result}`)}
+            </b>
           </p>
           {winningPrice && (
             <p>
-              {words.winningPrice(`${format.price(winningPrice)} ${texts.perUnit(winningPrice.currency, item.unit)}`)}
+              {t('tender.winningPrice', {
+                price: `${format.price(winningPrice)} ${t('common.currencyPerUnit', { currency: winningPrice.currency, unit: item.unit })}`,
+              })}
             </p>
           )}
-          {takes && <p class="small">{words.judged(invitation.tellsPrice)}</p>}
+          {takes && (
+            <p class="small">
+              {t('tender.bid.rules')}
+              {invitation.tellsPrice && ` ${t('tender.bid.priceIsTold')}`}
+            </p>
+          )}
         </section>
         {answers.length > 0 && <Answers all={answers} />}
         {takes && <Bid invitation={invitation} />}
@@ -104,7 +117,7 @@ function invitationPage(visit: Visit, invitation: Invitation, receipt: Receipt |
 
 export const Answers = ({ all }: { readonly all: Invitation['answers'] }) => (
   <section>
-    <h2>{useVisit().texts.tender.questions}</h2>
+    <h2>{useVisit().t('tender.questions')}</h2>
     <ul class="rows">
       {all.map(({ question, answer }) => (
         <li class="item">
@@ -119,26 +132,25 @@ export const Answers = ({ all }: { readonly all: Invitation['answers'] }) => (
 );
 
 function Bid({ invitation: { currency: buyersCurrency, currencies = [], item } }: { readonly invitation: Invitation }) {
-  const { texts, address } = useVisit();
-  const words = texts.tender;
+  const { t, address } = useVisit();
   const chosenCurrency = address.searchParams.get('currency');
   const all = [buyersCurrency, ...currencies.map((one) => one.currency)];
   const currency = all.find((one) => one === chosenCurrency) ?? buyersCurrency;
   return (
     <>
       <section>
-        <h2>{words.bid}</h2>
+        <h2>{t('tender.bid.title')}</h2>
         {currencies.length > 0 && <Currencies all={all} named={currency} />}
         <form method="post" encType="multipart/form-data" class="line">
           <OfferFields currency={currency} unit={item.unit} />
-          <EvidenceField label={words.paper} />
-          <button class="do">{words.seal}</button>
-          <p class="small wide">{words.replaces}</p>
+          <EvidenceField label={t('tender.bid.paper')} />
+          <button class="do">{t('tender.bid.submit')}</button>
+          <p class="small wide">{t('tender.bid.replaceHelp')}</p>
         </form>
       </section>
       <form method="post" encType="multipart/form-data">
         <button class="link" name="withdraw" value="true">
-          {words.withdraw}
+          {t('tender.bid.withdraw')}
         </button>
       </form>
     </>

@@ -10,33 +10,35 @@ interface InviteProps {
 
 /** The fields of an invitation to sealed bids. */
 export function Invite({ data: { purchase, suppliers } }: InviteProps) {
-  const { texts } = useVisit();
-  const words = texts.tender;
+  const { t } = useVisit();
   return (
     <>
       <div class="wide">
         {suppliers.map(({ id, name }) => (
           <p>
             <Checkbox name="supplierIds" value={id}>
-              {name ?? texts.erased}
+              {name ?? t('common.erasedName')}
             </Checkbox>
           </p>
         ))}
       </div>
-      <Field name="specification" label={words.specification} size={32} />
-      <Field name="delivery" label={words.delivery} size={32} required />
-      <DateTimeField name="closesAt" label={words.closesAt} required />
+      <Field name="specification" label={t('tender.invite.specification')} size={32} />
+      <Field name="delivery" label={t('tender.invite.delivery')} size={32} required />
+      <DateTimeField name="closesAt" label={t('tender.invite.closesAt')} required />
       {/* Whether all invited suppliers are told the winning price. */}
       <span class="wide">
-        <Checkbox name="tellsPrice">{words.tellsPrice}</Checkbox>
+        <Checkbox name="tellsPrice">{t('tender.invite.tellsPrice')}</Checkbox>
       </span>
       <details class="wide">
-        <summary>{words.currency}</summary>
+        <summary>{t('tender.invite.allowCurrency')}</summary>
         <div class="line">
-          <Field name="currencies.0.currency" label={words.code} size={4} />
-          <NumberField name="currencies.0.rate" label={words.rate(purchase.currency)} />
-          <Field name="currencies.0.source" label={texts.purchase.exchange.source} size={24} />
-          <DateField name="currencies.0.publishedAt" sentMoment="start" label={texts.purchase.exchange.on} />
+          <Field name="currencies.0.currency" label={t('tender.invite.currencyCode')} size={4} />
+          <NumberField
+            name="currencies.0.rate"
+            label={t('tender.invite.exchangeRate', { currency: purchase.currency })}
+          />
+          <Field name="currencies.0.source" label={t('purchase.exchange.source')} size={24} />
+          <DateField name="currencies.0.publishedAt" sentMoment="start" label={t('purchase.exchange.date')} />
         </div>
       </details>
     </>

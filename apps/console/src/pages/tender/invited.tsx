@@ -15,29 +15,30 @@ interface InvitedProps {
  */
 export function Invited({ visit, purchase }: InvitedProps) {
   const { tender, title } = purchase;
-  const { texts, format, address, who } = visit;
-  const words = texts.tender;
+  const { t, format, address, who } = visit;
   if (!tender) return null;
-  const nameOf = (one: { readonly name: string | null } | null): string => one?.name ?? texts.erased;
+  const nameOf = (one: { readonly name: string | null } | null): string => one?.name ?? t('common.erasedName');
   if (!tender.isSealed) {
     const bidders = purchase.offers.map(({ supplier }) => supplier?.id);
     const others = tender.invited.filter(({ supplier }) => !bidders.includes(supplier?.id));
-    return others.length > 0 ? <p>{words.noBid(format.list(others.map(({ supplier }) => nameOf(supplier))))}</p> : null;
+    return others.length > 0 ? (
+      <p>{t('tender.noBid', { names: format.list(others.map(({ supplier }) => nameOf(supplier))) })}</p>
+    ) : null;
   }
   const otherSenders = tender.linksToBeSentBy.filter(({ id }) => id !== who.me?.person?.id);
   const closes = `${format.day(tender.closesAt)}, ${format.time(tender.closesAt)}`;
-  const about = [who.association?.name ?? '', title, closes] as const;
+  const about = { association: who.association?.name ?? '', title, time: closes };
   const canSendLinks = tender.closesAt > format.now && tender.invited.some(({ link }) => link);
   const isReminder = maySend(purchase, 'remindSuppliers');
   return (
     <>
       <section>
-        <h2>{tender.approvedBy ? words.until(closes) : words.waits}</h2>
+        <h2>{tender.approvedBy ? t('tender.deadline', { time: closes }) : t('tender.awaitingApproval')}</h2>
         {tender.openedBy.map(({ name }) => (
-          <p>{words.opens(name ?? texts.erased)}</p>
+          <p>{t('tender.awaitingSecondOpener', { name: name ?? t('common.erasedName') })}</p>
         ))}
-        {otherSenders.length > 0 && <p>{words.unsent(format.list(otherSenders.map(nameOf)))}</p>}
-        {canSendLinks && <p class="small">{`${words.send} ${words.secret}`}</p>}
+        {otherSenders.length > 0 && <p>{t('tender.linksNotSent', { names: format.list(otherSenders.map(nameOf)) })}</p>}
+        {canSendLinks && <p class="small">{`${t('tender.sendLinksHelp')} ${t('tender.biddersHidden')}`}</p>}
         <ul class="rows large">
           {tender.invited.map(({ supplier, link, ...contacts }) => (
             <li class="to">
@@ -45,7 +46,7 @@ export function Invited({ visit, purchase }: InvitedProps) {
               {canSendLinks && link && (
                 <Send
                   to={contacts}
-                  text={`${(isReminder ? words.reminder : words.message)(...about)} ${address.origin}${link}`}
+                  text={`${t(isReminder ? 'tender.reminderMessage' : 'tender.invitationMessage', about)} ${address.origin}${link}`}
                   subject={title}
                 />
               )}

@@ -1,4 +1,5 @@
-import { languageOf, languages } from '.';
+import { translatorFor } from '@jointly/languages';
+import { languageOf } from './language';
 
 const headers = (accept: string, cookie = ''): Headers => new Headers({ 'accept-language': accept, cookie });
 
@@ -11,7 +12,7 @@ describe('The console speaks', () => {
 
   it('a refusal with its figures, and as the API says it where there is no sentence', () => {
     const values = [{ name: 'most', text: '50 kg' }];
-    const texts = languages['es']!.refusal;
+    const texts = translatorFor('es').refusal;
     expect(texts({ code: 'QUANTITY_TOO_LARGE', message: '', values })).toBe('Un miembro toma 50 kg como máximo.');
     expect(texts({ code: 'UNHEARD_OF', message: 'Something new.' })).toBe('Something new.');
   });
