@@ -41,7 +41,7 @@ const hours = Array.from({ length: 14 }, (_, index) => [index + 7, `${index + 7}
  * there to save another hour.
  */
 export async function messageChoicePage(visit: Visit, messages: MessageServer, pageId: string, form?: FormData) {
-  const { t, format } = visit;
+  const { t } = visit;
   const found = await messages.choiceAt(
     pageId,
     form && {

@@ -11,9 +11,9 @@ export type StepIn<Prefix extends string, Name = NameIn<Prefix>> = Name extends 
 
 interface NextStepsProps<Prefix extends string, Step> {
   /** What the viewer can do now, the next step first. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly (Step & StepIn<Prefix>)[];
   /** Other possible actions, which are never the next step. */
-  readonly also: readonly Step[];
+  readonly also: readonly (Step & StepIn<Prefix>)[];
   /** After this prefix, each step has a `title`. It can have `help`, and `submit` for a button that does not say "Save". */
   readonly textsAt: Prefix;
   /** Values that every form sends. */
@@ -26,7 +26,7 @@ interface NextStepsProps<Prefix extends string, Step> {
  * The forms for the viewer's next steps. The first is open, and the others are folded. A form that was refused is open
  * too.
  */
-export function NextSteps<Prefix extends string, Step extends StepIn<Prefix> & Mutation>({
+export function NextSteps<Prefix extends string, Step extends Mutation>({
   steps,
   also,
   textsAt,
@@ -35,8 +35,8 @@ export function NextSteps<Prefix extends string, Step extends StepIn<Prefix> & M
 }: NextStepsProps<Prefix, Step>) {
   const visit = useVisit();
   const { t } = visit;
-  const [next, ...others] = steps;
-  const folded = [...others, ...also];
+  const [next, ...others]: readonly Step[] = steps;
+  const folded: readonly Step[] = [...others, ...also];
   const text = (step: Step, name: string) => t.optional(`${textsAt}.${step}.${name}`);
   const form = (step: Step) => (
     <MutationForm mutation={step} values={values} class="line">

@@ -1,4 +1,4 @@
-import { en } from './en';
+import { translatorFor } from '@jointly/languages';
 import { Formatter } from './formatter';
 
 const english = new Formatter('en-GB', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
@@ -87,6 +87,6 @@ describe('Figures and days', () => {
 
 it('A deadline is not called the last day once it has passed', () => {
   const ends = ['2026-01-28T08:00:00.001Z', english.now, '2025-03-24T21:00:00.000Z'];
-  const said = ends.map((end) => en.daysLeft(english.daysLeft(end)));
+  const said = ends.map((end) => translatorFor('en')('common.daysLeft', { days: english.daysLeft(end) }));
   expect(said).toEqual(['last day', 'deadline passed', 'deadline passed']);
 });

@@ -49,7 +49,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
             <ProposalsToDecide visit={visit} all={proposalsAbout(id, data.proposals)} />
             <RejectedPapers visit={visit} of={sale} />
             <FindSupplier visit={visit} of={data.suppliers} />
-            <Steps visit={visit} sale={sale} data={data} />
+            <Steps sale={sale} data={data} />
             <CorrectCosts sale={sale} />
             {contract && <Missing visit={visit} sale={sale} />}
           </div>

@@ -9,7 +9,7 @@ import {
   QuantityField,
   ReasonField,
 } from '../../forms';
-import { useVisit, type MemberVisit, type Visit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../exchange';
 import { NextSteps, type StepIn } from '../next-steps';
 import type { StaffData, StaffSale } from './staff.query';
@@ -218,7 +218,7 @@ const isCollecting = ({ phase }: StaffSale): boolean => phase === 'CONTRACTED' |
  */
 const haveAllResults = ({ lots }: StaffSale): boolean => lots.every(({ result }) => result);
 
-export function Steps({ visit, sale, data }: StepProps & { readonly visit: MemberVisit }) {
+export function Steps({ sale, data }: StepProps) {
   const isOffered = (step: Step): boolean => {
     if (step === 'recordSaleDelivery' && !isCollecting(sale)) return false;
     if (step === 'sendSaleLot' && unsentDeliveries(sale).length === 0) return false;

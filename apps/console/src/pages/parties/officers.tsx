@@ -131,7 +131,7 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
             {visit.who.me?.roles.includes('COORDINATOR') &&
               (['messages', 'settings'] as const).map((page) => (
                 <li>
-                  <a href={linkTo('people', page)}>{t(`people.${page}`).title}</a>
+                  <a href={linkTo('people', page)}>{t(`people.${page}.title`)}</a>
                 </li>
               ))}
           </ul>
