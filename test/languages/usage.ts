@@ -19,11 +19,11 @@ function nodesOf(file: string): ts.Node[] {
   return nodes;
 }
 
-/** All of the console, and the other files that import the library. */
+/** All of the console, and the other files that call `t`. */
 const nodes = ['apps', 'libs']
   .flatMap((top) => readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((one) => join(top, one)))
   .filter((file) => /(?<!\.spec|\.fixture|\.d)\.tsx?$/.test(file))
-  .filter((file) => /^apps.console/.test(file) || readFileSync(join(root, file), 'utf8').includes('@jointly/languages'))
+  .filter((file) => /^apps.console/.test(file) || /\bt(\.\w+)?\(/.test(readFileSync(join(root, file), 'utf8')))
   .flatMap(nodesOf);
 
 const escaped = (text: string): string => text.replace(/[^\w]/g, '\\$&');

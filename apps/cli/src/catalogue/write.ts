@@ -1,9 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { allCommands, allEvents, allRefusals } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
+import { languageTags } from '@jointly/languages';
 import { eventCatalogue } from './event-catalogue';
 import { originsIn } from './origins';
 import { eventSchemas } from './event-schemas';
+import { sortedTexts, refusalTexts } from './language-files';
 import { refusalCatalogue } from './refusal-catalogue';
 
 // Writes the pages in docs that are generated from the code. Part of `npm run generated`.
@@ -19,6 +21,10 @@ rewrite('docs/errors.md', (present) => {
   const writtenByHand = present.slice(0, present.indexOf('## Refusals\n'));
   return writtenByHand + refusalCatalogue(allRefusals);
 });
+for (const language of languageTags())
+  rewrite(`libs/languages/texts/${language}.json`, (present) =>
+    sortedTexts(present, language === 'en' ? refusalTexts(allRefusals) : {}),
+  );
 rewrite('docs/event-schemas.json', (present) => {
   const { $defs: presentSchemas } = JSON.parse(present) as ReturnType<typeof eventSchemas>;
   // A schema is named by type and version, such as AccessRulesChanged.v1. Earlier versions are kept, since existing

@@ -86,7 +86,7 @@ export function toDosOf(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
   const codes = all.reduce((sum, one) => sum + codesIn(one), 0);
   const groups = [
     { count: all.filter(isPerson).length, title: 'people.confirm.task', href: linkTo('people') },
-    { count: codes, title: 'people.confirm.SIGN_IN', href: linkTo('people', 'codes') },
+    { count: codes, title: 'people.confirm.kinds.SIGN_IN', href: linkTo('people', 'codes') },
     {
       count: payments.filter((one) => !isTakenBack(one)).length,
       title: 'home.tasks.confirmPayments',

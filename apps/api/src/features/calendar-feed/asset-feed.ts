@@ -5,7 +5,7 @@ import type { Viewer } from '../../core/queries/viewer';
 import { blockEntry, bookingEntry, takenEntry } from './entries';
 import type { Feed, FeedEvent } from './ics';
 import { windowAround } from './window';
-import { wordsOf } from './words';
+import { translatorOf } from './language';
 
 /**
  * The feed of an asset's bookings. It shows only whether a booking belongs to the reader's own enterprises. Of others'
@@ -23,13 +23,13 @@ export async function assetFeed(
   const now = models.clock.now();
   const takenTimes = await models.sharedAssets.calendar(association, id, windowAround(now), now);
   const own = await viewer.ownEnterprises(models.directory);
-  const words = await wordsOf(association, models);
+  const t = await translatorOf(association, models);
   const eventOf = (entry: CalendarEntry): FeedEvent => {
     // An entry without an enterprise is not a booking, but a downtime, for example.
-    if (!entry.enterpriseId) return blockEntry(entry, now, words);
-    if (own.includes(entry.enterpriseId)) return bookingEntry(entry, words.own);
+    if (!entry.enterpriseId) return blockEntry(entry, now, t);
+    if (own.includes(entry.enterpriseId)) return bookingEntry(entry, t('calendar.ownBooking'));
     // `feedEntry` makes an id that hides the booking's own.
-    return takenEntry(secrets.feedEntry(association, entry.id), entry, words);
+    return takenEntry(secrets.feedEntry(association, entry.id), entry, t);
   };
   return { association, name: asset.title, events: takenTimes.map(eventOf) };
 }

@@ -5,7 +5,7 @@ import type { Viewer } from '../../core/queries/viewer';
 import { bookingEntry } from './entries';
 import type { Feed } from './ics';
 import { windowAround } from './window';
-import { wordsOf } from './words';
+import { translatorOf } from './language';
 
 /** No enterprise has more bookings in the period of a feed: a whole series has at most 300. */
 const maxEntries = 5_000;
@@ -21,7 +21,8 @@ export async function enterpriseFeed(viewer: Viewer, id: string, models: ReadMod
   const titles = await titlesOf(viewer, shownBookings, models);
   const events = shownBookings.map((booking) => bookingEntry(booking, titles.get(booking.assetId) ?? booking.assetId));
   // If the enterprise's name was erased, the calendar is called "Bookings" (`all`).
-  return { association, name: models.name(enterprise.name) ?? (await wordsOf(association, models)).all, events };
+  const t = await translatorOf(association, models);
+  return { association, name: models.name(enterprise.name) ?? t('calendar.defaultName'), events };
 }
 
 async function titlesOf({ association }: Viewer, bookings: readonly BookingDocument[], models: ReadModels) {

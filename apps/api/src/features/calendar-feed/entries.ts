@@ -1,8 +1,8 @@
 // Makes the entries of a calendar feed.
+import type { Translate } from '@jointly/languages';
 import type { CalendarEntry } from '@jointly/read-models';
 import { instant, later, latest, type Instant } from '@jointly/kernel';
 import type { FeedEvent } from './ics';
-import type { FeedWords } from './words';
 
 type Status = NonNullable<CalendarEntry['status']>;
 
@@ -29,8 +29,8 @@ export const bookingEntry = (
 export const takenEntry = (
   id: string,
   { movedAt: changedAt, start, end }: Pick<CalendarEntry, 'movedAt' | 'start' | 'end'>,
-  { taken: summary }: FeedWords,
-): FeedEvent => ({ id, summary, status: 'CONFIRMED', changedAt, start, end });
+  t: Translate,
+): FeedEvent => ({ id, summary: t('calendar.taken'), status: 'CONFIRMED', changedAt, start, end });
 
 const hour = 3_600_000;
 
@@ -38,13 +38,13 @@ const hour = 3_600_000;
  * The entry for a downtime or maintenance. A downtime that should be over ends at the next full hour, so that the entry
  * changes once an hour and not with every look.
  */
-export function blockEntry({ id, of, title, ...entry }: CalendarEntry, now: Instant, words: FeedWords): FeedEvent {
+export function blockEntry({ id, of, title, ...entry }: CalendarEntry, now: Instant, t: Translate): FeedEvent {
   const lastHour = instant(Math.floor(Date.parse(now) / hour) * hour);
   // The calendar lets an overdue downtime end at the present moment.
   const isOverdue = of === 'DOWNTIME' && entry.end === now;
   return {
     id,
-    summary: title ?? (of === 'DOWNTIME' ? words.outOfService : words.upkeep),
+    summary: title ?? t(of === 'DOWNTIME' ? 'calendar.outOfService' : 'calendar.maintenance'),
     status: 'CONFIRMED',
     start: entry.start,
     end: isOverdue ? later(lastHour, hour) : entry.end,

@@ -47,7 +47,7 @@ export async function remindSuppliers(associationDocument: AssociationDocument, 
       if (events.length === 0) return;
       const messageId = events[0]!.data['messageId'] as string;
       const { contact: channel, address } = reach;
-      const letter = letters.bidReminder(locale?.slice(0, 2) ?? 'en', { association: name, title, closesAt, timeZone });
+      const letter = letters.bidReminder(locale ?? 'en', { association: name, title, closesAt, timeZone });
       await channels[channel]!(address, messageId, letter);
       await record(RemindSuppliers.type, `${tenderId}_${personId}`, { purchaseId, supplierIds: [personId] });
       await record(RecordMessageSent.type, messageId, { personId, messageId, channel });

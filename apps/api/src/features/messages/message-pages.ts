@@ -100,7 +100,7 @@ export class MessagePages {
     // Each code belongs to a sheet, even if it is the only one and is not printed.
     const sheetId = codeEvent.data['sheetId'] as string;
     const code = keys.secrets.signInCode(association, sheetId, personId).join('');
-    const { language = locale?.slice(0, 2) ?? 'en' } = (await messagesOf(association, personId, models)).choice;
+    const { language = locale ?? 'en' } = (await messagesOf(association, personId, models)).choice;
     const parts = { person: models.name(person.name) ?? '', association: name, code };
     await channels[contact]!(address, sheetId, this.letters.code(language, then, parts));
   }

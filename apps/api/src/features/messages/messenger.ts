@@ -153,7 +153,7 @@ export class Messenger implements OnModuleDestroy {
     // Without an event, another server has claimed the message.
     if (isOld || events.length === 0) return;
     const messageId = events[0]!.data['messageId'] as string;
-    const { language = locale?.slice(0, 2) ?? 'en' } = state.choice;
+    const { language = locale ?? 'en' } = state.choice;
     await this.nextTurn();
     // `signInBy` is who recorded the login and could sign in as the person. Here nobody signs in, so it names
     // nobody else.

@@ -69,7 +69,7 @@ export const ApproveCodes = ({ visit: { t, format, linkTo, who }, sheets }: Appr
       const areAllUnchecked = unchecked.length > 0 && unchecked.length === persons.filter(({ phone }) => phone).length;
       return (
         <section>
-          <h2>{t('people.confirm.SIGN_IN', { count: persons.length })}</h2>
+          <h2>{t('people.confirm.kinds.SIGN_IN', { count: persons.length })}</h2>
           <p class="small">
             {t('people.confirm.codesRequestedBy', {
               name: preparedBy?.name ?? t('common.erasedName'),

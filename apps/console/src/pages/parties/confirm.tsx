@@ -81,7 +81,7 @@ function Group({ visit, kind, group, sheets, officers }: GroupProps) {
   const nameOf = (one: Waiting): string => one.person?.name ?? t('common.erasedName');
   return (
     <section>
-      <h2>{t(`people.confirm.${kind}`, { count: group.length })}</h2>
+      <h2>{t(`people.confirm.kinds.${kind}`, { count: group.length })}</h2>
       <p class="small">
         {t('people.confirm.enteredBy', {
           name: proposedBy?.name ?? t('common.erasedName'),

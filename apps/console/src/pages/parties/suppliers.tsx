@@ -37,7 +37,9 @@ type SupplierRecord = NonNullable<ResultOf<typeof document>['suppliers']>['nodes
 function recordOf({ t, format }: MemberVisit, record: SupplierRecord): string {
   const shares = (['onTime', 'accepted', 'priceHeld'] as const).flatMap((name) => {
     const share = record?.[name];
-    return share ? [t(`people.suppliers.record.${name}`, { count: format.number(share, { style: 'percent' }) })] : [];
+    return share
+      ? [t(`people.suppliers.record.shares.${name}`, { share: format.number(share, { style: 'percent' }) })]
+      : [];
   });
   if (!record || record.orders === 0) return '';
   return [

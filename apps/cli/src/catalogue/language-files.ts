@@ -1,0 +1,16 @@
+import { sentencesOf, type RefusalTable } from '@jointly/kernel';
+import type { Texts } from '@jointly/languages';
+
+/** The English sentences of refusals are declared beside their rules. Translators get a copy of them in en.json. */
+export const refusalTexts = (tables: Readonly<Record<string, RefusalTable>>): Texts =>
+  Object.fromEntries(
+    Object.values(tables)
+      .flatMap(sentencesOf)
+      .map(([code, sentence]) => [`refusal.${code}`, sentence]),
+  );
+
+/** A language's file with further texts, sorted by key and with one message a line, so that git can merge changes. */
+export function sortedTexts(file: string, more: Texts): string {
+  const texts = Object.entries({ ...(JSON.parse(file) as Texts), ...more }).sort(([a], [b]) => (a < b ? -1 : 1));
+  return `${JSON.stringify(Object.fromEntries(texts), null, 2)}\n`;
+}
