@@ -64,7 +64,7 @@ describe('en.json', () => {
 
 it.each(maintained)('%s.json translates every key', (language) => {
   const texts = textsOf(language);
-  expect(keys.filter((key) => !texts[key] && !key.startsWith('refusal.'))).toEqual([]);
+  expect(keys.filter((key) => !texts[key])).toEqual([]);
 });
 
 describe.each(languageTags())('%s.json', (language) => {
