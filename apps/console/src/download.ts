@@ -23,7 +23,7 @@ const formula = /^[=+\-@\t\r]/;
  * puts each row into one cell, and reads 12.5 as a day.
  */
 function csvOf({ head, rows }: Table, locale: string): Buffer {
-  const decimalMark = new Intl.NumberFormat(locale).format(0.5)[1]!;
+  const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5)[1]!;
   const separator = decimalMark === ',' ? ';' : ',';
   const cellOf = (cell: string | number | null | undefined): string => {
     if (typeof cell === 'number') return `${cell}`.replace('.', decimalMark);

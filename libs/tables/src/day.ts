@@ -1,3 +1,5 @@
+import type { Language } from './marks';
+
 export type DayOrder = 'DAY_FIRST' | 'MONTH_FIRST' | 'YEAR_FIRST';
 
 /** A day as it is written, without a time zone. "02/03/2027" can be 2 March or 3 February. */
@@ -13,14 +15,34 @@ export interface WrittenDay {
 }
 
 const languages = ['en', 'fr', 'es', 'pt', 'de'];
-const monthNames = languages.flatMap((language) => {
-  const format = new Intl.DateTimeFormat(language, { month: 'long', timeZone: 'UTC' });
-  return Array.from(
-    { length: 12 },
-    (_, month) => [folded(format.format(Date.UTC(2027, month, 1))), month + 1] as const,
-  );
-});
-monthNames.push(['setiembre', 9]); // also usual in Spanish, beside "septiembre"
+
+type MonthNames = readonly (readonly [name: string, month: number])[];
+const namesByLanguage = new Map<string, MonthNames>();
+
+/** The names of the months as they stand in a date. In some languages, they have another ending there. */
+function monthsIn(language: string): MonthNames {
+  if (!namesByLanguage.has(language)) {
+    const format = new Intl.DateTimeFormat(language, {
+      day: 'numeric',
+      month: 'long',
+      calendar: 'gregory',
+      timeZone: 'UTC',
+    });
+    const nameOf = (month: number) =>
+      format.formatToParts(Date.UTC(2027, month)).find(({ type }) => type === 'month')!.value;
+    namesByLanguage.set(
+      language,
+      Array.from({ length: 12 }, (_, month) => [folded(nameOf(month)), month + 1]),
+    );
+  }
+  return namesByLanguage.get(language)!;
+}
+
+/** The months of the usual languages and of the writer's. "setiembre" is usual in Spanish, beside "septiembre". */
+const monthNames = (language: Language): MonthNames => [
+  ...[...languages, ...(language ? [language] : [])].flatMap(monthsIn),
+  ['setiembre', 9],
+];
 
 /** Words and endings that are part of a written day: "1er", "5 de abril del 2025", "Jan 3rd". */
 const fillers = new Set('er st nd rd th de del of the do di um'.split(' '));
@@ -37,7 +59,7 @@ const time =
   /[\sT,]+(?:(?:at|à|a las)\s+)?\d{1,2}[:h.]\d{2}(?:[:.]\d{2})?(?:[.,]\d+)?\s*(?:[ap]\.?\s?m\.?)?\s*(?:Z|UTC|GMT|[+-]\d{2}:?\d{2})?$/i;
 
 /** The day in a text that contains a day and nothing else. A time before or after it is ignored. */
-export function writtenDay(text: string): WrittenDay | undefined {
+export function writtenDay(text: string, language?: Language): WrittenDay | undefined {
   if (text.length > 60) return undefined;
   const plain = text
     .trim()
@@ -48,7 +70,7 @@ export function writtenDay(text: string): WrittenDay | undefined {
     /^(?!\d{5,7}$)(\d{4})([-/.]?)(\d{1,2})\2(\d{1,2})$/.exec(plain)?.filter((_, at) => at !== 2) ?? [];
   if (year) return clearDay(dayOf(year, month!, day!));
   const numbers = /^(\d{1,2})\s?([-/. ])\s?(\d{1,2})\s?\2\s?(\d{4}|\d{2})$/.exec(plain);
-  return numbers ? inEitherOrder(numbers) : withMonthName(plain);
+  return numbers ? inEitherOrder(numbers) : withMonthName(plain, monthNames(language));
 }
 
 const clearDay = (day: string | undefined): WrittenDay | undefined => (day === undefined ? undefined : { day });
@@ -66,28 +88,28 @@ function inEitherOrder([, first, mark, second, year]: readonly string[]): Writte
 }
 
 /** "18 janv. 2025", "Jan 18, 2025", "5 de abril de 2025". */
-function withMonthName(text: string): WrittenDay | undefined {
+function withMonthName(text: string, names: MonthNames): WrittenDay | undefined {
   const parts = text.match(/\p{L}[\p{L}\p{M}]*|\d+/gu) ?? [];
   const [first, second, more] = parts.filter((part) => /\d/.test(part));
   const words = parts.filter((part) => /\p{L}/u.test(part)).map(folded);
-  const month = monthIn(words);
+  const month = monthIn(words, names);
   if (!first || !second || more || !month) return undefined;
   const [year, day] = first.length === 4 ? [first, second] : [second, first];
   return clearDay(dayOf(year, `${month}`, day));
 }
 
 /** "mar" can be March or Tuesday (mardi, martes). It is a weekday if another word is the month. */
-function monthIn(words: readonly string[]): number | undefined {
-  const months = words.filter(monthOf);
+function monthIn(words: readonly string[], names: MonthNames): number | undefined {
+  const months = words.filter((word) => monthOf(word, names));
   const [month, more] = months.length > 1 ? months.filter((word) => !weekdays.has(word)) : months;
   const isDay = words.every((word) => months.includes(word) || fillers.has(word) || weekdays.has(word));
-  return month && !more && isDay ? monthOf(month) : undefined;
+  return month && !more && isDay ? monthOf(month, names) : undefined;
 }
 
-/** Finds a month by its first letters, at least three: "janv", "sept", "dic". */
-function monthOf(word: string): number | undefined {
+/** Finds a month by its name or by its first letters, at least three: "janv", "sept", "dic". */
+function monthOf(word: string, names: MonthNames): number | undefined {
   const found = new Set(
-    monthNames.filter(([name]) => word.length > 2 && name.startsWith(word)).map(([, month]) => month),
+    names.filter(([name]) => name === word || (word.length > 2 && name.startsWith(word))).map(([, month]) => month),
   );
   return found.size === 1 ? [...found][0] : undefined;
 }

@@ -1,3 +1,7 @@
+import { marksOf, type Language } from './marks';
+
+export type { Language };
+
 /** One possible meaning of a figure: "1.250" can be 1250 or 1.25, and "1,250.5" can only be 1250.5. */
 export interface FigureValue {
   /** Decimal text without a sign: "1250.5". */
@@ -77,13 +81,11 @@ const trimmed = (value: string): string => {
 
 export const decimalsIn = ({ value }: FigureValue): number => value.split('.')[1]?.length ?? 0;
 
-/** The language in which a figure is written; undefined if it is unknown. */
-export type Language = 'en' | 'fr' | 'es' | undefined;
-
 /**
  * The intended value of a figure, given the usual number of decimals; undefined if the person has to be asked. If there
  * are usually no decimals, the mark in "1.250" or "1,250" separates groups. With one or two, it does so too, but the
- * person is asked if it can be the language's decimal mark. With three, only English text and a French comma are clear.
+ * person is asked if it can be the language's decimal mark. With three, both marks are clear in a
+ * language with a decimal point, such as English, and a comma is clear in one that groups by blanks, such as French.
  */
 export function intendedValue(
   { values }: WrittenFigure,
@@ -93,10 +95,9 @@ export function intendedValue(
   const [grouped, fraction] = values;
   if (!fraction) return grouped;
   if (decimals === 0) return grouped;
-  if (decimals >= 3) {
-    if (language === 'en') return fraction.mark === '.' ? fraction : grouped;
-    return language === 'fr' && fraction.mark === ',' ? fraction : undefined;
-  }
-  if (!language) return undefined;
-  return fraction.mark === (language === 'en' ? '.' : ',') ? undefined : grouped;
+  const { decimal, hasBlanks } = marksOf(language);
+  const canBeDecimal = decimal.includes(fraction.mark!);
+  if (decimals < 3) return canBeDecimal ? undefined : grouped;
+  if (decimal.every((mark) => mark === '.')) return canBeDecimal ? fraction : grouped;
+  return hasBlanks && fraction.mark === ',' ? fraction : undefined;
 }

@@ -21,6 +21,8 @@ describe('A figure that somebody types', () => {
     ['fr', 'kilos', 3, '3,400 kg', '3.4'],
     ['es', 'COP', 2, '$ 74.500', '74500'],
     ['es', 'l', 3, ',5 litros', '0.5'],
+    ['am-ET', 'ETB', 2, '3,400', '3400'],
+    ['tr', 'TRY', 2, '3.400', '3400'],
     [undefined, 'kg', 3, '007', '7'],
   ] as const)('is clear: %s, %s with %d decimals, %j', (language, of, decimals, text, value) => {
     expect(read(language, of, decimals, text)).toEqual({ value });
@@ -28,6 +30,10 @@ describe('A figure that somebody types', () => {
 
   it.each([
     ['en', 'GHS', 2, '3.400', ['3400', '3.4']],
+    ['am-ET', 'ETB', 2, '3.400', ['3400', '3.4']],
+    ['es-419', 'MXN', 2, '3.400', ['3400', '3.4']],
+    ['es-419', 'MXN', 2, '3,400', ['3400', '3.4']],
+    ['qaa', 'ETB', 2, '3,400', ['3400', '3.4']],
     ['fr', 'TND', 3, '74.500', ['74500', '74.5']],
     ['es', 'kg', 3, '3,400', ['3400', '3.4']],
   ] as const)('is asked where it can be two: %s, %s with %d decimals, %j', (language, of, decimals, text, either) => {

@@ -78,6 +78,7 @@ svg:not([width]) { width: 100% }
 .edge { stroke: var(--ink); stroke-width: 2 }
 .thin { stroke: var(--ink) }
 .alone { fill: var(--alone) }
+svg { direction: ltr }
 .links { height: 20rem; margin: .5rem 0 }
 .links line { stroke: var(--alone) }
 text { fill: var(--ink) }
@@ -228,7 +229,7 @@ code { overflow-wrap: anywhere }
   h1 { font-size: 1.625rem }
   nav, body:has(.foot) nav { order: 0; position: static; gap: 1.5rem; padding: 0 var(--edge); border: 0; border-bottom: 1px solid var(--line) }
   nav b, nav span { display: block; align-self: center; margin-inline-end: 1rem }
-  nav span { margin: 0 0 0 auto; font-size: .875rem; color: var(--soft) }
+  nav span { margin-inline: auto 0; font-size: .875rem; color: var(--soft) }
   nav a { flex: none; font-size: 1rem }
   nav [aria-current] { box-shadow: inset 0 -4px var(--ink) }
   nav svg, .top span { display: none }

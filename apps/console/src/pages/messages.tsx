@@ -47,8 +47,8 @@ export async function messageChoicePage(visit: Visit, messages: MessageServer, p
     form && {
       stopped: (form.get('stopped') as string).split(' ').filter(Boolean),
       hour: Number(form.get('hour')),
-      // Messages are in the language in which the person reads this page.
-      language: t.language.split('-')[0]!,
+      // Messages are in the language in which the person reads this page. Only a code of two letters can be recorded.
+      ...(/^..\b/.test(t.language) && { language: t.language.slice(0, 2) }),
     },
   );
   if (!found)

@@ -25,6 +25,15 @@ describe('Figures and days', () => {
     expect(english.read('5 bags', kg)).toMatchObject({ code: 'NOT_A_FIGURE' });
   });
 
+  it('use the decimal mark, the digits and the month names of any language', () => {
+    const writer = (locale: string) => new Formatter(locale, 'UTC', english.now);
+    expect(writer('am-ET').read('1.250', { currency: 'ETB' })).toMatchObject({ code: 'FIGURE_IN_TWO_WAYS' });
+    expect(writer('ar-EG').typed('1250.5')).toBe('1,250.5');
+    expect(writer('tr').moment('9 Şubat 2026', 'start')).toBe('2026-02-09T00:00:00Z');
+    expect(writer('am-ET').moment('9 ሜይ 2026', 'start')).toBe('2026-05-09T00:00:00Z');
+    expect(writer('pl').moment('9 lutego 2026', 'start')).toBe('2026-02-09T00:00:00Z');
+  });
+
   it('are written in refusals as elsewhere', () => {
     const spanish = new Formatter('es-US', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
     const said = (writer: Formatter) => writer.withMoments('Until 2026-01-29T11:00:00.000Z. Wait.');

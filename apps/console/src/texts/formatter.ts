@@ -1,5 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
-import { intendedValue, writtenDay, writtenFigure, type Language } from '@jointly/tables';
+import { intendedValue, writtenDay, writtenFigure } from '@jointly/tables';
 import { figureIn, unclear, type Expected, type Unclear } from './typed';
 
 export interface Money {
@@ -153,7 +153,7 @@ export class Formatter {
 
   /** Reads a typed number for the API, or says why it is unclear. */
   read(text: string, asked: Expected): string | Unclear {
-    return figureIn(text, asked, this.tongue, (value) => this.typed(value));
+    return figureIn(text, asked, this.language, (value) => this.typed(value));
   }
 
   /**
@@ -161,12 +161,14 @@ export class Formatter {
    * depending on the language and on the decimals that the field expects: 0, 2 or 3.
    */
   typed(value: string): string {
-    const plain = this.number(value, { useGrouping: false });
+    // Fields are read in the digits 0 to 9, also where a language shows others.
+    const grouped = this.number(value, { numberingSystem: 'latn' });
+    const plain = this.number(value, { numberingSystem: 'latn', useGrouping: false });
     const isClear = (text: string): boolean =>
       [0, 2, 3].every(
-        (decimals) => Number(intendedValue(writtenFigure(text)!, decimals, this.tongue)?.value) === Number(value),
+        (decimals) => Number(intendedValue(writtenFigure(text)!, decimals, this.language)?.value) === Number(value),
       );
-    const clear = [this.number(value), plain].find(isClear);
+    const clear = [grouped, plain].find(isClear);
     // Only three decimals can be mistaken for thousands; four can't.
     return clear ?? `${plain}0`;
   }
@@ -177,7 +179,8 @@ export class Formatter {
    */
   moment(text: string, edge: string): string | Unclear {
     const isIso = /^\d{4}-\d\d-\d\d(T\d\d:\d\d)?$/.test(text);
-    const { day, monthFirst, yearFirst } = isIso || edge === 'at' ? { day: text } : (writtenDay(text) ?? {});
+    const { day, monthFirst, yearFirst } =
+      isIso || edge === 'at' ? { day: text } : (writtenDay(text, this.language) ?? {});
     const otherDay = monthFirst ?? yearFirst;
     if (day && otherDay)
       return unclear('DAY_IN_TWO_WAYS', {
@@ -193,11 +196,6 @@ export class Formatter {
     }
   }
 
-  /** The language without the country. */
-  private get tongue(): Language {
-    return this.language.slice(0, 2) as Language;
-  }
-
   list(items: readonly string[]): string {
     return new Intl.ListFormat(this.language).format(items);
   }
@@ -211,7 +209,7 @@ export class Formatter {
     const { timeZone } = this;
     const text = cachedFormat(Intl.DateTimeFormat, this.language, { timeZone, ...options }).format(new Date(at));
     // French has an ordinal number for the first day of a month only, which the standard formats leave out.
-    return options.month && this.tongue === 'fr' ? text.replace(/\b1 (?=\p{L})/u, '1er ') : text;
+    return options.month && /^fr\b/.test(this.language) ? text.replace(/\b1 (?=\p{L})/u, '1er ') : text;
   }
 
   private part(at: string, part: 'year'): string {

@@ -1,0 +1,39 @@
+import { directionOf } from './direction';
+import { findLanguage } from './files';
+import { translatorFor } from './translator';
+
+const [en, fr] = [translatorFor('en'), translatorFor('fr-SN')];
+
+it('A tag finds the file of its language, and any other text finds none', () => {
+  expect(['fr-SN', 'ES', 'en'].map(findLanguage)).toEqual(['fr', 'es', 'en']);
+  expect(['frr', '', null, '../fr', 'constructor'].map(findLanguage).filter(Boolean)).toEqual([]);
+  expect(translatorFor('zxx')).toBe(en);
+});
+
+it('Each language uses its own plural forms', () => {
+  expect([en, fr].map((t) => t('people.members.count', { count: 0 }))).toEqual(['0 members', '0 membre']);
+});
+
+it('What a user wrote stays text, also in a message with tags', () => {
+  const day = "<b>{day}</b> '{x}' $& #";
+  const [, bold] = en.rich('purchase.answer.changeUntilClosed', { day, b: (content) => ({ content }) }) as unknown[];
+  expect(bold).toEqual({ content: [day] });
+  expect(en('home.tasks.paySupplier', { amount: '{supplier}', supplier: day })).toBe(`Pay {supplier} to ${day}`);
+});
+
+describe('A refusal', () => {
+  const refusal = { code: 'TOO_SHORT', message: 'Book at least 30 minutes.' };
+
+  it('is translated with its values', () => {
+    expect(fr.refusal({ ...refusal, values: [{ name: 'minutes', text: '30' }] })).toBe('Réservez au moins 30 minutes.');
+  });
+
+  it('keeps the sentence of the API if a value is missing', () => {
+    expect(fr.refusal(refusal)).toBe(refusal.message);
+  });
+});
+
+it('The direction of writing follows from the script', () => {
+  expect(['ar', 'ur-PK', 'he', 'qaa-Arab'].map(directionOf)).toEqual(['rtl', 'rtl', 'rtl', 'rtl']);
+  expect(['en-GB', 'am-ET', 'tr', 'qaa'].map(directionOf)).toEqual(['ltr', 'ltr', 'ltr', 'ltr']);
+});

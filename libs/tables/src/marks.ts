@@ -1,0 +1,34 @@
+/** The language in which something is written, as a tag such as "fr" or "am-ET"; undefined if it is unknown. */
+export type Language = string | undefined;
+
+/** How the writers of a language mark figures. */
+interface Marks {
+  /** Each mark that can stand before decimals. Countries with one language can differ, as Mexico and Spain do. */
+  readonly decimal: readonly string[];
+  /** Whether groups of digits are separated by blanks, so that a comma has no other use. */
+  readonly hasBlanks: boolean;
+}
+
+const unknown: Marks = { decimal: ['.', ','], hasBlanks: false };
+const known = new Map<string, Marks>();
+
+function markOf(tag: string, type: 'decimal' | 'group'): string {
+  const parts = new Intl.NumberFormat(tag, { numberingSystem: 'latn' }).formatToParts(1_234_567.5);
+  return parts.find((part) => part.type === type)?.value ?? '';
+}
+
+function askIntl(language: string): Marks {
+  // For a language that it does not know, Intl would answer with the marks of this machine's language.
+  if (Intl.NumberFormat.supportedLocalesOf(language).length === 0) return unknown;
+  const tags = [language, new Intl.Locale(language).language];
+  return {
+    decimal: tags.map((tag) => markOf(tag, 'decimal')),
+    hasBlanks: tags.every((tag) => /\s/.test(markOf(tag, 'group'))),
+  };
+}
+
+export function marksOf(language: Language): Marks {
+  if (!language) return unknown;
+  if (!known.has(language)) known.set(language, askIntl(language));
+  return known.get(language)!;
+}
