@@ -46,8 +46,9 @@ async function runProcesses(directory: string): Promise<readonly string[]> {
   const sealer = createSealer(keys.store, keys.secrets, () => undefined);
   const clock = new ControlledClock(last!.recordedAt);
   const executor = new CommandExecutor({ store, registry, aggregates, sealer, clock });
-  const { processes } = new Consequences(allProcesses, (request) => executor.execute(request), feed);
+  const consequences = new Consequences(allProcesses, (request) => executor.execute(request), feed);
   const database = new ProcessDatabase(join(directory, 'processes.db'));
+  const processes = [...consequences.processes, consequences.leaving(database)];
   const running = await startProcesses({ feed, registry, database, processes, onFault: () => undefined });
   await running.settled();
   const parked = running.status().flatMap(({ error }) => error ?? []);

@@ -23,6 +23,7 @@ export * from './parts/evidence';
 export * from './framework/existing';
 export * from './framework/fact-table';
 export * from './catalogue/facts';
+export * from './catalogue/leaving';
 export * from './invoices';
 export * from './kinds/funding';
 export * from './kinds/joint-sale';

@@ -60,6 +60,7 @@ export async function runProcesses({ executor, clock, feed, keys, log, path, sho
         return keys.settled();
       }),
       ...consequences.processes,
+      consequences.leaving(database),
     ],
     onFault: ({ name }, err) => log.error({ err, process: name }, 'a process has stopped'),
     after: listening,

@@ -1,6 +1,8 @@
 import { LRUCache } from 'lru-cache';
 import type { CommandRequest, Outcome, Position, StreamReader } from '@jointly/event-store';
+import { isLeaving, leaving } from './leaving';
 import { processOf, type Process, type ProcessManager } from './process';
+import type { ProcessDatabase } from './process-database';
 import type { RunningProcesses } from './run';
 
 /** The milliseconds that an answer waits for the consequences of its command. Slower ones continue without it. */
@@ -27,10 +29,17 @@ export class Consequences {
     return this.managers.map((manager) => processOf(manager, (request) => this.carryOut(request)));
   }
 
+  /** The process that carries out what follows from a member's leaving. */
+  leaving(database: ProcessDatabase): Process {
+    return leaving(database, (request) => this.carryOut(request));
+  }
+
   /** The outcome of a command, with the position at which all its consequences can be read. */
   async of(outcome: Outcome, { reached }: Pick<RunningProcesses, 'reached'>): Promise<Outcome> {
     const { events, position, repeated } = outcome;
-    const hasConsequences = events.some((event) => this.managers.some((manager) => manager.react(event).length > 0));
+    const hasConsequences = events.some(
+      (event) => isLeaving(event) || this.managers.some((manager) => manager.react(event).length > 0),
+    );
     // A repeated command returns no events, but consequences of the first one may still be under way.
     if (!hasConsequences && !repeated) return outcome;
     const correlationId = events.at(-1)?.metadata.correlationId ?? (await this.firstCorrelationId(outcome));

@@ -43,6 +43,11 @@ const schema = `
     event TEXT NOT NULL,
     error TEXT NOT NULL
   ) STRICT;
+  CREATE TABLE IF NOT EXISTS on_leaving (
+    enterprise TEXT NOT NULL,
+    command TEXT NOT NULL,
+    PRIMARY KEY (enterprise, command)
+  ) STRICT, WITHOUT ROWID;
   CREATE INDEX IF NOT EXISTS timers_by_due ON timers (due, stream, name);`;
 
 interface CheckpointRow {
@@ -116,6 +121,20 @@ export class ProcessDatabase {
 
   unpark(id: number): void {
     this.db.prepare('DELETE FROM parked WHERE id = ?').run(id);
+  }
+
+  /** Keeps commands for the time when their enterprise leaves. @param commands each with its enterprise */
+  noteOnLeaving(commands: ReadonlyMap<string, string>): void {
+    if (commands.size === 0) return;
+    const insert = this.db.prepare('INSERT OR IGNORE INTO on_leaving VALUES (?, ?)');
+    this.inTransaction(() => commands.forEach((enterprise, command) => insert.run(enterprise, command)));
+  }
+
+  onLeaving(enterprise: string): string[] {
+    return this.db
+      .prepare<[string], string>('SELECT command FROM on_leaving WHERE enterprise = ?')
+      .pluck()
+      .all(enterprise);
   }
 
   /** The timer that is due first, or the next one after `previous`. */

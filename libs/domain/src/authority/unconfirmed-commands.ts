@@ -91,6 +91,16 @@ export const replacedWordEvents = (
     .filter(({ enterpriseId, wordId }) => enterpriseId === enterprise && wordId !== confirmedNow)
     .map(turnedDown('Replaced by a later answer.'));
 
+/** Rejects those of a former member's records that can't be confirmed any more. */
+export const leaverWordEvents = (
+  action: unknown,
+  enterprise: EnterpriseId,
+  isRejected: (word: UnconfirmedCommand) => boolean,
+): WordEvent[] =>
+  [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
+    .filter((word) => word.enterpriseId === enterprise && isRejected(word))
+    .map(turnedDown('The membership ended.'));
+
 const turnedDown =
   (reason: string) =>
   ({ enterpriseId, wordId }: UnconfirmedCommand): WordEvent => ({

@@ -44,6 +44,7 @@ const clusterFacts: FactTable<ClusterState, ClusterEvent> = {
   ClusterFigureVoided: noFacts,
   ClusterReadinessStated: noFacts,
   ClusterReadinessWithdrawn: noFacts,
+  ClusterReadinessLapsed: noFacts,
   ClusterDutyAgreed: noFacts,
   ClusterDutySettled: noFacts,
   ClusterBodySeated: noFacts,

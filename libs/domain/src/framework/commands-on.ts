@@ -35,8 +35,10 @@ import type { Role } from '../parties/association/roles';
 import type { MandateScope } from '../parties/enterprise/state';
 import { evidenceSchema, type Consent } from '../parts/evidence';
 import { requireExisting } from './existing';
+import { leavingEvents, type Leaving } from './leaving';
 import { enterpriseOfCommand, withAssociation, withEnterprise } from './lookups';
 import { enterpriseIdSchema, idSchema, objectSchema } from './schemas';
+import { systemOnly } from './system-only';
 
 /** A rule about the joint action itself. */
 export type ActionRule<Action, Data, Lookups = unknown> = (
@@ -194,6 +196,24 @@ export function commandsOn<Action extends { readonly status: string }, E extends
         { ...options.fields, ...byMember },
       ),
       onBehalfOf: enterpriseOfCommand,
+    }),
+
+    /**
+     * The command that ends a former member's open part. Listed in the aggregate, it is sent for every stream whose
+     * events name the member as `enterpriseId`.
+     */
+    leavingCommand: (leaving: Leaving<Action, E>) => ({
+      ...define<ItsId & { readonly enterpriseId: EnterpriseId }, MemberLookups>(
+        {
+          ...leaving,
+          lookups: withEnterprise,
+          allowed: [systemOnly],
+          allowedWhenClosed: true,
+          decide: (command, action, known) => accept(...leavingEvents(leaving, action, command, known)),
+        },
+        { enterpriseId: enterpriseIdSchema },
+      ),
+      leavingIdField: kind.id,
     }),
   };
 }

@@ -55,13 +55,14 @@ const fewestFirms = 3;
 
 interface PartChange {
   readonly enterpriseId: EnterpriseId;
-  readonly consent: Consent;
+  /** Absent if the part ended with the membership. */
+  readonly consent?: Consent;
 }
 
 /** Notes that a member changed its part. Several firms with one delegate count as one. */
 export function withChangedPart(progress: Progress, { data, metadata, occurredAt }: RecordedEvent): Progress {
   const { enterpriseId, consent } = data as unknown as PartChange;
-  const person = consent.how === 'DELEGATE' ? metadata.actor : enterpriseId;
+  const person = consent?.how === 'DELEGATE' ? metadata.actor : enterpriseId;
   const earlier = progress.changedBy.get(enterpriseId);
   const persons = (earlier === undefined ? progress.persons : without(progress.persons, earlier)).update(
     person,

@@ -36,11 +36,11 @@ export const CreateCluster = defineCommand<CreateClusterInput, ClusterState, Ass
  * `clusterCommand` defines a command of a person who has a role, and `memberClusterCommand` one of a member, which its
  * delegate sends or a coordinator records from a signed paper.
  */
-export const { command: clusterCommand, memberCommand: memberClusterCommand } = commandsOn<
-  Cluster,
-  ClusterEvent,
-  'clusterId'
->({
+export const {
+  command: clusterCommand,
+  memberCommand: memberClusterCommand,
+  leavingCommand: leaverClusterCommand,
+} = commandsOn<Cluster, ClusterEvent, 'clusterId'>({
   id: 'clusterId',
   idDescription: 'The cluster.',
   stream: clusterStream,

@@ -3,7 +3,7 @@ import { RecordClusterMinutes, SeatClusterBody, VoidClusterMinutes } from './bod
 import { CreateCluster } from './commands';
 import { AgreeOnDuty, SettleDuty } from './duties';
 import { AdoptClusterPlan, RecordClusterStudy, ReportClusterFigure, VoidClusterFigure } from './planning';
-import { StateReadiness, WithdrawReadiness } from './readiness';
+import { EndReadinessOfLeaver, StateReadiness, WithdrawReadiness } from './readiness';
 import { ChangeClusterStage, ConfirmClusterStage, RejectClusterStage } from './stage';
 import { CorrectTraining, RecordTraining, RemoveTraining } from './trainings';
 import { evolveCluster, noCluster, type ClusterEvent, type ClusterState } from './state';
@@ -31,5 +31,6 @@ export const cluster: Aggregate<ClusterState, ClusterEvent> = {
     ...[RecordTraining, CorrectTraining, RemoveTraining],
     ...[SeatClusterBody, RecordClusterMinutes, VoidClusterMinutes],
     ...[ConfirmClusterStage, RejectClusterStage, AgreeOnDuty, SettleDuty, StateReadiness, WithdrawReadiness],
+    EndReadinessOfLeaver,
   ],
 };

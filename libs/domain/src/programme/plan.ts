@@ -159,7 +159,13 @@ export const ClusterReadinessWithdrawn = defineEvent(
   readiness,
 );
 
+export const ClusterReadinessLapsed = defineEvent(
+  'ClusterReadinessLapsed',
+  'A member that would have taken part in an activity left the association.',
+  { clusterId: idSchema, enterpriseId: enterpriseIdSchema, ...readinessFields },
+);
+
 export const planEvents = [
   ...[ClusterStudied, ClusterPlanAdopted, ClusterFigureReported, ClusterFigureVoided],
-  ...[ClusterReadinessStated, ClusterReadinessWithdrawn],
+  ...[ClusterReadinessStated, ClusterReadinessWithdrawn, ClusterReadinessLapsed],
 ] as const;

@@ -2,7 +2,7 @@
 import { accept } from '@jointly/kernel';
 import { requiresMembership } from '../authority';
 import { noSuch } from '../framework/refusals';
-import { memberClusterCommand } from './commands';
+import { leaverClusterCommand, memberClusterCommand } from './commands';
 import { readinessFields } from './plan';
 import { readinessOf } from './state';
 
@@ -28,4 +28,17 @@ export const WithdrawReadiness = memberClusterCommand({
   fields: readinessFields,
   decide: ({ data }, { ready }) =>
     ready.has(readinessOf(data)) ? accept({ type: 'ClusterReadinessWithdrawn', data }) : accept(),
+});
+
+export const EndReadinessOfLeaver = leaverClusterCommand({
+  type: 'EndReadinessOfLeaver',
+  description: 'The system no longer counts a former member among those that would take part in an activity.',
+  ends: ({ clusterId, ready }, { enterpriseId }) => {
+    const own = readinessOf({ enterpriseId, activity: '' });
+    const activities = [...ready].filter((one) => one.startsWith(own)).map((one) => one.slice(own.length));
+    return activities.map((activity) => ({
+      type: 'ClusterReadinessLapsed',
+      data: { clusterId, enterpriseId, activity },
+    }));
+  },
 });

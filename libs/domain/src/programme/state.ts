@@ -122,6 +122,7 @@ export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
   }),
   ClusterReadinessStated: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.add(readinessOf(data)) }),
   ClusterReadinessWithdrawn: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(readinessOf(data)) }),
+  ClusterReadinessLapsed: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(readinessOf(data)) }),
   ClusterDutyAgreed: (cluster, { data }) => withRecord(cluster, data.dutyId),
   ClusterDutySettled: unchanged,
   ClusterFigureReported: (cluster, { data }) => withRecord(cluster, data.figureId),

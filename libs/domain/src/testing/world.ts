@@ -30,6 +30,7 @@ import {
 } from '@jointly/kernel';
 import { allAggregates, allCommands, allEvents, allProcesses } from '../catalogue/catalogue';
 import { factsOf } from '../catalogue/facts';
+import { commandOnLeaving } from '../catalogue/leaving';
 import { LinkIdentity } from '../parties/identity/commands';
 import { printGolden } from './golden';
 
@@ -182,7 +183,7 @@ export class World {
 
   /** Carries out the commands that follow from an event, and those that follow from their events. */
   private settle(cause: RecordedEvent): void {
-    for (const [index, { type, data }] of allProcesses.flatMap(({ react }) => react(cause)).entries()) {
+    for (const [index, { type, data }] of this.consequencesOf(cause).entries()) {
       const key = `${cause.eventId}:${index}`;
       if (this.done.has(key)) continue;
       const definition = allCommands.find((candidate) => candidate.type === type)!;
@@ -191,6 +192,15 @@ export class World {
       if (events.length > 0) this.done.add(key);
       for (const next of events) this.settle(next);
     }
+  }
+
+  private consequencesOf(cause: RecordedEvent) {
+    const leaver = cause.type === 'MembershipEnded' ? cause.data['enterpriseId'] : undefined;
+    const aboutLeaver = leaver ? this.log.filter(({ data }) => data['enterpriseId'] === leaver) : [];
+    return [
+      ...allProcesses.flatMap(({ react }) => react(cause)),
+      ...aboutLeaver.flatMap((one) => commandOnLeaving(one) ?? []),
+    ];
   }
 
   private append(stream: StreamId, event: DomainEvent, by: By, occurredAt: Instant): RecordedEvent {

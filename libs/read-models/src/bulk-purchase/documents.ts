@@ -225,7 +225,7 @@ export const commitmentShape = defineDocument('Commitment', 'What a member commi
   status: described(
     enumSchema('CommitmentStatus', 'The status of a commitment.', {
       BINDING: 'It binds the member at any price up to its maximum. `counts` says whether the price is that low now.',
-      WITHDRAWN: 'The member withdrew it before the deadline.',
+      WITHDRAWN: 'The member withdrew it, or left the association, before the deadline.',
       RELEASED:
         'The member was released, because the price exceeded its maximum or it had not paid what was asked before the order.',
     }),

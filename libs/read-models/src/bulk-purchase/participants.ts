@@ -93,6 +93,12 @@ export const participantFolds = {
   CommitmentMade: (event, tables) =>
     updateParticipant(event, tables, { ...joinedFields, commitment: { ...withConsent(event), status: 'BINDING' } }),
   CommitmentWithdrawn: (event, tables) => updateParticipant(event, tables, withStatus('WITHDRAWN')),
+  PurchasePartLapsed: (event, tables) =>
+    updateParticipant(event, tables, (part) => ({
+      ...withStatus('WITHDRAWN')(part),
+      response: 'DECLINED',
+      demand: null,
+    })),
   CommitmentReleased: (event, tables) => updateParticipant(event, tables, withStatus('RELEASED')),
   MemberShareConfirmed: (event, tables) => updateParticipant(event, tables, { confirmedCost: event.data.cost }),
   MemberDeliveryShared: (event, tables) => updateParticipant(event, tables, { acceptedQuantity: event.data.quantity }),

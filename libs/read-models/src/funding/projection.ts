@@ -37,6 +37,7 @@ const folds: FoldsInto<Tables, FundingEvent> = {
     }));
   },
   PledgeWithdrawn: (event, tables) => updatePledge(event, tables, { status: 'WITHDRAWN' }),
+  PledgeLapsed: (event, tables) => updatePledge(event, tables, { status: 'WITHDRAWN' }),
   GrantRecorded: (event, tables) => {
     const { grantId: id, grantor, amount, goesBack, party } = withSealPlaces(event.data, event);
     const grant = {
@@ -133,7 +134,11 @@ const updateGrant = (
 
 const updatePledge = (
   event: EventOfType<
-    'PledgeWithdrawn' | 'ContributionCalled' | 'ContributionSettlementRecorded' | 'ContributionReturned'
+    | 'PledgeWithdrawn'
+    | 'PledgeLapsed'
+    | 'ContributionCalled'
+    | 'ContributionSettlementRecorded'
+    | 'ContributionReturned'
   >,
   tables: Tables,
   change: Partial<PledgeDocument>,

@@ -164,6 +164,10 @@ const associationFolds: FoldsInto<DirectoryTables, AssociationEvent | ClusterEve
     updateCluster(event, tables, ({ ready }) => ({
       ready: ready.filter((one) => readinessOf(one) !== readinessOf(event.data)),
     })),
+  ClusterReadinessLapsed: (event, tables) =>
+    updateCluster(event, tables, ({ ready }) => ({
+      ready: ready.filter((one) => readinessOf(one) !== readinessOf(event.data)),
+    })),
   TrainingRecorded: (event, { trainings }) => {
     const { trainingId: id, ...training } = withSealPlaces(event.data, event);
     trainings.put(documentKey(event.association, id), { id, ...training });

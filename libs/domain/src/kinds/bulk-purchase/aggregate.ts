@@ -61,6 +61,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
     commands.RejectPaperBid,
     commands.RemindSuppliers,
     commands.RecordLinksSent,
+    commands.EndPurchasePartOfLeaver,
   ],
   deadlines: purchaseDeadlines,
   passDeadline: passPurchaseDeadline,

@@ -21,13 +21,7 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   },
   DemandRegistered: (before, event) => [...joinedFacts(before, event.data), intendedFact(before, event)],
   DemandRevised: (before, event) => [intendedFact(before, event)],
-  DemandWithdrawn: (before, { data, eventId }) => {
-    const { demands, item } = requireExisting(before);
-    const { statedBy } = getOrThrow(demands, data.enterpriseId);
-    const quantity = { value: '0', unit: item.unit };
-    const fact = { fact: 'intended' as const, enterprise: data.enterpriseId, quantity };
-    return [about(data, { ...fact, id: intendedFactId(eventId), supersedes: intendedFactId(statedBy) })];
-  },
+  DemandWithdrawn: (before, { data, eventId }) => [unintended(requireExisting(before), data.enterpriseId, eventId)],
   DemandClosed: noFacts,
   PoolProgressTold: noFacts,
   BaselineDeclared: noFacts,
@@ -58,6 +52,7 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   CommitmentMade: committedFacts,
   CommitmentWithdrawn: (before, { data, eventId }) => uncommitted(requireExisting(before), data.enterpriseId, eventId),
   CommitmentReleased: (before, { data, eventId }) => uncommitted(requireExisting(before), data.enterpriseId, eventId),
+  PurchasePartLapsed: (before, { data, eventId }) => lapsedFacts(requireExisting(before), data.enterpriseId, eventId),
   CommitmentsClosed: noFacts,
   PrepaymentChanged: noFacts,
   PurchaseConfirmed: noFacts,
@@ -128,6 +123,17 @@ function committedFacts(
     ...savingsBy(purchase, baselines, 'ESTIMATED', enterprise, quantity, estimatedCost),
   ];
 }
+
+function unintended(purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact {
+  const { statedBy } = getOrThrow(purchase.demands, enterprise);
+  const fact = { fact: 'intended' as const, enterprise, quantity: { value: '0', unit: purchase.item.unit } };
+  return about(purchase, { ...fact, id: intendedFactId(eventId), supersedes: intendedFactId(statedBy) });
+}
+
+const lapsedFacts = (purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact[] => [
+  ...(purchase.demands.has(enterprise) ? [unintended(purchase, enterprise, eventId)] : []),
+  ...(purchase.commitments.has(enterprise) ? uncommitted(purchase, enterprise, eventId) : []),
+];
 
 /** The member withdrew its commitment or was released from it. */
 function uncommitted(purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact[] {

@@ -46,6 +46,7 @@ export const consortium: Aggregate<ConsortiumState, ConsortiumEvent> = {
       commands.GiveProxy,
       commands.CastBallot,
     ]),
+    commands.EndSignatureOfLeaver,
   ],
   deadlines: consortiumDeadlines,
   passDeadline: passConsortiumDeadline,

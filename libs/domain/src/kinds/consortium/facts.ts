@@ -18,6 +18,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
     { fact: 'responded', enterprise, response: 'JOINED', action: { kind, id } },
   ],
   SignatureWithdrawn: noFacts,
+  SignatureLapsed: noFacts,
   ShareTransferAgreed: noFacts,
   ConsortiumFounded: noFacts,
   ConsortiumRegistered: noFacts,

@@ -2,7 +2,7 @@ import type { Aggregate, Deadline, Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { CancelFunding, RecordContributionStanding, ReturnUnspent } from './cancelling';
 import type { FundingEvent } from './events';
-import { BridgeGrant, Pledge, RecordGrant, WithdrawGrant, WithdrawPledge } from './giving';
+import { BridgeGrant, EndPledgeOfLeaver, Pledge, RecordGrant, WithdrawGrant, WithdrawPledge } from './giving';
 import { CloseFunding, OpenFunding } from './opening';
 import { fundingCommand } from './funding-command';
 import type { WordEvent } from '../../authority/unconfirmed-commands';
@@ -32,6 +32,7 @@ export const funding: Aggregate<FundingState, FundingEvent | WordEvent> = {
       Pledge,
       WithdrawPledge,
     ]),
+    EndPledgeOfLeaver,
   ],
   deadlines,
   /** `now` can be later than the deadline. The time to pay begins now, when members are asked to pay. */

@@ -56,6 +56,12 @@ export const PledgeWithdrawn = defineEvent('PledgeWithdrawn', 'A member withdrew
   consent: consentSchema,
 });
 
+export const PledgeLapsed = defineEvent(
+  'PledgeLapsed',
+  'A member left the association before the funding closed. Its pledge no longer counts.',
+  { ...ofFunding, enterpriseId: enterpriseIdSchema },
+);
+
 const grantReturn = enumSchema('GrantReturn', 'The order in which a grant is repaid from what is left in the end.', {
   FIRST: 'Before any member gets money back.',
   ALIKE: 'Together with members, in proportion to what each gave.',
@@ -186,6 +192,7 @@ export const fundingEvents = [
   FundingOpened,
   ContributionPledged,
   PledgeWithdrawn,
+  PledgeLapsed,
   GrantRecorded,
   GrantBridged,
   GrantSettlementRecorded,

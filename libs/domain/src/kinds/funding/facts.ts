@@ -3,7 +3,7 @@ import { money, type ActionRef, type EnterpriseId, type EventId, type Money, typ
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { noFacts, type FactTable } from '../../framework/fact-table';
-import type { FundingEvent } from './events';
+import type { FundingEvent, RecordedFundingEvent } from './events';
 import { amountsToCall } from './rules';
 import type { Funding, FundingState } from './state';
 
@@ -17,10 +17,8 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
     const first = earlier === undefined ? [{ ...responded, action: partOfAction(data) }] : [];
     return [...first, ...committed(data, enterpriseId, amount, eventId, earlier)];
   },
-  PledgeWithdrawn: (before, { data, eventId }) => {
-    const { pledged, boundBy } = getOrThrow(fundingIn(before, data).contributions, data.enterpriseId);
-    return committed(data, data.enterpriseId, money(0, pledged.currency), eventId, boundBy);
-  },
+  PledgeWithdrawn: unpledged,
+  PledgeLapsed: unpledged,
   GrantRecorded: noFacts,
   GrantBridged: noFacts,
   GrantSettlementRecorded: noFacts,
@@ -70,3 +68,11 @@ const recommitted = (of: OfFunding, funding: Funding, to: ReadonlyMap<Enterprise
   [...funding.contributions].flatMap(([enterprise, { boundBy }]) =>
     committed(of, enterprise, to.get(enterprise) ?? money(0, funding.target.currency), by, boundBy),
   );
+
+function unpledged(
+  before: FundingState,
+  { data, eventId }: RecordedFundingEvent<'PledgeWithdrawn' | 'PledgeLapsed'>,
+): NewFact[] {
+  const { pledged, boundBy } = getOrThrow(fundingIn(before, data).contributions, data.enterpriseId);
+  return committed(data, data.enterpriseId, money(0, pledged.currency), eventId, boundBy);
+}

@@ -13,11 +13,11 @@ export type FundRule<Data, Lookups = unknown> = ActionRule<FundingHistory, Data,
 /** The description of the field that names the funded joint action. */
 export const whatIsFunded = 'The id of what is funded: a shared asset, a consortium or a campaign.';
 
-export const { command: fundingCommand, memberCommand: memberFundingCommand } = commandsOn<
-  FundingHistory,
-  FundingEvent,
-  'actionId'
->({
+export const {
+  command: fundingCommand,
+  memberCommand: memberFundingCommand,
+  leavingCommand: leaverFundingCommand,
+} = commandsOn<FundingHistory, FundingEvent, 'actionId'>({
   id: 'actionId',
   idDescription: whatIsFunded,
   stream: fundingStream,

@@ -34,7 +34,13 @@ import { amountSchema, idSchema, nameSchema, reasonSchema } from '../../framewor
 import { memberParty, supplierParty } from '../../accounts/settlement/postings';
 import { bookOf, enterpriseStream, ownAccountStream, supplierStream } from '../../framework/streams';
 import { grantFields, type FundingEvent } from './events';
-import { memberFundingCommand, isAnAmount, fundingCommand, type FundRule } from './funding-command';
+import {
+  leaverFundingCommand,
+  memberFundingCommand,
+  isAnAmount,
+  fundingCommand,
+  type FundRule,
+} from './funding-command';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
 import type { FundingHistory } from './state';
@@ -84,6 +90,17 @@ export const WithdrawPledge = memberFundingCommand({
   rules: [hasPledged],
   decide: ({ data: { actionId: _, ...withdrawn } }, fund) =>
     accept({ type: 'PledgeWithdrawn', data: { ...withdrawn, ...fundingIds(fund, currentFunding(fund)) } }),
+});
+
+export const EndPledgeOfLeaver = leaverFundingCommand({
+  type: 'EndPledgeOfLeaver',
+  description: 'The system ends a former member’s pledge, unless the funding is closed.',
+  ends: (fund, { enterpriseId }) => {
+    const funding = currentFunding(fund);
+    const isOpen = !funding.outcome && funding.contributions.has(enterpriseId);
+    return isOpen ? [{ type: 'PledgeLapsed', data: { ...fundingIds(fund, funding), enterpriseId } }] : [];
+  },
+  rejects: () => true,
 });
 
 /** The status of `supplier` is ABSENT if the command names none. */

@@ -92,8 +92,8 @@ const folded = evolveByType<FundingState, FundingEvent>({
     withFunding(fund, fundingId, ({ contributions }) => ({
       contributions: contributions.set(enterpriseId, { pledgeId, pledged, settled: false, boundBy }),
     })),
-  PledgeWithdrawn: (fund, { data: { fundingId, enterpriseId } }) =>
-    withFunding(fund, fundingId, ({ contributions }) => ({ contributions: contributions.delete(enterpriseId) })),
+  PledgeWithdrawn: withoutPledge,
+  PledgeLapsed: withoutPledge,
   GrantRecorded: (fund, { data: { fundingId, grantId, amount, goesBack, party } }) =>
     withFunding(fund, fundingId, ({ grants }) => ({
       grants: grants.set(grantId, { amount, goesBack, owed: amount, settled: false, ...(party && { party }) }),
@@ -152,3 +152,9 @@ const withContribution = (
 
 /** What commands on a joint action look up about its funding. */
 export type FundingLookups = { readonly funding: StreamState<FundingState> };
+
+function withoutPledge(fund: FundingHistory, { data }: RecordedFundingEvent<'PledgeWithdrawn' | 'PledgeLapsed'>) {
+  return withFunding(fund, data.fundingId, ({ contributions }) => ({
+    contributions: contributions.delete(data.enterpriseId),
+  }));
+}

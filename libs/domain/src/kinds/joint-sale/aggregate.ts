@@ -35,6 +35,7 @@ export const jointSale: Aggregate<JointSaleState, JointSaleEvent> = {
     commands.PromiseToSell,
     commands.RecordSaleDelivery,
     commands.ExcuseSalePromise,
+    commands.EndPromiseOfLeaver,
   ],
   deadlines: saleDeadlines,
   passDeadline: passSaleDeadline,

@@ -34,6 +34,14 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
       about(event.data, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }),
     ];
   },
+  SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => {
+    const nothing = promisedGain(sale, enterprise, noPrices);
+    return [
+      about(sale, { fact: 'intended', enterprise, quantity: nothing.quantity }),
+      // The others now bear its part of the costs.
+      ...(sale.proposed ? [gainFact(nothing, 'ESTIMATED'), ...gains(sale, sale.proposed, 'ESTIMATED')] : []),
+    ];
+  },
   TitleCorrected: noFacts,
   PoolProgressTold: noFacts,
   SaleOfferRecorded: noFacts,

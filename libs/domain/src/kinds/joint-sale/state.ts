@@ -90,6 +90,7 @@ export interface Sale {
   readonly gatePrices: readonly GatePrices[];
   readonly proposed?: Proposal & { readonly proposedBy: PersonId };
   readonly contract?: Contract;
+  readonly contractedAt?: Instant;
   /** The traders' prices when the last contract was proposed, and when it was approved. Later ones leave these gains as they are. */
   readonly gatePricesThen: { readonly proposed?: GatePrices | undefined; readonly contracted?: GatePrices | undefined };
   /** Whether the time to deliver has ended. */
@@ -153,6 +154,11 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
     const remaining = promised.length > 0 ? promises.set(enterpriseId, promised) : promises.delete(enterpriseId);
     return { ...sale, promises: remaining, progress: withChangedPart(sale.progress, event) };
   },
+  SalePromiseLapsed: (sale, event) => ({
+    ...sale,
+    promises: sale.promises.delete(event.data.enterpriseId),
+    progress: withChangedPart(sale.progress, event),
+  }),
   TitleCorrected: (sale, { data: { title } }) => ({ ...sale, title }),
   PoolProgressTold: (sale, { data: { progress: told } }) => ({ ...sale, progress: { ...noProgress, told } }),
   SaleOfferRecorded: ({ offers, ...sale }, { data: { evidence: _, ...offer } }) => {
@@ -170,9 +176,10 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
     gatePricesThen: { ...sale.gatePricesThen, proposed: sale.gatePrices.at(-1) },
   }),
   // A contract can replace an earlier one. It has a deadline of its own for handing over.
-  SaleContracted: ({ proposed: _, ...sale }, { data: contract }) => ({
+  SaleContracted: ({ proposed: _, ...sale }, { data: contract, recordedAt: contractedAt }) => ({
     ...sale,
     contract,
+    contractedAt,
     ended: false,
     gatePricesThen: { contracted: sale.gatePrices.at(-1) },
   }),

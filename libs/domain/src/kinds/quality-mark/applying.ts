@@ -35,11 +35,11 @@ export const SetUpQualityMark = defineCommand<
     status === 'ABSENT' ? accept({ type: 'QualityMarkSetUp', data: { markId: newMarkId(id), ...data } }) : accept(),
 });
 
-export const { command: markCommand, memberCommand: memberMarkCommand } = commandsOn<
-  QualityMark,
-  QualityMarkEvent,
-  'markId'
->({
+export const {
+  command: markCommand,
+  memberCommand: memberMarkCommand,
+  leavingCommand: leaverMarkCommand,
+} = commandsOn<QualityMark, QualityMarkEvent, 'markId'>({
   id: 'markId',
   idDescription: 'The quality mark.',
   stream: qualityMarkStream,
@@ -91,4 +91,13 @@ export const ApplyForMark = memberMarkCommand({
       ? accept({ type: 'MarkGivenUp', data: { markId, enterpriseId, consent } })
       : accept();
   },
+});
+
+export const EndApplicationOfLeaver = leaverMarkCommand({
+  type: 'EndApplicationOfLeaver',
+  description: 'The system ends a former member’s application for a licence.',
+  ends: (mark, { enterpriseId }) =>
+    holderIn(mark, enterpriseId).application
+      ? [{ type: 'MarkApplicationLapsed', data: { markId: mark.markId, enterpriseId } }]
+      : [],
 });

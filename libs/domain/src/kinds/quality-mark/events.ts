@@ -61,6 +61,12 @@ export const MarkGivenUp = defineEvent('MarkGivenUp', 'A member gave up its lice
   consent: consentSchema,
 });
 
+export const MarkApplicationLapsed = defineEvent(
+  'MarkApplicationLapsed',
+  'A member left the association before its application was decided. A licence that it has stays as it is.',
+  ofHolder,
+);
+
 export const markSubject = enumSchema('MarkSubject', 'The subject of an audit.', {
   APPLICATION: 'Whether the products that a member applies for meet the criteria.',
   LICENCE: 'Whether those that it is licensed for still do.',
@@ -128,6 +134,7 @@ export const qualityMarkEvents = [
   MarkCriteriaChanged,
   MarkAppliedFor,
   MarkGivenUp,
+  MarkApplicationLapsed,
   MarkAudited,
   MarkNoticeAnswered,
   MarkLicenceDecided,

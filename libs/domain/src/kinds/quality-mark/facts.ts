@@ -8,6 +8,7 @@ export const qualityMarkFacts: FactTable<QualityMarkState, QualityMarkEvent> = {
   MarkCriteriaChanged: noFacts,
   MarkAppliedFor: noFacts,
   MarkGivenUp: noFacts,
+  MarkApplicationLapsed: noFacts,
   MarkAudited: noFacts,
   MarkNoticeAnswered: noFacts,
   MarkLicenceDecided: noFacts,

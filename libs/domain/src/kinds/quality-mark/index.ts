@@ -1,5 +1,5 @@
 import type { Aggregate } from '@jointly/kernel';
-import { ApplyForMark, ChangeMarkCriteria, SetUpQualityMark } from './applying';
+import { ApplyForMark, ChangeMarkCriteria, EndApplicationOfLeaver, SetUpQualityMark } from './applying';
 import { AnswerMarkNotice, ApproveMarkDecision, RecordMarkAudit, TurnDownMarkDecision } from './auditing';
 import type { QualityMarkEvent } from './events';
 import { evolveQualityMark, type QualityMarkState } from './state';
@@ -22,5 +22,6 @@ export const qualityMark: Aggregate<QualityMarkState, QualityMarkEvent> = {
     AnswerMarkNotice,
     ApproveMarkDecision,
     TurnDownMarkDecision,
+    EndApplicationOfLeaver,
   ],
 };

@@ -31,6 +31,7 @@ export const markProposals: ProposalsOf<QualityMarkEvent> = {
     // A new audit replaces the earlier one. If it has no consequence, nothing is left to decide.
     MarkAudited: (audit) => (audit.decision ? undefined : markDecisionId(audit)),
     MarkAppliedFor: (application) => markDecisionId({ ...application, subject: 'APPLICATION' }),
+    MarkApplicationLapsed: (application) => markDecisionId({ ...application, subject: 'APPLICATION' }),
     MarkGivenUp: (licence) => markDecisionId({ ...licence, subject: 'LICENCE' }),
   },
 };

@@ -120,6 +120,7 @@ const folded = evolveByType<QualityMarkState, QualityMarkEvent>({
       const licence = { ...holder.licences.at(-1)!, standing: 'GIVEN_UP' as const, decidedAt };
       return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
     }),
+  MarkApplicationLapsed: (mark, { data }) => withHolder(mark, data, (holder) => withoutPending(holder, 'APPLICATION')),
   MarkAudited: (mark, { data, metadata: { actor: auditedBy } }) =>
     withHolder(mark, data, (holder) => {
       const { subject, auditId, decision, decidableAt } = data;

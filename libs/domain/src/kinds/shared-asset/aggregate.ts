@@ -73,6 +73,7 @@ export const sharedAsset: Aggregate<SharedAssetState, SharedAssetEvent> = {
     commands.CorrectRunCost,
     commands.ApproveRunCost,
     commands.CorrectUse,
+    commands.EndBookingsOfLeaver,
   ],
   deadlines: assetDeadlines,
   passDeadline: passAssetDeadline,

@@ -129,7 +129,8 @@ export const AdmitMember = defineCommand<
 export const EndMembership = defineCommand<Static<typeof ending>, EnterpriseState, AssociationLookups, EnterpriseEvent>(
   {
     type: 'EndMembership',
-    description: 'A coordinator ends a membership. What the enterprise owes stays owed.',
+    description:
+      'A coordinator ends a membership. Its demands, bookings, pledges and whatever else binds nobody yet end with it. What the enterprise owes stays owed.',
     stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
     lookups: withAssociation,
     input: ending,

@@ -34,6 +34,8 @@ export const runFolds = {
   },
   RunLeft: (event, tables) =>
     updateRun(event, tables, (run) => withParts(run, partsOfOthers(run, event.data.enterpriseId))),
+  RunPlaceLapsed: (event, tables) =>
+    updateRun(event, tables, (run) => withParts(run, partsOfOthers(run, event.data.enterpriseId))),
   RunJoiningClosed: (event, tables) => {
     const { leftOut } = event.data;
     updateRun(event, tables, (run) => ({

@@ -6,11 +6,11 @@ import type { BulkPurchaseEvent } from '../events';
 import { isUnderway } from '../rules/purchase';
 import type { Purchase } from '../state/purchase';
 
-export const { command: purchaseCommand, memberCommand: memberPurchaseCommand } = commandsOn<
-  Purchase,
-  BulkPurchaseEvent,
-  'purchaseId'
->({
+export const {
+  command: purchaseCommand,
+  memberCommand: memberPurchaseCommand,
+  leavingCommand: leaverPurchaseCommand,
+} = commandsOn<Purchase, BulkPurchaseEvent, 'purchaseId'>({
   id: 'purchaseId',
   idDescription: 'The purchase.',
   stream: bulkPurchaseStream,

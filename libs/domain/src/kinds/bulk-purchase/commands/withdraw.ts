@@ -1,12 +1,14 @@
 import { accept, described, optional, type EnterpriseId } from '@jointly/kernel';
 import type { OnBehalf } from '../../../authority';
+import { isWithdrawal } from '../../../authority/unconfirmed-commands';
 import { reasonSchema } from '../../../framework/schemas';
 import { refusal } from '../refusals';
 import type { BulkPurchaseEvent } from '../events';
 import { declineReasonSchema } from '../events/schemas';
 import { prepaymentReturnEvents } from '../rules/prepayment';
 import { commitmentsAreOpen, type PurchaseRule } from '../rules/purchase';
-import { memberPurchaseCommand } from './purchase-command';
+import type { Purchase } from '../state/purchase';
+import { leaverPurchaseCommand, memberPurchaseCommand } from './purchase-command';
 
 type Withdrawing = OnBehalf & { readonly enterpriseId: EnterpriseId };
 
@@ -47,4 +49,21 @@ export const WithdrawFromPurchase = memberPurchaseCommand({
       ...prepaymentReturnEvents(purchase, id, [enterpriseId]),
     );
   },
+});
+
+/** Until commitments close, every member could still withdraw. */
+const bindsNobody = ({ status, thresholdMet }: Purchase): boolean =>
+  status === 'UNDERWAY' && thresholdMet === undefined;
+
+export const EndPurchasePartOfLeaver = leaverPurchaseCommand({
+  type: 'EndPurchasePartOfLeaver',
+  description: 'The system ends a former member’s invitation, demand and commitment, unless commitments are closed.',
+  ends: (purchase, { enterpriseId, id }) => {
+    const { purchaseId, invitations, demands, commitments } = purchase;
+    const isAsked = invitations.has(enterpriseId) && invitations.get(enterpriseId)!.response !== 'DECLINED';
+    if (!bindsNobody(purchase) || !(isAsked || demands.has(enterpriseId) || commitments.has(enterpriseId))) return [];
+    const lapsed: BulkPurchaseEvent = { type: 'PurchasePartLapsed', data: { purchaseId, enterpriseId } };
+    return [lapsed, ...prepaymentReturnEvents(purchase, id, [enterpriseId])];
+  },
+  rejects: (word, purchase) => bindsNobody(purchase) || !isWithdrawal(word),
 });

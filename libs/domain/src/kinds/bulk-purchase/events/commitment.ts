@@ -49,6 +49,12 @@ export const CommitmentWithdrawn = defineEvent(
   },
 );
 
+export const PurchasePartLapsed = defineEvent(
+  'PurchasePartLapsed',
+  'A member left the association before commitments closed. Its demand and its commitment no longer count.',
+  { purchaseId: idSchema, enterpriseId: enterpriseIdSchema },
+);
+
 export const CommitmentsClosed = defineEvent(
   'CommitmentsClosed',
   'The commitment deadline passed. Members can no longer commit or withdraw.',
@@ -129,6 +135,7 @@ export const PurchaseFailed = defineEvent('PurchaseFailed', 'The purchase failed
 export const commitmentEvents = [
   CommitmentMade,
   CommitmentWithdrawn,
+  PurchasePartLapsed,
   CommitmentsClosed,
   CommitmentReleased,
   PrepaymentChanged,

@@ -9,11 +9,11 @@ import type { Consortium } from '../state/consortium';
 
 export type ConsortiumRule<Data, Lookups = unknown> = ActionRule<Consortium, Data, Lookups>;
 
-export const { command: consortiumCommand, memberCommand: memberConsortiumCommand } = commandsOn<
-  Consortium,
-  ConsortiumEvent,
-  'consortiumId'
->({
+export const {
+  command: consortiumCommand,
+  memberCommand: memberConsortiumCommand,
+  leavingCommand: leaverConsortiumCommand,
+} = commandsOn<Consortium, ConsortiumEvent, 'consortiumId'>({
   id: 'consortiumId',
   idDescription: 'The consortium.',
   stream: consortiumStream,

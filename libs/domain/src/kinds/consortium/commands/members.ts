@@ -19,7 +19,12 @@ import type { ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import { leverageRefusal } from '../rules/guarantees';
 import { neededRule, numberIn, sharePrice } from '../state/statutes';
-import { memberConsortiumCommand, consortiumCommand, type ConsortiumRule } from './consortium-command';
+import {
+  memberConsortiumCommand,
+  consortiumCommand,
+  leaverConsortiumCommand,
+  type ConsortiumRule,
+} from './consortium-command';
 
 interface ByEnterprise {
   readonly enterpriseId: EnterpriseId;
@@ -67,6 +72,17 @@ export const LeaveConsortium = memberConsortiumCommand({
     const noticeDays = numberIn(neededRule(consortium, 'EXIT_NOTICE_DAYS'));
     return accept({ type: 'LeaveAnnounced', data: { ...withoutStays, leavesAt: later(now, days(noticeDays)) } });
   },
+});
+
+/** Once it is founded, a consortium decides itself who its members are. */
+export const EndSignatureOfLeaver = leaverConsortiumCommand({
+  type: 'EndSignatureOfLeaver',
+  description: 'The system withdraws a former member’s signature, unless the consortium is founded.',
+  ends: ({ consortiumId, status, signatures }, { enterpriseId }) =>
+    status === 'PROPOSED' && signatures.has(enterpriseId)
+      ? [{ type: 'SignatureLapsed', data: { consortiumId, enterpriseId } }]
+      : [],
+  rejects: ({ command }, { status }) => status === 'PROPOSED' || command === 'SignStatutes',
 });
 
 /** Ignores items of the account that are neither shares nor loans. Repeating it changes nothing. */

@@ -112,6 +112,12 @@ export const StatutesSigned = defineEvent(
   },
 );
 
+export const SignatureLapsed = defineEvent(
+  'SignatureLapsed',
+  'An enterprise left the association before the consortium was founded. It is no founder.',
+  { consortiumId: idSchema, enterpriseId: enterpriseIdSchema },
+);
+
 export const SignatureWithdrawn = defineEvent(
   'SignatureWithdrawn',
   'An enterprise that was not a member yet withdrew its signature.',
@@ -166,6 +172,7 @@ export const statutesEvents = [
   StatutesChanged,
   StatutesSigned,
   SignatureWithdrawn,
+  SignatureLapsed,
   ShareTransferAgreed,
   ConsortiumFounded,
   ConsortiumRegistered,

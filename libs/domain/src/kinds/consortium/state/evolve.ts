@@ -49,6 +49,7 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
     signatures: consortium.signatures.set(enterpriseId, { shares, version, ...(sellerId && { sellerId }) }),
   }),
   SignatureWithdrawn: (consortium, { data }) => withoutSignature(consortium, data.enterpriseId),
+  SignatureLapsed: (consortium, { data }) => withoutSignature(consortium, data.enterpriseId),
   ShareTransferAgreed: (consortium, { data }) => ({
     ...consortium,
     signatures: updateOrThrow(consortium.signatures, data.buyerId, { agreed: true }),

@@ -16,9 +16,9 @@ import { reasonSchema, objectSchema } from '../../../framework/schemas';
 import { jointSaleStream } from '../../../framework/streams';
 import { promiseFields, saleFields, type JointSaleEvent, type Promised } from '../events';
 import { refusal } from '../refusals';
-import { gatePricesNow, gradesRefusal, hasRoomForMember, priceOf, type SaleRule } from '../rules';
+import { bindingPromisesOf, gatePricesNow, gradesRefusal, hasRoomForMember, priceOf, type SaleRule } from '../rules';
 import type { JointSaleState } from '../state';
-import { memberSaleCommand, saleCommand } from './sale-command';
+import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-command';
 
 const opening = objectSchema(saleFields);
 
@@ -90,6 +90,19 @@ export const PromiseToSell = memberSaleCommand({
   // An empty list withdraws the earlier promise, if there is one.
   decide: ({ data }, { promises }) =>
     data.promised.length > 0 || promises.has(data.enterpriseId) ? accept({ type: 'SalePromised', data }) : accept(),
+});
+
+export const EndPromiseOfLeaver = leaverSaleCommand({
+  type: 'EndPromiseOfLeaver',
+  description: 'The system ends a former member’s promise, unless a contract binds the member to it.',
+  ends: (sale, { enterpriseId, leftAt }) => {
+    const { saleId, status, promises, contract, contractedAt } = sale;
+    // A contract that replaced an earlier one after the member left does not say whether the member was bound then.
+    const isBound = contract && (contractedAt! > leftAt || bindingPromisesOf(sale, contract, enterpriseId).length > 0);
+    const isOpen = status === 'UNDERWAY' && promises.has(enterpriseId) && !isBound;
+    return isOpen ? [{ type: 'SalePromiseLapsed', data: { saleId, enterpriseId } }] : [];
+  },
+  rejects: ({ command }) => command === PromiseToSell.type,
 });
 
 const nothingIsHandedOver: SaleRule<unknown> = ({ deliveries }) =>

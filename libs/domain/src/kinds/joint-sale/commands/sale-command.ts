@@ -6,7 +6,11 @@ import type { JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
 import type { Sale } from '../state';
 
-export const { command: saleCommand, memberCommand: memberSaleCommand } = commandsOn<Sale, JointSaleEvent, 'saleId'>({
+export const {
+  command: saleCommand,
+  memberCommand: memberSaleCommand,
+  leavingCommand: leaverSaleCommand,
+} = commandsOn<Sale, JointSaleEvent, 'saleId'>({
   id: 'saleId',
   idDescription: 'The sale.',
   stream: jointSaleStream,

@@ -54,6 +54,12 @@ export const SalePromised = defineEvent(
   { ...saleMemberFields, ...promiseFields, consent: consentSchema },
 );
 
+export const SalePromiseLapsed = defineEvent(
+  'SalePromiseLapsed',
+  'A member left the association before a contract bound it. Its promise no longer counts.',
+  saleMemberFields,
+);
+
 /** The fields of a buyer's offer, in the command, the event and the sale. */
 export const saleOfferFields = {
   buyerId: described(idSchema, 'The buyer, as entered among the suppliers.'),
@@ -116,6 +122,7 @@ export const SaleContractRejected = defineEvent(
 export const contractEvents = [
   JointSaleOpened,
   SalePromised,
+  SalePromiseLapsed,
   SaleOfferRecorded,
   GatePricesNoted,
   SaleContractProposed,

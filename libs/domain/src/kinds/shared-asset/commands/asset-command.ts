@@ -6,11 +6,11 @@ import type { SharedAssetEvent } from '../events';
 import { isShared } from '../rules/asset';
 import type { Asset } from '../state/asset';
 
-export const { command: assetCommand, memberCommand: memberAssetCommand } = commandsOn<
-  Asset,
-  SharedAssetEvent,
-  'assetId'
->({
+export const {
+  command: assetCommand,
+  memberCommand: memberAssetCommand,
+  leavingCommand: leaverAssetCommand,
+} = commandsOn<Asset, SharedAssetEvent, 'assetId'>({
   id: 'assetId',
   idDescription: 'The asset.',
   stream: sharedAssetStream,

@@ -9,6 +9,7 @@ export * from './damage';
 export * from './downtime';
 export * from './excuse';
 export * from './hand-over';
+export * from './leaving';
 export * from './maintenance';
 export * from './meter';
 export * from './promotion';

@@ -54,6 +54,12 @@ export const RunLeft = defineEvent('RunLeft', 'A member left a run before joinin
   consent: consentSchema,
 });
 
+export const RunPlaceLapsed = defineEvent(
+  'RunPlaceLapsed',
+  'A member left the association before joining ended. It is no longer in the run.',
+  inRun,
+);
+
 export const RunJoiningClosed = defineEvent(
   'RunJoiningClosed',
   'Joining ended, and the run goes ahead. Members for whom there was no room are not in it.',
@@ -130,6 +136,7 @@ export const runEvents = [
   RunScheduled,
   RunJoined,
   RunLeft,
+  RunPlaceLapsed,
   RunJoiningClosed,
   RunCancelled,
   RunCompleted,

@@ -57,8 +57,11 @@ export function released(before: SharedAssetState, event: RecordedSharedAssetEve
     : endedWithoutUse(asset, booking, event, { outcome: neutral });
 }
 
-/** A displaced booking never counts against the enterprise. */
-export const displaced = (before: SharedAssetState, event: RecordedSharedAssetEvent<'BookingDisplaced'>): NewFact[] =>
+/** A booking that is displaced, or lapses with the membership, never counts against the enterprise. */
+export const displaced = (
+  before: SharedAssetState,
+  event: RecordedSharedAssetEvent<'BookingDisplaced' | 'BookingLapsed'>,
+): NewFact[] =>
   endedWithoutUse(requireExisting(before), bookingIn(requireExisting(before), event), event, { outcome: neutral });
 
 export function missed(before: SharedAssetState, event: RecordedSharedAssetEvent<'BookingMissed'>): NewFact[] {
@@ -95,7 +98,7 @@ const judgementBy = (event: EventId): string => `${event}/booking`;
 const endedWithoutUse = (
   asset: Asset,
   booking: Booking,
-  event: RecordedSharedAssetEvent<'BookingReleased' | 'BookingDisplaced'>,
+  event: RecordedSharedAssetEvent<'BookingReleased' | 'BookingDisplaced' | 'BookingLapsed'>,
   observation: Omit<Observation, 'at'>,
 ): NewFact[] =>
   booking.status === 'CONFIRMED' && booking.confirmedBy

@@ -17,8 +17,10 @@ export function runJoined(before: SharedAssetState, event: RecordedSharedAssetEv
   ];
 }
 
-export const runLeft = (before: SharedAssetState, event: RecordedSharedAssetEvent<'RunLeft'>): NewFact[] =>
-  exitFacts(requireExisting(before), event, event.data.enterpriseId);
+export const runLeft = (
+  before: SharedAssetState,
+  event: RecordedSharedAssetEvent<'RunLeft' | 'RunPlaceLapsed'>,
+): NewFact[] => exitFacts(requireExisting(before), event, event.data.enterpriseId);
 
 export const joiningClosed = (
   before: SharedAssetState,
@@ -64,7 +66,10 @@ const runIn = ({ runs }: Asset, runId: string): Run => getOrThrow(runs, runId);
 
 function exitFacts(
   asset: Asset,
-  { data: { runId }, eventId }: RecordedSharedAssetEvent<'RunLeft' | 'RunJoiningClosed' | 'RunCancelled'>,
+  {
+    data: { runId },
+    eventId,
+  }: RecordedSharedAssetEvent<'RunLeft' | 'RunPlaceLapsed' | 'RunJoiningClosed' | 'RunCancelled'>,
   enterprise: EnterpriseId,
 ): NewFact[] {
   const { quantity, joinedBy } = getOrThrow(runIn(asset, runId).participants, enterprise);

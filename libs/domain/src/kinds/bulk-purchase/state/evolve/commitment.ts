@@ -20,6 +20,10 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
     };
   },
   CommitmentWithdrawn: (purchase, { data }) => withoutCommitment(purchase, data.enterpriseId),
+  PurchasePartLapsed: (purchase, { data: { enterpriseId } }) => ({
+    ...withResponse(withoutCommitment(purchase, enterpriseId), enterpriseId, 'DECLINED'),
+    demands: purchase.demands.delete(enterpriseId),
+  }),
   CommitmentsClosed: (purchase, { data: { thresholdMet } }) => ({ ...purchase, thresholdMet }),
   // `leftOutAt` is when members that did not prepay were last left out. The price may rise then, and other members can
   // answer whether they accept it.

@@ -32,6 +32,7 @@ const eventsThatChangeThePool = new Set<BulkPurchaseEvent['type']>([
   'DemandWithdrawn',
   'CommitmentMade',
   'CommitmentWithdrawn',
+  'PurchasePartLapsed',
 ]);
 
 const continuingEvents = new Set<BulkPurchaseEvent['type']>([

@@ -19,10 +19,8 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     const { participants } = getOrThrow(asset.runs, data.runId);
     return withRun(asset, data, { participants: participants.set(enterpriseId, { quantity, joinedBy, joinedAt }) });
   },
-  RunLeft: (asset, { data }) => {
-    const { participants } = getOrThrow(asset.runs, data.runId);
-    return withRun(asset, data, { participants: participants.delete(data.enterpriseId) });
-  },
+  RunLeft: withoutParticipant,
+  RunPlaceLapsed: withoutParticipant,
   RunJoiningClosed: (asset, { data }) => {
     const { participants } = getOrThrow(asset.runs, data.runId);
     return withRun(asset, data, { joiningClosed: true, participants: participants.deleteAll(data.leftOut) });
@@ -41,6 +39,11 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
   // The state does not need it, since the member's account has it.
   RunCostShared: unchanged,
 };
+
+function withoutParticipant(asset: Asset, { data }: RecordedSharedAssetEvent<'RunLeft' | 'RunPlaceLapsed'>): Asset {
+  const { participants } = getOrThrow(asset.runs, data.runId);
+  return withRun(asset, data, { participants: participants.delete(data.enterpriseId) });
+}
 
 type StatedCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 

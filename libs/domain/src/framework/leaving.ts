@@ -1,0 +1,40 @@
+// What happens in a joint action when one of its members leaves the association. What binds nobody yet ends. What is
+// binding or owed stays.
+import type { CommandId, DomainEvent, EnterpriseId, Instant } from '@jointly/kernel';
+import type { MemberLookups } from '../authority';
+import { leaverWordEvents, type UnconfirmedCommand, type WordEvent } from '../authority/unconfirmed-commands';
+import { isMember } from '../parties/enterprise/state';
+
+/** A former member, and the command that ends its part. */
+export interface Leaver {
+  readonly enterpriseId: EnterpriseId;
+  readonly leftAt: Instant;
+  readonly id: CommandId;
+  readonly now: Instant;
+}
+
+export interface Leaving<Action, E extends DomainEvent> {
+  readonly type: string;
+  readonly description: string;
+  /** The events that end what is still open. None if nothing is, since the command is sent again and again. */
+  readonly ends: (action: Action, leaver: Leaver) => readonly E[];
+  /** Whether a record from the member's signed paper can't be confirmed any more, and is rejected. */
+  readonly rejects?: (word: UnconfirmedCommand, action: Action) => boolean;
+}
+
+/** Decides on the present state: a member that was admitted again keeps what it has. */
+export function leavingEvents<Action, E extends DomainEvent>(
+  { ends, rejects = () => false }: Leaving<Action, E>,
+  action: Action,
+  command: Pick<Leaver, 'id' | 'now'>,
+  { enterprise: { state } }: MemberLookups,
+): (E | WordEvent)[] {
+  if (state.status === 'ABSENT' || state.leftAt === undefined || isMember(state)) return [];
+  const { enterpriseId, leftAt } = state;
+  // A rejection is sealed with the enterprise's key, and an erased one has none.
+  const isRejected = (word: UnconfirmedCommand): boolean => state.status !== 'ERASED' && rejects(word, action);
+  return [
+    ...ends(action, { enterpriseId, leftAt, id: command.id, now: command.now }),
+    ...leaverWordEvents(action, enterpriseId, isRejected),
+  ];
+}
