@@ -77,7 +77,9 @@ function updateCost(event: Costing, tables: AssetTables): void {
 }
 
 const updateRun = (
-  event: Costing | EventOfType<`Run${'Joined' | 'Left' | 'JoiningClosed' | 'Cancelled' | 'Completed' | 'CostShared'}`>,
+  event:
+    | Costing
+    | EventOfType<`Run${'Joined' | 'Left' | 'PlaceLapsed' | 'JoiningClosed' | 'Cancelled' | 'Completed' | 'CostShared'}`>,
   tables: AssetTables,
   change: Change<RunDocument>,
 ): void => updateBlock<'RUN'>(event, event.data.runId, tables, change);
