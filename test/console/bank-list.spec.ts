@@ -1,35 +1,28 @@
 import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
-import type { Browser, Page } from 'playwright-core';
 import { eventually } from '../journeys/client';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found } from '../journeys/village';
-import { describePages, enter, flawsOf, openBrowser } from './browser';
+import { flawsOf, lookAt, withScript } from './browser';
+import { signIn, type Page } from './driver';
 
-describePages('A bank’s list in the console', () => {
+describe('A bank’s list in the console', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let treasurer: Page;
   let coordinator: Page;
 
   beforeAll(async () => {
     server = await SpawnedServer.here();
     const village = await found(server, 'village', 2);
-    browser = await openBrowser();
-    const links = await linksFor(server, village, [village.by.treasurer, village.by.coordinator]);
-    [treasurer, coordinator] = (await Promise.all(links.map((link) => enter(browser, link)))) as [Page, Page];
+    [treasurer, coordinator] = await signIn(server, village, [village.by.treasurer, village.by.coordinator]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
-  const bring = async (name: string, text: string | Buffer): Promise<void> => {
-    await treasurer.goto(`${server.url}/village/money/bank`);
+  const bring = async (name: string, text: string | Buffer, page = treasurer): Promise<void> => {
+    await page.goto(`${server.url}/village/money/bank`);
     const buffer = Buffer.from(text);
-    await treasurer.getByLabel(/^Choose the bank’s list/).setInputFiles({ name, mimeType: 'text/csv', buffer });
-    await treasurer.getByRole('button', { name: /^Read them/ }).click();
+    await page.getByLabel(/^Choose the bank’s list/).setInputFiles({ name, mimeType: 'text/csv', buffer });
+    await page.getByRole('button', { name: /^Read them/ }).click();
   };
 
   it('comes as a file, and every row is shown with what becomes of it', async () => {
@@ -45,20 +38,23 @@ describePages('A bank’s list in the console', () => {
   });
 
   it('enters an advance payment for whoever is chosen by name, and marks it the next time', async () => {
-    const another = treasurer.getByLabel('Another member').first();
-    expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
-    await another.fill('Presser 0');
+    await lookAt(treasurer, async (shown) => {
+      const another = shown.getByLabel('Another member').first();
+      expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
+    });
+    await treasurer.getByLabel('Another member').first().fill('Presser 0');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
-    await treasurer.waitForURL(/\/money$/);
+    expect(treasurer.url()).toMatch(/\/money$/);
     await bring('list.csv', 'Date;Text;Amount\n18/12/2025;PRESSER 1;250.00');
     await treasurer.getByText('1 entered already').waitFor();
   });
 
   it('is asked about where its days can be read in two ways', async () => {
-    await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,5.00');
-    await treasurer.getByRole('button', { name: '3 February' }).click();
-    await treasurer.getByText('1 unknown').waitFor();
-    expect(await treasurer.locator('.bank td').first().innerText()).toBe('3 February');
+    const page = await withScript(treasurer);
+    await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,5.00', page);
+    await page.getByRole('button', { name: '3 February' }).click();
+    await page.getByText('1 unknown').waitFor();
+    expect(await page.locator('.bank td').first().innerText()).toBe('3 February');
   });
 
   it('is not taken from a stranger, however long it is', async () => {

@@ -1,26 +1,65 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+// Chromium, for what HTTP can't show: scripts, layout, printing and axe. It starts when a spec first needs it.
+import { readFileSync } from 'node:fs';
+import type { Browser, BrowserContextOptions, Page as BrowserPage } from 'playwright-core';
+import { caughtUp } from '../journeys/caught-up';
+import { executablePath, newPhone, openBrowser } from './chromium';
+import type { Page } from './driver';
+import { HttpPage } from './driver/http-page';
 
-const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
-const folders = (process.env['PATH'] ?? '').split(delimiter);
-const places = [
-  ...folders.flatMap((folder) => names.map((name) => join(folder, name))),
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  chromium.executablePath(),
-];
-/** Chromium or Chrome as this machine has it. */
-const executablePath = places.find((place) => existsSync(place));
+let started: Promise<Browser> | undefined;
 
-export const openBrowser = (): Promise<Browser> => chromium.launch({ executablePath: executablePath! });
+/** The browser of this spec file. Its phones are closed after each test. */
+export const browser = (): Promise<Browser> => (started ??= openBrowser());
 
-/** Tests of pages. On a machine without a browser they are skipped and say so. */
-export function describePages(title: string, tests: () => void): void {
-  if (executablePath) return describe(title, tests);
+afterEach(async () => {
+  for (const phone of (await started)?.contexts() ?? []) await phone.close();
+});
+afterAll(async () => (await started)?.close());
+
+function hasBrowser(skipped: string): boolean {
   const missing = 'no Chromium or Chrome found; install one, or run: npx playwright-core install --with-deps chromium';
-  process.stderr.write(`Skipped: ${title} (${missing})\n`);
+  if (!executablePath) process.stderr.write(`Skipped: ${skipped} (${missing})\n`);
+  return executablePath !== undefined;
+}
+
+/** Tests that need a browser. On a machine without one, they are skipped and say so. */
+export function describeInBrowser(title: string, tests: () => void): void {
   // oxlint-disable-next-line jointly/no-silenced-test -- a machine without a browser can't open pages, and has just said so
-  describe.skip(title, tests);
+  (hasBrowser(title) ? describe : describe.skip)(title, tests);
+}
+
+/** A phone with the cookies of a page. */
+async function phoneOf(page: HttpPage, options: BrowserContextOptions = {}): Promise<BrowserPage> {
+  const phone = await newPhone(await browser(), { serviceWorkers: 'block', ...options });
+  const domain = new URL(page.url()).hostname;
+  const cookies = page.cookies.getCookiesSync(page.url(), { allPaths: true });
+  await phone
+    .context()
+    .addCookies(cookies.map(({ key, value, path, httpOnly }) => ({ name: key, value, path, httpOnly, domain })));
+  return phone;
+}
+
+/**
+ * Opens the address of a page in a browser with scripts, as the same person, until the test ends. On a machine without a
+ * browser, the test goes on over HTTP.
+ */
+export async function withScript(page: Page): Promise<Page> {
+  if (!(page instanceof HttpPage) || !hasBrowser(`the script of ${page.url()}`)) return page;
+  const phone = await phoneOf(page);
+  await caughtUp({ url: new URL(page.url()).origin });
+  await phone.goto(page.url());
+  return phone;
+}
+
+/** Shows a page in a browser just as it is, with what was unfolded, and lets `look` measure it. */
+export async function lookAt<Seen>(page: Page, look: (shown: BrowserPage) => Promise<Seen>): Promise<Seen | undefined> {
+  if (!(page instanceof HttpPage)) return look(page as BrowserPage);
+  if (!hasBrowser(`the look of ${page.url()}`)) return undefined;
+  const phone = await phoneOf(page);
+  const body = await page.content();
+  await phone.route('**', (route) => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }), { times: 1 });
+  await phone.goto(page.url());
+  return look(phone).finally(() => phone.context().close());
 }
 
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
@@ -30,45 +69,35 @@ interface Axe {
 }
 
 /** What axe finds hard to use on a page, in a window as tall as the page: what sticks to its foot would cover something. */
-export async function flawsOf(page: Page, rules: object = {}): Promise<string[]> {
-  const size = page.viewportSize()!;
-  await page.setViewportSize({ ...size, height: 4_000 });
-  await page.evaluate(axe);
-  const run = (options: object) => (globalThis as unknown as { axe: Axe }).axe.run(options);
-  const { violations } = await page.evaluate(run, rules);
-  await page.setViewportSize(size);
-  return violations.map(({ id, nodes }) => `${new URL(page.url()).pathname}: ${id} ${nodes[0]!.html}`);
-}
-
-/** Opens a browser of their own for whoever has the link, and signs in with it. */
-export async function enter(browser: Browser, link: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 360, height: 740 }, ...options });
-  // Long enough for a slow machine: no test measures time.
-  context.setDefaultTimeout(120_000);
-  const page = await context.newPage();
-  await page.goto(link);
-  await page.getByRole('button', { name: 'Sign in' }).click();
-  await page.waitForURL(/\/[a-z]+$/);
-  return page;
+export async function flawsOf(page: Page, { rules = {}, width = 360 } = {}): Promise<string[]> {
+  const violations = await lookAt(page, async (shown) => {
+    const size = shown.viewportSize()!;
+    await shown.setViewportSize({ width, height: 4_000 });
+    if (!(await shown.evaluate(() => 'axe' in globalThis))) await shown.evaluate(axe);
+    const run = async (options: object) => (await (globalThis as unknown as { axe: Axe }).axe.run(options)).violations;
+    const found = await shown.evaluate(run, { resultTypes: ['violations'], ...rules });
+    await shown.setViewportSize(size);
+    return found;
+  });
+  return (violations ?? []).map(({ id, nodes }) => `${new URL(page.url()).pathname}: ${id} ${nodes[0]!.html}`);
 }
 
 /** Printed on A5, and so on A4. */
-export async function isOnOnePage(page: Page): Promise<void> {
-  const printed = await page.pdf({ format: 'A5', margin: { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' } });
-  expect(printed.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
-}
+export const isOnOnePage = (page: Page): Promise<void> =>
+  lookAt(page, async (shown) => {
+    const printed = await shown.pdf({ format: 'A5', margin: { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' } });
+    expect(printed.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+  });
 
-export const paper = { name: 'paper.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7 a paper') };
-
-/** Fills the fields of a form, each by what it is called, and sends it; unfolds it first where it is folded away. */
-export async function send(page: Page, button: string, fields: Record<string, string> = {}): Promise<void> {
-  const pressed = page.getByRole('button', { name: button, exact: true, includeHidden: true }).first();
-  const form = page.locator('form', { has: pressed }).first();
-  const folded = page.locator('details:not([open])', { has: form }).locator('summary');
-  if ((await folded.count()) > 0) await folded.first().click();
-  for (const [label, value] of Object.entries(fields)) await form.getByLabel(label).first().fill(value);
-  for (const file of await form.locator('input[type=file][required]').all()) await file.setInputFiles(paper);
-  expect(await form.locator('input:invalid').evaluateAll((all) => all.map((one) => one.outerHTML))).toEqual([]);
-  await Promise.all([page.waitForEvent('load'), pressed.click()]);
-  expect(await page.getByRole('alert').allTextContents()).toEqual([]);
+/** Clicks a link to a file, and returns the file. */
+export async function download(page: Page, name: string): Promise<{ name: string; text: string }> {
+  const link = page.getByRole('link', { name });
+  if (page instanceof HttpPage) {
+    const answer = await page.fetch(new URL((await link.getAttribute('href'))!, page.url()));
+    const disposition = decodeURIComponent(answer.headers.get('content-disposition') ?? '');
+    const [, sentName] = /filename\*=UTF-8''([^;]+)/.exec(disposition) ?? /filename="([^"]+)/.exec(disposition) ?? [];
+    return { name: sentName ?? (await link.getAttribute('download'))!, text: await answer.text() };
+  }
+  const [file] = await Promise.all([(page as BrowserPage).waitForEvent('download'), link.click()]);
+  return { name: file.suggestedFilename(), text: readFileSync(await file.path(), 'utf8') };
 }

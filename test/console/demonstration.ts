@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Browser } from 'playwright-core';
-import { openBrowser } from './browser';
+import { openBrowser } from './chromium';
 
 interface Demonstration {
   readonly url: string;

@@ -1,13 +1,10 @@
-import type { Browser, Page } from 'playwright-core';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
-import { eventually } from '../journeys/client';
 import { found, type Village } from '../journeys/village';
-import { describePages, enter, flawsOf, openBrowser, send } from './browser';
+import { flawsOf } from './browser';
+import { openTask, send, signIn, type Page } from './driver';
 
-describePages('A shared machine and a consortium, from nothing, in the pages of two officers and a member', () => {
+describe('A shared machine and a consortium, from nothing, in the pages of two officers and a member', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let coordinator: Page;
   let treasurer: Page;
@@ -17,37 +14,21 @@ describePages('A shared machine and a consortium, from nothing, in the pages of 
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
-    browser = await openBrowser();
     const { by, members } = village;
-    const links = await linksFor(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
-    const pages = await Promise.all(links.map((link) => enter(browser, link, { javaScriptEnabled: false })));
-    [coordinator, treasurer, member] = pages as [Page, Page, Page];
+    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
-
-  /** Opens what waits for a person on the home page, as soon as it does. */
-  const turnOf = async (page: Page, step: string): Promise<void> => {
-    const link = page.getByRole('listitem').filter({ hasText: step }).getByRole('link');
-    await eventually(
-      () => page.goto(`${server.url}/village`).then(() => link.count()),
-      (count) => count > 0,
-    );
-    await link.first().click();
-  };
+  afterAll(() => server?.discard());
 
   it('adds a machine, whose cost a second person confirms, and a member books it', async () => {
     await coordinator.goto(`${server.url}/village/equipment`);
     await coordinator.getByRole('link', { name: 'Add a machine' }).click();
     await send(coordinator, 'Add a machine', { Name: 'Filter press' });
-    await turnOf(coordinator, 'Enter what it cost');
+    await openTask(coordinator, 'Enter what it cost');
     await send(coordinator, 'Save', { 'What we paid for it': '85,000', 'Years that it will last': '10' });
     await coordinator.getByText('What it cost waits for a second person.').waitFor();
-    await turnOf(treasurer, 'Is this what it cost?');
+    await openTask(treasurer, 'Is this what it cost?');
     await send(treasurer, 'It is');
-    await turnOf(coordinator, 'Let members book it');
+    await openTask(coordinator, 'Let members book it');
     await send(coordinator, 'Save', { 'ETB an hour': '120' });
     await send(coordinator, 'Members can book it');
     await member.goto(coordinator.url());
@@ -61,7 +42,7 @@ describePages('A shared machine and a consortium, from nothing, in the pages of 
     await change.locator('summary').click();
     await change.getByLabel('Monday').first().uncheck();
     await change.getByRole('group', { name: 'Tuesday' }).getByLabel('Until').fill('12:30');
-    await Promise.all([coordinator.waitForEvent('load'), change.getByRole('button', { name: 'Save' }).click()]);
+    await change.getByRole('button', { name: 'Save' }).click();
     await coordinator.locator('h3', { hasText: 'Tuesday' }).first().waitFor();
     await coordinator.getByText('8:00 – 12:30').first().waitFor();
     expect(await coordinator.locator('h3', { hasText: 'Monday' }).count()).toBe(0);
@@ -72,7 +53,7 @@ describePages('A shared machine and a consortium, from nothing, in the pages of 
     await coordinator.getByRole('link', { name: 'Found a consortium' }).click();
     await coordinator.getByRole('link', { name: 'Private limited company, Ethiopia' }).click();
     await send(coordinator, 'Propose it', { Name: 'Pressers plc', 'Price of a share': '20000' });
-    await turnOf(member, 'Sign the statutes');
+    await openTask(member, 'Sign the statutes');
     company = member.url();
     await member.getByText('Price of a share').waitFor();
     await send(member, 'Sign the statutes for Presser 0');
@@ -100,12 +81,10 @@ describePages('A shared machine and a consortium, from nothing, in the pages of 
   });
 
   it('has forms that everybody can use', async () => {
-    const storageState = await coordinator.context().storageState();
-    const page = await (await browser.newContext({ storageState, viewport: { width: 360, height: 740 } })).newPage();
     for (const form of ['equipment/new', 'consortia/new?law=ethiopia_plc']) {
-      await page.goto(`${server.url}/village/${form}`);
-      for (const folded of await page.locator('main summary').all()) await folded.click();
-      expect(await flawsOf(page)).toEqual([]);
+      await coordinator.goto(`${server.url}/village/${form}`);
+      for (const folded of await coordinator.locator('main summary').all()) await folded.click();
+      expect(await flawsOf(coordinator)).toEqual([]);
     }
   });
 

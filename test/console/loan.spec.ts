@@ -1,15 +1,12 @@
-import type { Browser, Page } from 'playwright-core';
 import { eventually, proposals, verdict } from '../journeys/client';
 import { decide, foundCompany, paysShares, registerCompany } from '../journeys/company';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { statutes } from '../journeys/statutes';
 import { birr, found, type Village } from '../journeys/village';
-import { describePages, enter, openBrowser, send } from './browser';
+import { send, signIn, type Page } from './driver';
 
-describePages('A bank’s loan to shoemakers, in the pages of two officers of their consortium and a member', () => {
+describe('A bank’s loan to shoemakers, in the pages of two officers of their consortium and a member', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let chair: Page;
   let treasurer: Page;
@@ -19,7 +16,6 @@ describePages('A bank’s loan to shoemakers, in the pages of two officers of th
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'medina', 3);
-    browser = await openBrowser();
     const { clusterId, supplierId, members, by } = village;
     const proposal = { clusterId, title: 'Shoes', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
     const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
@@ -38,19 +34,10 @@ describePages('A bank’s loan to shoemakers, in the pages of two officers of th
     const paid = { direction: 'IN', amount: loan.amount, reference: 'Loan', paidAt: when.endsAt, book: consortiumId };
     const payments = [{ party: { kind: 'SUPPLIER', id: supplierId }, ...paid }];
     await second!.by.does('decide', verdict(await first!.by.does('enterPayments', { payments }, proposals)));
-    const links = await linksFor(
-      server,
-      village,
-      members.map((member) => member.by),
-    );
-    const pages = await Promise.all(links.map((link) => enter(browser, link, { javaScriptEnabled: false })));
-    [chair, treasurer, shoemaker] = pages as [Page, Page, Page];
+    [chair, treasurer, shoemaker] = await signIn(server, village, [first!.by, second!.by, members[2]!.by]);
     company = `${server.url}/medina/consortia/${consortiumId as string}`;
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   const confirms = async (): Promise<void> => {
     await treasurer.goto(`${server.url}/medina/money/confirm`);
@@ -65,7 +52,7 @@ describePages('A bank’s loan to shoemakers, in the pages of two officers of th
     const form = chair.locator('form', { has: chair.getByLabel('Monthly parts') });
     for (const [label, value] of Object.entries(lent)) await form.getByLabel(label, { exact: true }).fill(value);
     await form.getByLabel('Reference, if there is one').fill('Loan 1');
-    await Promise.all([chair.waitForEvent('load'), form.getByRole('button').click()]);
+    await form.getByRole('button').click();
     expect(await chair.getByRole('alert').allTextContents()).toEqual([]);
     await confirms();
     await eventually(
@@ -89,7 +76,7 @@ describePages('A bank’s loan to shoemakers, in the pages of two officers of th
     expect(await chair.getByText('by 30 November').count()).toBe(0);
     await due.locator('summary').click();
     await due.getByLabel('Reference').fill('Part 1');
-    await Promise.all([chair.waitForEvent('load'), due.getByRole('button').click()]);
+    await due.getByRole('button').click();
     expect(await chair.getByRole('alert').allTextContents()).toEqual([]);
     await confirms();
     await shoemaker.goto(`${server.url}/medina/money`);

@@ -1,14 +1,15 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Page as BrowserPage } from 'playwright-core';
 import { eventually, proposals, verdict } from '../journeys/client';
 import { contractCocoa, openCocoa } from '../journeys/cocoa';
-import { linksFor } from '../journeys/sign-in';
+import { enterWith, linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { appoint, birr, evidence, found, kg, opening, type Village } from '../journeys/village';
-import { describePages, enter, flawsOf, openBrowser } from './browser';
+import { browser, describeInBrowser, flawsOf } from './browser';
+import { enter } from './driver';
+import { enter as enterInBrowser } from './chromium';
 
-describePages('The console', () => {
+describeInBrowser('The console', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let links: string[];
   let purchase: string;
@@ -23,16 +24,22 @@ describePages('The console', () => {
     await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
     purchase = `/village/purchases/${purchaseId as string}`;
     saleId = await openCocoa(village);
-    browser = await openBrowser();
     links = await linksFor(server, village, [village.members[0]!.by, coordinator, village.members[1]!.by]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
+
+  const onPhone = async (link: string, options = {}) => enterInBrowser(await browser(), link, options);
+
+  const sessionCookie = async (): Promise<string> => {
+    const { headers } = await enterWith(server, links[2]!.split('/').at(-1)!);
+    return headers
+      .getSetCookie()
+      .find((cookie) => cookie.startsWith('session='))!
+      .split(';')[0]!;
+  };
 
   it('takes 12 KB at most at the first visit, all that belongs to the page included', async () => {
-    const context = await browser.newContext();
+    const context = await (await browser()).newContext();
     const page = await context.newPage();
     const sizes: Promise<number>[] = [];
     page.on('requestfinished', (request) => {
@@ -52,14 +59,14 @@ describePages('The console', () => {
       ['dark', { runOnly: ['color-contrast'] }],
     ] as const;
     const [member, coordinator] = await Promise.all(
-      [links[0]!, links[1]!].map((link) => enter(browser, link, { serviceWorkers: 'block' })),
+      [links[0]!, links[1]!].map((link) => onPhone(link, { serviceWorkers: 'block' })),
     );
     const found: string[] = [];
-    const look = async (page: Page, path: string): Promise<void> => {
+    const look = async (page: BrowserPage, path: string): Promise<void> => {
       await page.goto(`${server.url}${path}`);
       for (const [colorScheme, rules] of schemes) {
         await page.emulateMedia({ colorScheme });
-        found.push(...(await flawsOf(page, rules)));
+        found.push(...(await flawsOf(page, { rules })));
       }
     };
     for (const path of ['/village', purchase, `/village/sales/${saleId}`, '/village/money', '/village/equipment'])
@@ -71,7 +78,7 @@ describePages('The console', () => {
 
   it('takes a member’s promise to a joint sale without a script, and tells it what is credited for what it brings', async () => {
     const { enterpriseId } = village.members[0]!;
-    const page = await enter(browser, links[0]!, { javaScriptEnabled: false });
+    const page = await enter(links[0]!);
     await page.goto(`${server.url}/village/purchases`);
     await page.getByRole('link', { name: 'Cocoa' }).click();
     const fermented = page.getByRole('group', { name: 'fermented' }).getByLabel('kg', { exact: true });
@@ -114,7 +121,7 @@ describePages('The console', () => {
       closesAt: '2026-01-20T00:00:00Z',
     });
 
-    const page = await enter(browser, links[0]!);
+    const page = await enter(links[0]!);
     const toDo = page.getByRole('listitem').filter({ hasText: 'Fair of Quito' }).getByRole('link');
     await eventually(
       () => page.goto(`${server.url}/village`).then(() => toDo.count()),
@@ -130,7 +137,7 @@ describePages('The console', () => {
   });
 
   it('shows the last look without a connection, with its time, and no button that writes', async () => {
-    const page = await enter(browser, links[2]!);
+    const page = await onPhone(links[2]!);
     await page.evaluate(
       () => (navigator as unknown as { serviceWorker: { ready: Promise<void> } }).serviceWorker.ready,
     );
@@ -144,7 +151,7 @@ describePages('The console', () => {
   });
 
   it('shows a page on a phone whose storage is full', async () => {
-    const page = await enter(browser, links[2]!);
+    const page = await onPhone(links[2]!);
     await page.evaluate(
       () => (navigator as unknown as { serviceWorker: { ready: Promise<void> } }).serviceWorker.ready,
     );
@@ -156,7 +163,7 @@ describePages('The console', () => {
   });
 
   it('keeps no page for the next person once somebody signs out', async () => {
-    const page = await enter(browser, links[2]!);
+    const page = await onPhone(links[2]!);
     await page.evaluate(
       () => (navigator as unknown as { serviceWorker: { ready: Promise<void> } }).serviceWorker.ready,
     );
@@ -169,12 +176,11 @@ describePages('The console', () => {
   });
 
   it('does not take a form that another site sends', async () => {
-    const page = await enter(browser, links[2]!);
-    const [cookie] = await page.context().cookies(`${server.url}/village`);
+    const cookie = await sessionCookie();
     const send = (origin: string) =>
       fetch(`${server.url}/village/leave`, {
         method: 'POST',
-        headers: { cookie: `session=${cookie!.value}`, origin },
+        headers: { cookie, origin },
         body: new URLSearchParams(),
         redirect: 'manual',
       });
@@ -183,11 +189,10 @@ describePages('The console', () => {
   });
 
   it('opens nothing of the API with its cookie', async () => {
-    const page = await enter(browser, links[2]!);
-    const [cookie] = await page.context().cookies(`${server.url}/village`);
+    const cookie = await sessionCookie();
     const answer = await fetch(`${server.url}/graphql`, {
       method: 'POST',
-      headers: { cookie: `session=${cookie!.value}`, 'content-type': 'application/json' },
+      headers: { cookie, 'content-type': 'application/json' },
       body: JSON.stringify({ query: '{ me { roles } }' }),
     });
     expect(answer.status).toBe(401);
@@ -196,7 +201,7 @@ describePages('The console', () => {
   it('stays with the firm that was chosen by who acts for two', async () => {
     const [delegate, , other] = village.members;
     await appoint(village, delegate!, { enterpriseId: other!.enterpriseId, scopes: ['COMMIT'] });
-    const page = await enter(browser, links[0]!, { javaScriptEnabled: false });
+    const page = await enter(links[0]!);
     await page.getByRole('link', { name: 'Presser 2' }).click();
     await page.getByRole('link', { name: 'Purchases' }).click();
     await page.getByRole('link', { name: 'Oilseed for spring' }).click();

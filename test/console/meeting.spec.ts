@@ -1,15 +1,13 @@
-import type { Browser, Page } from 'playwright-core';
 import { eventually, moveClock } from '../journeys/client';
 import { foundCompany, registerCompany } from '../journeys/company';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { statutes } from '../journeys/statutes';
 import { found, type Village } from '../journeys/village';
-import { describePages, enter, flawsOf, isOnOnePage, openBrowser, paper } from './browser';
+import { flawsOf, isOnOnePage, withScript } from './browser';
+import { paper, signIn, type Page } from './driver';
 
-describePages('A meeting', () => {
+describe('A meeting', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let consortiumId: string;
   let members: Page[];
@@ -23,18 +21,12 @@ describePages('A meeting', () => {
     ({ consortiumId } = await village.by.coordinator.does('proposeConsortium', dated, 'consortiumId'));
     await foundCompany(village, consortiumId);
     await registerCompany(village, consortiumId);
-    browser = await openBrowser();
-    const people = [village.by.coordinator, ...village.members.map(({ by }) => by)];
-    const links = await linksFor(server, village, people);
-    const pages = await Promise.all(
-      links.map((link, place) => enter(browser, link, { javaScriptEnabled: place < 2, serviceWorkers: 'block' })),
-    );
-    [coordinator, ...members] = pages as [Page, ...Page[]];
+    [coordinator, ...members] = await signIn(server, village, [
+      village.by.coordinator,
+      ...village.members.map(({ by }) => by),
+    ]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   const call = (more: object, day: string) =>
     village.by.coordinator.does('callMeeting', {
@@ -47,7 +39,7 @@ describePages('A meeting', () => {
   const elect = () => ({ subject: 'ELECT', personId: village.members[0]!.personId, office: 'CHAIR' });
 
   it('is voted at from members’ phones, also for who can’t come, and says why it passed', async () => {
-    const [first, second, third] = members as [Page, Page, Page];
+    const [voter, second, third] = members as [Page, Page, Page];
     const expelled = { subject: 'EXCLUDE', enterpriseId: village.members[3]!.enterpriseId };
     await call({ agenda: [elect(), expelled] }, '2026-02-02');
     await third.goto(`${server.url}/village/purchases`);
@@ -64,12 +56,13 @@ describePages('A meeting', () => {
     await third.getByText('Presser 0 votes for Presser 2.').waitFor();
 
     await moveClock(server, '2026-02-02T08:00:00Z');
-    const vote = first.getByRole('link', { name: 'Vote' });
+    const vote = voter.getByRole('link', { name: 'Vote' });
     await eventually(
-      () => first.goto(`${server.url}/village`).then(() => vote.count()),
+      () => voter.goto(`${server.url}/village`).then(() => vote.count()),
       (count) => count > 0,
     );
     await vote.click();
+    const first = await withScript(voter);
     await first.getByText('This counts for Presser 2, too').first().waitFor();
     await first.getByRole('button', { name: 'Yes Shall Presser 3 have to leave?' }).waitFor();
     await first.getByRole('button', { name: 'Yes' }).first().click();
@@ -82,11 +75,10 @@ describePages('A meeting', () => {
     await members[3]!.goto(first.url());
     expect(await members[3]!.getByRole('button', { name: 'Yes' }).count()).toBe(1);
 
-    await coordinator.setViewportSize({ width: 1_280, height: 720 });
     await coordinator.goto(first.url());
     await coordinator.getByRole('link', { name: 'Show it on the wall' }).click();
     expect(await coordinator.locator('.big').allInnerTexts()).toEqual(['Open', '3 of 4 present']);
-    expect(await flawsOf(coordinator)).toEqual([]);
+    expect(await flawsOf(coordinator, { width: 1_280 })).toEqual([]);
 
     await moveClock(server, '2026-02-02T10:00:00Z');
     const passed = coordinator.getByText('Passed');
@@ -102,24 +94,25 @@ describePages('A meeting', () => {
     await coordinator.goto(`${server.url}/village/consortia/${consortiumId}`);
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByRole('link', { name: 'Call a meeting' }).click();
-    const question = coordinator.getByRole('listitem').filter({ hasText: 'Shall … be our treasurer?' });
+    const calling = await withScript(coordinator);
+    const question = calling.getByRole('listitem').filter({ hasText: 'Shall … be our treasurer?' });
     await question.getByRole('checkbox').check();
     await question.getByLabel('Who').selectOption({ label: 'Delegate of Presser 1' });
-    await coordinator.getByLabel('Shall we close our company for good?').check();
-    const amendment = coordinator.getByRole('listitem').filter({ hasText: 'Shall the statutes change?' });
+    await calling.getByLabel('Shall we close our company for good?').check();
+    const amendment = calling.getByRole('listitem').filter({ hasText: 'Shall the statutes change?' });
     await amendment.getByRole('checkbox').check();
     await amendment.getByRole('textbox').fill('14');
-    await coordinator.getByLabel('What kind of meeting').fill('Second meeting');
-    await coordinator.getByLabel('How we vote').selectOption({ label: 'in the room, counted by tellers' });
-    await coordinator.getByLabel('Begins').fill('2026-02-04T11:00');
-    await coordinator.getByLabel('Ends').fill('2026-02-20T13:00');
-    expect(await flawsOf(coordinator)).toEqual([]);
-    await coordinator.getByRole('button', { name: 'Call it' }).click();
-    await coordinator.getByRole('alert').getByText('7 days before it begins').waitFor();
+    await calling.getByLabel('What kind of meeting').fill('Second meeting');
+    await calling.getByLabel('How we vote').selectOption({ label: 'in the room, counted by tellers' });
+    await calling.getByLabel('Begins').fill('2026-02-04T11:00');
+    await calling.getByLabel('Ends').fill('2026-02-20T13:00');
+    expect(await flawsOf(calling)).toEqual([]);
+    await calling.getByRole('button', { name: 'Call it' }).click();
+    await calling.getByRole('alert').getByText('7 days before it begins').waitFor();
     await amendment.getByRole('checkbox').uncheck();
-    await coordinator.getByLabel('Begins').fill('2026-02-20T11:00');
-    await coordinator.getByRole('button', { name: 'Call it' }).click();
-    await coordinator.getByRole('link', { name: 'Second meeting' }).waitFor();
+    await calling.getByLabel('Begins').fill('2026-02-20T11:00');
+    await calling.getByRole('button', { name: 'Call it' }).click();
+    await calling.getByRole('link', { name: 'Second meeting' }).waitFor();
 
     await moveClock(server, '2026-02-20T08:00:00Z');
     const toDo = coordinator.getByRole('listitem').filter({ hasText: 'Second meeting' }).getByRole('link');

@@ -1,21 +1,15 @@
-import type { Browser } from 'playwright-core';
 import { proposals, verdict } from '../journeys/client';
 import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, opening } from '../journeys/village';
-import { describePages, enter, openBrowser } from './browser';
+import { enter } from './driver';
 
-describePages('An agent’s day', () => {
+describe('An agent’s day', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   beforeAll(async () => {
     server = await SpawnedServer.here();
-    browser = await openBrowser();
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   it('shows what waits for others in each association that the agent signed in to, and whom to call', async () => {
     const villages = [await found(server, 'north', 0), await found(server, 'south', 0)];
@@ -29,7 +23,7 @@ describePages('An agent’s day', () => {
       await coordinator.does('openBulkPurchase', { ...opening(village), title });
       links.push(...(await linksFor(server, village, [agent])));
     }
-    const page = await enter(browser, links[0]!, { javaScriptEnabled: false });
+    const page = await enter(links[0]!);
     await page.getByRole('link', { name: 'My day' }).click();
     await page.getByText('Seed for north').waitFor();
     expect(await page.getByText('Seed for south').count()).toBe(0);

@@ -1,9 +1,8 @@
-import type { Browser, Page } from 'playwright-core';
 import { eventually, proposals, verdict } from '../journeys/client';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { birr, evidence, found, opening, type Village } from '../journeys/village';
-import { enter, flawsOf, openBrowser, paper } from './browser';
+import { flawsOf } from './browser';
+import { paper, signIn, type Page } from './driver';
 
 interface Participant {
   readonly enterprise: { readonly name: string };
@@ -14,7 +13,6 @@ interface Participant {
 
 describe('Members without a phone, whose answers a coordinator types in after a meeting', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let coordinator: Page;
   let treasurer: Page;
@@ -28,18 +26,9 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     purchaseId = (await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId')).purchaseId;
     const enterpriseIds = members.map(({ enterpriseId }) => enterpriseId);
     await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
-    browser = await openBrowser();
-    const links = await linksFor(server, village, [by.coordinator, by.treasurer, members[3]!.by]);
-    [coordinator, treasurer, member] = (await Promise.all(links.map((link) => enter(browser, link)))) as [
-      Page,
-      Page,
-      Page,
-    ];
+    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[3]!.by]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   const row = (name: string) => coordinator.locator('.slips > li').filter({ hasText: name });
 

@@ -1,13 +1,11 @@
-import type { Browser, Page } from 'playwright-core';
 import { eventually, moveClock, proposals, verdict } from '../journeys/client';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { birr, evidence, found, type Village } from '../journeys/village';
-import { describePages, enter, flawsOf, openBrowser, send } from './browser';
+import { flawsOf } from './browser';
+import { send, signIn, type Page } from './driver';
 
-describePages('A purchase of bags that members pay for before the order, in the console', () => {
+describe('A purchase of bags that members pay for before the order, in the console', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let coordinator: Page;
   let treasurer: Page;
@@ -18,20 +16,15 @@ describePages('A purchase of bags that members pay for before the order, in the 
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 3);
-    browser = await openBrowser();
     const { by } = village;
-    const links = await linksFor(server, village, [
-      ...[by.coordinator, by.treasurer, by.cashier],
+    [coordinator, treasurer, cashier, ...members] = await signIn(server, village, [
+      by.coordinator,
+      by.treasurer,
+      by.cashier,
       ...village.members.map((member) => member.by),
     ]);
-    const pages = await Promise.all(links.map((link) => enter(browser, link, { javaScriptEnabled: false })));
-    [coordinator, treasurer, cashier] = pages as [Page, Page, Page];
-    members = pages.slice(3);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${purchase}`);
 
@@ -90,10 +83,7 @@ describePages('A purchase of bags that members pay for before the order, in the 
     );
     await page.getByText('4,750.00 ETB').first().waitFor();
     await page.getByText('1000 2000 3000').waitFor();
-    const scripted = await (await browser.newContext()).newPage();
-    await scripted.context().addCookies(await page.context().cookies(page.url()));
-    await scripted.goto(page.url());
-    expect(await flawsOf(scripted)).toEqual([]);
+    expect(await flawsOf(page)).toEqual([]);
     await at(page);
     await page.getByRole('heading', { name: /^I pay by .*15 Feb/ }).waitFor();
   });

@@ -1,4 +1,4 @@
-import { enter } from './browser';
+import { enter } from './chromium';
 import { atDemonstration } from './demonstration';
 
 // `npm run pictures`: takes the pictures in the README of the demonstration's purchase underway, for a member and for the

@@ -1,13 +1,10 @@
-import { readFileSync } from 'node:fs';
-import type { Browser, Page } from 'playwright-core';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, giveRole, type Village } from '../journeys/village';
-import { describePages, enter, flawsOf, openBrowser, paper } from './browser';
+import { download, flawsOf, withScript } from './browser';
+import { paper, signIn, type Page } from './driver';
 
-describePages('A cluster’s plan', () => {
+describe('A cluster’s plan', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let agent: Page;
   let member: Page;
@@ -17,45 +14,45 @@ describePages('A cluster’s plan', () => {
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 1);
-    browser = await openBrowser();
     const { by, members } = village;
     const { networkId } = await by.coordinator.does('formNetwork', { name: 'Adama' }, 'networkId');
     await members[0]!.by.does('joinNetwork', { networkId, enterpriseId: members[0]!.enterpriseId });
-    const links = await linksFor(server, village, [by.agent, members[0]!.by, by.coordinator, by.treasurer]);
-    // The agent's forms are sent by the page's script, the others' by the browser.
-    const enters = (link: string) => enter(browser, link, { javaScriptEnabled: link === links[0] });
-    [agent, member, coordinator, treasurer] = (await Promise.all(links.map(enters))) as [Page, Page, Page, Page];
+    [agent, member, coordinator, treasurer] = await signIn(server, village, [
+      by.agent,
+      members[0]!.by,
+      by.coordinator,
+      by.treasurer,
+    ]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   const vision = 'Every presser has seed in spring.';
   const row = (page: Page, name: string, place = 0) => page.getByRole('group', { name }).nth(place);
 
   it('is written by the agent, who fills in only what it needs', async () => {
     await agent.getByRole('link', { name: 'Plan and targets' }).click();
-    await agent.getByRole('heading', { name: 'There is no plan yet' }).waitFor();
-    await agent.getByLabel('What we want to be').fill(vision);
-    await agent.getByLabel('Members taking part').fill('12');
-    await agent.getByLabel('By', { exact: true }).first().fill('2026-12-31');
-    const jobs = row(agent, 'A figure that we count ourselves');
+    const page = await withScript(agent);
+    await page.getByRole('heading', { name: 'There is no plan yet' }).waitFor();
+    await page.getByLabel('What we want to be').fill(vision);
+    await page.getByLabel('Members taking part').fill('12');
+    await page.getByLabel('By', { exact: true }).first().fill('2026-12-31');
+    const jobs = row(page, 'A figure that we count ourselves');
     await jobs.getByLabel('Figure').fill('1,200');
-    await agent.getByRole('button', { name: 'Adopt this plan' }).click();
-    expect(await agent.getByRole('alert').innerText()).toContain('Something is missing');
+    await page.getByRole('button', { name: 'Adopt this plan' }).click();
+    expect(await page.getByRole('alert').innerText()).toContain('Something is missing');
     await jobs.getByLabel('What is counted').fill('Jobs');
-    await row(agent, 'Activity').getByLabel('What').fill('Buy seed');
-    await row(agent, 'Activity').getByLabel('Who').fill('Chamber <b>');
-    await row(agent, 'Activity').getByLabel('By', { exact: true }).fill('2026-06-30');
-    await agent.getByRole('button', { name: 'Adopt this plan' }).click();
-    await agent.getByRole('heading', { name: vision }).waitFor();
-    const text = await agent.getByRole('main').innerText();
-    expect(text).toContain('Members taking part\n0 of 12');
+    await row(page, 'Activity').getByLabel('What').fill('Buy seed');
+    await row(page, 'Activity').getByLabel('Who').fill('Chamber <b>');
+    await row(page, 'Activity').getByLabel('By', { exact: true }).fill('2026-06-30');
+    await page.getByRole('button', { name: 'Adopt this plan' }).click();
+    await page.getByRole('heading', { name: vision }).waitFor();
+    const text = await page.getByRole('main').innerText();
+    expect(text).toMatch(/Members taking part\s+0 of 12/);
     expect(text).toContain('Chamber <b>, until 30 June');
   });
 
   it('shows the latest figure that was reported for a target, until it is voided', async () => {
+    await agent.reload();
     await agent.getByText('Report a figure').click();
     await agent.getByLabel('Figure').first().fill('950');
     await agent.getByLabel('How it was counted').fill('Survey');
@@ -108,17 +105,16 @@ describePages('A cluster’s plan', () => {
   it('is reported for a period, on paper and for a spreadsheet', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     await agent.getByRole('link', { name: 'Report for a period' }).click();
-    const listed = async () => agent.getByRole('main').innerText();
+    const page = await withScript(agent);
+    const listed = async () => page.getByRole('main').innerText();
     expect(await listed()).toMatch(/Members taking part\s+0\s+0\s+12[^]*Oil content of seed/);
-    await agent.getByLabel('Until').fill('2025-12-31');
-    await agent.getByRole('button', { name: 'Show these days' }).click();
-    await agent.getByText('Oil content of seed').waitFor({ state: 'detached' });
-    await agent.getByLabel('Until').fill('');
-    await agent.getByRole('button', { name: 'Show these days' }).click();
-    await agent.getByText('Oil content of seed').waitFor();
-    const saved = agent.waitForEvent('download');
-    await agent.getByRole('link', { name: 'CSV' }).click();
-    const file = readFileSync(await (await saved).path(), 'utf8');
+    await page.getByLabel('Until').fill('2025-12-31');
+    await page.getByRole('button', { name: 'Show these days' }).click();
+    await page.getByText('Oil content of seed').waitFor({ state: 'detached' });
+    await page.getByLabel('Until').fill('');
+    await page.getByRole('button', { name: 'Show these days' }).click();
+    await page.getByText('Oil content of seed').waitFor();
+    const { text: file } = await download(page, 'CSV');
     expect(file).toMatch(
       /Outputs,Members taking part,,0,0,12[^]*Trainings and visits,Oil content of seed,2026-.*,1,,,/,
     );
@@ -233,7 +229,7 @@ describePages('A cluster’s plan', () => {
   it('is read by members, without the figures of all and without forms', async () => {
     await member.getByRole('link', { name: 'Plan and targets' }).click();
     const text = await member.getByRole('main').innerText();
-    expect(text).toContain('Members taking part\ntarget: 12');
+    expect(text).toMatch(/Members taking part\s+target: 12/);
     expect(await member.getByText('Revise the plan').count()).toBe(0);
   });
 
@@ -258,7 +254,7 @@ describePages('A cluster’s plan', () => {
 
   it('is on the pages of an agent whose role is limited to it', async () => {
     const limited = await giveRole(server, village, 'limited', { role: 'CDA', clusterIds: [village.clusterId] });
-    const page = await enter(browser, (await linksFor(server, village, [limited]))[0]!);
+    const [page] = await signIn(server, village, [limited]);
     for (const path of [
       'village',
       'village/people',
@@ -273,14 +269,12 @@ describePages('A cluster’s plan', () => {
   });
 
   it('has nothing that axe finds hard to use', async () => {
-    const links = browser.contexts()[0]!;
-    const page = await (await browser.newContext({ storageState: await links.storageState() })).newPage();
-    await page.goto(`${server.url}/village/clusters`);
-    expect(await flawsOf(page)).toEqual([]);
+    await agent.goto(`${server.url}/village/clusters`);
+    expect(await flawsOf(agent)).toEqual([]);
     for (const name of ['How we develop', 'Report for a period', 'Record a training or a visit']) {
-      await page.getByRole('link', { name }).click();
-      expect(await flawsOf(page)).toEqual([]);
-      await page.goBack();
+      await agent.getByRole('link', { name }).click();
+      expect(await flawsOf(agent)).toEqual([]);
+      await agent.goBack();
     }
   });
 });

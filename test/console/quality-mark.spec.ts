@@ -1,12 +1,9 @@
-import type { Browser, Page } from 'playwright-core';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, type Village } from '../journeys/village';
-import { describePages, enter, openBrowser, send } from './browser';
+import { openTask, send, signIn, type Page } from './driver';
 
-describePages('A quality mark, in the pages of two officers and a member', () => {
+describe('A quality mark, in the pages of two officers and a member', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let coordinator: Page;
   let treasurer: Page;
@@ -16,21 +13,11 @@ describePages('A quality mark, in the pages of two officers and a member', () =>
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 1, ['coordinator', 'treasurer']);
-    browser = await openBrowser();
     const { by, members } = village;
-    const links = await linksFor(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
-    const pages = await Promise.all(links.map((link) => enter(browser, link, { javaScriptEnabled: false })));
-    [coordinator, treasurer, member] = pages as [Page, Page, Page];
+    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
-  const turnOf = async (page: Page, step: string): Promise<void> => {
-    await page.goto(`${server.url}/village`);
-    await page.getByRole('listitem').filter({ hasText: step }).getByRole('link').click();
-  };
   const standing = async (): Promise<string> => {
     await member.goto(mark);
     return member.getByRole('listitem').filter({ hasText: 'Presser 0' }).innerText();
@@ -44,9 +31,9 @@ describePages('A quality mark, in the pages of two officers and a member', () =>
     mark = coordinator.url();
     await member.goto(mark);
     await send(member, 'Apply for these products', { '1.': 'Niger seed oil' });
-    await turnOf(treasurer, 'Record a check of products');
+    await openTask(treasurer, 'Record a check of products');
     await send(treasurer, 'Save', { 'What was found': 'No additives.' });
-    await turnOf(coordinator, 'Decide this about the quality mark?');
+    await openTask(coordinator, 'Decide this about the quality mark?');
     await coordinator.getByText('Presser 0, give the mark').waitFor();
     await send(coordinator, 'Yes');
     expect(await standing()).toMatch(/Niger seed oil[^]*valid[^]*Until 5 January 2027/);
@@ -66,7 +53,7 @@ describePages('A quality mark, in the pages of two officers and a member', () =>
     await treasurer.getByLabel('What was checked').selectOption({ label: 'products that have the mark' });
     await treasurer.getByLabel('Result').selectOption({ label: 'they do not meet the criteria' });
     await send(treasurer, 'Save', { 'What was found': 'Additives.' });
-    await turnOf(member, 'Answer the findings');
+    await openTask(member, 'Answer the findings');
     await send(member, 'Send the answer', { 'Answer the findings': 'One barrel only.' });
     await coordinator.goto(mark);
     await send(coordinator, 'Yes');

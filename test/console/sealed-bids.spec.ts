@@ -1,16 +1,14 @@
-import type { Browser, Page } from 'playwright-core';
 import { moveClock } from '../journeys/client';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, type Village } from '../journeys/village';
 import { demanded } from '../journeys/tender';
-import { describePages, enter, flawsOf, openBrowser, paper, send } from './browser';
+import { flawsOf, withScript } from './browser';
+import { newPage, paper, send, signIn, type Page } from './driver';
 
 const names = ['Gojam Grain', 'Metema House', 'Wollo Seed'];
 
-describePages('Sealed bids from phones', () => {
+describe('Sealed bids from phones', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let coordinator: Page;
   let approver: Page;
@@ -22,23 +20,17 @@ describePages('Sealed bids from phones', () => {
     village = await found(server, 'village', 3);
     for (const name of names) await village.by.coordinator.does('registerSupplier', { name });
     purchase = `${server.url}/village/purchases/${await demanded(village)}`;
-    browser = await openBrowser();
-    const links = await linksFor(server, village, [village.by.coordinator, village.by.approver]);
-    // The officers' pages work without any script; the suppliers' phones have one.
-    const pages = await Promise.all(links.map((link) => enter(browser, link, { javaScriptEnabled: false })));
-    [coordinator, approver] = pages as [Page, Page];
+    [coordinator, approver] = await signIn(server, village, [village.by.coordinator, village.by.approver]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
-  /** What the page lets an officer send, in the order of the suppliers. */
-  const halves = async (page: Page): Promise<string[]> => {
+  /** The messages that the page lets an officer send, in the order of the suppliers. */
+  const messages = async (page: Page): Promise<string[]> => {
     await page.goto(purchase);
-    const texts = await page.locator('.send a').evaluateAll((all) => all.map((one) => one.getAttribute('href')!));
-    return texts.map((href) => /http\S+$/.exec(new URL(href).searchParams.get('text')!)![0]);
+    const links = await Promise.all((await page.locator('.send a').all()).map((link) => link.getAttribute('href')));
+    return links.map((href) => new URL(href!).searchParams.get('text')!);
   };
+  const halves = async (page: Page) => (await messages(page)).map((text) => /http\S+$/.exec(text)![0]);
 
   it('begin with an invitation by two officers, who send each supplier half of its link', async () => {
     await coordinator.goto(purchase);
@@ -63,7 +55,7 @@ describePages('Sealed bids from phones', () => {
     }
     expect(await approver.getByText('the half of the link').count()).toBe(0);
     for (const [place, half] of first.entries()) {
-      const phone = await (await browser.newContext({ viewport: { width: 360, height: 740 } })).newPage();
+      const phone = newPage();
       await phone.goto(half);
       await phone.getByRole('heading', { name: 'Open the second link too' }).waitFor();
       await phone.goto(second[place]!);
@@ -74,7 +66,8 @@ describePages('Sealed bids from phones', () => {
   });
 
   it('are sent by suppliers, who get a receipt, can replace their bid and never see it again', async () => {
-    const [far, near, late, none] = suppliers as [Page, Page, Page, Page];
+    const [far, second, late, none] = suppliers as [Page, Page, Page, Page];
+    const near = await withScript(second);
     const signed = 'Photo or PDF of your signed offer, if you have one';
     const seals = async (page: Page, price: string, freight: string): Promise<void> => {
       await page.getByLabel('ETB a kg').first().fill(price);
@@ -108,9 +101,8 @@ describePages('Sealed bids from phones', () => {
     await moveClock(server, '2026-01-11T16:00:00Z');
     await coordinator.goto(`${server.url}/village`);
     await coordinator.getByText('Remind the suppliers').waitFor();
-    await coordinator.goto(purchase);
-    const reminders = await coordinator.locator('.send a').evaluateAll((all) => all.map((one) => one.outerHTML));
-    expect(reminders.map((html) => html.includes('Reminder%20from%20Village'))).toEqual([true, true, true, true]);
+    const reminders = await messages(coordinator);
+    expect(reminders.map((text) => text.includes('Reminder from Village'))).toEqual([true, true, true, true]);
     await send(coordinator, 'I reminded them');
     expect(await coordinator.getByText('Remind the suppliers').count()).toBe(0);
     await late.reload();

@@ -1,14 +1,12 @@
-import type { Browser, Locator, Page } from 'playwright-core';
 import { eventually, proposals, verdict } from '../journeys/client';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { birr, found, type Village } from '../journeys/village';
 import { pressInService, slot } from '../journeys/workshop';
-import { describePages, enter, flawsOf, openBrowser, paper, send } from './browser';
+import { flawsOf, lookAt } from './browser';
+import { paper, send, signIn, type Locator, type Page } from './driver';
 
-describePages('The page of a shared asset', () => {
+describe('The page of a shared asset', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let first: Page;
   let second: Page;
@@ -20,17 +18,15 @@ describePages('The page of a shared asset', () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 2);
     press = await pressInService(village);
-    browser = await openBrowser();
-    const people = [...village.members.map(({ by }) => by), village.by.inspector, village.by.coordinator];
-    const links = await linksFor(server, village, people);
-    [first, second, custodian, coordinator] = (await Promise.all(
-      links.map((link, index) => enter(browser, link, { javaScriptEnabled: index === 0, serviceWorkers: 'block' })),
-    )) as [Page, Page, Page, Page];
+    const { by, members } = village;
+    [first, second, custodian, coordinator] = await signIn(server, village, [
+      members[0]!.by,
+      members[1]!.by,
+      by.inspector,
+      by.coordinator,
+    ]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   const books = (day: number, from: string, until: string) => {
     const [{ enterpriseId, by }] = village.members as [Village['members'][number]];
@@ -163,7 +159,9 @@ describePages('The page of a shared asset', () => {
     await open(coordinator, other);
     await coordinator.getByText('Not shared any more since 5 January.').waitFor();
     await coordinator.getByText('Correct when a member had it').click();
-    expect(await coordinator.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
+    await lookAt(coordinator, async (shown) => {
+      expect(await shown.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
+    });
     await coordinator.getByText('Correct when a member had it').click();
     const day = '2026-01-05';
     const corrects = (from: string, until: string) =>
@@ -208,7 +206,7 @@ describePages('The page of a shared asset', () => {
     await retires.locator('summary').click();
     await retires.getByLabel('Why').fill('Worn out');
     await retires.getByRole('button').click();
-    const phase = coordinator.locator(`li:has(a[href*="${other}"]) span`);
+    const phase = coordinator.locator('li', { has: coordinator.locator(`a[href*="${other}"]`) }).locator('span');
     await eventually(
       () => coordinator.goto(`${server.url}/village/equipment`).then(() => phase.innerText()),
       (shown) => shown === 'retired',

@@ -1,4 +1,4 @@
-import { enter } from './browser';
+import { enter } from './chromium';
 import { atDemonstration } from './demonstration';
 
 // `npm run slow-phone`: how long a member waits for its price, on a phone of 360 px with a slow processor over slow 3G, and

@@ -1,13 +1,11 @@
-import type { Browser, Page } from 'playwright-core';
 import { eventually, moveClock } from '../journeys/client';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, type Village } from '../journeys/village';
-import { describePages, enter, openBrowser, paper, send } from './browser';
+import { download, lookAt } from './browser';
+import { openTask, paper, send, signIn, type Page } from './driver';
 
-describePages('A coordinator and a treasurer, with nobody else', () => {
+describe('A coordinator and a treasurer, with nobody else', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let coordinator: Page;
   let treasurer: Page;
@@ -16,30 +14,14 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
-    browser = await openBrowser();
     const [phone] = village.members;
-    const links = await linksFor(server, village, [village.by.coordinator, village.by.treasurer, phone!.by]);
-    const options = { javaScriptEnabled: false };
-    [coordinator, treasurer, member] = (await Promise.all(links.map((link) => enter(browser, link, options)))) as [
-      Page,
-      Page,
-      Page,
-    ];
+    [coordinator, treasurer, member] = await signIn(server, village, [
+      village.by.coordinator,
+      village.by.treasurer,
+      phone!.by,
+    ]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
-
-  /** Whose turn it is finds the step at home, and goes there. */
-  const turnOf = async (page: Page, step: string): Promise<void> => {
-    const link = page.getByRole('listitem').filter({ hasText: step }).getByRole('link');
-    await eventually(
-      () => page.goto(`${server.url}/village`).then(() => link.count()),
-      (count) => count > 0,
-    );
-    await link.first().click();
-  };
+  afterAll(() => server?.discard());
 
   /** The coordinator types in what the member without a phone wrote on the list. */
   const typeAnswer = async (quantity: string, fields: Record<string, string> = {}): Promise<void> => {
@@ -57,7 +39,7 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
   const takeCash = async (name: string, amount: string, more?: string): Promise<void> => {
     await treasurer.goto(`${server.url}/village/money/cash`);
     const members = treasurer.getByLabel('Member');
-    await members.selectOption(await members.locator('option', { hasText: name }).getAttribute('value'));
+    await members.selectOption({ label: await members.locator('option', { hasText: name }).innerText() });
     if (more === undefined) return send(treasurer, 'Save', { 'Amount, ETB': amount });
     await treasurer.getByLabel('Amount, ETB').fill(amount);
     await treasurer.getByRole('button', { name: 'Save' }).click();
@@ -81,17 +63,17 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
       'Members say how much until': '2026-01-20',
       'They order until': '2026-02-10',
     });
-    await turnOf(coordinator, 'Invite members');
+    await openTask(coordinator, 'Invite members');
     await send(coordinator, 'Invite them');
     // No codes, no names, no quantities: everybody in the group reads it.
     expect(await coordinator.getByLabel('For the group').textContent()).toBe(
       `Seed: say how much you need, until 20 January.\n${coordinator.url()}\nSign in there, type your quantity and send it. It binds you to nothing yet.`,
     );
-    await turnOf(member, 'Seed');
+    await openTask(member, 'Seed');
     await member.getByLabel('I buy').fill('300');
     await member.getByRole('button', { name: 'Ask for this much for Presser 0' }).click();
     await member.getByText('I asked for 300 kg.').waitFor();
-    await turnOf(coordinator, 'What it costs alone');
+    await openTask(coordinator, 'What it costs alone');
     await typeAnswer('200');
   });
 
@@ -101,7 +83,7 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
       'ETB a kg': '100',
       'Where the price is from': 'Merkato',
     });
-    await turnOf(treasurer, 'Is this what it costs alone?');
+    await openTask(treasurer, 'Is this what it costs alone?');
     await send(treasurer, 'It is');
     await coordinator.reload();
     await send(coordinator, 'Take no more answers');
@@ -112,7 +94,7 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
     await coordinator.getByLabel('Search by name').fill('late grain');
     await coordinator.getByRole('button', { name: 'Search' }).click();
     await coordinator.getByRole('listitem').filter({ hasText: 'Late Grain' }).waitFor();
-    await turnOf(coordinator, 'Add an offer');
+    await openTask(coordinator, 'Add an offer');
     const suppliers = coordinator.locator('select[name=supplierId]');
     const names = () => suppliers.locator('option').allInnerTexts();
     expect((await eventually(names, ({ length }) => length > 0)).length).toBe(100);
@@ -122,15 +104,15 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
       expect(await eventually(names, ([found]) => found === name)).toEqual([name]);
     }
     await send(coordinator, 'Save', { 'From this quantity, kg': '1', 'ETB a kg': '80', 'Good until': '2026-03-01' });
-    await turnOf(coordinator, 'Choose an offer');
+    await openTask(coordinator, 'Choose an offer');
     await send(coordinator, 'Propose it', { Why: 'The only one.' });
     await coordinator.getByText('Proposed: Seed Union').waitFor();
-    await turnOf(treasurer, 'Take this offer?');
+    await openTask(treasurer, 'Take this offer?');
     await send(treasurer, 'Take it');
   });
 
   it('order, and check what comes', async () => {
-    await turnOf(member, 'Seed');
+    await openTask(member, 'Seed');
     await member.getByRole('button', { name: 'Buy 300 kg for Presser 0' }).click();
     await member.getByText('I buy 300 kg.').waitFor();
     await coordinator.reload();
@@ -138,12 +120,12 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
     const slip = coordinator.getByRole('listitem').filter({ hasText: 'Presser 1' });
     expect(await slip.textContent()).toMatch(/^Seed, Niger seed, \d+ January 2026\. I pay at most 80\.00 ETB a kg\./);
     expect(await slip.getByLabel('At most, ETB a kg').inputValue()).toBe('80');
-    const isWide = async () => (await slip.locator('.signature').boundingBox())!.width >= 260;
-    await coordinator.emulateMedia({ media: 'print' });
-    await coordinator.setViewportSize({ width: 680, height: 900 });
-    expect(await isWide()).toBe(true);
-    await coordinator.emulateMedia({ media: 'screen' });
-    await coordinator.setViewportSize({ width: 360, height: 740 });
+    await lookAt(coordinator, async (shown) => {
+      await shown.emulateMedia({ media: 'print' });
+      await shown.setViewportSize({ width: 680, height: 900 });
+      const signature = shown.getByRole('listitem').filter({ hasText: 'Presser 1' }).locator('.signature');
+      expect((await signature.boundingBox())!.width).toBeGreaterThanOrEqual(260);
+    });
     await coordinator.goBack();
     await typeAnswer('200', { 'At most, ETB a kg': '90' });
     // The signed list also shows what the others take.
@@ -153,13 +135,10 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
       (answer) => answer.proposals.length > 0,
     );
     expect(proposals).toEqual([{ evidence: { path: null } }]);
-    await turnOf(treasurer, 'Is this what the paper says?');
-    await treasurer
-      .getByText('at most 90 ETB a kg, 200 kg')
-      .or(treasurer.getByText('200 kg, at most 90 ETB a kg'))
-      .waitFor();
+    await openTask(treasurer, 'Is this what the paper says?');
+    await treasurer.getByText(/at most 90 ETB a kg, 200 kg|200 kg, at most 90 ETB a kg/).waitFor();
     await send(treasurer, 'It is');
-    await turnOf(coordinator, 'Confirm that it goes ahead');
+    await openTask(coordinator, 'Confirm that it goes ahead');
     await send(coordinator, 'It goes ahead');
     await coordinator.getByRole('heading', { name: 'Send the order to Seed Union' }).waitFor();
     const order =
@@ -169,7 +148,7 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
     expect([message.pathname, message.searchParams.get('body')]).toEqual(['+251911000009', order]);
     // Money that a member paid early is kept for its bill.
     await takeCash('Presser 1', '17,000', '17,000.00');
-    await turnOf(coordinator, 'Confirm 1 payment');
+    await openTask(coordinator, 'Confirm 1 payment');
     await send(coordinator, 'Confirm 1');
     await eventually(
       () => treasurer.goto(`${server.url}/village/money`).then(() => treasurer.getByText('17,000.00').count()),
@@ -179,11 +158,11 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
     await treasurer.goto(`${server.url}/village/money`);
     await treasurer.getByRole('heading', { name: 'Paid in advance' }).waitFor();
     await moveClock(server, '2026-02-12T08:00:00Z');
-    await turnOf(coordinator, 'Delivery');
+    await openTask(coordinator, 'Delivery');
     await send(coordinator, 'Save', { 'Where and when members collect it': 'Store 4, Monday from 9' });
-    await turnOf(treasurer, 'Check the delivery');
+    await openTask(treasurer, 'Check the delivery');
     await send(treasurer, 'Checked');
-    await turnOf(treasurer, 'The supplier’s invoice');
+    await openTask(treasurer, 'The supplier’s invoice');
     await send(treasurer, 'Save', { 'Invoice number': 'SU-1', 'Goods, ETB': '40,000' });
   });
 
@@ -201,19 +180,19 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
     await send(treasurer, 'Save', account);
     await treasurer.getByText('100-7, Dashen, Village').waitFor();
     await treasurer.getByText(/ can confirm it\.$/).waitFor();
-    await turnOf(coordinator, 'Do members pay to this account?');
+    await openTask(coordinator, 'Do members pay to this account?');
     await send(coordinator, 'They do');
     await member.goto(`${server.url}/village`);
     await member.getByText('100-7').waitFor();
     await member.getByText('Store 4, Monday from 9').waitFor();
 
     await takeCash('Presser 0', '24,000');
-    await turnOf(treasurer, '40,000.00 ETB to Seed Union');
+    await openTask(treasurer, '40,000.00 ETB to Seed Union');
     await treasurer.locator('details', { hasText: 'Seed Union' }).locator('summary').click();
     await treasurer.locator('details[open]').getByLabel('Reference').fill('SU-1');
     await treasurer.locator('details[open]').getByRole('button', { name: 'Enter the payment' }).click();
     expect(await isAsked(treasurer, 'Seed Union')).toBe(false);
-    await turnOf(coordinator, 'Confirm 2 payments');
+    await openTask(coordinator, 'Confirm 2 payments');
     await send(coordinator, 'Confirm the selected');
     await treasurer.goto(`${server.url}/village/money/cash`);
     await treasurer.getByRole('link', { name: 'Receipt' }).first().click();
@@ -226,18 +205,18 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
     await payment.getByRole('link', { name: 'This payment is wrong' }).click();
     await treasurer.getByLabel('Why').fill('It was 16,000.');
     await treasurer.getByRole('button', { name: 'Take it back' }).click();
-    await treasurer.waitForURL(/money/);
+    expect(treasurer.url()).toMatch(/money/);
     expect(await isAsked(treasurer, 'refund')).toBe(false);
-    await turnOf(coordinator, 'Confirm that 1 payment is taken back');
+    await openTask(coordinator, 'Confirm that 1 payment is taken back');
     await coordinator.getByText('It was 16,000.').waitFor();
     await send(coordinator, 'Refuse', { Why: 'It was 17,000.' });
   });
 
   it('pay back what a member paid too much', async () => {
-    await turnOf(treasurer, 'Pay 1 refund');
+    await openTask(treasurer, 'Pay 1 refund');
     await send(treasurer, 'Enter the payment');
     expect(await isAsked(treasurer, 'refund')).toBe(false);
-    await turnOf(coordinator, 'Confirm 1 payment');
+    await openTask(coordinator, 'Confirm 1 payment');
     await coordinator.getByText('Paid to the member').waitFor();
     await send(coordinator, 'Confirm 1');
     const nothing = treasurer.getByRole('heading', { name: 'Nothing to pay' });
@@ -254,11 +233,7 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
       () => coordinator.goto(`${server.url}/village/results`).then(() => total.allInnerTexts()),
       ([saved]) => saved === '10,000.00',
     );
-    const [file] = await Promise.all([
-      coordinator.waitForEvent('download'),
-      coordinator.getByRole('link', { name: 'CSV' }).click(),
-    ]);
-    expect(file.suggestedFilename()).toBe('Results.csv');
+    expect((await download(coordinator, 'CSV')).name).toBe('Results.csv');
     await coordinator.goto(`${server.url}/village/purchases`);
     expect(await coordinator.getByRole('listitem').filter({ hasText: 'Seed' }).innerText()).toContain('done');
     await coordinator.getByRole('link', { name: 'Seed' }).first().click();
@@ -269,7 +244,7 @@ describePages('A coordinator and a treasurer, with nobody else', () => {
     await treasurer.goto(`${server.url}/village/money/cash`);
     await treasurer.getByRole('link', { name: 'Receipt' }).first().click();
     await send(treasurer, 'Take it back', { Why: 'It was another amount.' });
-    await turnOf(coordinator, 'Confirm that 1 payment is taken back');
+    await openTask(coordinator, 'Confirm that 1 payment is taken back');
     await coordinator.getByText('Taken back').waitFor();
     await send(coordinator, 'Confirm 1');
     const owed = treasurer.getByRole('heading', { name: 'To receive' });

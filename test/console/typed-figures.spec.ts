@@ -1,25 +1,17 @@
-import type { Browser, Page } from 'playwright-core';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found } from '../journeys/village';
-import { describePages, enter, openBrowser } from './browser';
+import { signIn, type Page } from './driver';
 
-describePages('A figure that can be read in two ways', () => {
+describe('A figure that can be read in two ways', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let coordinator: Page;
 
   beforeAll(async () => {
     server = await SpawnedServer.here();
     const village = await found(server, 'village', 2);
-    browser = await openBrowser();
-    const [link] = await linksFor(server, village, [village.by.coordinator]);
-    coordinator = await enter(browser, link!);
+    [coordinator] = await signIn(server, village, [village.by.coordinator]);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   it('is asked on the page, and nothing is recorded before it is clear', async () => {
     const fill = (name: string, value: string) => coordinator.locator(`[name="${name}"]`).fill(value);

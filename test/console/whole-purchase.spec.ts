@@ -1,13 +1,11 @@
-import type { Browser, Page } from 'playwright-core';
 import { eventually, moveClock, proposals, verdict } from '../journeys/client';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, type Village } from '../journeys/village';
-import { describePages, enter, flawsOf, isOnOnePage, openBrowser, send } from './browser';
+import { flawsOf, isOnOnePage, lookAt, withScript } from './browser';
+import { openTask, send, signIn, type Page } from './driver';
 
-describePages('A whole purchase from the console alone', () => {
+describe('A whole purchase from the console alone', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let staff: Record<'coordinator' | 'approver' | 'verifier' | 'inspector' | 'treasurer' | 'cashier', Page>;
   let members: Page[];
@@ -16,22 +14,14 @@ describePages('A whole purchase from the console alone', () => {
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 3);
-    browser = await openBrowser();
     const { coordinator, approver, verifier, inspector, treasurer, cashier } = village.by;
     const officers = { coordinator, approver, verifier, inspector, treasurer, cashier };
     const people = [...Object.values(officers), ...village.members.map(({ by }) => by)];
-    const links = await linksFor(server, village, people);
-    // Whoever runs it does so without any script; the members' phones have one.
-    const pages = await Promise.all(
-      links.map((link, index) => enter(browser, link, { javaScriptEnabled: index >= Object.keys(officers).length })),
-    );
+    const pages = await signIn(server, village, people);
     staff = Object.fromEntries(Object.keys(officers).map((who, index) => [who, pages[index]])) as typeof staff;
     members = pages.slice(Object.keys(officers).length);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${purchase}`);
   const stage = (page: Page) => page.locator('.course [aria-current]').innerText();
@@ -51,17 +41,22 @@ describePages('A whole purchase from the console alone', () => {
     purchase = new URL(coordinator.url()).pathname;
     await send(coordinator, 'Invite them');
     await at(members[0]!);
-    const field = members[0]!.getByLabel('I buy');
-    expect((await field.boundingBox())!.width).toBeGreaterThan(48);
-    await members[0]!.getByRole('link', { name: '200 kg more' }).click();
-    await members[0]!.waitForURL(/quantity=200/);
-    expect(await field.inputValue()).toBe('200');
+    await lookAt(members[0]!, async (shown) => {
+      expect((await shown.getByLabel('I buy').boundingBox())!.width).toBeGreaterThan(48);
+    });
+    const phone = await withScript(members[0]!);
+    await phone.getByRole('link', { name: '200 kg more' }).click();
+    await eventually(
+      async () => phone.url(),
+      (url) => url.includes('quantity=200'),
+    );
+    expect(await phone.getByLabel('I buy').inputValue()).toBe('200');
     // This member changes its mind below.
     await at(members[2]!);
     await members[2]!.locator('summary', { hasText: 'Not this time' }).click();
     await members[2]!.getByRole('button', { name: 'Not this time' }).click();
     await members[2]!.getByText('My answer is saved: not this time. I can change this until').waitFor();
-    for (const [index, page] of members.entries()) {
+    for (const [index, page] of [phone, ...members.slice(1)].entries()) {
       await at(page);
       await page.getByLabel('I buy').fill(`${(index + 1) * 100}`);
       await page.getByLabel('I buy').press('Enter');
@@ -119,10 +114,7 @@ describePages('A whole purchase from the console alone', () => {
   });
 
   it('records no quantity but the one that the button names and the field holds', async () => {
-    const [scripted] = members as [Page];
-    const plain = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
-    await plain.context().addCookies(await scripted.context().cookies(`${server.url}/village`));
-    for (const page of [scripted, plain]) {
+    for (const page of [await withScript(members[0]!), members[0]!]) {
       await at(page);
       const field = page.getByLabel('I buy');
       expect(await field.inputValue()).toBe('100');
@@ -139,7 +131,7 @@ describePages('A whole purchase from the console alone', () => {
   });
 
   it('is committed to by members who see what they pay at most, and confirmed', async () => {
-    for (const page of members) {
+    for (const page of [await withScript(members[0]!), ...members.slice(1)]) {
       await at(page);
       await page.getByRole('heading', { name: 'I pay at most' }).waitFor();
       await page.getByRole('button', { name: /^Buy/ }).click();
@@ -180,19 +172,11 @@ describePages('A whole purchase from the console alone', () => {
     await member.getByText('It waits for a mediator.').waitFor();
     expect(await flawsOf(member)).toEqual([]);
 
-    const find = async (page: Page, title: string): Promise<void> => {
-      const link = page.getByRole('listitem').filter({ hasText: title }).getByRole('link');
-      await eventually(
-        () => page.goto(`${server.url}/village`).then(() => link.count()),
-        (count) => count > 0,
-      );
-      await link.click();
-    };
-    await find(coordinator, 'A dispute waits for an answer');
+    await openTask(coordinator, 'A dispute waits for an answer');
     await send(coordinator, 'Say it', { 'What happened': 'They were weighed dry.' });
-    await find(approver, 'A dispute waits for an answer');
+    await openTask(approver, 'A dispute waits for an answer');
     await send(approver, 'Propose it', { Why: 'The inspector weighed them dry.' });
-    await find(cashier, 'Is this how the dispute ends?');
+    await openTask(cashier, 'Is this how the dispute ends?');
     await send(cashier, 'It is');
     await member.reload();
     await member.getByText('It is decided.').waitFor();

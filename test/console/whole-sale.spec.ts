@@ -1,13 +1,10 @@
-import type { Browser, Page } from 'playwright-core';
 import { eventually, moveClock } from '../journeys/client';
-import { linksFor } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, type Village } from '../journeys/village';
-import { describePages, enter, openBrowser, paper, send } from './browser';
+import { openTask, paper, send, signIn, type Page } from './driver';
 
-describePages('A whole joint sale from the console alone', () => {
+describe('A whole joint sale from the console alone', () => {
   let server: SpawnedServer;
-  let browser: Browser;
   let village: Village;
   let staff: Record<'coordinator' | 'approver' | 'verifier' | 'inspector' | 'treasurer' | 'cashier', Page>;
   let members: Page[];
@@ -16,31 +13,16 @@ describePages('A whole joint sale from the console alone', () => {
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 2);
-    browser = await openBrowser();
     const { coordinator, approver, verifier, inspector, treasurer, cashier } = village.by;
     const officers = { coordinator, approver, verifier, inspector, treasurer, cashier };
     const people = [...Object.values(officers), ...village.members.map(({ by }) => by)];
-    const links = await linksFor(server, village, people);
-    const pages = await Promise.all(links.map((link) => enter(browser, link, { javaScriptEnabled: false })));
+    const pages = await signIn(server, village, people);
     staff = Object.fromEntries(Object.keys(officers).map((who, index) => [who, pages[index]])) as typeof staff;
     members = pages.slice(Object.keys(officers).length);
   });
-  afterAll(async () => {
-    await browser?.close();
-    await server?.discard();
-  });
+  afterAll(() => server?.discard());
 
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${sale}`);
-
-  /** What waits for somebody at home, as soon as it does. */
-  async function toDo(page: Page): Promise<void> {
-    const link = page.getByRole('listitem').filter({ hasText: 'Cocoa' }).getByRole('link');
-    await eventually(
-      () => page.goto(`${server.url}/village`).then(() => link.count()),
-      (count) => count > 0,
-    );
-    await link.first().click();
-  }
 
   /** The fields of a rate. */
   const rate = (value: string) => ({ '1 EUR costs, ETB': value, 'Where the rate is from': 'National Bank' });
@@ -58,7 +40,7 @@ describePages('A whole joint sale from the console alone', () => {
     await coordinator.getByRole('link', { name: 'Cocoa' }).click();
     sale = new URL(coordinator.url()).pathname;
     for (const [place, page] of members.entries()) {
-      await toDo(page);
+      await openTask(page, 'Cocoa');
       await send(page, `Promise this for Presser ${place}`, { kg: '400' });
     }
   });
@@ -87,7 +69,7 @@ describePages('A whole joint sale from the console alone', () => {
       await at(inspector);
       await inspector.getByLabel('Member').selectOption({ label: `Presser ${place}` });
       await send(inspector, 'Save', { 'Weighs, kg': '400' });
-      await toDo(page);
+      await openTask(page, 'Cocoa');
       await send(page, 'It is');
     }
     await at(coordinator);
@@ -100,7 +82,7 @@ describePages('A whole joint sale from the console alone', () => {
     await again.locator('summary').click();
     await again.getByLabel('Good, kg').fill('800');
     await again.locator('input[type=file]').setInputFiles(paper);
-    await Promise.all([treasurer.waitForEvent('load'), again.getByRole('button', { name: 'Save' }).click()]);
+    await again.getByRole('button', { name: 'Save' }).click();
     expect(await lot.innerText()).toContain('2,400.00');
   });
 
@@ -114,7 +96,7 @@ describePages('A whole joint sale from the console alone', () => {
       const wrong = treasurer.locator('details', { hasText: 'A cost is wrong' });
       await wrong.locator('summary').click();
       await wrong.getByLabel('ETB').fill(amount);
-      await Promise.all([treasurer.waitForEvent('load'), wrong.getByRole('button', { name: 'Save' }).click()]);
+      await wrong.getByRole('button', { name: 'Save' }).click();
     };
     await corrects('50');
     expect(await cost.innerText()).toMatch(/\D50\.00/);

@@ -1,0 +1,39 @@
+// What a browser sends when a form is submitted.
+import type { Element } from './dom';
+import type { Upload } from './page';
+
+export const chosenFiles = new WeakMap<Element, Upload>();
+
+export const isSubmitButton = ({ type }: Element): boolean => type === 'submit';
+
+const isValid = (field: Element): boolean => !field.willValidate || chosenFiles.has(field) || field.validity.valid;
+
+function valuesOf(field: Element, pressed: Element | undefined): (string | File)[] {
+  if (!field.name || field.matches(':disabled, fieldset, output')) return [];
+  if (field.localName === 'button' || isSubmitButton(field)) return field === pressed ? [field.value] : [];
+  if (field.type === 'checkbox' || field.type === 'radio') return field.checked ? [field.value] : [];
+  if (field.localName === 'select') return [...field.options].filter((one) => one.selected).map((one) => one.value);
+  if (field.type !== 'file') return [field.value.replace(/\r?\n/g, '\r\n')];
+  const { name = '', mimeType = 'application/octet-stream', buffer = '' } = chosenFiles.get(field) ?? {};
+  return [new File([Buffer.from(buffer)], name, { type: mimeType })];
+}
+
+/** @throws if a browser would not send the form, since a field is missing or invalid */
+export function submission(form: Element, pressed: Element | undefined, pageUrl: string) {
+  const setting = (name: string) => pressed?.getAttribute(`form${name}`) ?? form.getAttribute(name);
+  const fields = [...form.elements];
+  const invalid = setting('novalidate') === null && fields.find((field) => !isValid(field));
+  if (invalid) throw new Error(`A browser would not send this form, because of ${invalid.outerHTML}`);
+
+  const [multipart, encoded] = [new FormData(), new URLSearchParams()];
+  for (const field of fields)
+    for (const value of valuesOf(field, pressed)) {
+      multipart.append(field.name, value);
+      encoded.append(field.name, typeof value === 'string' ? value : value.name);
+    }
+  const url = new URL(setting('action') ?? '', pageUrl);
+  if (setting('method') === 'post')
+    return { url, body: setting('enctype') === 'multipart/form-data' ? multipart : encoded };
+  url.search = encoded.toString();
+  return { url };
+}

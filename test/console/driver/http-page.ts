@@ -1,0 +1,63 @@
+import { caughtUp } from '../../journeys/caught-up';
+import { newCookieJar, parse, type Element } from './dom';
+import { submission } from './form';
+import { HttpLocator, type Tab } from './locator';
+import type { Finder, Page } from './page';
+
+type Body = FormData | URLSearchParams;
+
+/** One person's browser without scripts: it keeps cookies, follows links and sends forms. */
+export class HttpPage implements Page, Tab {
+  readonly cookies = newCookieJar();
+  root = parse('');
+  /** The addresses that were shown, the present one last. */
+  private readonly history: string[] = [];
+  private readonly whole = new HttpLocator(this);
+
+  getByRole: Finder['getByRole'] = (...query) => this.whole.getByRole(...query);
+  getByLabel: Finder['getByLabel'] = (...query) => this.whole.getByLabel(...query);
+  getByText: Finder['getByText'] = (...query) => this.whole.getByText(...query);
+  locator: Finder['locator'] = (...query) => this.whole.locator(...query);
+
+  url = () => this.history.at(-1) ?? 'about:blank';
+  content = async () => `<!doctype html>${this.root.outerHTML}`;
+  goto = (url: string) => this.show(new URL(url));
+  reload = () => this.goto(this.history.pop()!);
+  goBack = () => this.goto(this.history.splice(-2)[0]!);
+
+  async follow(link: Element): Promise<void> {
+    const url = new URL(link.getAttribute('href')!, this.url());
+    if (url.origin !== new URL(this.url()).origin) throw new Error(`This link leaves the server: ${url.href}`);
+    await this.show(url);
+  }
+
+  async submit(form: Element, pressed: Element | undefined): Promise<void> {
+    const { url, body } = submission(form, pressed, this.url());
+    await this.show(url, body);
+  }
+
+  /** Fetches an address with this person's cookies, and leaves the page as it is. */
+  async fetch(url: URL, body?: Body): Promise<Response> {
+    const headers = {
+      accept: 'text/html',
+      'accept-language': 'en-US',
+      cookie: this.cookies.getCookieStringSync(url.href),
+    };
+    const sent = body ? { method: 'POST', body, headers: { ...headers, origin: url.origin } } : { headers };
+    const answer = await fetch(url, { ...sent, redirect: 'manual' });
+    for (const cookie of answer.headers.getSetCookie()) this.cookies.setCookieSync(cookie, url.href);
+    const location = answer.headers.get('location');
+    if (!location) return answer;
+    await answer.arrayBuffer();
+    return this.fetch(new URL(location, url));
+  }
+
+  private async show(url: URL, body?: Body) {
+    // A person is slower than the server: by the next click, it has done all that follows from the last one.
+    await caughtUp({ url: url.origin });
+    const answer = await this.fetch(url, body);
+    this.root = parse(await answer.text());
+    this.history.push(answer.url);
+    return { status: () => answer.status };
+  }
+}

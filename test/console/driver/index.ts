@@ -1,0 +1,55 @@
+// Specs of pages import this. A page is read over HTTP; `../browser` opens Chromium for what needs scripts or layout.
+import { eventually, type Client } from '../../journeys/client';
+import { linksFor } from '../../journeys/sign-in';
+import type { SpawnedServer } from '../../journeys/spawned-server';
+import type { Village } from '../../journeys/village';
+import { HttpPage } from './http-page';
+import type { Locator, Page } from './page';
+
+export type { Locator, Page };
+
+export const newPage = (): Page => new HttpPage();
+
+/** Signs in with a link, in a page of its own. */
+export async function enter(link: string): Promise<Page> {
+  const page = newPage();
+  await page.goto(link);
+  await page.getByRole('button', { name: 'Sign in' }).click();
+  return page;
+}
+
+/** Gives each of these people a code, and returns their home pages. */
+export async function signIn<const People extends readonly Client[]>(
+  server: SpawnedServer,
+  village: Village,
+  people: People,
+) {
+  const links = await linksFor(server, village, people);
+  return (await Promise.all(links.map(enter))) as { -readonly [Place in keyof People]: Page };
+}
+
+/** Opens a step that waits for the person on the home page, as soon as it does. */
+export async function openTask(page: Page, step: string): Promise<void> {
+  const [home] = /^http:\/\/[^/]+\/[^/?]+/.exec(page.url())!;
+  const link = page.getByRole('listitem').filter({ hasText: step }).getByRole('link');
+  await eventually(
+    () => page.goto(home).then(() => link.count()),
+    (count) => count > 0,
+  );
+  await link.first().click();
+}
+
+export const paper = { name: 'paper.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7 a paper') };
+
+/** Fills the fields of a form by their labels, and sends it. It unfolds the form first, and fails if it is refused. */
+export async function send(page: Page, button: string, fields: Record<string, string> = {}): Promise<void> {
+  if (!(page instanceof HttpPage)) throw new Error('In a browser, click the button and wait for what it shows.');
+  const pressed = page.getByRole('button', { name: button, exact: true, includeHidden: true }).first();
+  const form = page.locator('form', { has: pressed }).first();
+  const folded = page.locator('details:not([open])', { has: form }).locator('summary');
+  if ((await folded.count()) > 0) await folded.first().click();
+  for (const [label, value] of Object.entries(fields)) await form.getByLabel(label).first().fill(value);
+  for (const file of await form.locator('input[type=file][required]').all()) await file.setInputFiles(paper);
+  await pressed.click();
+  expect(await page.getByRole('alert').allTextContents()).toEqual([]);
+}
