@@ -13,6 +13,7 @@ import { ProgrammeModule } from './features/programme/programme.module';
 import { JointActionsModule } from './features/joint-actions/joint-actions.module';
 import { ProposalsModule } from './features/proposals/proposals.module';
 import { AccountsModule } from './features/accounts/accounts.module';
+import { InvoicesModule } from './features/invoices/invoices.module';
 import { DisputeModule } from './features/dispute/dispute.module';
 import { FundingModule } from './features/funding/funding.module';
 import { SharingOutModule } from './features/sharing-out/sharing-out.module';
@@ -54,6 +55,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     JointActionsModule,
     ProposalsModule,
     AccountsModule,
+    InvoicesModule,
     DisputeModule,
     FundingModule,
     SharingOutModule,

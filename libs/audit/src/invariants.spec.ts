@@ -1,4 +1,5 @@
 import {
+  ApproveHandOut,
   ConfirmNetwork,
   ConfirmVotes,
   ElectLeader,
@@ -7,6 +8,7 @@ import {
   LeaveNetwork,
   personStream,
   RecordAcquisition,
+  RecordHandOut,
   ReportVotes,
 } from '@jointly/domain';
 import { days, later, leafBody, money, type JsonObject, type PersonId, type StoredEvent } from '@jointly/kernel';
@@ -22,6 +24,7 @@ import {
   memberId,
   paper,
   personRegistered,
+  PurchaseStory,
   rulesWith,
   SaleStory,
   secondTreasurer,
@@ -50,6 +53,13 @@ function guaranteed(): Entry[] {
   return entriesOf(story.world.log);
 }
 
+function handedOut(): Entry[] {
+  const story = new PurchaseStory({ rules: { salesTax: '0.15' } }).charge();
+  const members = [{ enterpriseId: memberId(1), quantity: story.kg(90) }];
+  story.does(ApproveHandOut, { handOutId: idIn(story.does(RecordHandOut, { members }), 'handOutId') }, treasurer);
+  return entriesOf(story.world.log);
+}
+
 /** Two sales beside each other: what one member hands over in each goes to the buyer. */
 function sold(): Entry[] {
   const first = new SaleStory().contracts(500, 500);
@@ -63,6 +73,8 @@ type Change = (event: StoredEvent, others: readonly StoredEvent[]) => Partial<St
 const data =
   (change: (data: never) => object): Change =>
   (event) => ({ data: { ...event.data, ...change(event.data as never) } });
+const invoiceWith = (fields: object): Change =>
+  data(({ memberInvoice }: { memberInvoice: object }) => ({ memberInvoice: { ...memberInvoice, ...fields } }));
 const [use, company, sales] = [used(), guaranteed(), sold()];
 
 /** By the sentence that it breaks: in which story, the last event of which type is told otherwise, and how. */
@@ -74,6 +86,7 @@ const tampered: Readonly<Record<string, readonly [story: readonly Entry[], type:
       lines: [{ ...line, amount: { ...line!.amount, minor: line!.amount.minor + 1 } }, ...lines],
     })),
   ],
+  'members’ invoices add up, and their numbers have no gaps': [bought, 'InvoicesNumbered', data(() => ({ first: 2 }))],
   'every entry in the books adds up to zero, and nothing is paid twice': [
     bought,
     'ItemPosted',
@@ -201,6 +214,7 @@ it.each([
   ['the use of an asset', use],
   ['a guarantee', company],
   ['an election that tellers counted', elected()],
+  ['a hand-out after the bill', handedOut()],
   ['two joint sales', sales],
   ['a network', joined()],
   ['a network that a member left', left()],
@@ -216,6 +230,20 @@ it.each(invariants().map(([says]) => says))('a log that was changed is found out
   const changed = story.with(at, entryOf(at + 1, leafBody({ ...event, ...change(event, others) })));
   const { faults } = await verified(exported(changed));
   expect(faults.map((fault) => fault.says)).toContainEqual(expect.stringContaining(`, but ${says}`));
+});
+
+it.each([
+  ['InvoicesNumbered', data(() => ({ count: 9 })), 'it gives 9 numbers to'],
+  ['MemberCostAllocated', invoiceWith({ total: etb(1) }), 'states 100, and adds up to'],
+  ['MemberCostAllocated', invoiceWith({ total: etb(1), lines: [{ kind: 'FEE', minor: 100 }] }), 'are charged'],
+  ['MemberCostAllocated', invoiceWith({ lastOf: 9 }), 'another number of invoices'],
+])('a changed invoice is found out in %s (%#)', async (type, change, says) => {
+  const at = bought.findLastIndex(({ event }) => event?.type === type);
+  const event = bought[at]!.event!;
+  const { faults } = await verified(
+    exported(bought.with(at, entryOf(at + 1, leafBody({ ...event, ...change(event, []) })))),
+  );
+  expect(faults.map((fault) => fault.says)).toContainEqual(expect.stringContaining(says));
 });
 
 it.each([

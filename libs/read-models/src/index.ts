@@ -11,6 +11,7 @@ export * from './funding';
 export * from './joint-sale';
 export * from './network';
 export * from './history';
+export * from './invoices';
 export * from './paging';
 export * from './proposals';
 export * from './quality-mark';

@@ -15,6 +15,7 @@ import { DisputeQueries, disputes } from './dispute';
 import { DistributionQueries, distributions } from './sharing-out';
 import { facts, IndicatorQueries, TieQueries } from './facts';
 import { FundingQueries, fundings } from './funding';
+import { InvoiceQueries, memberInvoices } from './invoices';
 import { JointSaleQueries, jointSales } from './joint-sale';
 import { NetworkQueries, networks } from './network';
 import { history, HistoryQueries } from './history';
@@ -37,6 +38,7 @@ const queries = {
   distributions: [distributions, DistributionQueries],
   disputes: [disputes, DisputeQueries],
   accounts: [accounts, AccountQueries],
+  memberInvoices: [memberInvoices, InvoiceQueries],
   proposals: [proposals, ProposalQueries],
   indicators: [facts, IndicatorQueries],
   ties: [facts, TieQueries],

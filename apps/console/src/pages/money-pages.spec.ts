@@ -282,14 +282,19 @@ describe('The page for a member’s money', () => {
 
   it('shows the present balance and the lines of the last year, the latest first', async () => {
     const line = (at: string, amount: string, balance: string) => ({
-      ...{ at: `${at}T08:00:00.000Z`, kind: 'PAYMENT_IN', item: null, action: null },
+      ...{
+        at: '2026-02-01T08:00:00.000Z',
+        datedAt: `${at}T08:00:00.000Z`,
+        kind: 'PAYMENT_IN',
+        item: null,
+        action: null,
+      },
       ...{ amount: etb(amount), balance: etb(balance) },
     });
     const nodes = [line('2026-02-01', '-7.00', '-18.00'), line('2026-01-01', '-8.00', '-11.00')];
-    const html = await shown(
-      visitBy([], () => ({ memberStatement: { nodes: [...nodes, line('2024-01-01', '-3.00', '-3.00')] } }), { firm }),
-      'money',
-    );
+    const answer = () => ({ memberStatement: { nodes: [...nodes, line('2024-01-01', '-3.00', '-3.00')] } });
+    const html = await shown(visitBy([], answer, { firm }), 'money');
     expect(html.match(/18\.00|[78]\.00|3\.00/g)).toEqual(['18.00', '7.00', '18.00', '8.00']);
+    expect(html.match(/\w+ 1 \(recorded [^)]+\)/g)).toEqual(['January 1 (recorded February 1)']);
   });
 });

@@ -3,6 +3,7 @@ import { billedOnce } from './billing';
 import { bookings } from './bookings';
 import type { Invariant } from './check';
 import { consentsToTerms, keepsOwnMaximum } from './commitments';
+import { numberedInvoices } from './member-invoices';
 import { soldOnce } from './selling';
 import { shares } from './shares';
 import { isCovered, isQuorate, votesOnce } from './statutes';
@@ -14,6 +15,7 @@ import { anotherPerson, inOrder } from './steps';
  */
 export const invariants = (): readonly (readonly [says: string, holds: Invariant])[] => [
   ['an invoice is shared among the members exactly, to the currency’s smallest unit', shares()],
+  ['members’ invoices add up, and their numbers have no gaps', numberedInvoices()],
   ['every entry in the books adds up to zero, and nothing is paid twice', balance()],
   ['no member pays more than its own maximum price', keepsOwnMaximum],
   ['no member is bound by terms that it did not consent to', consentsToTerms],

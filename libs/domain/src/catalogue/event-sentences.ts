@@ -42,6 +42,8 @@ export const eventSentences: Readonly<Record<string, string>> = {
   DeliveryInspected: '{accepted} were accepted and {rejected} rejected',
   DeliveryCompleted: 'the delivery was complete: {accepted} were accepted in total',
   MemberDeliveryShared: '{enterpriseId} received {quantity}',
+  HandOutRecorded: 'what members really took was recorded',
+  HandOutApproved: 'the hand-out was approved, with {surplus} left over',
   InvoiceRecorded: '{supplierId} invoiced {total}[, to correct {credits}]',
   InvoiceApproved: 'the invoice of {total} was approved',
   InvoiceVoided: 'an invoice of {total} was voided',

@@ -27,6 +27,7 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   CONTACT: 'A new telephone number or e-mail address of a person.',
   DISPUTE: 'The outcome of a dispute.',
   GAIN: 'The gain of a joint sale over selling alone, or what a member sold because of a campaign.',
+  HAND_OUT: 'What members really took of the goods of a purchase.',
   INVOICE:
     'An invoice that differs from the agreement, a large cost of an asset, a cost above a campaign’s budget, or a joint run that cost far more than estimated.',
   LOGIN: 'The correction of a login.',

@@ -55,6 +55,7 @@ export const memberInvoiceSchema = objectSchema({
   lines: Type.Array(billedLineSchema, { minItems: 1, maxItems: 500 }),
   taxes: Type.Array(billedTaxSchema, { maxItems: 500 }),
   total: described(moneySchema, 'The sum of lines and taxes. Below zero for a credit note.'),
+  prepaid: optional(moneySchema, 'The part of the total that was asked for before the order.'),
   lastOf: optional(Type.Integer({ minimum: 1 }), 'Only on the last invoice of a billing: how many it has.'),
 });
 export type MemberInvoice = Static<typeof memberInvoiceSchema>;

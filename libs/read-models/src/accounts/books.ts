@@ -1,17 +1,19 @@
 // Enters postings in the books of the association and of its consortia.
 import { accountingDateOf, type AccountEvent } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
+import { dayOf } from './days';
 import { kindOf } from './items';
 import type { AccountTables } from './tables';
 
 type Posted = Recorded<Extract<AccountEvent, { type: 'ItemPosted' }>>;
 
 /** Enters each side of a posting. Entries are never changed, and all balances and statements are sums of them. */
-export function enterIntoBooks(event: Posted, { entries }: AccountTables): void {
+export function enterIntoBooks(event: Posted, tables: AccountTables): void {
   const { occurredAt: at, data } = event;
   // `book` is null for the association's own book.
   const { book = null, itemId, action, lines, amount } = data;
-  const times = { at, datedAt: accountingDateOf(event) };
+  const datedAt = accountingDateOf(event);
+  const times = { at, datedAt, day: dayOf(datedAt, event.association, tables) };
   const entry = { book, ...times, kind: kindOf(data), itemId, actionId: action?.id ?? null, currency: amount.currency };
-  for (const { account, minor } of lines) entries.append({ ...entry, account, minor });
+  for (const { account, minor } of lines) tables.entries.append({ ...entry, account, minor });
 }

@@ -1,5 +1,14 @@
-import { EnterTransfer, ReverseItem, WriteOff } from '@jointly/domain';
-import { etb, idIn, memberId, PurchaseStory, testAssociation, treasurer } from '@jointly/domain/testing';
+import { EnterTransfer, RecordInvoice, ReverseItem, VoidInvoice, WriteOff } from '@jointly/domain';
+import {
+  etb,
+  idIn,
+  memberId,
+  paper,
+  PurchaseStory,
+  supplierId,
+  testAssociation,
+  treasurer,
+} from '@jointly/domain/testing';
 import { days, later, type Instant } from '@jointly/kernel';
 import fc from 'fast-check';
 import { lookAt } from '../testing/look-at';
@@ -37,6 +46,17 @@ describe('Accounting dates', () => {
     });
   });
 
+  it('count a supplier’s invoice on its own date, and a voided one not at all', async () => {
+    const { story, read, day } = billed();
+    const invoice = { supplierId, lines: [{ kind: 'FREIGHT' as const, amount: etb(5) }], evidence: paper };
+    const record = (number: string, on: number) =>
+      story.tries(RecordInvoice, { ...invoice, number, invoicedAt: day(on) }, treasurer);
+    record('B-1', 2);
+    story.does(VoidInvoice, { invoiceId: idIn(record('B-2', 2), 'invoiceId'), reason: 'Twice.' }, treasurer);
+    expect(record('B-3', 11).refusal).toMatchObject({ code: 'OCCURRED_IN_THE_FUTURE', field: 'invoicedAt' });
+    expect(await read((accounts) => balanceOf(accounts, `party:${supplierId}`, { datedUntil: day(3) }))).toBe(-5_00);
+  });
+
   it('order a statement, its balances and its pages', async () => {
     const { story, read, day } = billed();
     story.wait(5).pay(member, 1_000_00, { paidAt: day(12) });
@@ -53,6 +73,15 @@ describe('Accounting dates', () => {
       expect(await balances({ byDate: true, latestFirst: true })).toEqual([8_000, 9_000, -500]);
       expect(await balances({ datedFrom: day(4) })).toEqual([9_000, 8_000]);
     });
+  });
+
+  it('keep the lines of one day in the order of recording', async () => {
+    const { story, read, day } = billed();
+    story.pay(member, 9_500_00, { paidAt: later(day(10), -3_600_000) });
+    const { entries } = await read((accounts) =>
+      accounts.statement(testAssociation, member, { first: 9 }, { byDate: true }),
+    );
+    expect(entries.map(({ kind }) => kind)).toEqual(['CHARGE', 'PAYMENT_IN']);
   });
 
   it('show a payment as credit until the date of the bill that it settles', async () => {

@@ -37,8 +37,9 @@ export interface EntryRow {
   readonly account: string;
   /** When it was posted. */
   readonly at: Instant;
-  /** The accounting date. */
+  /** The accounting date, and its day in the association's time zone. */
   readonly datedAt: Instant;
+  readonly day: string;
   readonly kind: AccountItemKind;
   readonly itemId: string;
   readonly actionId: string | null;

@@ -1,9 +1,10 @@
 // Computes the read model of accounts from their events.
-import type { AccountEvent } from '@jointly/domain';
+import type { AccountEvent, AssociationEvent } from '@jointly/domain';
 import { defineProjection, type Recorded } from '@jointly/projections';
 import { applyFold, documentKey, documentsUnchanged, type FoldsInto } from '../documents';
 import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts } from './items';
 import { enterIntoBooks } from './books';
+import { noteTimeZone } from './days';
 import { tables, type AccountTables } from './tables';
 
 const folds: FoldsInto<AccountTables, AccountEvent> = {
@@ -31,8 +32,11 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 11,
-  categories: ['account'],
+  foldVersion: 12,
+  categories: ['account', 'association'],
   tables,
-  fold: (event: Recorded<AccountEvent>, tables) => applyFold(folds, event, tables),
+  fold(event: Recorded<AccountEvent | AssociationEvent>, tables) {
+    if (event.stream.startsWith('association-')) noteTimeZone(event as Recorded<AssociationEvent>, tables);
+    else applyFold(folds, event as Recorded<AccountEvent>, tables);
+  },
 });

@@ -39,7 +39,8 @@ export interface InBook {
 export interface StatementRequest extends InBook {
   /** Whether the statement begins with the latest line. Otherwise it begins with the earliest. */
   readonly latestFirst?: boolean;
-  /** Whether lines and balances follow the accounting dates. A period of accounting dates implies it. */
+  /** Whether lines and balances follow the accounting days. Lines of one day stay in the order of posting.
+   A period of accounting dates implies it. */
   readonly byDate?: boolean;
 }
 
@@ -67,26 +68,26 @@ export class AccountQueries {
   ): Promise<Page<StatementLine>> {
     const { book, datedFrom, datedUntil, latestFirst = false } = request;
     const isByDate = request.byDate === true || (datedFrom ?? datedUntil) !== undefined;
-    const order = isByDate ? sql`"datedAt", sequence` : sql`sequence`;
+    const order = isByDate ? sql`day, sequence` : sql`sequence`;
     const all = this.entries(association, book === undefined ? {} : { book })
       .where('account', '=', `party:${party}`)
-      .select(['sequence', 'at', 'datedAt', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
+      .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
       .select(sql<number>`sum(minor) over (order by ${order})`.as('balance'));
     let query = this.database.selectFrom(all.as('lines')).selectAll().where(isWithin(request));
     if (after !== undefined) {
       const last = all
         .clearSelect()
-        .select(isByDate ? ['datedAt', 'sequence'] : ['sequence'])
+        .select(isByDate ? ['day', 'sequence'] : ['sequence'])
         .where('sequence', '=', after);
       query = query.where(sql<boolean>`(${order}) ${latestFirst ? sql`<` : sql`>`} ${last}`);
     }
     const direction = latestFirst ? 'desc' : 'asc';
-    const found = await (isByDate ? query.orderBy('datedAt', direction) : query)
+    const found = await (isByDate ? query.orderBy('day', direction) : query)
       .orderBy('sequence', direction)
       .limit(first + 1)
       .execute();
     return pageOf(
-      found.map(({ minor, balance, currency, sequence: since, ...line }) => ({
+      found.map(({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
         ...line,
         amount: money(minor, currency),
         balance: money(balance, currency),

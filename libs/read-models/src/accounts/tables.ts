@@ -3,9 +3,11 @@ import { documents, rows, type Writers } from '@jointly/projections';
 import type { EntryRow, ItemDocument, OpenChangeRow, StandingRow } from './documents';
 
 export const tables = {
+  /** The time zone of each association, by its id. */
+  timeZones: documents<{ readonly timeZone: string }>({ columns: {}, indexes: [] }),
   /** The lines of the books in double entry. */
   entries: rows<EntryRow>({
-    columns: ['book', 'account', 'at', 'datedAt', 'kind', 'itemId', 'actionId', 'minor', 'currency'],
+    columns: ['book', 'account', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'],
     indexes: [['association', 'book', 'account', 'sequence']],
   }),
   /** The open amount and the due date of each item, after each change. */

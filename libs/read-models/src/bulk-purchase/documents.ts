@@ -129,6 +129,11 @@ const award = defineDocument('Award', 'The award: the chosen offer, by whom, and
   approvalsOutstanding: described(count, 'How many approvals are still missing.'),
 });
 
+const previous = defineDocument('PreviousPurchase', 'The earlier purchase that a purchase repeats.', {
+  purchaseId: described(idSchema, 'The purchase.'),
+  supplierId: nullable(idSchema, 'The supplier that was awarded it. Null if none was.'),
+});
+
 const conflict = defineDocument('ConflictOfInterest', 'An officer’s personal interest in a supplier.', {
   personId: described(idSchema, 'The officer who stated it.'),
 });
@@ -171,6 +176,7 @@ const invoice = defineDocument('Invoice', 'A supplier’s invoice.', {
     'Its lines.',
   ),
   total: described(moneySchema, 'The sum of its lines.'),
+  invoicedAt: optional(instantSchema, 'Its own date, on which it counts in the books. Null if none was given.'),
   dueAt: described(instantSchema, 'When it is due.'),
   creditsId: nullable(idSchema, 'For a credit note: the invoice that it reduces.'),
   awaitsApproval: described(
@@ -191,6 +197,7 @@ const invoice = defineDocument('Invoice', 'A supplier’s invoice.', {
 export const purchaseDetailsShape = defineDocument('BulkPurchase', 'A bulk purchase: members buy one item together.', {
   terms: described(termsSchema, 'The current terms.'),
   fee: frozenFee,
+  previous: nullable(previous, 'What it repeats. Null unless it was opened again.'),
   baselines: described(Type.Array(baseline), 'A baseline, against which savings are measured.'),
   offers: described(Type.Array(offer), 'Suppliers’ offers.'),
   award: nullable(award, 'The award. Null before there is one.'),
@@ -266,7 +273,8 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
   commitment: nullable(commitmentShape, 'What it committed to.'),
   prepayment: nullable(prepayment, 'What it pays before the goods are ordered. Null if nothing is asked for.'),
   confirmedCost: nullable(moneySchema, 'The cost of its part when the purchase was confirmed.'),
-  acceptedQuantity: nullable(quantitySchema, 'Its part of the accepted goods.'),
+  acceptedQuantity: nullable(quantitySchema, 'Its part of the accepted goods, or what it took by a hand-out.'),
+  isHandedOut: described(Type.Boolean(), 'Whether a hand-out states its quantity. Otherwise it is the planned part.'),
   allocations: described(Type.Array(allocation), 'What it is charged, explained.'),
 });
 

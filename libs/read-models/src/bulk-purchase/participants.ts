@@ -37,6 +37,7 @@ const newParticipant = {
   prepayment: null,
   confirmedCost: null,
   acceptedQuantity: null,
+  isHandedOut: false,
   allocations: [],
 } as const;
 
@@ -81,6 +82,16 @@ export function updatePrepayment(
   updateParticipant(event, tables, { prepayment });
 }
 
+/** Notes whether the member's quantity is that of a hand-out. */
+export function updateHandOut(
+  event: Recorded<Extract<BulkPurchaseEvent, { type: 'MemberDeliveryShared' }>>,
+  tables: BulkPurchaseTables,
+  state: BulkPurchaseState,
+): void {
+  const isHandedOut = (state as Purchase).handOut?.taken.has(event.data.enterpriseId) ?? false;
+  updateParticipant(event, tables, { isHandedOut });
+}
+
 /** The events that change a member's own part of a purchase. */
 export const participantFolds = {
   EnterpriseInvited: (event, tables) => updateParticipant(event, tables, { invited: true }),
@@ -103,11 +114,13 @@ export const participantFolds = {
   MemberShareConfirmed: (event, tables) => updateParticipant(event, tables, { confirmedCost: event.data.cost }),
   MemberDeliveryShared: (event, tables) => updateParticipant(event, tables, { acceptedQuantity: event.data.quantity }),
   MemberCostAllocated: (event, tables) => {
-    const { amount, tax, prepaid } = event.data;
+    // The invoice has a read model of its own.
+    const { memberInvoice: _, ...allocation } = event.data;
+    const { amount, tax, prepaid } = allocation;
     // It is settled at once if the member has paid all of it before the order.
     const settled = amount.minor + (tax?.minor ?? 0) <= (prepaid?.minor ?? 0);
     updateParticipant(event, tables, ({ allocations }) => ({
-      allocations: [...allocations, { ...event.data, settled }],
+      allocations: [...allocations, { ...allocation, settled }],
     }));
   },
   // `itemId` is the id that the charge has in the member's account, too.

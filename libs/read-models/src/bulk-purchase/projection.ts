@@ -10,7 +10,7 @@ import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { documentsUnchanged, applyFold, documentKey, type FoldsInto } from '../documents';
 import { actionOf } from './action';
-import { changesPrepayment, participantFolds, updatePrepayment } from './participants';
+import { changesPrepayment, participantFolds, updateHandOut, updatePrepayment } from './participants';
 import { purchaseFolds } from './purchase';
 import { tables, type BulkPurchaseTables } from './tables';
 
@@ -30,6 +30,9 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
   PoolProgressTold: documentsUnchanged,
   CommitmentsClosed: documentsUnchanged,
   PrepaymentChanged: documentsUnchanged,
+  HandOutRecorded: documentsUnchanged,
+  HandOutApproved: documentsUnchanged,
+  HandOutRejected: documentsUnchanged,
   BulkPurchaseClosed: documentsUnchanged,
   BulkPurchaseReopened: documentsUnchanged,
 };
@@ -38,7 +41,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
 export const bulkPurchases = defineProjection({
   // The database file has this name. With another name, every server would fold all purchases again.
   name: 'action-board',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: [bulkPurchase.category],
   aggregates: [bulkPurchase],
   tables,
@@ -51,6 +54,7 @@ export const bulkPurchases = defineProjection({
       tables.purchases.update(key, (known) => ({ ...known, phaseSince: event.occurredAt }));
     const purchase = tables.purchases.getOrThrow(key);
     tables.actions.putLazily(key, () => actionOf(event.association, after, purchase));
+    if (event.type === 'MemberDeliveryShared') updateHandOut(event, tables, after);
     if (changesPrepayment(event)) updatePrepayment(event, tables, after);
   },
 });

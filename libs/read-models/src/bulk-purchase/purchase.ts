@@ -128,7 +128,8 @@ export const purchaseFolds = {
       invoices: withChangesWhere(invoices, { id: event.data.invoiceId }, { voided: true }),
     })),
   CostsAllocated: (event, tables) => {
-    const { allocationId, invoiceIds } = event.data;
+    const { allocationId, invoiceIds, again } = event.data;
+    if (again) return;
     update(event, tables, ({ invoices }) => ({
       invoices: invoices.map((invoice) =>
         invoiceIds.includes(invoice.id)
@@ -156,6 +157,9 @@ const newPurchase = ({
   since: sequence,
   disclosure: data.disclosure,
   ...(data.fee !== undefined && { fee: data.fee }),
+  previous: data.previousPurchaseId
+    ? { purchaseId: data.previousPurchaseId, supplierId: data.previousSupplierId ?? null }
+    : null,
   terms: data.terms,
   baselines: [],
   offers: [],
@@ -174,6 +178,7 @@ const newInvoice = ({ data }: EventOfType<'InvoiceRecorded'>): PurchaseDocument[
   number: data.number,
   lines: data.lines,
   total: data.total,
+  ...(data.invoicedAt && { invoicedAt: data.invoicedAt }),
   dueAt: data.dueAt,
   creditsId: data.credits ?? null,
   awaitsApproval: data.awaitsApproval ?? false,

@@ -18,13 +18,14 @@ const linkResolver =
     return things.filter((thing) => thing !== null);
   };
 
-type Parent = Readonly<Record<string, SealedAt | null | undefined>>;
+type Parent = Readonly<Record<string, SealedAt | string | null | undefined>>;
 
 type Resolver = GraphQLFieldResolver<Parent, RequestContext>;
 
 /** If the text is not in the document itself, the field's own resolver finds it. */
 function sealedResolver({ name, resolve: find }: { name: string; resolve?: Resolver }, open: Open): Resolver {
-  const plainText = (text: SealedAt | null | undefined) => (text ? open(text) : null);
+  // A field can also hold the name of an association, which is not sealed.
+  const plainText = (text: Parent[string]) => (typeof text === 'string' ? text : text ? open(text) : null);
   return find
     ? async (...args) => plainText((await find(...args)) as SealedAt | null)
     : (parent) => plainText(parent[name]);

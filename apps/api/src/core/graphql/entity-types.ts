@@ -13,6 +13,7 @@ import {
   itemShape,
   jointSaleShape,
   meetingShape,
+  memberInvoiceShape,
   networkShape,
   personShape,
   proposalShape,
@@ -53,6 +54,7 @@ export const entityTypes = {
   BookingSeries: { shape: seriesShape, fields: ['series'] },
   MeterReading: { shape: readingShape, fields: ['meterReading'] },
   AccountItem: { shape: itemShape, fields: ['item', 'charge', 'credit', 'adjustment', 'undoes', 'settles'] },
+  MemberInvoice: { shape: memberInvoiceShape, fields: ['memberInvoice'] },
   Proposal: { shape: proposalShape, fields: ['proposal'] },
   Dispute: { shape: disputeShape, fields: ['dispute'] },
   // A bridge is the party that advances a grant until it is paid.

@@ -40,6 +40,9 @@ interface BookArgs {
   readonly end?: Instant | null;
   /** The end of the period for queries that show a state, such as the balance sheet. They have no `start` and `end`. */
   readonly asOf?: Instant | null;
+  /** The period of accounting dates. The fields above are about the time of recording. */
+  readonly datedFrom?: Instant | null;
+  readonly datedUntil?: Instant | null;
 }
 
 /** The viewer with the rights that they have in this book. */
@@ -49,22 +52,26 @@ const atBook = (viewer: Viewer, book: string | null = null): Promise<Viewer> =>
 const forbiddenBooks = (): Fault => new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
 
 /** The arguments as the read model takes them. It finds the association's own book if none is named. */
-const inBook = ({ book, start: from, end, asOf: until = end }: BookArgs): InBook => ({
+const inBook = ({ book, start: from, end, asOf: until = end, datedFrom, datedUntil }: BookArgs): InBook => ({
   ...(book && book !== associationBook && { book }),
   ...(from && { from }),
   ...(until && { until }),
+  ...(datedFrom && { datedFrom }),
+  ...(datedUntil && { datedUntil }),
 });
+
+interface StatementArgs extends PageArgs, BookArgs {
+  readonly partyId: string;
+  readonly latestFirst?: boolean | null;
+  readonly byDate?: boolean | null;
+}
 
 /** An account line by line, for the member itself and for people who keep the accounts. @throws Fault NOT_FOUND */
 export const memberStatement = defineQuery({
   waitsFor,
-  answer: async (
-    viewer,
-    args: PageArgs & BookArgs & { readonly partyId: string; readonly latestFirst?: boolean | null },
-    models,
-  ): Promise<Connection<StatementLine>> => {
+  answer: async (viewer, args: StatementArgs, models): Promise<Connection<StatementLine>> => {
     if (!(await (await atBook(viewer, args.book)).sees(args.partyId))) throw notFound('account');
-    const request = { ...inBook(args), latestFirst: args.latestFirst === true };
+    const request = { ...inBook(args), latestFirst: args.latestFirst === true, byDate: args.byDate === true };
     return connectionOf(await models.accounts.statement(viewer.association, args.partyId, pageRequest(args), request));
   },
 });
@@ -132,18 +139,15 @@ export const incomeAndCosts = booksQuery(resultsOf);
 
 const maxOpenItems = 500;
 
-interface AsOf {
-  readonly asOf?: Instant | null;
-  readonly book?: string | null;
-}
-
 /** The items that were open at a time, for people who keep the accounts. @throws Fault FORBIDDEN */
 export const openItems = defineQuery({
   waitsFor,
-  answer: async (viewer, { asOf, ...args }: AsOf, models): Promise<Item[]> => {
+  answer: async (viewer, { asOf, datedUntil, ...args }: BookArgs, models): Promise<Item[]> => {
     if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
-    const at = asOf ?? models.clock.now();
-    return (await models.accounts.openItems(viewer.association, at, maxOpenItems, inBook(args).book)).map(itemAt(at));
+    if (asOf && datedUntil) throw new Fault('BAD_USER_INPUT', 'Give either asOf or datedUntil, not both.');
+    const at = datedUntil ?? asOf ?? models.clock.now();
+    const query = datedUntil ? 'openItemsByDate' : 'openItems';
+    return (await models.accounts[query](viewer.association, at, maxOpenItems, inBook(args).book)).map(itemAt(at));
   },
 });
 

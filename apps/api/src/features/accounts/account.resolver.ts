@@ -13,7 +13,7 @@ import {
 import { connectionType } from '../../core/graphql/connection.graphql';
 import { DateTimeField, enumOf, IdField } from '../../core/graphql/fields';
 import { objectType } from '../../core/graphql/output';
-import { PageArgs, SpanArgs } from '../../core/queries/arguments.graphql';
+import { PageArgs } from '../../core/queries/arguments.graphql';
 import { queryField } from '../../core/queries/fields';
 import {
   accountItems,
@@ -29,6 +29,9 @@ const Item = objectType(itemShape);
 
 const theBook = 'The book, by the id of a registered consortium. Absent for the association’s own.';
 
+const datedFrom = 'Only entries with this accounting date or a later one, whenever they were recorded.';
+const datedUntil = 'Only entries with an earlier accounting date, whenever they were recorded.';
+
 @ArgsType()
 class StatementArgs extends PageArgs {
   @IdField('The member enterprise or the supplier.')
@@ -37,11 +40,24 @@ class StatementArgs extends PageArgs {
   @IdField(theBook, { optional: true })
   book?: string | null;
 
-  @DateTimeField('Only lines from then on. The balance includes earlier ones.', { optional: true })
+  @DateTimeField('Only lines recorded from then on. The balance includes earlier ones.', { optional: true })
   start?: Instant | null;
 
-  @DateTimeField('Only lines before then.', { optional: true })
+  @DateTimeField('Only lines recorded before then.', { optional: true })
   end?: Instant | null;
+
+  @DateTimeField(`${datedFrom} The balance includes earlier ones.`, { optional: true })
+  datedFrom?: Instant | null;
+
+  @DateTimeField(datedUntil, { optional: true })
+  datedUntil?: Instant | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      'True for lines and balances in the order of accounting dates, which `datedFrom` and `datedUntil` imply. Otherwise they are in the order of recording.',
+  })
+  byDate?: boolean | null;
 
   @Field(() => Boolean, {
     nullable: true,
@@ -57,12 +73,27 @@ class BookArgs {
 
   @DateTimeField('The state at that time, regardless of later entries. Absent for now.', { optional: true })
   asOf?: Instant | null;
+
+  @DateTimeField(datedUntil, { optional: true })
+  datedUntil?: Instant | null;
 }
 
 @ArgsType()
-class BookPeriodArgs extends SpanArgs {
+class BookPeriodArgs {
   @IdField(theBook, { optional: true })
   book?: string | null;
+
+  @DateTimeField('Only entries recorded from then on.', { optional: true })
+  start?: Instant | null;
+
+  @DateTimeField('Only entries recorded before then.', { optional: true })
+  end?: Instant | null;
+
+  @DateTimeField(datedFrom, { optional: true })
+  datedFrom?: Instant | null;
+
+  @DateTimeField(datedUntil, { optional: true })
+  datedUntil?: Instant | null;
 }
 
 @ArgsType()
@@ -72,6 +103,9 @@ class OpenItemsArgs {
 
   @DateTimeField('The state at that time. Absent for now.', { optional: true })
   asOf?: Instant | null;
+
+  @DateTimeField(`${datedUntil} It can’t be combined with \`asOf\`.`, { optional: true })
+  datedUntil?: Instant | null;
 }
 
 @ArgsType()

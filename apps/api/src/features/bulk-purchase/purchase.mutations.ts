@@ -15,10 +15,13 @@ import {
   MakeCommitment,
   newBaselineId,
   newDeliveryId,
+  newHandOutId,
   newInvoiceId,
   newOfferId,
   OpenBulkPurchase,
+  OpenBulkPurchaseAgain,
   RecordDelivery,
+  RecordHandOut,
   RecordInvoice,
   RecordOffer,
   RegisterDemand,
@@ -32,6 +35,7 @@ import { idOfStream, mutation } from '../../core/commands/mutation';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
 import { changedEntity } from '../../core/queries/entities';
 import type { Part } from '../../core/commands/parts';
+import { openAndInvite } from './open-again';
 
 const returns = [changedEntity('BulkPurchase')];
 
@@ -48,6 +52,7 @@ export const purchaseMutations = [
     creates: ['purchaseId', idOfStream],
     handle: withFirstCluster(OpenBulkPurchase),
   }),
+  mutation(OpenBulkPurchaseAgain, { returns, creates: ['purchaseId', idOfStream], handle: openAndInvite }),
   mutation(ChangeTerms, { returns }),
   mutation(InviteEnterprises, { returns }),
   mutation(DeclineInvitation, { returns }),
@@ -73,6 +78,7 @@ export const purchaseMutations = [
   mutation(InspectDelivery, { returns, part: delivery }),
   mutation(WithdrawInspection, { returns, part: delivery }),
   mutation(DeclareDeliveryComplete, { returns }),
+  mutation(RecordHandOut, { returns, creates: ['handOutId', newHandOutId] }),
 
   mutation(RecordInvoice, { returns, creates: ['invoiceId', newInvoiceId] }),
   mutation(VoidInvoice, { returns, part: invoice }),

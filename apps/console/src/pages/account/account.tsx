@@ -3,7 +3,7 @@ import { graphql } from '../../api/graphql';
 import { PageHeader, type PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
 import type { Firm, MemberVisit } from '../../visit';
-import { billFor, entryName, withJoinedSteps } from './entry-name';
+import { billFor, daysOf, entryName, withJoinedSteps } from './entry-name';
 import { cashierFields, PayTo } from './pay-to';
 import { BigAmount } from '../amount';
 import { joinWithCommas } from '../../texts/join-with-commas';
@@ -44,9 +44,10 @@ const document = graphql(
           id
         }
       }
-      memberStatement(partyId: $firm, first: 100, latestFirst: true) {
+      memberStatement(partyId: $firm, first: 100, byDate: true, latestFirst: true) {
         nodes {
           at
+          datedAt
           kind
           item {
             id
@@ -115,7 +116,11 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
           {billsOfAssociation.length > 0 && (
             <PayTo visit={visit} bills={billsOfAssociation} association={association} />
           )}
-          <History visit={visit} firm={firm} entries={entries.filter(({ at }) => Date.parse(at) >= yearAgo)} />
+          <History
+            visit={visit}
+            firm={firm}
+            entries={entries.filter(({ datedAt }) => Date.parse(datedAt) >= yearAgo)}
+          />
         </div>
       </>
     ),
@@ -184,7 +189,7 @@ function History({ visit, firm, entries }: PartProps & { readonly entries: reado
         <a href={linkTo('print', 'statement', firm.id)}>{t('print.statementTitle')}</a>
       </p>
       <ul class="rows">
-        {entries.map(({ at, kind, item, action, amount, balance }) => {
+        {entries.map(({ at, datedAt, kind, item, action, amount, balance }) => {
           const name = entryName(t, { kind, item });
           // The member can dispute every entry but a payment.
           const canBeDisputed = item && !item.paidAt;
@@ -192,7 +197,7 @@ function History({ visit, firm, entries }: PartProps & { readonly entries: reado
             <li>
               <span>
                 {canBeDisputed ? <a href={linkAs(firm.id, 'disputes', item.id)}>{name}</a> : name}
-                <small>{joinWithCommas(format.day(at), billFor(visit, { ...item, action }))}</small>
+                <small>{joinWithCommas(daysOf(visit, { at, datedAt }), billFor(visit, { ...item, action }))}</small>
               </span>
               <b>{format.exact(amount)}</b>
               <small>{t('money.balanceAfter', { balance: format.exact(balance) })}</small>

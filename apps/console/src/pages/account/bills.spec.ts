@@ -37,7 +37,8 @@ describe('What a bill is for, which tells it from another of the same amount,', 
 
   it('is the day and the time of the use of an asset where the asset is', async () => {
     const action = { title: 'Press', timeZone: 'Africa/Addis_Ababa' };
-    const use = { kind: 'CHARGE', amount, balance: amount, action, at: '2026-02-09T08:00:00Z' };
+    const at = '2026-02-09T08:00:00Z';
+    const use = { kind: 'CHARGE', amount, balance: amount, action, at, datedAt: at };
     const nodes = ['06', '10'].map((hour) => {
       const booking = { start: `2026-02-05T${hour}:00:00Z`, end: `2026-02-05T${hour}:30:00Z` };
       return { ...use, item: { id: hour, paidAt: null, isPrepayment: false, invoiceNumber: null, booking } };

@@ -22,6 +22,15 @@ export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'it
     : t(`money.entryKinds.${kind}`);
 }
 
+/** The day on which an entry counts, and the day on which it was recorded if that is another one. */
+export function daysOf(
+  { t, format }: Pick<MemberVisit, 't' | 'format'>,
+  { at, datedAt }: { readonly at: string; readonly datedAt: string },
+): string {
+  const [day, recorded] = [format.day(datedAt), format.day(at)];
+  return day === recorded ? day : t('money.recordedLater', { day, recorded });
+}
+
 export interface Bill {
   readonly action: { readonly title?: string | null; readonly timeZone?: string } | null;
   readonly invoiceNumber?: string | null;

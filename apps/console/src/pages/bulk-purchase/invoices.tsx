@@ -1,4 +1,4 @@
-import { EvidenceField, Field, MoneyField, ReasonField, SelectByName } from '../../forms';
+import { DateField, EvidenceField, Field, MoneyField, ReasonField, SelectByName } from '../../forms';
 import { useVisit } from '../../visit';
 import { numberToKeep } from './corrected-invoice';
 import type { StaffData, StaffPurchase } from './staff.query';
@@ -16,6 +16,7 @@ export function NewInvoice({ data }: FieldsProps) {
     <>
       <input type="hidden" name="supplierId" value={award?.supplier?.id} />
       <Field name="number" label={t('purchase.fields.invoiceNumber')} required />
+      <DateField name="invoicedAt" sentMoment="start" label={t('purchase.fields.invoiceDate')} />
       <input type="hidden" name="lines.0.kind" value="GOODS" />
       <MoneyField name="lines.0.amount" label={t('purchase.fields.goods', { currency })} currency={currency} required />
       <input type="hidden" name="lines.1.kind" value="FREIGHT" />

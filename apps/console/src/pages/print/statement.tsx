@@ -3,7 +3,7 @@ import { entriesFor } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { PageHeader, type PageContent } from '../../frame';
 import { keepsBooks, type MemberVisit } from '../../visit';
-import { billFor, entryName, withJoinedSteps } from '../account/entry-name';
+import { billFor, daysOf, entryName, withJoinedSteps } from '../account/entry-name';
 import { PeriodForm, periodIn } from './period';
 import { Seal, sealFields } from './seal';
 import { WrongPaymentLink } from './take-back';
@@ -20,13 +20,14 @@ const document = graphql(
           name
         }
       }
-      memberStatement(partyId: $id, first: 100, start: $start, end: $end, after: $after) {
+      memberStatement(partyId: $id, first: 100, byDate: true, datedFrom: $start, datedUntil: $end, after: $after) {
         pageInfo {
           hasNextPage
           endCursor
         }
         nodes {
           at
+          datedAt
           kind
           item {
             id
@@ -107,13 +108,15 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
         t('print.columns.action'),
         t('print.columns.amount'),
         t('print.columns.balance'),
+        t('print.columns.recorded'),
       ],
       rows: withJoinedSteps(tableEntries).map((line) => [
-        format.field(line.at),
+        format.field(line.datedAt),
         entryName(t, line),
         line.action?.title,
         Number(line.amount.amount),
         Number(line.balance.amount),
+        format.field(line.at),
       ]),
     },
   };
@@ -128,7 +131,7 @@ interface LineProps {
  * An entry with its amount and the balance after it, which `exact` writes without the currency. A payment has a link to
  * its receipt.
  */
-function Line({ visit, line: { at: day, kind, item, action, amount, balance } }: LineProps) {
+function Line({ visit, line: { at, datedAt, kind, item, action, amount, balance } }: LineProps) {
   const { t, format, linkTo } = visit;
   const name = entryName(t, { kind, item });
   // Nothing is left of a payment that was taken back, and it has no receipt.
@@ -139,7 +142,7 @@ function Line({ visit, line: { at: day, kind, item, action, amount, balance } }:
         {hasReceipt ? <a href={linkTo('print', 'receipt', item.id)}>{name}</a> : name}
         <br />
         <small>
-          {joinWithCommas(format.day(day), billFor(visit, { ...item, action }))}
+          {joinWithCommas(daysOf(visit, { at, datedAt }), billFor(visit, { ...item, action }))}
           {item?.paymentReference && item.standing !== 'SETTLED' && (
             <>
               , {t('money.reference')}: <b>{item.paymentReference}</b>

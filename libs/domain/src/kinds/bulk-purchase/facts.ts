@@ -66,6 +66,9 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   // A member that received nothing lost its contracted saving, so its realised saving is zero.
   MemberDeliveryShared: (before, { data: { enterpriseId, quantity } }) =>
     quantity.value === '0' ? noSavings(requireExisting(before), enterpriseId, 'REALISED') : [],
+  HandOutRecorded: noFacts,
+  HandOutApproved: noFacts,
+  HandOutRejected: noFacts,
   InvoiceRecorded: noFacts,
   InvoiceApproved: noFacts,
   InvoiceQuestioned: noFacts,

@@ -1,5 +1,6 @@
 import { money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import type { BulkPurchaseEvent } from './events';
+import { handOutEffects, quantitiesBefore } from './hand-out/rules';
 import { agreedAndInvoiced } from './rules/contract';
 import type { Purchase } from './state/purchase';
 import { contactsOf, type Values } from '../../framework/changes';
@@ -29,6 +30,9 @@ function comparedWithAgreement({ supplierId }: InvoiceData, purchase: Purchase):
   return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed) };
 }
 
+/** A purchase has one waiting hand-out at most. Recording it again replaces it. */
+const handOutOf = ({ purchaseId }: { readonly purchaseId: string }): string => `handOut_${purchaseId}`;
+
 function commitmentOf({ enterpriseId }: JsonObject, { commitments }: Purchase): Values {
   const { quantity, maximumLandedUnitPrice } = commitments.get(enterpriseId as EnterpriseId) ?? {};
   return { quantity, maximumLandedUnitPrice };
@@ -36,7 +40,7 @@ function commitmentOf({ enterpriseId }: JsonObject, { commitments }: Purchase): 
 
 /**
  * What a second person decides on in a purchase: the award of an offer, the invitation of suppliers, bids on paper,
- * baselines and invoices. `opened` turns an event into the proposal that it opens. The other tables list the events
+ * baselines, hand-outs and invoices. `opened` turns an event into the proposal that it opens. The other tables list the events
  * that end a proposal, each with the field that holds the proposal's id. The list of proposals, the `decide` mutation
  * and the audit are made from this table.
  */
@@ -81,6 +85,15 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       reject: 'RejectBaseline',
       data: { purchaseId, baselineId: id },
     }),
+    HandOutRecorded: ({ purchaseId, handOutId }) => ({
+      id: handOutOf({ purchaseId }),
+      kind: 'HAND_OUT',
+      purchaseId,
+      amount: null,
+      approve: 'ApproveHandOut',
+      reject: 'RejectHandOut',
+      data: { purchaseId, handOutId },
+    }),
     InvoiceRecorded: (invoice) => invoice.awaitsApproval && invoiceProposal(invoice),
     // Less was accepted than the invoice charges for, so another person is asked. The person who recorded the invoice
     // counts as the proposer, and can't approve it.
@@ -99,12 +112,13 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...contactsOf(id) })) }),
     },
     PaperBidEntered: { leftOut: ['termsVersion', 'paper'] },
+    HandOutRecorded: { leftOut: ['handOutId', 'members'], effects: handOutEffects, before: quantitiesBefore },
     InvoiceRecorded: { effects: comparedWithAgreement },
     InvoiceQuestioned: {
       leftOut: ['recordedBy'],
       effects: (invoice, purchase) => {
-        const { number, lines, recovered, dueAt } = purchase.invoices.get(invoice.invoiceId)!;
-        return { number, lines, recovered, dueAt, ...comparedWithAgreement(invoice, purchase) };
+        const { number, lines, recovered, invoicedAt, dueAt } = purchase.invoices.get(invoice.invoiceId)!;
+        return { number, lines, recovered, invoicedAt, dueAt, ...comparedWithAgreement(invoice, purchase) };
       },
     },
   },
@@ -118,6 +132,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     InvitationApproved: 'tenderId',
     PaperBidConfirmed: 'offerId',
     BaselineVerified: 'baselineId',
+    HandOutApproved: handOutOf,
     InvoiceApproved: 'invoiceId',
   },
   rejected: {
@@ -125,10 +140,14 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     InvitationWithdrawn: 'tenderId',
     PaperBidRejected: 'offerId',
     BaselineRejected: 'baselineId',
+    HandOutRejected: handOutOf,
     InvoiceVoided: 'invoiceId',
   },
   lapsed: {
     OfferExpired: 'offerId',
+    // The accepted quantity may change.
+    DeliveryRecorded: handOutOf,
+    InspectionWithdrawn: handOutOf,
     // An invoice that was questioned needs no approval any more once it is shared.
     CostsAllocated: 'invoiceIds',
   },

@@ -104,6 +104,14 @@ export const purchaseRefusals = {
   GOODS_ACCEPTED:
     'The purchase can’t be cancelled, because goods are accepted or invoiced. If the inspection or the invoice is wrong, take back the inspection and void the invoice first.',
   NOT_ORDERED: 'Nothing has been ordered yet. Confirm the purchase first.',
+  ABOVE_ACCEPTED: [
+    'Together, members can take at most {most}. Members that are not listed count with their planned part. Check the quantities.',
+    'members',
+  ],
+  HAND_OUT_WAITS: [
+    'A hand-out waits for approval. Approve or reject it first, so that members get one correct bill.',
+    'WAIT',
+  ],
   ABOVE_TOLERANCE: ['This delivery would exceed the order and its tolerance. Check the quantity.', 'quantity'],
   ALREADY_INSPECTED: [
     'This delivery is inspected already. An inspector can take the inspection back.',
@@ -114,7 +122,7 @@ export const purchaseRefusals = {
   REASON_NEEDED: ['Say why goods were rejected.', 'rejectionReason'],
   UNINSPECTED_DELIVERY: ['A delivery is not inspected yet. Ask an inspector to inspect it first.', 'ASK_SOMEBODY'],
   DELIVERY_COMPLETE: 'The delivery is complete already. If more goods arrive, record them.',
-  DELIVERY_INCOMPLETE: 'The delivery is not complete. Complete it before you share costs.',
+  DELIVERY_INCOMPLETE: 'The delivery is not complete. Complete it before you hand out goods or share costs.',
 
   NOTHING_TO_ALLOCATE: 'No cost is left to decide on: every invoice is shared or waits for approval.',
   RESERVE_SHORT: [

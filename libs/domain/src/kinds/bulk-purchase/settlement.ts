@@ -29,7 +29,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
     InvoiceApproved: ({ data }) => [...invoicePosted(data), ...continuePurchase(data)],
     InvoiceVoided: ({ data }) => {
       const { purchaseId, supplierId, invoiceId: undoes, awaitsApproval } = data;
-      const cancellation = { itemId: `${undoes}_void`, action: purchase(purchaseId), undoes };
+      const cancellation = { itemId: `${undoes}_void`, action: purchase(purchaseId), undoes, datedAt: data.invoicedAt };
       const posted = awaitsApproval
         ? []
         : [...postCancellation(supplierParty(supplierId), cancellation), ...withinBook(data, -1)];
@@ -46,6 +46,8 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
     BulkPurchaseCancelled: ({ data: { purchaseId } }) => continuePurchase({ purchaseId }),
     BulkPurchaseClosed: ({ data }) => continuePurchase(data),
     DeliveryCompleted: ({ data }) => continuePurchase(data),
+    HandOutApproved: ({ data }) => continuePurchase(data),
+    HandOutRejected: ({ data: { purchaseId } }) => continuePurchase({ purchaseId }),
     CostsAllocated: ({ data }) => {
       const { purchaseId, allocationId, borneByAssociation: borne, fromReserve, tax, fee } = data;
       return [
@@ -84,7 +86,7 @@ const purchase = (id: string): Action => ({ kind, id });
 /** A credit note is posted as the opposite of an invoice. */
 const invoicePosted = (invoice: Invoiced, undoes?: string): Reaction[] => {
   const { purchaseId, supplierId, invoiceId: itemId, number: document, total: amount, dueAt } = invoice;
-  const owed = { itemId, action: purchase(purchaseId), amount, dueAt, undoes, document };
+  const owed = { itemId, action: purchase(purchaseId), amount, dueAt, undoes, document, datedAt: invoice.invoicedAt };
   return [
     ...(supplierId === associationBook ? [] : postCredit(supplierParty(supplierId), owed)),
     ...withinBook(invoice),
@@ -102,6 +104,7 @@ function withinBook(
     invoiceId: id,
     total,
     recovered,
+    invoicedAt: datedAt,
   }: Invoiced | RecordedBulkPurchaseEvent<'InvoiceVoided'>['data'],
   sign: 1 | -1 = 1,
 ): Reaction[] {
@@ -109,6 +112,7 @@ function withinBook(
   const signed = ({ minor, currency }: Money) => ({
     action: purchase(purchaseId),
     amount: money(sign * minor, currency),
+    datedAt,
   });
   const fee = { itemId: `${id}_fee${suffix}`, ...signed(total), against: 'reserve', to: 'action' };
   const refund = recovered && { itemId: `${id}_tax${suffix}`, ...signed(recovered), against: 'action', to: 'tax' };

@@ -11,7 +11,7 @@ import { getOrThrow } from '../../../framework/get-or-throw';
 import { refusal } from '../refusals';
 import { allocationOf } from '../rules/allocation';
 import { everyMemberIsRecorded, type PurchaseRule } from '../rules/purchase';
-import { costAllocationEvents, approvedInvoices, isAsAgreed } from '../rules/share-costs';
+import { costAllocationEvents, approvedInvoices, isAsAgreed, waitsForHandOut } from '../rules/share-costs';
 import type { Purchase } from '../state/purchase';
 import { ownAccountStream } from '../../../framework/streams';
 import { purchaseCommand } from './purchase-command';
@@ -21,6 +21,9 @@ export const newAllocationId = newIdOf('allocation');
 /** `accepted` is present once the delivery is complete. After a cancellation, no more goods are awaited. */
 const isDelivered: PurchaseRule<unknown> = ({ accepted, status }) =>
   accepted || status === 'CANCELLED' ? undefined : refusal('DELIVERY_INCOMPLETE');
+
+const waitsForNoHandOut: PurchaseRule<unknown> = (purchase) =>
+  waitsForHandOut(purchase) ? refusal('HAND_OUT_WAITS') : undefined;
 
 const invoicesCanBeShared: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, { association }) => {
   const toAllocate = approvedInvoices(purchase);
@@ -66,7 +69,14 @@ export const AbsorbExcessCost = purchaseCommand<AssociationLookups & AccountLook
     account: ownAccountStream(association, bookOfCommand(data)),
   }),
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
-  rules: [isDelivered, everyMemberIsRecorded, invoicesCanBeShared, invoicesAreRecordedByOthers, reserveSuffices],
+  rules: [
+    isDelivered,
+    everyMemberIsRecorded,
+    invoicesCanBeShared,
+    waitsForNoHandOut,
+    invoicesAreRecordedByOthers,
+    reserveSuffices,
+  ],
   allowedWhenClosed: true,
   decide: ({ id, now }, purchase, known) => {
     const { rules } = requireExisting(known.association.state);

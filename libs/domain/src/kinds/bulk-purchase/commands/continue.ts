@@ -4,6 +4,7 @@ import type { AssociationLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { rulesAt } from '../../../parties/association/state';
 import { systemOnly } from '../../../framework/system-only';
+import { sharingAgainEvents } from '../hand-out/rules';
 import { closingEvents } from '../rules/closing';
 import { restReturnEvents } from '../rules/prepayment';
 import { costAllocationEvents, invoiceQuestionEvents, automaticallySharedInvoices } from '../rules/share-costs';
@@ -25,6 +26,9 @@ export const ContinuePurchase = purchaseCommand({
     // association's rules and the invoices from the time of that event.
     const purchase = { ...present, invoices: present.invoices.deleteAll(present.newerInvoices) };
     const rules = rulesAt(requireExisting(association.state), purchase.movedAt);
+    const allocating = { allocationId: newAllocationId(id), now, ...rules };
+    const corrections = sharingAgainEvents(purchase, allocating);
+    if (corrections.length > 0) return accept(...corrections);
     const invoiceIds = automaticallySharedInvoices(purchase, rules);
     if (invoiceIds.length === 0)
       return accept(
@@ -34,6 +38,6 @@ export const ContinuePurchase = purchaseCommand({
         // A newer invoice keeps an open purchase open, but does not reopen a closed one.
         ...closingEvents(present.status === 'CLOSED' ? purchase : present),
       );
-    return accept(...costAllocationEvents(purchase, invoiceIds, { allocationId: newAllocationId(id), now, ...rules }));
+    return accept(...costAllocationEvents(purchase, invoiceIds, allocating));
   },
 });

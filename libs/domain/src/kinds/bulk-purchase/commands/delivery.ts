@@ -23,7 +23,7 @@ import { isNotBefore } from '../../../parts/in-order';
 import { refusal } from '../refusals';
 import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule } from '../rules/purchase';
 import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
-import { acceptedIn, deliveryEvents, quantityForMembers } from '../rules/sharing';
+import { acceptedIn, deliveryEvents, surplusOf } from '../rules/sharing';
 import { withoutAcceptedGoods } from '../state/evolve/settlement';
 import type { Delivery, Purchase } from '../state/purchase';
 import { purchaseCommand } from './purchase-command';
@@ -179,7 +179,7 @@ function deliveryCompleted(purchase: Purchase, by: 'LAST_INSPECTION' | 'COORDINA
   const members = deliveryEvents(purchase, accepted);
   const quantities = {
     accepted: quantityOf(accepted, item.unit),
-    surplus: quantityOf(accepted.minus(quantityForMembers(purchase, accepted)), item.unit),
+    surplus: surplusOf(purchase, accepted),
   };
   const data = { purchaseId, by, ...quantities, members: members.length, parts: appendCount(members) };
   return [{ type: 'DeliveryCompleted', data }, ...members.slice(0, maxMembersPerAppend())];

@@ -15,12 +15,12 @@ import { awardedOffer } from '../rules/pool';
 import { memberPurchaseCommand, purchaseCommand } from './purchase-command';
 
 /** Limits the invitations in one command, since each enterprise is looked up before the decision. */
-const mostAtOnce = 50;
+export const mostInvitedAtOnce = 50;
 
 const invitation = {
   enterpriseIds: described(
-    Type.Array(enterpriseIdSchema, { minItems: 1, maxItems: mostAtOnce, uniqueItems: true }),
-    `The members, ${mostAtOnce} at most at once.`,
+    Type.Array(enterpriseIdSchema, { minItems: 1, maxItems: mostInvitedAtOnce, uniqueItems: true }),
+    `The members, ${mostInvitedAtOnce} at most at once.`,
   ),
 };
 

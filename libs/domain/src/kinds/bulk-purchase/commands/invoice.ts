@@ -10,6 +10,7 @@ import {
   optional,
   described,
   subtractMoney,
+  type Instant,
   type Money,
 } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
@@ -55,6 +56,7 @@ const invoice = {
     amountSchema,
     'The invoice’s total with tax, if it rounds tax in another way than line by line. It can differ from the sum by the currency’s smallest unit for each taxed line.',
   ),
+  invoicedAt: optional(instantSchema, 'The invoice’s date, on which it counts in the books. Absent for now.'),
   dueAt: optional(
     instantSchema,
     'When it is due. By default, as the supplier’s offer says or, if it says nothing, after the association’s usual payment period.',
@@ -67,6 +69,7 @@ interface InvoiceInput {
   readonly credits?: string;
   readonly lines: readonly Pick<InvoiceLine, 'kind' | 'amount' | 'taxRate'>[];
   readonly total?: Money;
+  readonly invoicedAt?: Instant;
 }
 
 export const newInvoiceId = newIdOf('invoice');
@@ -98,6 +101,9 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = ({ invoices }, { data })
 
 const creditsOf = (invoices: Purchase['invoices'], id: string) =>
   [...invoices.values()].filter(({ credits, voided }) => credits === id && !voided);
+
+const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoicedAt }, now }) =>
+  invoicedAt && invoicedAt > now ? refusal('OCCURRED_IN_THE_FUTURE', { field: 'invoicedAt' }) : undefined;
 
 const hasAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) =>
   firstRefusalIn(data.lines, ({ amount }, index) => positiveAmountRefusal(purchase, amount, `lines.${index}.amount`));
@@ -153,6 +159,7 @@ export const RecordInvoice = purchaseCommand({
     supplierIsKnown,
     isNotRecorded,
     goodsAreFromAwardedSupplier,
+    isNotInFuture,
     hasAmounts,
     totalMatchesLines,
     hasNotTooManyLines,
@@ -224,8 +231,15 @@ export const ApproveInvoice = purchaseCommand({
   rules: [isForAnotherToApprove, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ data }, { invoices }) => {
-    const { supplierId, number, total, recovered, dueAt } = getOrThrow(invoices, data.invoiceId);
-    const owed = { supplierId, number, total, ...(recovered && { recovered }), dueAt };
+    const { supplierId, number, total, recovered, invoicedAt, dueAt } = getOrThrow(invoices, data.invoiceId);
+    const owed = {
+      supplierId,
+      number,
+      total,
+      ...(recovered && { recovered }),
+      ...(invoicedAt && { invoicedAt }),
+      dueAt,
+    };
     return accept({ type: 'InvoiceApproved', data: { ...data, ...owed } });
   },
 });
@@ -249,8 +263,8 @@ export const VoidInvoice = purchaseCommand({
   rules: [canBeVoided, everyMemberIsRecorded],
   allowedWhenClosed: true,
   decide: ({ data }, { invoices }) => {
-    const { supplierId, total, recovered, approval } = getOrThrow(invoices, data.invoiceId);
+    const { supplierId, total, recovered, invoicedAt, approval } = getOrThrow(invoices, data.invoiceId);
     const owed = { supplierId, total, ...(recovered && { recovered }), ...(approval === 'AWAITED' && neverOwed) };
-    return accept({ type: 'InvoiceVoided', data: { ...data, ...owed } });
+    return accept({ type: 'InvoiceVoided', data: { ...data, ...owed, ...(invoicedAt && { invoicedAt }) } });
   },
 });

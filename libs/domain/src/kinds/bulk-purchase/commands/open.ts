@@ -58,17 +58,18 @@ export const OpenBulkPurchase = defineCommand<Opening, BulkPurchaseState, Lookup
     ({ data, now }) => termsRefusal(data.item, data.terms, now),
   ],
   // The id is derived from the command, so an existing purchase with this id was opened by this very command.
-  decide: ({ id, data: { book, ...data } }, { status }, { association }) => {
-    if (status !== 'ABSENT') return accept();
-    const { currency, rules } = requireExisting(association.state);
-    const { disclosure, purchaseFee: fee = '0' } = rules;
-    // These rules of the association never change for this purchase. `book` names the consortium if the purchase is in
-    // the book of one. The association takes a fee only in its own book.
-    const frozen = { currency, disclosure, ...(Number(fee) > 0 && book === undefined && { fee }) };
-    const purchase = { purchaseId: newPurchaseId(id, book), termsVersion: 1, ...frozen, ...data };
-    return accept({ type: 'BulkPurchaseOpened', data: purchase });
-  },
+  decide: ({ id, data }, { status }, known) => (status === 'ABSENT' ? accept(openedEvent(id, data, known)) : accept()),
 });
+
+export function openedEvent(id: CommandId, { book, ...data }: Opening, { association }: AssociationLookups) {
+  const { currency, rules } = requireExisting(association.state);
+  const { disclosure, purchaseFee: fee = '0' } = rules;
+  // These rules of the association never change for this purchase. `book` names the consortium if the purchase is in
+  // the book of one. The association takes a fee only in its own book.
+  const frozen = { currency, disclosure, ...(Number(fee) > 0 && book === undefined && { fee }) };
+  const purchase = { purchaseId: newPurchaseId(id, book), termsVersion: 1, ...frozen, ...data };
+  return { type: 'BulkPurchaseOpened' as const, data: purchase };
+}
 
 const change = {
   termsVersion: described(termsVersionSchema, 'The version that is being changed.'),
@@ -107,7 +108,7 @@ function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }:
 
 const packIn = ({ unit }: Item, { packSize: value }: Terms) => (value === undefined ? undefined : { value, unit });
 
-function termsRefusal(item: Item, terms: Terms, now: Instant): Refusal | undefined {
+export function termsRefusal(item: Item, terms: Terms, now: Instant): Refusal | undefined {
   return (
     quantityRefusal({ item }, terms.minimumQuantity, 'terms.minimumQuantity') ??
     quantityRefusal({ item }, packIn(item, terms), 'terms.packSize') ??

@@ -5,6 +5,7 @@ import { awardEvents } from './award';
 import { commitmentEvents } from './commitment';
 import { demandEvents } from './demand';
 import { settlementEvents } from './settlement';
+import { handOutEvents } from '../hand-out/events';
 import { tenderEvents } from '../tender/events';
 import { termsEvents } from './terms';
 
@@ -21,6 +22,7 @@ export const bulkPurchaseEvents = [
   ...awardEvents,
   ...commitmentEvents,
   ...settlementEvents,
+  ...handOutEvents,
 ] as const;
 
 export type BulkPurchaseEvent = EventOf<typeof bulkPurchaseEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;

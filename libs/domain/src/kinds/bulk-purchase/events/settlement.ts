@@ -1,6 +1,7 @@
 // Events from the delivery to the last payment of a purchase.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { memberInvoiceSchema } from '../../../invoices/content';
 import { evidenceAbout } from '../../../parts/evidence';
 import {
   enterpriseIdSchema,
@@ -16,6 +17,9 @@ import { allocatedLineSchema, invoiceLineSchema, rejectionReasonSchema } from '.
 
 /** The part of an invoice's total that is tax which the association gets back. Nobody bears it. */
 const recovered = optional(moneySchema);
+
+/** The invoice's own date, which is its accounting date. Absent if nobody gave one. */
+const invoicedAt = optional(instantSchema);
 
 /** The fields of an inspection, in the command, the event and the purchase. */
 export const inspectionFields = {
@@ -77,7 +81,7 @@ export const DeliveryCompleted = defineEvent(
 
 export const MemberDeliveryShared = defineEvent(
   'MemberDeliveryShared',
-  'What a member receives of the accepted goods: never more than it committed to.',
+  'What a member receives of the accepted goods: its part by the shortage rule, or what a hand-out states.',
   { purchaseId: idSchema, enterpriseId: enterpriseIdSchema, quantity: quantitySchema },
 );
 
@@ -99,6 +103,7 @@ export const InvoiceRecorded = defineEvent(
     lines: Type.Array(invoiceLineSchema, { minItems: 1, maxItems: 50 }),
     total: moneySchema,
     recovered,
+    invoicedAt,
     dueAt: instantSchema,
     evidence: evidenceAbout('supplierId'),
   },
@@ -114,6 +119,7 @@ export const InvoiceApproved = defineEvent(
     number: nameSchema,
     total: moneySchema,
     recovered,
+    invoicedAt,
     dueAt: instantSchema,
     reason: optional(personal(reasonSchema, 'supplierId')),
   },
@@ -140,6 +146,7 @@ export const InvoiceVoided = defineEvent(
     supplierId: idSchema,
     total: moneySchema,
     recovered,
+    invoicedAt,
     /** Set if nobody had approved the invoice, so that it was not owed yet. */
     awaitsApproval: optional(Type.Literal(true)),
     reason: personal(reasonSchema, 'supplierId'),
@@ -168,6 +175,14 @@ export const CostsAllocated = defineEvent(
     tax: optional(moneySchema),
     /** The part of the total that is the association's fee, which goes to its reserve. */
     fee: optional(moneySchema),
+    again: optional(
+      Type.Literal(true),
+      'The invoices are shared again by other quantities. Members get the difference.',
+    ),
+    invoiced: optional(
+      Type.Literal(true),
+      'Members get numbered invoices. Absent if an earlier version began the billing.',
+    ),
     dueAt: instantSchema,
     parts: partsSchema,
   },
@@ -196,6 +211,7 @@ export const MemberCostAllocated = defineEvent(
     /** The part that was asked for before the order. It is not charged again. */
     prepaid: optional(moneySchema),
     dueAt: instantSchema,
+    memberInvoice: optional(memberInvoiceSchema),
   },
 );
 

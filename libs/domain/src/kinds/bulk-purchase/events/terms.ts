@@ -1,5 +1,5 @@
 // The events that open a purchase and change its terms.
-import { defineEvent } from '@jointly/kernel';
+import { defineEvent, optional } from '@jointly/kernel';
 import { frozenDisclosure, frozenFee } from '../../../parties/association/rules';
 import { currencySchema, idSchema, nameSchema } from '../../../framework/schemas';
 import { itemSchema } from '../../../parts/item';
@@ -19,6 +19,8 @@ export const BulkPurchaseOpened = defineEvent(
     // Both are the association's rules at this time. Later changes of these rules don't affect the purchase.
     disclosure: frozenDisclosure,
     fee: frozenFee,
+    previousPurchaseId: optional(idSchema, 'The purchase that it repeats.'),
+    previousSupplierId: optional(idSchema, 'The supplier that was awarded that purchase.'),
   },
 );
 

@@ -3,6 +3,7 @@ import {
   addMoney,
   allocate,
   Decimal,
+  groupBy,
   money,
   quantityOf,
   quantityToDecimal,
@@ -20,7 +21,7 @@ import { taxOn } from '../../../parts/tax';
 import { costOf } from './tax';
 import { associationBook } from '../../../framework/streams';
 import type { AllocatedLine, AllocationMethod } from '../events/schemas';
-import type { Invoice, Purchase } from '../state/purchase';
+import type { Accepted, Invoice, Purchase } from '../state/purchase';
 
 export interface MemberAllocation {
   readonly enterpriseId: EnterpriseId;
@@ -54,6 +55,14 @@ export const unallocatedInvoices = ({ invoices }: Purchase): string[] => [
     .keys(),
 ];
 
+/** Invoices that were shared by quantities which a hand-out has changed since. */
+export const invoicesToShareAgain = ({ invoices }: Purchase): string[] => [
+  ...invoices.filter(({ voided, sharedBefore, sharedBy }) => !voided && sharedBefore && !sharedBy).keys(),
+];
+
+/** Whether an allocation of this invoice takes back the parts by the old quantities, and charges the new ones. */
+export const isSharedAgain = ({ voided, sharedBefore }: Invoice): boolean => !voided && sharedBefore !== undefined;
+
 /** The change of the tax on a member's total charge. The total is rounded once, however often costs were shared. */
 function taxAdded({ memberCosts }: Purchase, { enterpriseId, amount }: MemberAllocation, rate: string): Money {
   const before = memberCosts.get(enterpriseId);
@@ -69,18 +78,21 @@ export function allocationOf(
 ): Allocation {
   const { currency } = purchase;
   const lines = new Map<EnterpriseId, AllocatedLine[]>();
-  for (const invoiceId of chosen)
-    for (const [id, line] of invoiceLines(purchase, invoiceId)) {
+  const passes = chosen.flatMap((invoiceId) => passesOf(purchase, invoiceId));
+  for (const pass of passes)
+    for (const [id, line] of invoiceLines(purchase, pass)) {
       const own = lines.get(id) ?? [];
       own.push(line);
       lines.set(id, own);
     }
-  const members = sortedById(lines).map(([id, own]) => {
+  const isCorrection = chosen.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
+  const billed = sortedById(lines).filter(([, own]) => !isCorrection || changesPart(own));
+  const members = billed.map(([id, own]) => {
     const member = memberAllocation(purchase, id, own);
     return taxRate === undefined ? member : { ...member, tax: taxAdded(purchase, member, taxRate) };
   });
   const sum = (amounts: Money[]): Money => sumMoney(amounts, currency);
-  const shared = chosen.flatMap((id) => linesToShare(purchase, id).lines);
+  const shared = passes.flatMap((pass) => pass.lines);
   const total = sum(shared.map(({ lineAmount }) => lineAmount));
   const fee = sum(shared.flatMap(({ lineId, lineAmount }) => (lineId === feeLine ? [lineAmount] : [])));
   const charged = sum(members.map(({ amount }) => amount));
@@ -88,17 +100,35 @@ export function allocationOf(
   return { invoiceIds: [...chosen], total, fee, members, excess, borneByAssociation: subtractMoney(total, charged) };
 }
 
+/** Whether the lines that take back a member's old part differ from those of its new part. */
+function changesPart(lines: readonly AllocatedLine[]): boolean {
+  const byLine = groupBy(lines, ({ invoiceId, lineId }) => `${invoiceId}/${lineId}`);
+  return [...byLine.values()].some(
+    ([old, now]) => !now || old!.weight !== now.weight || old!.amount.minor + now.amount.minor !== 0,
+  );
+}
+
 const feeLine = 'fee';
 
-/** Shares the lines of an invoice and the association's fee. Members that received nothing pay nothing. */
-function linesToShare(purchase: Purchase, invoiceId: string) {
+/** An invoice that was shared already is taken back by the same quantities, whatever was accepted since. */
+function passesOf(purchase: Purchase, invoiceId: string): Pass[] {
   const invoice = getOrThrow(purchase.invoices, invoiceId);
-  // An invoice that was shared already is reversed by the same quantities, whatever was accepted since.
-  const { accepted, surplus } = invoice.sharedBy ?? purchase;
+  const { voided, sharedBy, sharedBefore } = invoice;
+  if (voided) return [linesToShare(purchase, invoiceId, sharedBy ?? sharedBefore ?? purchase, -1)];
+  const takenBack = sharedBefore ? [linesToShare(purchase, invoiceId, sharedBefore, -1)] : [];
+  return [...takenBack, linesToShare(purchase, invoiceId, sharedBy ?? purchase, 1)];
+}
+
+/** One sharing of an invoice's lines, or the reversal of one. */
+type Pass = ReturnType<typeof linesToShare>;
+
+/** Shares the lines of an invoice and the association's fee. Members that received nothing pay nothing. */
+function linesToShare(purchase: Purchase, invoiceId: string, { accepted, surplus }: Accepted, sign: 1 | -1) {
+  const invoice = getOrThrow(purchase.invoices, invoiceId);
   const takers = sortedById(accepted?.filter(({ value }) => value !== '0') ?? []);
   const lines = invoice.lines.map((line) => {
     const { lineId, kind } = line;
-    return { lineId, kind, lineAmount: signed(invoice, costOf(invoice, line)) };
+    return { lineId, kind, lineAmount: money(sign * costOf(invoice, line).minor, purchase.currency) };
   });
   const cost = sumMoney(
     lines.map(({ lineAmount }) => lineAmount),
@@ -109,13 +139,13 @@ function linesToShare(purchase: Purchase, invoiceId: string) {
   // An invoice of the association itself already is its fee.
   const hasNoFee = fee.minor === 0 || takers.length === 0 || invoice.supplierId === associationBook;
   const feeLines = hasNoFee ? [] : [{ lineId: feeLine, kind: 'FEE' as const, lineAmount: fee }];
-  return { takers, surplus, lines: [...lines, ...feeLines] };
+  return { invoiceId, takers, surplus, lines: [...lines, ...feeLines] };
 }
 
 /** The part of each member in each line of an invoice. */
-function* invoiceLines(purchase: Purchase, invoiceId: string): Generator<[EnterpriseId, AllocatedLine]> {
+function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId, AllocatedLine]> {
   const { purchaseId: action, terms } = purchase;
-  const { takers, surplus, lines } = linesToShare(purchase, invoiceId);
+  const { invoiceId, takers, surplus, lines } = pass;
   for (const { lineId, kind, lineAmount } of takers.length > 0 ? lines : []) {
     const method = terms.allocation[kind];
     const weights = new Map<string, Decimal>(takers.map(([id, quantity]) => [id, weightBy(method, quantity)]));
@@ -134,9 +164,6 @@ function* invoiceLines(purchase: Purchase, invoiceId: string): Generator<[Enterp
     for (const [id] of takers) yield [id, { ...shared, weight: asText(weights.get(id)!), amount: shares.get(id)! }];
   }
 }
-
-/** A voided invoice is reversed exactly as it was shared. */
-const signed = ({ voided }: Invoice, { minor, currency }: Money): Money => money(voided ? -minor : minor, currency);
 
 const theAssociation = 'association';
 

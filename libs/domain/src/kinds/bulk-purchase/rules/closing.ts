@@ -1,7 +1,7 @@
 // A purchase closes by itself once everything is shared and paid.
 import type { BulkPurchaseEvent } from '../events';
 import type { Purchase } from '../state/purchase';
-import { unallocatedInvoices } from './allocation';
+import { invoicesToShareAgain, unallocatedInvoices } from './allocation';
 
 /**
  * Whether all invoices are shared, and paid by members and to suppliers. `sharing` is present while the members' parts
@@ -11,6 +11,7 @@ export function isSettled(purchase: Purchase): boolean {
   const { accepted, sharing, charges } = purchase;
   const invoices = purchase.invoices.filter(({ voided }) => !voided);
   if (!accepted || sharing || invoices.isEmpty() || unallocatedInvoices(purchase).length > 0) return false;
+  if (invoicesToShareAgain(purchase).length > 0) return false;
   return invoices.every(({ settled }) => settled) && charges.every(({ settled }) => settled);
 }
 

@@ -4,7 +4,8 @@ import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../parties/association/rules';
 import type { BulkPurchaseEvent } from '../events';
 import type { Purchase } from '../state/purchase';
-import { allocationOf, unallocatedInvoices } from './allocation';
+import { allocationOf, isSharedAgain, unallocatedInvoices } from './allocation';
+import { issuesInvoices } from './member-invoice';
 import { isAboveContract } from './contract';
 import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
 import { allocationEvents, countLines } from './sharing';
@@ -38,6 +39,10 @@ export const isAsAgreed = (purchase: Purchase, invoiceIds: readonly string[], to
     .every(({ voided, approval, total }) => voided || approval === 'GIVEN' || total.minor < 0) ||
   !isAboveContract(purchase, tolerance);
 
+/** The first bill waits for a recorded hand-out, so that members get one invoice and no correction. */
+export const waitsForHandOut = ({ recordedHandOut, allocations }: Purchase): boolean =>
+  recordedHandOut !== undefined && allocations.isEmpty();
+
 /**
  * The invoices that are shared automatically: they match the goods, and no member pays more than its maximum, except
  * for the rounding of each line.
@@ -47,6 +52,7 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
   const { accepted, wasClosed, status, invoices } = purchase;
   // No goods will follow, so members get back what voided invoices cost them.
   if (!accepted && status === 'CANCELLED') return invoiceIds.filter((id) => getOrThrow(invoices, id).voided);
+  if (waitsForHandOut(purchase)) return [];
   if (!accepted || invoiceIds.length === 0 || !isAsAgreed(purchase, invoiceIds, invoiceTolerance)) return [];
   // Each line may be rounded up by one minor unit for each member.
   const rounding = countLines(purchase, invoiceIds) * accepted.size;
@@ -88,9 +94,11 @@ export function costAllocationEvents(
     shares.flatMap((share) => share.tax ?? []),
     currency,
   );
-  // An invoice that was shared already is here because it was voided. If it is the only one, the event names the
-  // allocation that is reversed.
-  const reversedId = invoiceIds.length === 1 ? getOrThrow(purchase.invoices, invoiceIds[0]!).allocationId : undefined;
+  // If a voided invoice is the only one, the event names the allocation that is reversed.
+  const first = getOrThrow(purchase.invoices, invoiceIds[0]!);
+  const reversedId = invoiceIds.length === 1 && first.voided ? first.allocationId : undefined;
+  const again = isSharedAgain(first) && { again: true as const };
+  const invoiced = issuesInvoices(purchase) && { invoiced: true as const };
   const undoes = reversedId !== undefined && { undoes: reversedId };
   const taxed = taxRate !== undefined && { taxRate };
   const borne = {
@@ -99,10 +107,24 @@ export function costAllocationEvents(
     ...(taxed && { ...taxed, tax }),
     ...(fee.minor !== 0 && { fee }),
   };
-  const memberEvents = allocationEvents(purchase, allocationId, { invoiceIds, dueAt, ...undoes, ...taxed }, shares);
+  const memberEvents = allocationEvents(
+    purchase,
+    allocationId,
+    { invoiceIds, dueAt, ...undoes, ...taxed, ...invoiced },
+    shares,
+  );
   const size = maxMembersPerAppend(countLines(purchase, invoiceIds));
   // Events that do not fit in this append are recorded by `ContinuePurchase`. `parts` is the number of appends.
-  const summary = { invoiceIds, ...undoes, total, members: memberEvents.length, ...borne, dueAt };
+  const summary = {
+    invoiceIds,
+    ...undoes,
+    ...again,
+    ...invoiced,
+    total,
+    members: memberEvents.length,
+    ...borne,
+    dueAt,
+  };
   return [
     { type: 'CostsAllocated', data: { purchaseId, allocationId, ...summary, parts: appendCount(memberEvents, size) } },
     ...memberEvents.slice(0, size),

@@ -12,8 +12,9 @@ import {
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { maxMembersPerAppend } from '../../../parts/appends';
-import { allocationOf, type MemberAllocation } from './allocation';
+import { allocationOf, isSharedAgain, type MemberAllocation } from './allocation';
 import type { BulkPurchaseEvent } from '../events';
+import { memberInvoicesOf } from './member-invoice';
 import { outlookOf, type Outlook } from './outlook';
 import { sharedByWeight } from './packs';
 import { awardedOffer } from './pool';
@@ -84,22 +85,38 @@ export const acceptedIn = ({ deliveries }: Purchase): Decimal =>
   sumQuantities([...deliveries.values()].flatMap(({ inspection }) => (inspection ? [inspection.accepted] : [])));
 
 /** The part of the accepted quantity for members: at most what they are committed to, which is the ordered quantity. */
-export const quantityForMembers = ({ confirmation }: Purchase, accepted: Decimal): Decimal =>
+const quantityForMembers = ({ confirmation }: Purchase, accepted: Decimal): Decimal =>
   Decimal.min(accepted, confirmation?.quantity.value ?? 0);
 
-/** The shortage rule PRO_RATA: the accepted quantity is shared in proportion to the commitments. */
-export function deliveryEvents(purchase: Purchase, accepted: Decimal): MemberEvents {
-  const { purchaseId, item, confirmation } = purchase;
+/**
+ * What each member gets. The shortage rule PRO_RATA shares the accepted quantity in proportion to the commitments. A
+ * hand-out of that quantity replaces the parts of the members that it names.
+ */
+export function memberQuantities(purchase: Purchase, accepted: Decimal): [EnterpriseId, Quantity][] {
+  const { item, confirmation, handOut } = purchase;
+  const taken = handOut && accepted.eq(handOut.of.value) ? handOut.taken : undefined;
   const weights = sortedById(confirmation?.shares ?? []).map(([id, { quantity }]) => ({
     id,
     weight: quantityToDecimal(quantity),
   }));
   const shares = sharedByWeight(purchase, quantityForMembers(purchase, accepted), weights);
-  return [...shares].map(([id, value]) => ({
-    type: 'MemberDeliveryShared',
-    data: { purchaseId, enterpriseId: id as EnterpriseId, quantity: quantityOf(value, item.unit) },
-  }));
+  return ([...shares] as [EnterpriseId, Decimal][]).map(([id, value]) => [
+    id,
+    taken?.get(id) ?? quantityOf(value, item.unit),
+  ]);
 }
+
+/** The accepted goods that no member gets. */
+export function surplusOf(purchase: Purchase, accepted: Decimal): Quantity {
+  const taken = sumQuantities(memberQuantities(purchase, accepted).map(([, quantity]) => quantity));
+  return quantityOf(Decimal.max(0, accepted.minus(taken)), purchase.item.unit);
+}
+
+export const deliveryEvents = (purchase: Purchase, accepted: Decimal): MemberEvents =>
+  memberQuantities(purchase, accepted).map(([enterpriseId, quantity]) => ({
+    type: 'MemberDeliveryShared',
+    data: { purchaseId: purchase.purchaseId, enterpriseId, quantity },
+  }));
 
 /** The part of the member's charge for which it was asked before the order. */
 function prepaidOf({ prepayments, currency }: Purchase, { enterpriseId, amount, tax }: MemberAllocation) {
@@ -107,9 +124,11 @@ function prepaidOf({ prepayments, currency }: Purchase, { enterpriseId, amount, 
   return minor > 0 ? { prepaid: money(minor, currency) } : {};
 }
 
-/** The number of lines of these invoices. */
+/** The number of lines of these invoices. Lines that are shared again count twice. */
 export const countLines = ({ invoices }: Purchase, ids: readonly string[]): number =>
-  ids.reduce((sum, id) => sum + getOrThrow(invoices, id).lines.length, 0);
+  ids
+    .map((id) => getOrThrow(invoices, id))
+    .reduce((sum, one) => sum + one.lines.length * (isSharedAgain(one) ? 2 : 1), 0);
 
 /**
  * One event for each member, with its part of these invoices. The ids of charges follow from the allocation and the
@@ -118,14 +137,19 @@ export const countLines = ({ invoices }: Purchase, ids: readonly string[]): numb
 export const allocationEvents = (
   purchase: Purchase,
   allocationId: string,
-  { invoiceIds, dueAt, undoes, taxRate }: CostAllocation,
-  members = allocationOf(purchase, invoiceIds, taxRate).members,
+  allocation: CostAllocation,
+  members = allocationOf(purchase, allocation.invoiceIds, allocation.taxRate).members,
 ): MemberEvents => {
-  const document = invoiceIds.length === 1 && { document: getOrThrow(purchase.invoices, invoiceIds[0]!).number };
-  return members.map((member) => {
+  const { invoiceIds, dueAt, undoes, invoiced } = allocation;
+  const invoice = getOrThrow(purchase.invoices, invoiceIds[0]!);
+  // A bill with the number of an earlier one replaces it. The difference after a hand-out does not.
+  const document = invoiceIds.length === 1 && !isSharedAgain(invoice) && { document: invoice.number };
+  const invoiceOf = invoiced && memberInvoicesOf(purchase, allocationId, allocation);
+  return members.map((member, place) => {
     const chargeIn = (allocation: string): string => partId('charge', allocation, member.enterpriseId);
     const charge = { chargeId: chargeIn(allocationId), ...(undoes !== undefined && { undoes: chargeIn(undoes) }) };
     const prepaid = prepaidOf(purchase, member);
+    const last = place === members.length - 1 && { lastOf: members.length };
     const data = {
       purchaseId: purchase.purchaseId,
       allocationId,
@@ -134,6 +158,7 @@ export const allocationEvents = (
       ...member,
       ...prepaid,
       dueAt,
+      ...(invoiceOf && { memberInvoice: { ...invoiceOf(member), ...prepaid, ...last } }),
     };
     return { type: 'MemberCostAllocated', data };
   });

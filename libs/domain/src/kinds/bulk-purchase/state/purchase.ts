@@ -117,6 +117,13 @@ export interface Accepted {
   readonly collection?: string;
 }
 
+/** What members took in place of their planned parts. */
+export interface HandOut {
+  /** The accepted quantity that was handed out. */
+  readonly of: Quantity;
+  readonly taken: Map<EnterpriseId, Quantity>;
+}
+
 export interface Invoice {
   readonly supplierId: string;
   readonly number: string;
@@ -124,6 +131,8 @@ export interface Invoice {
   readonly total: Money;
   /** The part of the total that is tax which the association gets back. */
   readonly recovered?: Money;
+  /** Its own date, if one was given. */
+  readonly invoicedAt?: Instant;
   readonly dueAt: Instant;
   readonly recordedBy: PersonId;
   /** For a credit note: the invoice that it reduces. */
@@ -134,6 +143,10 @@ export interface Invoice {
   readonly allocationId?: string;
   /** The quantities by which it was shared. A reversal uses the same ones, whatever was accepted since. */
   readonly sharedBy?: Accepted;
+  /** The quantities before a hand-out changed them. Until the invoice is shared again, it has no `sharedBy`. */
+  readonly sharedBefore?: Accepted;
+  /** The allocation that shared it first. It stays after a reversal. */
+  readonly firstAllocationId?: string;
   readonly voided?: true;
   readonly settled: boolean;
 }
@@ -147,6 +160,9 @@ export interface MemberCost {
   readonly tax: Money;
   /** Whether it includes goods, and not only freight or fees. */
   readonly includesGoods: boolean;
+  /** The allocations for which it got a numbered invoice, and the quantity that these invoices state together. */
+  readonly billings: readonly string[];
+  readonly invoicedQuantity: string;
 }
 
 export interface Charge {
@@ -162,6 +178,8 @@ export interface CostAllocation {
   readonly undoes?: string;
   /** The rate of the tax that is added. */
   readonly taxRate?: string;
+  /** Set if members get numbered invoices. */
+  readonly invoiced?: true;
 }
 
 /** The state of a purchase. Its phase is derived by `phaseOf`. */
@@ -214,6 +232,9 @@ export interface Purchase extends Accepted {
   readonly thresholdMet?: boolean;
   readonly confirmation?: Confirmation;
   readonly deliveries: Map<string, Delivery>;
+  readonly handOut?: HandOut;
+  /** A hand-out that waits for another person. */
+  readonly recordedHandOut?: Pick<HandOut, 'taken'> & { readonly handOutId: string; readonly by: PersonId };
   /** Present while the events of a decision about members are still being recorded. */
   readonly sharing?: Sharing;
   readonly invoices: Map<string, Invoice>;

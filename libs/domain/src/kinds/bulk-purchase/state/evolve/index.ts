@@ -11,6 +11,7 @@ import type { BulkPurchaseState, Purchase } from '../purchase';
 import { awardFolds } from './award';
 import { commitmentFolds } from './commitment';
 import { demandFolds } from './demand';
+import { handOutFolds } from './hand-out';
 import { settlementFolds } from './settlement';
 
 export const evolveBulkPurchase = withUnconfirmedCommands(
@@ -41,6 +42,8 @@ const continuingEvents = new Set<BulkPurchaseEvent['type']>([
   'InvoiceVoided',
   'PurchaseConfirmed',
   'DeliveryCompleted',
+  'HandOutApproved',
+  'HandOutRejected',
   'CostsAllocated',
 ]);
 
@@ -71,6 +74,7 @@ const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
   ...awardFolds,
   ...commitmentFolds,
   ...settlementFolds,
+  ...handOutFolds,
 });
 
 function opened({ data, occurredAt, recordedAt, eventId }: RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>): Purchase {

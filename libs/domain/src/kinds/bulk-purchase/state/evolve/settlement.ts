@@ -1,12 +1,13 @@
 // How a purchase changes from the delivery to the last payment. `withPendingEvents` notes how many events about single
 // members will follow, and `withoutOnePending` that one of them was recorded.
 import { Map } from 'immutable';
-import { addMoney, money, type EventOf } from '@jointly/kernel';
+import { addMoney, Decimal, money, type EventOf } from '@jointly/kernel';
 import { associationBook } from '../../../../framework/streams';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent, settlementEvents } from '../../events';
 import type { BulkPurchaseState, Invoice, MemberCost, Purchase } from '../purchase';
+import { withHandOutOf } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 
 export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
@@ -24,8 +25,8 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     const { inspection: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
     return { ...withoutAcceptedGoods(purchase), deliveries: purchase.deliveries.set(deliveryId, delivery) };
   },
-  DeliveryCompleted: (purchase, { data: { surplus, members } }) =>
-    withPendingEvents({ ...purchase, accepted: Map(), surplus }, 'DELIVERY', members),
+  DeliveryCompleted: (purchase, { data: { accepted, surplus, members } }) =>
+    withPendingEvents({ ...withHandOutOf(purchase, accepted), accepted: Map(), surplus }, 'DELIVERY', members),
   MemberDeliveryShared: (purchase, { data: { enterpriseId, quantity } }) =>
     withoutOnePending({ ...purchase, accepted: (purchase.accepted ?? Map()).set(enterpriseId, quantity) }),
   InvoiceRecorded: (purchase, { data, metadata }) => {
@@ -40,6 +41,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
       // An amount for the association's own reserve counts as paid when it is recorded.
       settled: supplierId === associationBook,
       ...(recovered && { recovered }),
+      ...(data.invoicedAt && { invoicedAt: data.invoicedAt }),
       ...(credits !== undefined && { credits }),
       ...(awaitsApproval && { approval: 'AWAITED' }),
     };
@@ -58,19 +60,25 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     invoices: updateOrThrow(purchase.invoices, data.invoiceId, { voided: true }),
   }),
   CostsAllocated: (purchase, { data }) => {
-    const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, fromReserve: added } = data;
+    const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: added } = data;
     const { accepted, surplus } = purchase;
     // The quantities by which the invoices are shared. A later reversal uses the same ones.
     const sharedBy = { ...(accepted && { accepted }), ...(surplus && { surplus }) };
     const invoices = purchase.invoices.withMutations((all) => {
       for (const id of invoiceIds) {
         // A voided invoice is reversed by this event, so members no longer pay for it.
-        const { allocationId: _, ...invoice } = getOrThrow(all, id);
-        all.set(id, invoice.voided ? invoice : { ...invoice, allocationId, sharedBy });
+        const { allocationId: first = allocationId, ...invoice } = getOrThrow(all, id);
+        all.set(id, invoice.voided ? invoice : { ...invoice, allocationId: first, firstAllocationId: first, sharedBy });
       }
     });
     const taxed = taxRate !== undefined && { taxRate };
-    const allocation = { invoiceIds, dueAt, ...(undoes !== undefined && { undoes }), ...taxed };
+    const allocation = {
+      invoiceIds,
+      dueAt,
+      ...(undoes !== undefined && { undoes }),
+      ...taxed,
+      ...(invoiced && { invoiced }),
+    };
     const fromReserve = purchase.fromReserve + (added?.minor ?? 0);
     const allocations = purchase.allocations.set(allocationId, allocation);
     return withPendingEvents({ ...purchase, invoices, allocations, fromReserve }, { allocationId }, members);
@@ -99,8 +107,13 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   BulkPurchaseCancelled: (purchase) => ({ ...purchase, status: 'CANCELLED' }),
 };
 
-/** The members' quantities are unknown while more goods may have to be inspected. */
-export const withoutAcceptedGoods = ({ accepted: _, surplus: __, ...purchase }: Purchase): Purchase => purchase;
+/** The members' quantities are unknown while more goods may have to be inspected. A waiting hand-out lapses. */
+export const withoutAcceptedGoods = ({
+  accepted: _,
+  surplus: __,
+  recordedHandOut: ___,
+  ...purchase
+}: Purchase): Purchase => purchase;
 
 /** Notes that an invoice or a member's charge was settled, or is open again. */
 export const withSettlement = (
@@ -117,14 +130,17 @@ export const withSettlement = (
  */
 export function memberCostWith(
   purchase: Purchase,
-  { enterpriseId, amount, tax, relief, lines }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
+  { enterpriseId, amount, tax, relief, lines, memberInvoice }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
 ): MemberCost {
   const before = purchase.memberCosts.get(enterpriseId) ?? nothingYet(purchase);
+  const quantities = memberInvoice?.lines.flatMap(({ quantity }) => quantity ?? []) ?? [];
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
     charged: addMoney(before.charged, amount),
     tax: tax ? addMoney(before.tax, tax) : before.tax,
     includesGoods: before.includesGoods || lines.some(({ kind }) => kind === 'GOODS'),
+    billings: memberInvoice ? [...before.billings, memberInvoice.billingId] : before.billings,
+    invoicedQuantity: Decimal.sum(before.invoicedQuantity, ...quantities).toFixed(),
   };
 }
 
@@ -133,4 +149,6 @@ const nothingYet = ({ currency }: Purchase): MemberCost => ({
   charged: money(0, currency),
   tax: money(0, currency),
   includesGoods: false,
+  billings: [],
+  invoicedQuantity: '0',
 });

@@ -1,0 +1,51 @@
+// Checks members' invoices: their sums, and that their numbers have no gaps.
+import { billIn, InvoicesNumbered, invoiceTotalOf, type InvoicesNumberedEvent } from '@jointly/domain';
+import type { Money, RecordedEvent, StreamId } from '@jointly/kernel';
+import type { Invariant } from './check';
+
+type Bill = NonNullable<ReturnType<typeof billIn>>;
+
+function sumFaults({ enterpriseId, lines, taxes, total }: Bill, { type, data }: RecordedEvent): string[] {
+  const { minor } = invoiceTotalOf(lines, taxes, total.currency);
+  if (minor !== total.minor) return [`the invoice of ${enterpriseId} states ${total.minor}, and adds up to ${minor}`];
+  if (type !== 'MemberCostAllocated') return [];
+  const { amount, tax } = data as { amount: Money; tax?: Money };
+  const charged = amount.minor + (tax?.minor ?? 0);
+  return charged === minor ? [] : [`the invoice of ${enterpriseId} states ${minor}, and ${charged} are charged`];
+}
+
+/** Each invoice has to add up, and each billing gets the next numbers of its book once, as many as it has invoices. */
+export function numberedInvoices(): Invariant {
+  /** The invoices of each billing so far. It lacks billings that an export hides. */
+  const billings = new Map<string, { readonly count: number; readonly isComplete: boolean }>();
+  const numbered = new Set<string>();
+  const nextNumbers = new Map<`${StreamId} ${string}`, number>();
+
+  const billFaults = (bill: Bill, event: RecordedEvent): string[] => {
+    const key = `${event.association} ${bill.billingId}`;
+    const { count: before = 0, isComplete = false } = billings.get(key) ?? {};
+    billings.set(key, { count: before + 1, isComplete: bill.lastOf !== undefined });
+    const isCounted = !isComplete && (bill.lastOf ?? before + 1) === before + 1;
+    return [...sumFaults(bill, event), ...(isCounted ? [] : ['its billing states another number of invoices'])];
+  };
+
+  const numberFaults = ({ association, stream, data }: RecordedEvent<InvoicesNumberedEvent>): string[] => {
+    const { billingId, series = '', first, count } = data;
+    const key = `${association} ${billingId}`;
+    const [billing, next = 1] = [billings.get(key), nextNumbers.get(`${stream} ${series}`)];
+    const faults = [
+      first !== next && `it begins with number ${first} instead of ${next}`,
+      numbered.has(key) && 'its billing has numbers already',
+      billing?.isComplete && billing.count !== count && `it gives ${count} numbers to ${billing.count} invoices`,
+    ];
+    nextNumbers.set(`${stream} ${series}`, first + count);
+    numbered.add(key);
+    return faults.filter((fault) => typeof fault === 'string');
+  };
+
+  return (event) => {
+    if (event.type === InvoicesNumbered.type) return numberFaults(event as RecordedEvent<InvoicesNumberedEvent>);
+    const bill = billIn(event);
+    return bill ? billFaults(bill, event) : [];
+  };
+}

@@ -1,0 +1,113 @@
+// One person records what members really took, and another approves it. Bills and savings then follow.
+import { accept, described, inputRefusal, newIdOf, optional, quantityOf } from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole } from '../../../authority';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema, reasonSchema } from '../../../framework/schemas';
+import { decisionRefusal } from '../../../parts/another-person';
+import { appendCount, maxMembersPerAppend } from '../../../parts/appends';
+import { evidenceSchema } from '../../../parts/evidence';
+import { quantityRefusal } from '../../../parts/item';
+import { purchaseCommand } from '../commands/purchase-command';
+import type { BulkPurchaseEvent } from '../events';
+import { refusal } from '../refusals';
+import { sumQuantities } from '../rules/pricing';
+import { everyMemberIsRecorded, isNotCalledOff, type PurchaseRule } from '../rules/purchase';
+import { acceptedIn, deliveryEvents } from '../rules/sharing';
+import { takenSchema } from './events';
+import { afterHandOut, byMember, membersChangedBy, mostToHandOut, type Taken } from './rules';
+
+export const newHandOutId = newIdOf('handOut');
+
+type HandOutRule = PurchaseRule<{ readonly members: Taken }>;
+
+const deliveryIsComplete: PurchaseRule<unknown> = ({ accepted }) =>
+  accepted ? undefined : refusal('DELIVERY_INCOMPLETE');
+
+/** Only a member with a part in the order has agreed to a maximum price. */
+const namesBuyersOnce: HandOutRule = (purchase, { data: { members } }) => {
+  const firstPlaces = new Map(members.map(({ enterpriseId }, place) => [enterpriseId, place] as const).toReversed());
+  return firstRefusalIn(members, ({ enterpriseId, quantity }, place) => {
+    const field = `members.${place}.enterpriseId`;
+    if (!purchase.accepted!.has(enterpriseId)) return inputRefusal(field, 'must be a member with a part in the order');
+    if (firstPlaces.get(enterpriseId) !== place) return inputRefusal(field, 'must name each member only once');
+    return quantityRefusal(purchase, quantity, `members.${place}.quantity`, { zero: true });
+  });
+};
+
+const isWithinAcceptedGoods: HandOutRule = (purchase, { data: { members } }) => {
+  const most = mostToHandOut(purchase);
+  const taken = sumQuantities(afterHandOut(purchase, byMember(members)).accepted.values());
+  return taken.lte(most) ? undefined : refusal('ABOVE_ACCEPTED', { most: quantityOf(most, purchase.item.unit) });
+};
+
+const changesSomething: HandOutRule = (purchase, { data: { members } }) =>
+  membersChangedBy(purchase, byMember(members)).length > 0
+    ? undefined
+    : inputRefusal('members', 'must change the quantity of at least one member');
+
+export const RecordHandOut = purchaseCommand({
+  type: 'RecordHandOut',
+  description:
+    'A coordinator or inspector records what members really took, where it differs from their planned part. Once another person approves it, it replaces the earlier hand-out, and bills and savings follow.',
+  fields: {
+    members: described(takenSchema, 'All members that took another quantity. An empty list restores the plan.'),
+    evidence: optional(evidenceSchema, 'The list on which members signed for their goods.'),
+  },
+  allowed: [requiresRole('COORDINATOR', 'INSPECTOR'), isNotClusterAgent],
+  rules: [
+    isNotCalledOff,
+    deliveryIsComplete,
+    everyMemberIsRecorded,
+    namesBuyersOnce,
+    isWithinAcceptedGoods,
+    changesSomething,
+  ],
+  allowedWhenClosed: true,
+  decide: ({ id, data }) => accept({ type: 'HandOutRecorded', data: { ...data, handOutId: newHandOutId(id) } }),
+});
+
+const aHandOut = { handOutId: described(idSchema, 'The hand-out.') };
+type DecisionRule = PurchaseRule<{ readonly handOutId: string }>;
+
+const notFound = noSuch('hand-out that waits for approval', 'handOutId');
+
+const isWaiting: DecisionRule = ({ recordedHandOut }, { data }) =>
+  recordedHandOut?.handOutId === data.handOutId ? undefined : notFound;
+
+const isRecordedByAnother: DecisionRule = (purchase, { actor }) =>
+  decisionRefusal(actor, { by: purchase.recordedHandOut!.by, in: purchase }, notFound);
+
+const isNotOwnQuantity: DecisionRule = (purchase, { actor }) =>
+  membersChangedBy(purchase, purchase.recordedHandOut!.taken).some((id) => purchase.delegates.get(id)?.has(actor))
+    ? refusal('OWN_MATTER')
+    : undefined;
+
+export const ApproveHandOut = purchaseCommand({
+  type: 'ApproveHandOut',
+  description:
+    'A treasurer or coordinator who did not record a hand-out approves it. Members that were billed already get a credit note or another invoice for the difference.',
+  fields: aHandOut,
+  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  rules: [isWaiting, isRecordedByAnother, everyMemberIsRecorded, isNotOwnQuantity],
+  allowedWhenClosed: true,
+  decide: ({ data }, purchase) => {
+    const after = afterHandOut(purchase, purchase.recordedHandOut!.taken);
+    const members = deliveryEvents(after, acceptedIn(purchase));
+    const totals = { accepted: after.handOut.of, surplus: after.surplus, members: members.length };
+    return accept<BulkPurchaseEvent>(
+      { type: 'HandOutApproved', data: { ...data, ...totals, parts: appendCount(members) } },
+      ...members.slice(0, maxMembersPerAppend()),
+    );
+  },
+});
+
+export const RejectHandOut = purchaseCommand({
+  type: 'RejectHandOut',
+  description: 'Another person rejects a hand-out, or the person who recorded it takes it back.',
+  fields: { ...aHandOut, reason: described(reasonSchema, 'What is wrong with it.') },
+  allowed: [requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR'), isNotClusterAgent],
+  rules: [isWaiting],
+  allowedWhenClosed: true,
+  decide: ({ data }) => accept({ type: 'HandOutRejected', data }),
+});

@@ -1,0 +1,248 @@
+import type { EnterpriseId, PersonId } from '@jointly/kernel';
+import fc from 'fast-check';
+import { billIn } from '../../../invoices/content';
+import { coordinator, delegateOf, idIn, inspector, memberId, PurchaseStory, treasurer } from '../../../testing';
+import type { PurchaseSetting } from '../../../testing/purchase-story';
+import { supplierId } from '../../../testing/cast';
+import { AbsorbExcessCost, InspectDelivery, InviteEnterprises, VoidInvoice, WithdrawInspection } from '../commands';
+import { ApproveHandOut, RecordHandOut, RejectHandOut } from './commands';
+import { handOutEffects, quantitiesBefore } from './rules';
+
+const [ana, ben, cem] = [memberId(1), memberId(2), memberId(3)];
+
+/** Members order 5 kg of cheese each, at 10.00, and all of it arrives. */
+class CheeseStory extends PurchaseStory {
+  constructor({ wants = ['5', '5'], ...setting }: PurchaseSetting = {}, maxima?: string[]) {
+    const tiers = [{ from: '1', unitPrice: { amount: '10', currency: 'ETB' } }];
+    super({ wants, tiers, terms: { minimumQuantity: { value: '1', unit: 'kg' } }, ...setting });
+    this.order(wants, maxima).deliver(this.purchase.confirmation!.quantity.value);
+  }
+
+  bill(): string {
+    return this.invoice([{ kind: 'GOODS', minor: this.purchase.confirmation!.landedCost.minor }]);
+  }
+
+  records(taken: Readonly<Record<string, string>>, actor: PersonId = inspector) {
+    const members = Object.entries(taken).map(([id, value]) => ({
+      enterpriseId: id as EnterpriseId,
+      quantity: this.kg(value),
+    }));
+    return this.tries(RecordHandOut, { members }, actor);
+  }
+
+  handsOut(taken: Readonly<Record<string, string>>): this {
+    this.does(ApproveHandOut, { handOutId: idIn(this.records(taken), 'handOutId') }, treasurer);
+    return this;
+  }
+
+  get bills() {
+    return this.events.flatMap((event) => billIn(event) ?? []);
+  }
+
+  get owed(): number[] {
+    return this.wants.map((_, index) => this.owes(this.members[index]!));
+  }
+}
+
+const weighed = { [ana]: '4.7', [ben]: '5.3' };
+
+describe('A hand-out', () => {
+  it('makes two cheeses of 4.7 and 5.3 kg cost 47.00 and 53.00', () => {
+    const story = new CheeseStory().handsOut(weighed);
+    story.bill();
+    expect(story.owed).toEqual([47_00, 53_00]);
+    expect(story.bills.map(({ lines }) => lines)).toEqual([
+      [{ kind: 'GOODS', name: 'Niger seed', quantity: '4.7', unit: 'kg', unitPrice: '10', minor: 47_00 }],
+      [{ kind: 'GOODS', name: 'Niger seed', quantity: '5.3', unit: 'kg', unitPrice: '10', minor: 53_00 }],
+    ]);
+  });
+
+  it('after the bill gives the difference to the members that it changes, and states their savings again', () => {
+    const story = new CheeseStory({ wants: ['5', '5', '5'] });
+    story.bill();
+    story.handsOut(weighed);
+    const corrects = story.bills[0]!.billingId;
+    expect(story.bills.slice(3)).toMatchObject([
+      { enterpriseId: ana, corrects, total: { minor: -3_00 }, lines: [{ quantity: '-0.3', unitPrice: '10' }] },
+      { enterpriseId: ben, corrects, total: { minor: 3_00 }, lines: [{ quantity: '0.3' }], lastOf: 2 },
+    ]);
+    expect(story.owed).toEqual([47_00, 53_00, 50_00]);
+    expect(story.facts('saving').findLast(({ enterprise }) => enterprise === ana)).toMatchObject({
+      stage: 'REALISED',
+      quantity: story.kg('4.7'),
+      baselineCost: { minor: 470_00 },
+      jointCost: { minor: 47_00 },
+    });
+  });
+
+  it('shows whoever approves all quantities and bills that change, and what the association bears', () => {
+    const story = new CheeseStory();
+    story.bill();
+    const recorded = { members: [{ enterpriseId: ana, quantity: story.kg('4.5') }] };
+    const { purchase } = story.handsOut(weighed);
+    expect(quantitiesBefore(recorded, purchase)).toMatchObject({
+      members: ['4.7', '5.3'].map((value) => ({ quantity: { value } })),
+    });
+    expect(handOutEffects(recorded, purchase)).toEqual({
+      members: [
+        { enterpriseId: ana, quantity: story.kg('4.5'), difference: story.money(-2_00) },
+        { enterpriseId: ben, quantity: story.kg(5), difference: story.money(-3_00) },
+      ],
+      surplus: story.kg('0.5'),
+      borneByAssociation: story.money(5_00),
+    });
+  });
+
+  it('is taken back by an empty one', () => {
+    const story = new CheeseStory();
+    story.bill();
+    expect(story.handsOut(weighed).handsOut({}).owed).toEqual([50_00, 50_00]);
+  });
+
+  it('leaves what nobody took to the association, and gives it back when somebody takes it', () => {
+    const story = new CheeseStory();
+    story.bill();
+    story.handsOut({ [ana]: '0' });
+    expect([...story.owed, story.balance('loss')]).toEqual([0, 50_00, 50_00]);
+    story.handsOut({ [ana]: '0', [ben]: '10' });
+    expect([...story.owed, story.balance('loss')]).toEqual([0, 100_00, 0]);
+  });
+
+  it('reopens a closed purchase until the difference is paid', () => {
+    const story = new CheeseStory();
+    story.bill();
+    for (const [party, minor] of [
+      [ana, 50_00],
+      [ben, 50_00],
+      [supplierId, 100_00],
+    ] as const)
+      story.pay(party, minor);
+    expect(story.purchase.status).toBe('CLOSED');
+    expect([...story.handsOut(weighed).owed, story.purchase.status]).toEqual([-3_00, 3_00, 'UNDERWAY']);
+    story.pay(ben, 3_00);
+    expect(story.purchase.status).toBe('CLOSED');
+  });
+
+  it('holds the first bill back until somebody has decided on it', () => {
+    const story = new CheeseStory();
+    const handOutId = idIn(story.records(weighed), 'handOutId');
+    story.bill();
+    expect(story.bills).toEqual([]);
+    expect(story.tries(AbsorbExcessCost, { asLoss: true }, coordinator).refusal?.code).toBe('HAND_OUT_WAITS');
+    story.does(RejectHandOut, { handOutId, reason: 'The scales were wrong.' }, treasurer);
+    expect(story.owed).toEqual([50_00, 50_00]);
+  });
+
+  it('stays if the same quantity is accepted again, and ends if another one is', () => {
+    const story = new CheeseStory().handsOut(weighed);
+    story.bill();
+    const deliveryId = story.purchase.deliveries.keySeq().first()!;
+    const inspectAgain = (accepted: number) => {
+      story.does(WithdrawInspection, { deliveryId, reason: 'Look again.' }, inspector);
+      const result = {
+        accepted: story.kg(accepted),
+        rejected: story.kg(10 - accepted),
+        rejectionReason: 'QUALITY' as const,
+      };
+      story.does(InspectDelivery, { deliveryId, ...result }, inspector);
+      return story.owed;
+    };
+    expect(inspectAgain(10)).toEqual([47_00, 53_00]);
+    expect(inspectAgain(8)).toEqual([50_00, 50_00]);
+  });
+
+  it('needs a second person, who decides on the version that they saw and not on their own quantity', () => {
+    const story = new CheeseStory();
+    story.grant(delegateOf(ana), 'TREASURER');
+    const replaced = idIn(story.records({ [ana]: '4' }), 'handOutId');
+    const handOutId = idIn(story.records(weighed, coordinator), 'handOutId');
+    const code = (id: string, actor: PersonId) => story.tries(ApproveHandOut, { handOutId: id }, actor).refusal?.code;
+    expect(code(replaced, treasurer)).toBe('NOT_FOUND');
+    expect(code(handOutId, coordinator)).toBe('SAME_PERSON');
+    expect(code(handOutId, delegateOf(ana))).toBe('OWN_MATTER');
+    expect(code(handOutId, delegateOf(ben))).toBe('NOT_PERMITTED');
+    expect([code(handOutId, treasurer), code(handOutId, treasurer)]).toEqual([undefined, 'NOT_FOUND']);
+  });
+
+  it('is refused for more than was accepted, for a member without an order, and if it changes nothing', () => {
+    const story = new CheeseStory();
+    const refused = (taken: Record<string, string>, of = story) => {
+      const { code, field } = of.records(taken).refusal ?? {};
+      return code && `${code} ${field}`;
+    };
+    expect(refused({ [ben]: '5.5' })).toBeUndefined();
+    expect(refused({ [ben]: '5.501' })).toBe('ABOVE_ACCEPTED members');
+    expect(refused({ [ben]: '5.0001' })).toBe('QUANTITY_TOO_FINE members.0.quantity');
+    expect(refused({ [cem]: '1' })).toBe('INVALID_INPUT members.0.enterpriseId');
+    expect(refused({ [ana]: '5' })).toBe('INVALID_INPUT members');
+    const pieces = new CheeseStory({ wants: ['50', '50'], item: { unitDecimals: 0 } });
+    expect(refused({ [ben]: '51' }, pieces)).toBe('ABOVE_ACCEPTED members');
+  });
+
+  it('bills 400 members over several appends, with one block of numbers for each billing', () => {
+    const wants = Array.from({ length: 400 }, () => '5');
+    const story = new (class extends CheeseStory {
+      override invite(): this {
+        if (!this.id) this.open();
+        for (let from = 0; from < 400; from += 50)
+          this.does(InviteEnterprises, { enterpriseIds: this.members.slice(from, from + 50) });
+        return this;
+      }
+    })({ members: 400, wants });
+    story.bill();
+    story.handsOut(Object.fromEntries(story.members.map((id, index) => [id, index % 2 ? '5.3' : '4.7'])));
+    expect(story.owed).toEqual(wants.map((_, index) => (index % 2 ? 53_00 : 47_00)));
+    expect(story.of(/^invoiceNumbers-/).map(({ data }) => [data['first'], data['count']])).toEqual([
+      [1, 400],
+      [401, 400],
+    ]);
+  }, 180_000);
+
+  it('leaves bills as if it had come first, whatever was handed out before, and a void leaves nothing', () => {
+    const handOut = fc.array(fc.integer({ min: 0, max: 5_200 }), { minLength: 3, maxLength: 3 });
+    const play = (before: number[][], after: number[][]) => {
+      const story = new CheeseStory({ wants: ['5', '5', '5'], rules: { salesTax: '0.15', purchaseFee: '0.02' } }, [
+        '11',
+        '12',
+        '1000',
+      ]);
+      const handOutAll = (all: number[][]) =>
+        all.forEach((grams) =>
+          story.handsOut(Object.fromEntries(grams.map((g, n) => [memberId(n + 1), String(g / 1000)]))),
+        );
+      handOutAll(before);
+      const costs = [
+        { kind: 'FREIGHT' as const, minor: 7_01 },
+        { kind: 'FEE' as const, minor: 2_00 },
+      ];
+      const ids = [() => story.bill(), () => story.invoice(costs, 'B-2')].map((record) => {
+        const invoiceId = record();
+        story.tries(AbsorbExcessCost, { asLoss: true }, coordinator);
+        return invoiceId;
+      });
+      handOutAll(after);
+      return { story, ids };
+    };
+    const handOuts = fc.uniqueArray(handOut, { minLength: 1, maxLength: 3, selector: String });
+    const holds = fc.property(handOuts, (all) => {
+      fc.pre(all.every((grams) => grams.some((g) => g !== 5_000)));
+      const [{ story, ids }, first] = [play([], all), play([all.at(-1)!], []).story];
+      const bills = (member: string) => story.bills.filter(({ enterpriseId }) => enterpriseId === member);
+      for (const [index, member] of story.members.entries()) {
+        // The ids of the two stories' invoices differ, so the odd cents of their five lines may go to other members.
+        expect(Math.abs(story.owes(member) - first.owes(member))).toBeLessThanOrEqual(6);
+        expect(bills(member).reduce((sum, { total }) => sum + total.minor, 0)).toBe(story.owes(member));
+        const grams = bills(member).flatMap(({ lines }) =>
+          lines.map(({ quantity = '0' }) => Math.round(Number(quantity) * 1000)),
+        );
+        expect(grams.reduce((sum, g) => sum + g, 0)).toBe(all.at(-1)![index]);
+      }
+      expect([story.balance(/^action:/), story.world.startOver()]).toEqual([0, []]);
+      for (const invoiceId of ids) story.does(VoidInvoice, { invoiceId, reason: 'Wrong.' }, treasurer);
+      expect([...story.owed, ...['loss', 'tax', 'reserve'].map((name) => story.balance(name))]).toEqual([
+        0, 0, 0, 0, 0, 0,
+      ]);
+    });
+    fc.assert(holds, { seed: 48, numRuns: 25 });
+  }, 120_000);
+});

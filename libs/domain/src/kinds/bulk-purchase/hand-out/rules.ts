@@ -1,0 +1,85 @@
+// What a hand-out changes for members, and how the costs follow it.
+import { Map } from 'immutable';
+import { Decimal, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
+import type { Values } from '../../../framework/changes';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import type { AssociationRules } from '../../../parties/association/rules';
+import type { BulkPurchaseEvent } from '../events';
+import { allocationOf, invoicesToShareAgain } from '../rules/allocation';
+import { costAllocationEvents, mostLines } from '../rules/share-costs';
+import { acceptedIn, countLines, memberQuantities, surplusOf } from '../rules/sharing';
+import { withCostsToShareAgain } from '../state/evolve/hand-out';
+import type { Purchase } from '../state/purchase';
+
+export type Taken = readonly { readonly enterpriseId: EnterpriseId; readonly quantity: Quantity }[];
+
+export const byMember = (members: Taken) => Map(members.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
+
+/** The purchase as it would be with this hand-out, before its costs are shared again. */
+export function afterHandOut(purchase: Purchase, taken: Map<EnterpriseId, Quantity>) {
+  const total = acceptedIn(purchase);
+  const handOut = { of: quantityOf(total, purchase.item.unit), taken };
+  const handedOut = { ...withCostsToShareAgain(purchase), handOut };
+  return { ...handedOut, accepted: Map(memberQuantities(handedOut, total)), surplus: surplusOf(handedOut, total) };
+}
+
+/** The members whose quantity the hand-out changes. These include members that go back to their planned part. */
+export const membersChangedBy = (purchase: Purchase, taken: Map<EnterpriseId, Quantity>): EnterpriseId[] => [
+  ...afterHandOut(purchase, taken)
+    .accepted.filter(({ value }, member) => value !== purchase.accepted?.get(member)?.value)
+    .keys(),
+];
+
+/** The most that members can take together. Scales differ, so goods that are weighed may add up to 5 % more. */
+export function mostToHandOut(purchase: Purchase): Decimal {
+  const { unitDecimals } = purchase.item;
+  const most = acceptedIn(purchase).times(unitDecimals > 0 ? '1.05' : 1);
+  return most.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN);
+}
+
+/** A correction has the rate of tax of the bill that it corrects. */
+const taxRateOf = ({ allocations, invoices }: Purchase, invoiceId: string): string | undefined =>
+  getOrThrow(allocations, getOrThrow(invoices, invoiceId).allocationId!).taxRate;
+
+/**
+ * Shares invoices again by the present quantities. Members pay or get the difference. Whoever approved the hand-out has
+ * seen what the association bears of it, so nobody is asked again.
+ */
+export function sharingAgainEvents(
+  purchase: Purchase,
+  given: Pick<AssociationRules, 'paymentDueDays'> & { readonly allocationId: string; readonly now: Instant },
+): BulkPurchaseEvent[] {
+  const waiting = purchase.accepted ? invoicesToShareAgain(purchase) : [];
+  if (waiting.length === 0) return [];
+  // An event has room for 500 lines and 50 invoices. The others follow in the next step.
+  const most = Math.min(mostLines(purchase), 100);
+  const fits = (count: number): boolean => countLines(purchase, waiting.slice(0, count)) <= most;
+  const invoiceIds = waiting.filter((_, index) => index === 0 || fits(index + 1));
+  const salesTax = taxRateOf(purchase, invoiceIds.at(-1)!) ?? '0';
+  return costAllocationEvents(purchase, invoiceIds, { ...given, salesTax });
+}
+
+const shownMembers = (purchase: Purchase, members: Taken): EnterpriseId[] =>
+  [...new Set([...members.map((one) => one.enterpriseId), ...membersChangedBy(purchase, byMember(members))])].sort();
+
+/** For whoever approves: the new quantities, how each bill changes without tax, and what the association bears. */
+export function handOutEffects({ members }: { readonly members: Taken }, purchase: Purchase): Values {
+  if (!purchase.accepted || purchase.sharing) return { members };
+  const after = afterHandOut(purchase, byMember(members));
+  const invoiceIds = invoicesToShareAgain(after);
+  const costs = allocationOf(after, invoiceIds);
+  const differences = Map(costs.members.map(({ enterpriseId, amount }) => [enterpriseId, amount]));
+  const rows = shownMembers(purchase, members).map((enterpriseId) => {
+    return { enterpriseId, quantity: after.accepted.get(enterpriseId), difference: differences.get(enterpriseId) };
+  });
+  const borne = invoiceIds.length > 0 && { borneByAssociation: costs.borneByAssociation };
+  return { members: rows, surplus: after.surplus, ...borne };
+}
+
+/** The quantities that the hand-out replaces. */
+export function quantitiesBefore({ members }: { readonly members: Taken }, purchase: Purchase): Values {
+  const { accepted, surplus, sharing } = purchase;
+  if (!accepted || sharing) return {};
+  const rows = shownMembers(purchase, members).map((id) => ({ enterpriseId: id, quantity: accepted.get(id) }));
+  return { members: rows, surplus };
+}

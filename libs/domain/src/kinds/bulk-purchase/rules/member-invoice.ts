@@ -1,0 +1,68 @@
+// The content of the numbered invoice for a member's part of an allocation.
+import { currencyDigits, Decimal, type Instant, latest } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { totalOf, type BilledLine, type MemberInvoice } from '../../../invoices/content';
+import { costKindSchema } from '../events/schemas';
+import type { CostAllocation, Purchase } from '../state/purchase';
+import type { MemberAllocation } from './allocation';
+
+/** A purchase that an earlier version billed without invoices gets none, since no correction could name its invoice. */
+export const issuesInvoices = ({ allocations }: Purchase): boolean =>
+  allocations.every(({ invoiced }) => invoiced === true);
+
+/** Returns a function that makes each member's invoice. It gives the same before and after the allocation is folded. */
+export function memberInvoicesOf(
+  purchase: Purchase,
+  billingId: string,
+  { invoiceIds, dueAt, taxRate }: CostAllocation,
+) {
+  const { currency, memberCosts, invoices, deliveries, confirmation } = purchase;
+  const deliveredAt = deliveries.reduce<Instant>((last, one) => latest(last, one.arrivedAt), confirmation!.orderedAt);
+  const billsGoods = invoices.some(
+    ({ voided, allocationId, lines }, id) =>
+      !voided && (allocationId !== undefined || invoiceIds.includes(id)) && lines.some(({ kind }) => kind === 'GOODS'),
+  );
+  return (member: MemberAllocation): MemberInvoice => {
+    const { invoicedQuantity = '0', billings = [] } = memberCosts.get(member.enterpriseId) ?? {};
+    // All of a member's invoices together state the quantity that it took, however many the supplier sends.
+    const quantity = new Decimal(billsGoods ? member.acceptedQuantity.value : 0).minus(invoicedQuantity);
+    const lines = linesOf(purchase, member, quantity).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
+    const taxes = taxRate ? [{ rate: taxRate, net: member.amount.minor, tax: member.tax!.minor }] : [];
+    const total = totalOf(lines, taxes, currency);
+    const corrects =
+      correctedBilling(purchase, invoiceIds, billings) ?? (total.minor < 0 ? billings.at(-1) : undefined);
+    return { billingId, ...(corrects && { corrects }), deliveredAt, dueAt, lines, taxes, total };
+  };
+}
+
+/** The member's billing with the supplier's invoice that is now credited, voided or shared again. */
+function correctedBilling({ invoices }: Purchase, invoiceIds: readonly string[], billings: readonly string[]) {
+  const firstShared = invoiceIds.map((id) => {
+    const { credits, firstAllocationId } = getOrThrow(invoices, id);
+    return [firstAllocationId, credits === undefined ? undefined : getOrThrow(invoices, credits).firstAllocationId];
+  });
+  return firstShared.flat().find((id) => id !== undefined && billings.includes(id));
+}
+
+/** One line for each kind of cost, and one for the part above the member's maximum price. */
+function linesOf(purchase: Purchase, { lines, relief }: MemberAllocation, quantity: Decimal): BilledLine[] {
+  const all = (Object.keys(costKindSchema.words) as (keyof typeof costKindSchema.words)[]).map((kind): BilledLine => {
+    const minor = lines.reduce((sum, line) => sum + (line.kind === kind ? line.amount.minor : 0), 0);
+    return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
+  });
+  const stated = [...all, { kind: 'RELIEF' as const, minor: 0 - relief.minor }].filter(
+    (line) => line.minor !== 0 || line.quantity !== undefined,
+  );
+  // A member's part of a small amount can be nothing.
+  return stated.length > 0 ? stated : [{ kind: lines[0]!.kind, minor: 0 }];
+}
+
+/** Members share the supplier's amount, so the price of one unit follows from the amount and the quantity. */
+function goodsLine({ item: { name, unit }, currency }: Purchase, minor: number, quantity: Decimal): BilledLine {
+  if (quantity.isZero()) return { kind: 'GOODS', name, minor };
+  const digits = currencyDigits(currency);
+  const price = new Decimal(minor).div(10 ** digits).div(quantity);
+  const isPrice = price.gt(0) && price.lt(1e12);
+  const priced = isPrice && { unitPrice: price.toDecimalPlaces(Math.min(6, digits + 2)).toFixed() };
+  return { kind: 'GOODS', name, quantity: quantity.toFixed(), unit, ...priced, minor };
+}

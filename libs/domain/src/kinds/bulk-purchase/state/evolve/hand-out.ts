@@ -1,0 +1,38 @@
+// How hand-outs change a purchase.
+import { Map } from 'immutable';
+import type { EventOf, Quantity } from '@jointly/kernel';
+import type { FoldTable } from '../../../../framework/fold-table';
+import type { handOutEvents } from '../../hand-out/events';
+import type { BulkPurchaseState, Purchase } from '../purchase';
+import { withPendingEvents } from './sharing';
+
+export const handOutFolds: FoldTable<BulkPurchaseState, EventOf<typeof handOutEvents>> = {
+  HandOutRecorded: (purchase, { data: { handOutId, members }, metadata }) => {
+    const taken = Map(members.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
+    return { ...purchase, recordedHandOut: { handOutId, taken, by: metadata.actor } };
+  },
+  HandOutApproved: ({ recordedHandOut, ...purchase }, { data: { accepted, surplus, members } }) => {
+    const handOut = { of: accepted, taken: recordedHandOut!.taken };
+    return withPendingEvents(
+      { ...withCostsToShareAgain(purchase), handOut, accepted: Map(), surplus },
+      'DELIVERY',
+      members,
+    );
+  },
+  HandOutRejected: ({ recordedHandOut: _, ...purchase }) => purchase,
+};
+
+/** Notes for each shared invoice that the quantities by which it was shared no longer hold. */
+export const withCostsToShareAgain = (purchase: Purchase): Purchase => ({
+  ...purchase,
+  invoices: purchase.invoices.map((known) => {
+    const { sharedBy: sharedBefore, ...invoice } = known;
+    return sharedBefore && invoice.allocationId !== undefined ? { ...invoice, sharedBefore } : known;
+  }),
+});
+
+/** A hand-out ends if another quantity is accepted later, since it says nothing about who gets the difference. */
+export function withHandOutOf(purchase: Purchase, accepted: Quantity): Purchase {
+  const { handOut, ...without } = purchase;
+  return !handOut || handOut.of.value === accepted.value ? purchase : withCostsToShareAgain(without);
+}

@@ -1,0 +1,89 @@
+// What the read model of members' invoices stores and the API shows.
+import { Type } from '@sinclair/typebox';
+import { billedLineSchema, idSchema, instantSchema } from '@jointly/domain';
+import { described, enumSchema, moneySchema, nullable, optional, type SealedAt } from '@jointly/kernel';
+import { bookId, defineDocument, id, sealedText, type DocumentOf } from '../shown';
+
+export const billingDetailsShape = defineDocument('BillingDetails', 'The seller or the buyer, as invoices name it.', {
+  name: nullable(sealedText, 'The legal name, or else the name in the register. Null if it was erased.'),
+  address: nullable(sealedText, 'The postal address. Null if none was given, or if it was erased.'),
+  taxNumber: nullable(sealedText, 'The tax or VAT number. Null if none was given, or if it was erased.'),
+});
+
+export interface BillingDetails extends Omit<DocumentOf<typeof billingDetailsShape>, 'name'> {
+  /** The name of an association is not sealed. */
+  readonly name: SealedAt | string | null;
+}
+
+/** What is known about an enterprise, or about the owner of a book. */
+export interface BilledParty {
+  readonly name?: SealedAt | string;
+  readonly legalName?: SealedAt | undefined;
+  readonly address?: SealedAt | undefined;
+  readonly taxNumber?: SealedAt | undefined;
+  /** For the book of a consortium: its record among the enterprises, which has its name. */
+  readonly registeredAs?: string;
+}
+
+/** @param registered the party that has the name in the register */
+export const detailsOf = (party: BilledParty = {}, registered = party): BillingDetails => ({
+  name: party.legalName ?? registered.name ?? null,
+  address: party.address ?? null,
+  taxNumber: party.taxNumber ?? null,
+});
+
+const { minor: _, ...lineFields } = billedLineSchema.properties;
+
+const line = defineDocument('MemberInvoiceLine', 'A line of a member’s invoice.', {
+  ...lineFields,
+  amount: described(moneySchema, 'The amount without the tax that the invoice adds.'),
+});
+
+const tax = defineDocument('MemberInvoiceTax', 'The tax that an invoice adds at one rate.', {
+  rate: described(Type.String({ title: 'Decimal' }), 'The rate, such as "0.21".'),
+  net: described(moneySchema, 'The sum of the lines at this rate.'),
+  tax: described(moneySchema, 'The tax on them.'),
+});
+
+export const memberInvoiceShape = defineDocument(
+  'MemberInvoice',
+  'A numbered invoice or credit note for a member. It never changes: a correction is another document.',
+  {
+    id,
+    number: described(Type.String(), 'Its number, such as "000017". Numbers have no gaps within a book and a series.'),
+    kind: enumSchema('MemberInvoiceKind', 'The kind of a member’s document.', {
+      INVOICE: 'The member owes the total.',
+      CREDIT_NOTE: 'The total is below zero, and is taken off what the member owes.',
+    }),
+    correctsNumber: nullable(Type.String(), 'The number of the invoice that it corrects. Null if it corrects none.'),
+    enterpriseId: described(idSchema, 'The member.'),
+    actionId: described(idSchema, 'The joint action that it is for.'),
+    bookId,
+    seller: described(billingDetailsShape, 'The association or the consortium, as it was on the day of issue.'),
+    buyer: described(billingDetailsShape, 'The member, as it was on the day of issue.'),
+    issuedAt: described(instantSchema, 'When it was issued.'),
+    deliveredAt: described(instantSchema, 'When the goods were delivered.'),
+    dueAt: described(instantSchema, 'When it is due.'),
+    lines: described(Type.Array(line), 'Its lines.'),
+    taxes: described(Type.Array(tax), 'The tax for each rate. Empty if no tax is added.'),
+    total: described(moneySchema, 'The sum of lines and taxes.'),
+    prepaid: optional(moneySchema, 'The part of the total that was asked for before the order.'),
+  },
+);
+
+export interface MemberInvoiceDocument extends Omit<DocumentOf<typeof memberInvoiceShape>, 'seller' | 'buyer'> {
+  readonly seller: BillingDetails;
+  readonly buyer: BillingDetails;
+  /** The number of the event with its content. */
+  readonly since: number;
+}
+
+/** An invoice whose content is fixed, and that waits for its number. */
+export interface UnissuedInvoice extends Omit<
+  MemberInvoiceDocument,
+  'number' | 'correctsNumber' | 'seller' | 'buyer' | 'issuedAt'
+> {
+  readonly number?: undefined;
+  /** The id of the invoice that it corrects. */
+  readonly corrects: string | undefined;
+}

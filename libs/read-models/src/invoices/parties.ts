@@ -1,0 +1,29 @@
+// Keeps the names, addresses and tax numbers that the next invoice would state. They stay sealed.
+import { associationBook } from '@jointly/domain';
+import { parseStreamId } from '@jointly/kernel';
+import type { Recorded } from '@jointly/projections';
+import { documentKey, withSealPlaces } from '../documents';
+import type { BilledParty } from './documents';
+import type { InvoiceTables } from './tables';
+
+export const partyCategories = ['association', 'enterprise', 'consortium', 'billingDetails'];
+
+type Data = BilledParty & { readonly title: string; readonly enterpriseId: string };
+
+/** What an event changes, by the category of its stream and its type. */
+const changes: Readonly<Record<string, (data: Data) => BilledParty>> = {
+  'association AssociationFounded': ({ name }) => ({ name: name! }),
+  'association TitleCorrected': ({ title }) => ({ name: title }),
+  'enterprise EnterpriseRegistered': ({ name }) => ({ name: name! }),
+  'enterprise EntryCorrected': ({ name }) => (name ? { name } : {}),
+  'consortium ConsortiumRegistered': ({ enterpriseId }) => ({ registeredAs: enterpriseId }),
+  'billingDetails BillingDetailsSet': ({ legalName, address, taxNumber }) => ({ legalName, address, taxNumber }),
+};
+
+export function updateParty(event: Recorded, { parties }: InvoiceTables): void {
+  const { category, id } = parseStreamId(event.stream);
+  const change = changes[`${category} ${event.type}`];
+  if (!change) return;
+  const key = documentKey(event.association, category === 'association' ? associationBook : id);
+  parties.put(key, { ...parties.get(key), ...change(withSealPlaces<unknown>(event.data, event) as unknown as Data) });
+}

@@ -1,0 +1,26 @@
+import { associationBook } from '@jointly/domain';
+import { documents, type Writers } from '@jointly/projections';
+import type { BilledParty, MemberInvoiceDocument, UnissuedInvoice } from './documents';
+
+export const tables = {
+  /** The present details of enterprises and books, by their ids. */
+  parties: documents<BilledParty>({ columns: {}, indexes: [] }),
+  /** The ids of each billing's invoices, in the order in which they get their numbers. */
+  billings: documents<{ readonly invoiceIds: readonly string[] }>({ columns: {}, indexes: [] }),
+  invoices: documents<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action' | 'since'>({
+    columns: {
+      status: ({ number }) => (number === undefined ? 'UNISSUED' : 'ISSUED'),
+      book: ({ bookId }) => bookId ?? associationBook,
+      enterprise: 'enterpriseId',
+      action: 'actionId',
+      since: 'since',
+    },
+    indexes: [
+      ['association', 'book', 'since'],
+      ['association', 'enterprise', 'since'],
+      ['association', 'action', 'since'],
+    ],
+  }),
+};
+
+export type InvoiceTables = Writers<typeof tables>;
