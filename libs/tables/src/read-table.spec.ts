@@ -105,6 +105,35 @@ describe('A workbook', () => {
     await expect(readTable(packed)).rejects.toMatchObject({ reason: 'TOO_LARGE' });
   });
 
+  it.each(['XFD1048576', 'XFD49000', 'K1048576'])('is refused with the cause if it has a cell at %s', async (far) => {
+    const sheet = `<row r="${far.replace(/\D+/, '')}"><c r="${far}"><v>1</v></c></row>`;
+    await expect(readTable(workbook([sheet]))).rejects.toMatchObject({ reason: 'TOO_MANY_CELLS' });
+  });
+
+  it('is read if a far cell has only a format', async () => {
+    const sheet = '<row r="1"><c r="A1"><v>1</v></c></row><row r="90000"><c r="XFD90000" s="1"/></row>';
+    expect(await rowsIn(workbook([sheet]))).toEqual([[1]]);
+  });
+
+  it.each(['2000000000', '1e9'])('is damaged if it has a row number %s', async (row) => {
+    await expect(readTable(workbook([`<row r="${row}"/>`]))).rejects.toMatchObject({ reason: 'DAMAGED' });
+  });
+
+  it('is read without its sheet that is a chart', async () => {
+    const relation = (id: string, kind: string) =>
+      `<Relationship Id="${id}" Type="${office}/${kind}" Target="${kind}s/sheet2.xml"/>`;
+    const relations = `<Relationships>${relation('r1', 'chartsheet')}${relation('r2', 'worksheet')}</Relationships>`;
+    const packed = workbook(['', '<row r="1"><c r="A1"><v>7</v></c></row>'], {
+      'xl/_rels/workbook.xml.rels': strToU8(relations),
+    });
+    expect(await readTable(packed)).toEqual({ rows: [[7]], otherSheets: [] });
+  });
+
+  it('is read if a telephone number has the format of a day', async () => {
+    const sheet = '<row r="1"><c r="A1" s="1"><v>251911223344</v></c></row>';
+    expect(await rowsIn(workbook([sheet]))).toEqual([['###']]);
+  });
+
   it('is refused where it is damaged, or no .xlsx', async () => {
     const whole = workbook(['<row r="1"/>']);
     await expect(readTable(whole.subarray(0, -30))).rejects.toMatchObject({ reason: 'DAMAGED' });
@@ -118,6 +147,7 @@ describe('A workbook', () => {
 
 it('Longer lists than are read are refused', async () => {
   await expect(readTable('a,b\n'.repeat(50_001))).rejects.toMatchObject({ reason: 'TOO_MANY_ROWS' });
+  await expect(readTable('a  b\n'.repeat(200_000))).rejects.toMatchObject({ reason: 'TOO_MANY_ROWS' });
   await expect(readTable(new Uint8Array(20 * 2 ** 20 + 1))).rejects.toMatchObject({ reason: 'TOO_LARGE' });
 });
 

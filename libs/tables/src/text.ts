@@ -1,5 +1,7 @@
 import { parse } from 'papaparse';
 import type { Cell } from './cell';
+import { maxCells } from './sheet-size';
+import { UnreadableTable } from './unreadable';
 
 /** The first ones are more reliable: a comma may be part of figures and names, and a tab hardly ever is. */
 const separators = ['\t', ';', '|', ','];
@@ -54,18 +56,20 @@ function evenness(rows: readonly string[][]): number {
  */
 function columnsBySpaces(lines: readonly string[]): string[][] {
   const table = lines.filter((line) => isSpaced.test(line));
-  const width = Math.max(0, ...table.map(({ length }) => length));
-  const isBlank = Array.from({ length: width }, (_, at) => table.every((line) => (line[at] ?? ' ') === ' '));
-  const columnStarts = [
-    ...isBlank
-      .map((blank) => (blank ? ' ' : 'x'))
-      .join('')
-      .matchAll(/ {2,}/g),
-  ].map(({ index, 0: { length } }) => index + length);
+  const columnStarts = [...overlaid(table).matchAll(/ {2,}/g)].map(({ index, 0: { length } }) => index + length);
+  if (table.length * columnStarts.length > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
   return lines.map((line) => {
-    if (columnStarts.length === 0 || !table.includes(line)) return line.trim().split(/ {2,}/);
+    if (columnStarts.length === 0 || !isSpaced.test(line)) return line.trim().split(/ {2,}/);
     return [0, ...columnStarts].map((start, at) => line.slice(start, columnStarts[at]));
   });
+}
+
+/** A line that has a space only where none of these lines has anything else. */
+function overlaid(lines: readonly string[]): string {
+  const width = lines.reduce((widest, { length }) => Math.max(widest, length), 0);
+  const marks = new Uint8Array(width).fill(0x20);
+  for (const line of lines) for (let at = 0; at < line.length; at++) if (line[at] !== ' ') marks[at] = 0x78;
+  return new TextDecoder().decode(marks);
 }
 
 /** Spreadsheets write ="0911" and '0911 so that a cell stays text. */

@@ -3,6 +3,8 @@ export type UnreadableReason =
   /** The file, or its unpacked content, is too large. */
   | 'TOO_LARGE'
   | 'TOO_MANY_ROWS'
+  /** Mostly a forgotten cell far below or to the right of the list. */
+  | 'TOO_MANY_CELLS'
   /** The file is neither text nor an .xlsx workbook, for example an .xls or .ods file, a picture or a PDF. */
   | 'OTHER_FORMAT'
   /** The .xlsx workbook can't be opened: it is incomplete or protected by a password. */
@@ -11,6 +13,7 @@ export type UnreadableReason =
 const sentences: Readonly<Record<UnreadableReason, string>> = {
   TOO_LARGE: 'The file is too large. Bring it in parts of at most 20 MB.',
   TOO_MANY_ROWS: 'The list has more than 50,000 rows. Bring it in parts.',
+  TOO_MANY_CELLS: 'The file has cells far below or beside the list. Copy only the list into a new file.',
   OTHER_FORMAT: 'This kind of file cannot be read. Save the list as .xlsx or .csv and bring that file.',
   DAMAGED: 'The workbook cannot be opened. Save it again as .xlsx, without a password, and bring that file.',
 };

@@ -1,0 +1,39 @@
+// The reader of workbooks fills the whole rectangle from A1 to the farthest cell with content. So a file of 1 kB can
+// take gigabytes, and the rectangle is measured first.
+import { UnreadableTable } from './unreadable';
+
+/** The most cells that are read of one file, empty ones between the others included. */
+export const maxCells = 5_000_000;
+
+const lastRowOfSpreadsheets = 2 ** 20;
+
+/** The opening tag of a row or a cell, with everything up to the next tag. */
+const rowOrCell = /<(?:[\w.-]+:)?(row|c)\s([^<]*)/g;
+const address = /(?:^|[\s:])r\s*=\s*["']([^"']*)/;
+
+/** The cells that reading this XML of a sheet makes. An empty row counts as one. @throws UnreadableTable */
+export function cellsIn(xml: string): number {
+  let [rows, filledRows, filledColumns, row] = [0, 0, 0, 0];
+  for (const [, tag, rest] of xml.matchAll(rowOrCell)) {
+    const place = placeOf(address.exec(rest!)?.[1]);
+    if (!place) continue;
+    row = tag === 'row' ? place.row : Math.max(row, place.row);
+    rows = Math.max(rows, row);
+    // A cell that has only a format closes itself.
+    if (tag === 'row' || rest!.trimEnd().endsWith('/>')) continue;
+    filledRows = Math.max(filledRows, row);
+    filledColumns = Math.max(filledColumns, place.column);
+  }
+  return Math.max(rows, filledRows * filledColumns);
+}
+
+/** Reads "B7", or "7" for a row. @throws UnreadableTable for a place that no spreadsheet has */
+function placeOf(text: string | undefined): { readonly row: number; readonly column: number } | undefined {
+  if (text === undefined) return undefined;
+  const [, letters = '', digits] = /^([A-Z]{0,3})(\d{1,7})$/.exec(text) ?? [];
+  const row = Number(digits);
+  if (!(row <= lastRowOfSpreadsheets)) throw new UnreadableTable('DAMAGED');
+  let column = 0;
+  for (const letter of letters) column = column * 26 + letter.charCodeAt(0) - 64;
+  return { row, column };
+}
