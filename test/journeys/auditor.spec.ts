@@ -1,6 +1,6 @@
 import { Client, eventually, moveClock, proposals, verdict } from './client';
 import { SpawnedServer } from './spawned-server';
-import { found, kg, opening, type Village } from './village';
+import { birr, evidence, found, giveRole, kg, opening, type Village } from './village';
 
 describe('an auditor', () => {
   let server: SpawnedServer;
@@ -100,6 +100,68 @@ describe('an auditor', () => {
       ({ body }) => body.data?.history?.nodes.at(-1)?.type === 'LogInspected',
     );
     expect(body.data.history.nodes.at(-1).says).toBe(`Selam looked at history of ${purchaseId}; by Selam.`);
+  });
+
+  const purchase = `id invoices { id } deliveries { id } participants(first: 5) { nodes { demand { quantity { value } } } }
+    proposals { kind terms { field } }`;
+  const looksOf = async (personId: string): Promise<string[]> =>
+    eventually(
+      async () =>
+        (await history(village.by.coordinator, personId)).body.data.history.nodes.map(({ says }: never) => says),
+      (all: string[]) => all.some((says) => says.includes('looked at records')),
+    );
+
+  it('reads all of the purchase that the permit names, and the look is recorded', async () => {
+    const query = `query ($id: ID!) { bulkPurchase(id: $id) { ${purchase} } }`;
+    const schedule = [{ from: '0', unitPrice: birr('700') }];
+    const baseline = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence, schedule };
+    await village.by.coordinator.does('declareBaseline', { purchaseId, ...baseline });
+    const seen = await auditor.ask(query, { id: purchaseId });
+    expect(seen).toEqual(await village.by.treasurer.ask(query, { id: purchaseId }));
+    expect(seen.bulkPurchase).toMatchObject({ invoices: [], deliveries: [], proposals: [{ kind: 'BASELINE' }] });
+    expect(JSON.stringify(seen)).toContain('"360"');
+    expect(await looksOf(auditorId)).toContain(`Selam looked at records of ${purchaseId}; by Selam.`);
+  });
+
+  it('reads nothing of another purchase, by any way to it', async () => {
+    const schedule = [{ from: '0', unitPrice: birr('731') }];
+    const baseline = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence, schedule };
+    const declared = await village.by.coordinator.does(
+      'declareBaseline',
+      { purchaseId: otherId, ...baseline },
+      proposals,
+    );
+    const query = `query ($id: ID!, $proposal: ID!) {
+      bulkPurchase(id: $id) { ${purchase} }
+      node(id: $id) { id }
+      proposal: node(id: $proposal) { id ... on Proposal { terms { field } } }
+      bulkPurchases(first: 5) { nodes { id } edges { node { id } } }
+      jointActions(first: 5) { nodes { id } }
+      balanceSheet { __typename }
+    }`;
+    const nodes = [{ id: purchaseId }];
+    expect(await auditor.ask(query, { id: otherId, proposal: declared['proposals'][0].id })).toEqual({
+      ...{ bulkPurchase: null, node: null, proposal: null, balanceSheet: null },
+      bulkPurchases: { nodes, edges: [{ node: nodes[0] }] },
+      jointActions: { nodes },
+    });
+  });
+
+  it('reads the books under a permit without limits, and only the history of a purchase from before its period', async () => {
+    const permit = (scope: object) => ({
+      role: 'AUDITOR',
+      scope: { purpose: 'Grant', ...scope },
+      end: '2026-03-01T00:00:00Z',
+    });
+    const full = await giveRole(server, village, 'full@bank', permit({}));
+    const late = await giveRole(server, village, 'late@bank', permit({ start: '2026-01-20T00:00:00Z' }));
+    const query =
+      'query ($id: ID!) { trialBalance { __typename } bulkPurchase(id: $id) { id } history(id: $id, first: 1) { nodes { type } } }';
+    expect(await full.ask(query, { id: otherId })).toMatchObject({ trialBalance: [], bulkPurchase: { id: otherId } });
+    expect(await late.ask(query, { id: otherId })).toEqual({
+      ...{ trialBalance: null, bulkPurchase: null },
+      history: { nodes: [{ type: 'Hidden' }] },
+    });
   });
 
   it('has no permit any more when it is over', async () => {

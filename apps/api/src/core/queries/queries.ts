@@ -9,6 +9,7 @@ import { associationUnknown, Viewers, type AssociationPerson } from '../auth/vie
 import type { RequestContext } from '../graphql/context';
 import { Fault } from '../http/fault';
 import { INSTALLATION, READ_MODELS } from '../installation/tokens';
+import { limitedToPermit } from './permit';
 import { readerOf, type Reader } from './taking-part';
 import type { Viewer } from './viewer';
 
@@ -120,10 +121,13 @@ export class Queries {
   ): Promise<Answer> {
     const asking = this.asking.get(context) ?? this.askingIn(context);
     this.asking.set(context, asking);
-    const { viewer, takesPart, atLeast, recorded } = await asking;
+    const { viewer, takesPart, isOnlyAuditor, atLeast, recorded } = await asking;
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
     const question = new Question(definition, viewer, args, context.written ?? atLeast, recorded);
-    return viewer.once(definition, JSON.stringify(args), () => this.bus.execute<Question<Args>, Answer>(question));
+    const answer = viewer.once(definition, JSON.stringify(args), () =>
+      this.bus.execute<Question<Args>, Answer>(question),
+    );
+    return isOnlyAuditor ? (limitedToPermit(viewer, await answer, Array.isArray(args)) as Promise<Answer>) : answer;
   }
 
   /**
@@ -148,7 +152,9 @@ export class Queries {
     // The directory says for which enterprises the person acts.
     await waitForOthers(this.models, [directory.name], recorded);
     await this.models.status.waitFor([directory.name], atLeast ?? 0n, maxWaitMs);
-    return { ...(await readerOf(who, this.models)), atLeast, recorded };
+    // Another server may have written after this one found the person. Their rights must include that too.
+    const isBehind = atLeast !== undefined && who.asOf !== undefined && who.asOf < atLeast;
+    return { ...(await readerOf(isBehind ? { ...who, asOf: atLeast } : who, this.models)), atLeast, recorded };
   }
 
   private positionOf(association: AssociationId, token: string | undefined): Position | undefined {

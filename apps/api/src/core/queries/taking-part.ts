@@ -12,12 +12,15 @@ import { consortia, directory, sharedAssets } from '@jointly/read-models';
 import type { Load, ReadModels } from '@jointly/installation';
 import type { AssociationPerson } from '../auth/viewers';
 import { filterAsync } from './filter-async';
+import { openingUnderPermit } from './permit';
 import { Viewer } from './viewer';
 
 /** A person who reads, and whether they take part in the association now. */
 export interface Reader {
   readonly viewer: Viewer;
   readonly takesPart: boolean;
+  /** Whether a permit is their only reason to be here. */
+  readonly isOnlyAuditor: boolean;
 }
 
 /** `signInBy` is the person who recorded their login or handed out the code for it. */
@@ -40,16 +43,22 @@ export async function readerOf(who: Who, models: ReadModels): Promise<Reader> {
 
 async function readerNow({ association, person, signInBy, asOf }: Who, models: ReadModels): Promise<Reader> {
   const load: Load = (stream) => models.load(stream, asOf);
-  const viewer = await Viewer.of(association, person, load, models.clock, signInBy);
-  return { viewer, takesPart: await takesPart(viewer, models, load) };
+  const viewer = await Viewer.of(association, person, load, models.clock, {
+    signInBy,
+    opens: openingUnderPermit(models),
+  });
+  const { state } = await load<PersonState>(personStream(association, person));
+  if (state.status !== 'REGISTERED') return { viewer, takesPart: false, isOnlyAuditor: false };
+  if (await hasPart(viewer, models, load)) return { viewer, takesPart: true, isOnlyAuditor: false };
+  const isAuditor = viewer.roles.includes('AUDITOR');
+  return { viewer, takesPart: isAuditor, isOnlyAuditor: isAuditor };
 }
 
-/** Whether they have a role, a mandate of an enterprise, an office in a consortium, or the custody of an asset. */
-async function takesPart(viewer: Viewer, models: ReadModels, load: Load): Promise<boolean> {
+/** Whether they have a role other than auditor, a mandate, an office in a consortium, or the custody of an asset. */
+async function hasPart(viewer: Viewer, models: ReadModels, load: Load): Promise<boolean> {
   const { association, person, roles } = viewer;
-  const { state } = await load<PersonState>(personStream(association, person));
-  if (state.status !== 'REGISTERED') return false;
-  if (roles.length > 0 || (await viewer.ownEnterprises(models.directory)).length > 0) return true;
+  if (roles.some((role) => role !== 'AUDITOR') || (await viewer.ownEnterprises(models.directory)).length > 0)
+    return true;
   // Both are found in a read model and then confirmed by the log.
   const [offices, assets] = await Promise.all([
     filterAsync(await models.consortia.naming(association, person), async ({ id }) =>

@@ -28,6 +28,18 @@ import type { DirectoryQueries } from '@jointly/read-models';
 import { filterAsync } from './filter-async';
 import { Fault } from '../http/fault';
 
+/** Whether the viewer's permit opens this joint action or book. If so, the look has been recorded. */
+export type OpensUnderPermit = (viewer: Viewer, id: string) => Promise<boolean>;
+
+/** How a person came to send a request. Both are absent where the server reads in their name. */
+interface Access {
+  readonly signInBy?: PersonId | undefined;
+  readonly opens?: OpensUnderPermit;
+}
+
+/** Roles that only allow reading. */
+const readingRoles: readonly Role[] = ['PROGRAMME', 'AUDITOR'];
+
 /**
  * A person who reads, in one association. Their rights to see something follow from the log alone, like their rights to
  * do something.
@@ -41,12 +53,13 @@ export class Viewer {
     private readonly state: Extract<AssociationState, { status: 'ACTIVE' }>,
     private readonly load: Load,
     private readonly now: Instant,
-    /** The person who recorded how they sign in, and who could therefore have signed in as them. */
-    readonly signInBy?: PersonId,
+    private readonly access: Access,
     /** The consortium whose book they read. */
     private readonly owner?: StreamState<ConsortiumState>,
     /** What they look at. Roles that are limited to something else give no rights there. */
     private readonly place?: Place,
+    /** Whether their permit opens what they look at. */
+    readonly isAuditing = false,
   ) {}
 
   /** @throws Fault ASSOCIATION_UNKNOWN for the installation itself, whose operators belong to no association */
@@ -55,7 +68,7 @@ export class Viewer {
     person: PersonId,
     load: Load,
     clock: Clock,
-    signInBy?: PersonId,
+    access: Access = {},
   ): Promise<Viewer> {
     const { state } = await load<AssociationState>(associationStream(association));
     if (state.status === 'ABSENT')
@@ -63,7 +76,12 @@ export class Viewer {
         'ASSOCIATION_UNKNOWN',
         `${association} is no association. Name one that you act in, in the header Jointly-Association.`,
       );
-    return new Viewer(association, person, state, load, clock.now(), signInBy);
+    return new Viewer(association, person, state, load, clock.now(), access);
+  }
+
+  /** The person who recorded how they sign in, and who could therefore have signed in as them. */
+  get signInBy(): PersonId | undefined {
+    return this.access.signInBy;
   }
 
   /** Reads something once, for all parts of a request that need it. `reader` and `about` together identify it. */
@@ -83,18 +101,27 @@ export class Viewer {
     const viewer = await this.within(id);
     const book = bookOf(id);
     if (book === associationBook) return viewer;
-    return viewer.with(await this.load<ConsortiumState>(consortiumStream(this.association, book)), viewer.place);
+    const owner = await this.load<ConsortiumState>(consortiumStream(this.association, book));
+    return viewer.with(owner, viewer.place, viewer.isAuditing);
   }
 
-  /** The same person with the roles that reach a cluster or a joint action. Most roles are not limited. */
+  /** The same person with the roles and the permit that reach a cluster, a joint action or a book. */
   async within(id: string): Promise<Viewer> {
+    const viewer = await this.withRolesIn(id);
+    if (!this.permit || viewer.holds('COORDINATOR', 'TREASURER')) return viewer;
+    return viewer.with(viewer.owner, viewer.place, await this.access.opens?.(this, id));
+  }
+
+  /** Most roles are not limited. */
+  private async withRolesIn(id: string): Promise<Viewer> {
     if (!this.isLimited) return this;
     const stream = titledStream({ association: this.association, data: { id } });
     return this.with(this.owner, stream && placeOf((await this.load(stream)).state, {}));
   }
 
-  private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined): Viewer {
-    return new Viewer(this.association, this.person, this.state, this.load, this.now, this.signInBy, owner, place);
+  private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined, isAuditing = false): Viewer {
+    const { association, person, state, load, now, access } = this;
+    return new Viewer(association, person, state, load, now, access, owner, place, isAuditing);
   }
 
   private get grants(): readonly RoleGrant[] {
@@ -106,12 +133,9 @@ export class Viewer {
     return this.grants.some(isLimited);
   }
 
-  /**
-   * Whether they have a role, even if only in one cluster, that lets them see more than totals of a quarter. PROGRAMME
-   * does not.
-   */
+  /** Whether they have a role, even if only in one cluster, that allows more than reading. */
   get hasOfficeAnywhere(): boolean {
-    return this.grants.some(({ role }) => role !== 'PROGRAMME');
+    return this.grants.some(({ role }) => !readingRoles.includes(role));
   }
 
   /** The association's rules now. */
@@ -125,7 +149,7 @@ export class Viewer {
 
   /** Like `hasOfficeAnywhere`, but only roles that reach what they look at count. */
   get hasOffice(): boolean {
-    return this.grants.some((grant) => grant.role !== 'PROGRAMME' && covers(grant, this.place ?? []));
+    return this.grants.some((grant) => !readingRoles.includes(grant.role) && covers(grant, this.place ?? []));
   }
 
   /** Everybody who has a role in the association now, or an office in this consortium. */
@@ -147,11 +171,11 @@ export class Viewer {
   }
 
   /**
-   * Whether they may see every member's quantities, prices and accounts: for coordinators and people who keep the
-   * accounts.
+   * Whether they may see every member's quantities, prices and accounts: for coordinators, people who keep the
+   * accounts, and auditors within what their permit opens.
    */
   get seesMembers(): boolean {
-    return this.holds('COORDINATOR', 'TREASURER');
+    return this.isAuditing || this.holds('COORDINATOR', 'TREASURER');
   }
 
   /** Whether they may see totals over all members. */

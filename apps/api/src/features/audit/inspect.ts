@@ -16,7 +16,7 @@ export interface Look {
  * before anything is shown. @throws Fault FORBIDDEN
  */
 export async function inspect(viewer: Viewer, { at, about }: Look, { execute }: ReadModels): Promise<VisibleScope> {
-  if (viewer.seesMembers) return {};
+  if (viewer.holds('COORDINATOR', 'TREASURER')) return {};
   const { association, person: actor, signInBy } = viewer;
   const { refusal } = await execute({
     type: InspectLog.type,

@@ -70,9 +70,11 @@ export const purchaseList = defineQuery({
       const page = await models.bulkPurchases.actions(association, pageRequest(args), only);
       return connectionOf(page, (action) => visibleTo(viewer, action));
     });
-    // Offices in a consortium, and roles that are limited, give rights in single purchases.
+    // Offices in a consortium, limited roles and permits give rights in single purchases.
     const belongsToConsortium = ({ bookId }: ActionDocument): boolean => bookId !== null;
-    const toCheck = page.nodes.filter((action) => viewer.isLimited || belongsToConsortium(action)).map(({ id }) => id);
+    const toCheck = page.nodes
+      .filter((action) => viewer.isLimited || viewer.permit !== undefined || belongsToConsortium(action))
+      .map(({ id }) => id);
     if (toCheck.length === 0) return page;
     const checked = new Map((await purchasesShownTo(viewer, toCheck, models)).map((action) => [action.id, action]));
     const asVisible = (action: ActionDocument): ActionDocument => checked.get(action.id) ?? action;

@@ -38,7 +38,7 @@ async function scopeFor(person: Viewer, args: ScopeArgs, models: ReadModels): Pr
     ...(actionId && { action: actionId }),
   };
   // Auditors see the period that their permit covers, and `inspect` records what they look at.
-  if (viewer.permit && !viewer.seesTotals) {
+  if (viewer.isAuditing || (viewer.permit && !viewer.seesTotals)) {
     const { start } = await inspect(viewer, { at: 'FIGURES', about: actionId ?? clusterId ?? enterpriseId }, models);
     return { ...scope, ...(start && { start }) };
   }
@@ -52,8 +52,8 @@ async function scopeFor(person: Viewer, args: ScopeArgs, models: ReadModels): Pr
 }
 
 /** The requested moment, or the end of the auditor's permit, which hides everything after it. */
-function momentFor({ permit, seesTotals }: Viewer, { asOf }: ScopeArgs): Instant | undefined {
-  const permitEnd = seesTotals ? undefined : permit?.scope.end;
+function momentFor({ permit, seesTotals, isAuditing }: Viewer, { asOf }: ScopeArgs): Instant | undefined {
+  const permitEnd = seesTotals && !isAuditing ? undefined : permit?.scope.end;
   return asOf && permitEnd ? earliest(asOf, permitEnd) : (asOf ?? permitEnd);
 }
 
