@@ -163,6 +163,7 @@ export class Mutations {
       send: stepBy(async (request) => {
         const outcome = await this.carryOut(request);
         commands.push(outcome.commandId);
+        noteWrite(context, outcome);
         return outcome;
       }),
       rehearsed: () => ({ ...work, send: stepBy(this.installation.executor.rehearsal().execute) }),
@@ -184,9 +185,9 @@ export class Mutations {
     idOf?: IdOf,
     within?: string,
   ): Answer {
-    const { commandId: command, stream, position, refusal, state } = outcome;
-    // Parts of a mutation may be done at the same time, and end in any order.
-    if (context.written === undefined || position > context.written) context.written = position;
+    const { commandId: command, stream, refusal, state } = outcome;
+    // The outcome need not be that of the last command, and the token has to cover all of them.
+    const position = noteWrite(context, outcome);
     // Answers that this request has read before may be outdated.
     this.queries.renew(context);
     // A command that waits for another person's confirmation has created nothing yet.
@@ -199,6 +200,12 @@ export class Mutations {
       subject: { id: parseStreamId(stream).id, command, data, created, refusal, state },
     };
   }
+}
+
+/** Returns how far the request has written. Its commands may be done at the same time, and end in any order. */
+function noteWrite(context: RequestContext, { position }: Outcome): Position {
+  if (context.written === undefined || position > context.written) context.written = position;
+  return context.written;
 }
 
 type Execute = (request: CommandRequest) => Promise<Outcome>;
