@@ -36,7 +36,7 @@ const anywhere = fc.nat(2 ** 30);
 /** Mutations that would be taken, but for one value, a few bytes, or their end. */
 function brokenMutations(named: Named): Arbitrary<Hostile>[] {
   // Who asks all this stays who they are.
-  const sound = requestsAbout(named, 'hostile')[0].filter(({ name }) => name !== 'signOutEverywhere');
+  const sound = requestsAbout(named, 'hostile')[0].filter(({ name }) => !/^signOutEverywhere|LostPhone$/.test(name));
   const whole = fc.constantFrom(...sound);
   return [
     fc

@@ -4,6 +4,7 @@ import { buildSchema, getNamedType } from 'graphql';
 import { argumentsOf, everyField, type Given } from '../released/every-field';
 import { Client, eventually, moveClock, proposals, verdict } from './client';
 import { jointly } from './command-line';
+import { signedIn } from './sign-in';
 import { freshDirectory, SpawnedServer } from './spawned-server';
 import { demanded } from './tender';
 import { found, type Village } from './village';
@@ -135,6 +136,7 @@ it('A lost bid is not taken for no bid, and comes back from the backup with its 
   const purchaseId = await demanded(village);
   const links = await invited(village, purchaseId, [village.supplierId]);
   expect(await visits(server, links, '590')).toMatch(/Your bid is sealed/);
+  expect(await visits(server, links)).not.toContain('restored');
   const backup = join(backups, 'monday');
   expect((await jointly(server.directory, ['store', 'backup', backup])).code).toBe(0);
   const { directory } = server;
@@ -149,10 +151,15 @@ it('A lost bid is not taken for no bid, and comes back from the backup with its 
   await moveClock(server, '2026-01-12T16:00:00Z');
   expect((await opens('coordinator')).errors[0].message).toMatch(/copy the missing files of the folder bids/);
   await server.stop();
-  expect((await jointly(directory, ['store', 'restore', backup, '--replace'])).code).toBe(0);
+  const restored = await jointly(directory, ['store', 'restore', backup, '--replace']);
+  expect([restored.code, restored.out]).toEqual([0, expect.stringContaining('bids from after the backup may be lost')]);
   expect((await jointly(directory, ['projections', 'rebuild'])).code).toBe(0);
   server = await SpawnedServer.here(directory);
   try {
+    expect(await visits(server, links)).toMatch(/restored from a backup.*Please send your bid again/);
+    const officer = await Client.of(server, 'coordinator@village', 'village');
+    const page = await (await signedIn(server, officer))(`/village/purchases/${purchaseId}`);
+    expect(await page.text()).toMatch(/restored from a backup.*Ask every supplier to bid again/);
     await moveClock(server, '2026-01-12T16:00:00Z');
     for (const who of ['coordinator', 'approver']) expect((await opens(who)).errors).toBeUndefined();
     const coordinator = await Client.of(server, 'coordinator@village', 'village');

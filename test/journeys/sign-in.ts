@@ -31,3 +31,23 @@ export const enterWith = (server: Pick<SpawnedServer, 'url'>, code: string): Pro
     headers: { origin: server.url },
     body: new URLSearchParams({ code }),
   });
+
+/** Opens a page of the server, or sends a form to it. */
+export type Browsing = (path: string, form?: FormData | URLSearchParams) => Promise<Response>;
+
+/** Signs in with a code. @param origin the server's public address, if it has one */
+export async function withCode({ url }: Pick<SpawnedServer, 'url'>, code: string, origin = url): Promise<Browsing> {
+  let cookie = '';
+  const open: Browsing = (path, body) =>
+    fetch(`${url}${path}`, { redirect: 'manual', headers: { origin, cookie }, ...(body && { method: 'POST', body }) });
+  const entered = await open('/enter', new URLSearchParams({ code }));
+  if (entered.status !== 303) throw new Error(`The code was refused with ${entered.status}.`);
+  cookie = entered.headers.getSetCookie()[0]!.split(';')[0]!;
+  return open;
+}
+
+/** Signs the holder of a token in to the console. */
+export async function signedIn(server: SpawnedServer, who: Client, origin?: string): Promise<Browsing> {
+  const { signInSheets } = await who.does('giveOwnSignInCode', {}, 'signInSheets { codes { half } }');
+  return withCode(server, signInSheets.at(-1).codes[0].half, origin);
+}

@@ -1,5 +1,8 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { moveClock, proposals, verdict } from '../journeys/client';
-import { SpawnedServer } from '../journeys/spawned-server';
+import { jointly } from '../journeys/command-line';
+import { freshDirectory, SpawnedServer } from '../journeys/spawned-server';
 import { demanded } from '../journeys/tender';
 import { found } from '../journeys/village';
 import { Receivers } from './receivers';
@@ -25,5 +28,38 @@ it('Invited suppliers are reminded on the day before the deadline for bids, and 
   } finally {
     await server.discard();
     await receivers.stop();
+  }
+});
+
+it('After a restore, invited suppliers are asked once to bid again, and are still reminded of the deadline', async () => {
+  const receivers = await Receivers.start();
+  const backups = freshDirectory();
+  let server = await SpawnedServer.here(undefined, receivers.settings);
+  try {
+    const village = await found(server, 'village', 3);
+    const { coordinator, approver } = village.by;
+    const known = { name: 'Gojam Grain', phone: '0911 00 00 07' };
+    const { supplierId } = await coordinator.does('registerSupplier', known, 'supplierId');
+    const purchaseId = await demanded(village);
+    await coordinator.does('correctEntry', { id: purchaseId, name: 'Oilseed\r\nPay to\u0007 0911' });
+    const invitation = { purchaseId, supplierIds: [supplierId], closesAt: '2026-01-12T15:00:00Z', delivery: 'Store' };
+    await approver.does('decide', verdict(await coordinator.does('inviteSuppliers', invitation, proposals)));
+    await server.stop();
+    const backup = join(backups, 'monday');
+    for (const command of [
+      ['store', 'backup', backup],
+      ['store', 'restore', backup, '--replace'],
+      ['projections', 'rebuild'],
+    ])
+      expect((await jointly(server.directory, command)).code).toBe(0);
+    server = await SpawnedServer.here(server.directory, receivers.settings);
+    await receivers.told('+251911000007', 'your bid for Oilseed Pay to 0911 may be lost');
+    await moveClock(server, '2026-01-11T16:00:00Z');
+    await receivers.have(2);
+    expect(receivers.posts.map(({ type }) => type)).toEqual(['bids.restored', 'bids.reminder']);
+  } finally {
+    await server.discard();
+    await receivers.stop();
+    rmSync(backups, { recursive: true });
   }
 });

@@ -103,7 +103,10 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     const given = await coordinator.does('grantRole', grant, proposals);
     await treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: role }));
   }
+  // Nobody decides on their own phone, so it is that of somebody who asks nothing.
+  const owner = await enter('owner of a phone');
+  const phones = { reportLostPhone: owner, confirmLostPhone: owner, cancelLostPhone: owner };
   const by: Record<string, Client> = { delegate };
   for (const who of ['custodian', ...roles, 'operator']) by[who] = await Client.of(server, who, 'village');
-  return { village, named, by };
+  return { village, named: { ...named, ...phones } as Named, by };
 }

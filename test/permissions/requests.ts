@@ -29,7 +29,11 @@ export interface Request {
 /** Each mutation, with something that fits it, and those apart that take somebody away. */
 export function requestsAbout(named: Named, idempotencyKey: string): readonly [Request[], Request[]] {
   const all = mutations.map(({ name, args: [input] }) => {
-    const about = { ...named, ...(named[name] && { itemId: named[name], costId: named[name] }) };
+    const part = named[name];
+    const about = {
+      ...named,
+      ...(part && (name.endsWith('LostPhone') ? { personId: part } : { itemId: part, costId: part })),
+    };
     return {
       name,
       query: `mutation ($input: ${String(input!.type)}) { ${name}(input: $input) { userErrors { code path } } }`,

@@ -15,7 +15,10 @@ const isForOthers = ({ code, path }: Refusal): boolean =>
 /** Whatever somebody may ask for: questions that nothing is withheld of, and mutations that are not refused for who asks. */
 export async function openTo(client: Client, named: Named, key: string): Promise<ReadonlySet<string>> {
   const open = [await questionsOpenTo(client, named)];
-  for (const requests of requestsAbout(named, key))
+  const all = requestsAbout(named, key);
+  // People who sign themselves out can ask nothing afterwards.
+  const isLast = ({ name }: Request): boolean => name === 'signOutEverywhere';
+  for (const requests of [...all.map((some) => some.filter((one) => !isLast(one))), all.flat().filter(isLast)])
     open.push((await Promise.all(requests.map((request) => taken(client, request)))).flat());
   return new Set(open.flat());
 }

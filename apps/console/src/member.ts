@@ -1,4 +1,5 @@
 import { frame } from './api/frame';
+import { guardWithheld } from './api/withheld';
 import { Formatter } from './texts/formatter';
 import { QueryFailed, type Answer, type MemberVisit, type Server, type Visit } from './visit';
 
@@ -39,7 +40,9 @@ const whoIn = (answer: Answer): MemberVisit['who'] =>
     : dataOf(answer)) as MemberVisit['who'];
 
 /** @throws QueryFailed if the API answered any error, since no page is shown with missing parts */
-function dataOf({ data, errors }: Answer): object {
+function dataOf(answer: Answer): object {
+  const { data, errors } = answer;
   if (!data || errors) throw new QueryFailed(errors);
+  guardWithheld(answer);
   return data;
 }

@@ -1,6 +1,8 @@
+import { oneLine } from '@jointly/kernel';
 import { translatorFor, type Key, type NameIn, type Values } from '@jointly/languages';
 import { graphql } from './api/graphql';
 import { memberOf } from './member';
+import { lostPhoneFields, lostPhoneToDos } from './pages/parties/lost-phone';
 import { toDosOf } from './pages/to-do';
 import { toDoFields } from './pages/to-do.query';
 import { Formatter } from './texts/formatter';
@@ -11,6 +13,9 @@ import type { Server } from './visit';
 const document = graphql(
   `
     query Waiting {
+      lostPhones {
+        ...LostPhoneFields
+      }
       me {
         toDo {
           ...ToDoFields
@@ -18,7 +23,7 @@ const document = graphql(
       }
     }
   `,
-  [toDoFields],
+  [lostPhoneFields, toDoFields],
 );
 
 /** The most tasks that a short message names. */
@@ -74,7 +79,7 @@ export async function messageOf(server: Server, { association, origin, to, stop,
   };
   const member = await memberOf(server, visit, association);
   const { me } = member.who;
-  const associationName = member.who.association?.name;
+  const associationName = oneLine(member.who.association?.name ?? '');
   // Outcomes are listed like tasks: `as` is the member's name, and `go` says what became of the joint action.
   const outcomes = news.map(({ subjectId, enterpriseId, title, became }) => ({
     as: me?.enterprises.find(({ id }) => id === enterpriseId)?.name,
@@ -83,34 +88,41 @@ export async function messageOf(server: Server, { association, origin, to, stop,
     due: null,
     href: member.linkAs(enterpriseId, pages[subjectId.split('_')[0]!]!, subjectId),
   }));
-  const toDos = [...outcomes, ...toDosOf(member, (await member.query(document, {})).me?.toDo ?? [])];
+  const waiting = await member.query(document, {});
+  const notices = lostPhoneToDos(member, waiting.lostPhones?.filter(({ status }) => status === 'CONFIRMED') ?? []);
+  const toDos = [...notices, ...outcomes, ...toDosOf(member, waiting.me?.toDo ?? [])];
   if (toDos.length === 0) return undefined;
   // Such as "Abebe Coffee: Fertiliser. Say how much until 9 February".
   const lines = toDos.slice(0, mostTasks).map(({ as: firmName, title, go, due }) => {
     const until = due && t('message.deadline', { day: member.format.lastDay(due) });
     // "Look at it" is the label of a button, and says nothing in a message.
     const what = [go !== t('home.tasks.view') && go, until].filter(Boolean).join(' ');
-    return [firmName, [title, what].filter(Boolean).join('. ')].filter(Boolean).join(': ');
+    return oneLine([firmName, [title, what].filter(Boolean).join('. ')].filter(Boolean).join(': '));
   });
   const tasks = [...lines, ...(toDos.length > mostTasks ? ['…'] : [])].join('\n');
   const link = new URL(toDos.length === 1 ? toDos[0]!.href : member.linkTo(), origin);
   link.searchParams.set('to', to);
-  const parts = { person: me?.person?.name, association: associationName, tasks, link: link.href, stop };
+  const parts = { person: oneLine(me?.person?.name ?? ''), association: associationName, tasks, link: link.href, stop };
   const text = [parts.person, tasks, link, `${t('message.unsubscribe')}: ${stop}`].join('\n');
   return {
     type: 'tasks.waiting',
     language,
-    subject: t('message.subject', { association: associationName ?? '' }),
+    subject: t('message.subject', { association: associationName }),
     text,
     parts,
   };
 }
 
+/** A name with a line break could pass for a line that the association wrote. */
+const inLines = <Parts extends Readonly<Record<string, string>>>(parts: Parts): Parts =>
+  Object.fromEntries(Object.entries(parts).map(([name, text]) => [name, oneLine(text)])) as Parts;
+
 /** The message with a code to sign in. */
 export function codeMessage(
   requestedLanguage: string,
-  parts: Readonly<Record<'person' | 'association' | 'code' | 'link', string>>,
+  given: Readonly<Record<'person' | 'association' | 'code' | 'link', string>>,
 ) {
+  const parts = inLines(given);
   const t = translatorFor(requestedLanguage);
   const subject = t('message.signInSubject', { association: parts.association });
   return {
@@ -123,17 +135,24 @@ export function codeMessage(
 }
 
 /**
- * Reminds a supplier of the deadline for bids. The message has no link: two people each sent the supplier one half of it,
- * and no message may have both.
+ * Reminds a supplier of the deadline for bids, or asks it to bid again after a restore. The message has no link: two
+ * people each sent the supplier one half of it, and no message may have both.
  */
 export function bidReminder(
   requestedLanguage: string,
-  parts: Readonly<Record<'association' | 'title' | 'closesAt' | 'timeZone', string>>,
+  given: Readonly<Record<'association' | 'title' | 'closesAt' | 'timeZone', string>> & { readonly restoredAt?: string },
 ) {
+  const parts = inLines(given);
   const t = translatorFor(requestedLanguage);
   const { association, title, closesAt, timeZone } = parts;
   const format = new Formatter(t.locale, timeZone, closesAt);
   const time = `${format.day(closesAt)}, ${format.time(closesAt)}`;
-  const text = t('tender.reminderMessage', { association, title, time });
-  return { type: 'bids.reminder', language: t.language, subject: title, text, parts };
+  const text = t(parts.restoredAt ? 'tender.restored.message' : 'tender.reminderMessage', { association, title, time });
+  return {
+    type: parts.restoredAt ? 'bids.restored' : 'bids.reminder',
+    language: t.language,
+    subject: title,
+    text,
+    parts,
+  };
 }

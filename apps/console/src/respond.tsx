@@ -1,6 +1,8 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
 import { findLanguage, translatorFor } from '@jointly/languages';
 import { downloadResponse, formats, type Format } from './download';
+import { Withheld } from './api/withheld';
+import { brokenForm, textIn } from './form-text';
 import { renderPage, type PageContent } from './frame';
 import { asset } from './look/assets';
 import { memberOf } from './member';
@@ -50,7 +52,7 @@ export async function respond(request: Request, server: Server): Promise<Respons
 async function formOf(request: Request): Promise<FormData | undefined> {
   if (request.method !== 'POST') return undefined;
   return request.formData().catch(() => {
-    throw Object.assign(new Error('This is no form.'), { statusCode: 400 });
+    throw brokenForm();
   });
 }
 
@@ -65,17 +67,24 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   // only asks for a price. Then no mutation is sent.
   const mutation = form?.has('ask') ? undefined : mutationsFor(member).find((one) => one === form?.get('do'));
   const reasons = form && mutation ? await sendForm(server, member, form, mutation) : undefined;
-  if (form && reasons?.length === 0) return sentTo((form.get('then') as string | null) ?? member.linkTo(...path));
+  if (form && reasons?.length === 0) return sentTo(textIn(form, 'then') || member.linkTo(...path));
+  const refused = reasons && { form: form!, reasons };
+  return pageAt(path, { ...member, form, refused }, request).catch((error: unknown) => {
+    if (!(error instanceof Withheld)) throw error;
+    const title = member.t('frame.withheld');
+    return renderPage({ ...member, refused }, { title, body: <h1>{title}</h1>, status: 403 });
+  });
+}
+
+/** @throws Withheld */
+async function pageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const [name = 'home', ...rest] = path;
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
-  const content = await page?.({ ...member, form, refused: reasons && { form: form!, reasons } }, ...rest);
+  const content = await page?.(member, ...rest);
   const format = member.address.searchParams.get('download');
   if (content?.table && format && Object.hasOwn(formats, format))
-    return downloadResponse(content.table, format as Format, localeOf(request.headers, visit.t.language));
-  return renderPage(
-    { ...member, ...(reasons && { refused: { form: form!, reasons } }) },
-    { ...(content ?? nothingFor(member)), ...(reasons && { status: 422 }) },
-  );
+    return downloadResponse(content.table, format as Format, localeOf(request.headers, member.t.language));
+  return renderPage(member, { ...(content ?? nothingFor(member)), ...(member.refused && { status: 422 }) });
 }
 
 /** People without a role can still sign out. */
@@ -119,11 +128,11 @@ async function sendForm(
  * an unclear one, the form is refused.
  */
 function changedQuantity(form: FormData, format: Formatter): Refusal | undefined {
-  for (const [name, said] of form) {
+  for (const name of form.keys()) {
     const [, field] = /^said\.(.*)$/.exec(name) ?? [];
     if (field === undefined) continue;
-    const asked = { unit: form.get(field.replace(/\w+$/, 'unit')) as string };
-    const [fieldQuantity, buttonQuantity] = [form.get(field), said].map((text) => format.read(text as string, asked));
+    const asked = { unit: textIn(form, field.replace(/\w+$/, 'unit')) };
+    const [fieldQuantity, buttonQuantity] = [field, name].map((one) => format.read(textIn(form, one), asked));
     if (typeof fieldQuantity === 'object') return fieldQuantity;
     // The page has its own text for this code.
     if (fieldQuantity !== buttonQuantity) return { code: 'CHANGED_SINCE', message: '' };

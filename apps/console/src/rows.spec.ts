@@ -25,9 +25,10 @@ it('Of a list of rows, those that are chosen are sent, fifty at a time', () => {
 
 it('What is chosen may be no more than a value', () => {
   const form = new FormData();
+  form.append('idempotencyKey', 'key');
   for (const place of [0, 1]) form.append(`each.enterpriseIds.${place}.`, `=firm_${place}`);
   expect(requestsIn(form).map((one) => Object.fromEntries(one))).toEqual([
-    { idempotencyKey: 'null-0', 'enterpriseIds.0': 'firm_0', 'enterpriseIds.1': 'firm_1' },
+    { idempotencyKey: 'key-0', 'enterpriseIds.0': 'firm_0', 'enterpriseIds.1': 'firm_1' },
   ]);
 });
 

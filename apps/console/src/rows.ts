@@ -1,11 +1,13 @@
 // Splits forms with many rows into the requests that the API takes.
+import { parsedField, textIn } from './form-text';
+
 /** The most rows that are sent at once. */
 const batchSize = 50;
 
 type Field = readonly [name: string, value: FormDataEntryValue];
 type Packed = Readonly<Record<string, string | readonly string[]>>;
 
-const rowsIn = (parts: readonly string[]): Packed[] => parts.flatMap((part) => JSON.parse(part) as Packed[]);
+const rowsIn = (parts: readonly string[]): Packed[] => parts.flatMap((part) => parsedField(part) as Packed[]);
 
 /** Turns a long list, sent as JSON in fields such as `packed.members`, into fields of the form. */
 function unpacked(form: FormData): FormData {
@@ -52,7 +54,7 @@ export function requestsIn(sent: FormData): FormData[] {
   for (const [name, value] of [...form])
     if (name.startsWith('else.') && isEmpty(form.get(name.slice('else.'.length))))
       form.set(name.slice('else.'.length), value);
-  const parties = JSON.parse((form.get('parties') as string | null) ?? '{}') as Readonly<Record<string, string>>;
+  const parties = parsedField(textIn(form, 'parties') || '{}') as Readonly<Record<string, string>>;
   // Returns an empty text if nothing was chosen, and undefined for a field that contains no choice.
   const choiceOf = (field: string | undefined, value: string): string | undefined =>
     field === '' ? value : field === 'who' ? value && (parties[value.trim()] ?? unknownParty) : undefined;
@@ -71,7 +73,8 @@ export function requestsIn(sent: FormData): FormData[] {
     else if (choice === undefined) rows.set(row, { ...known, fields: [...known.fields, [field!, value]] });
   }
   if (rows.size === 0) return [form];
-  const key = (place: number) => `${form.get('idempotencyKey') as string}-${place}`;
+  // Without a key the API refuses the request. A made-up one would be the same for every such form.
+  const key = (place: number) => textIn(form, 'idempotencyKey') && `${textIn(form, 'idempotencyKey')}-${place}`;
   const separateRows = [...rows.values()].filter(({ list, fields }) => list === '' && fields.some(isFilled));
   if (separateRows.length > 0)
     return separateRows.map(({ fields }, place) => formOf([...fields, ...shared], key(place)));

@@ -31,6 +31,10 @@ export class QueryFailed extends Error {
 export interface Answer {
   readonly data: object | null;
   readonly errors?: readonly ApiError[];
+  /** The fields that are null because they don't exist or the viewer may not see them. */
+  readonly extensions?: {
+    readonly withheld?: readonly { readonly path: readonly string[]; readonly reason: string }[];
+  };
 }
 
 /** What became of a form. */

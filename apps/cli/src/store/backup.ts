@@ -118,7 +118,8 @@ export async function scavenge({ eventStoreUrl: url }: Pick<Options, 'eventStore
 }
 
 const afterRestore =
-  'Older consistency tokens are refused from now on. Run `jointly projections rebuild` before you start the server.';
+  'Older consistency tokens are refused from now on. Run `jointly projections rebuild` before you start the server.\n' +
+  'If suppliers were invited to sealed bids, bids from after the backup may be lost, and replaced ones may be back. The pages of these tenders say so, and the suppliers are asked to bid again.';
 
 const inWords = ({ events, recordedAt }: LogSummary): string =>
   recordedAt === undefined ? 'no events' : `${events} events, the last of ${recordedAt}`;

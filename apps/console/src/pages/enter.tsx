@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Field } from '../forms';
+import { textIn } from '../form-text';
 import { PageHeader, renderPage, type PageContent } from '../frame';
 import { sentTo } from '../sent-to';
 import type { Server, Visit } from '../visit';
@@ -65,12 +66,11 @@ export function enterByLink(visit: Visit, cookies: string | null, half: string):
 
 /** Signs in with the code in the form, and opens the page `then` if it belongs to the code's association. */
 export async function signIn(visit: Visit, server: Server, form: FormData): Promise<Response> {
-  const code = form.get('code');
-  const answer = await server.enter(typeof code === 'string' ? code : '');
+  const answer = await server.enter(textIn(form, 'code'));
   if ('association' in answer) {
     const home = `/${answer.association}`;
-    const then = form.get('then') as string | null;
-    return sentTo(then?.startsWith(`${home}/`) ? then : home);
+    const then = textIn(form, 'then');
+    return sentTo(then.startsWith(`${home}/`) ? then : home);
   }
   const refused = { ...visit, refused: { form, reasons: [answer] } };
   return renderPage(refused, { ...signInPage(refused), status: 422 });

@@ -5,6 +5,7 @@ import { Bar } from '../pictures/bar';
 import type { Page } from '../page';
 import { Balance, balanceFields } from './balance';
 import { FirstSteps, firstSteps } from './parties/first-steps';
+import { lostPhoneFields, lostPhoneToDos } from './parties/lost-phone';
 import { isOtherGain, OtherAdvantages, savingsIn, provenSaving, stageFields } from './gain';
 import { stageRow } from './bulk-purchase/list';
 import { purchaseProgress } from './bulk-purchase/stage';
@@ -21,6 +22,9 @@ const document = graphql(
         toDo {
           ...ToDoFields
         }
+      }
+      lostPhones {
+        ...LostPhoneFields
       }
       signInSheets {
         expiresAt
@@ -98,7 +102,7 @@ const document = graphql(
       }
     }
   `,
-  [balanceFields, cashierFields, stageFields, toDoFields],
+  [balanceFields, cashierFields, lostPhoneFields, stageFields, toDoFields],
 );
 
 type Data = ResultOf<typeof document>;
@@ -117,7 +121,12 @@ export const home: Page = async (visit) => {
   const setUpSteps = await firstSteps(visit);
   // A consortium's bill is paid to its own account, which the page of the member's money shows.
   const ownBills = billsIn(data).filter(({ book }) => !book);
-  const toDo = [...codesToSend(visit, data), ...codesToRenew(visit, data), ...toDosOf(visit, data.me?.toDo ?? [])];
+  const toDo = [
+    ...lostPhoneToDos(visit, data.lostPhones),
+    ...codesToSend(visit, data),
+    ...codesToRenew(visit, data),
+    ...toDosOf(visit, data.me?.toDo ?? []),
+  ];
   const title = firm?.name ?? who.association?.name ?? '';
   return {
     title,

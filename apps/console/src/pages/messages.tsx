@@ -1,4 +1,5 @@
 import { SelectField, Field } from '../forms';
+import { textIn } from '../form-text';
 import { PageHeader, renderPage } from '../frame';
 import type { MessageServer, Visit } from '../visit';
 import { signInPage } from './enter';
@@ -27,7 +28,7 @@ function SendCode({ visit: { address, t } }: { readonly visit: Visit }) {
 
 /** The answer does not tell who is known here. */
 export function codeAsked(visit: Visit, messages: MessageServer, form: FormData): Response {
-  messages.sendCodes(form.get('to') as string, form.get('then') as string);
+  messages.sendCodes(textIn(form, 'to'), textIn(form, 'then'));
   return renderPage(visit, signInPage(visit, noCode, <p role="status">{visit.t('signIn.requestCode.sent')}</p>));
 }
 
@@ -42,15 +43,7 @@ const hours = Array.from({ length: 14 }, (_, index) => [index + 7, `${index + 7}
  */
 export async function messageChoicePage(visit: Visit, messages: MessageServer, pageId: string, form?: FormData) {
   const { t } = visit;
-  const found = await messages.choiceAt(
-    pageId,
-    form && {
-      stopped: (form.get('stopped') as string).split(' ').filter(Boolean),
-      hour: Number(form.get('hour')),
-      // Messages are in the language in which the person reads this page. Only a code of two letters can be recorded.
-      ...(/^..\b/.test(t.language) && { language: t.language.slice(0, 2) }),
-    },
-  );
+  const found = await messages.choiceAt(pageId, form && choiceIn(form, visit));
   if (!found)
     return renderPage(visit, { title: t('frame.notFound'), body: <h1>{t('frame.notFound')}</h1>, status: 404 });
   const { stopped, hour = 8 } = found;
@@ -81,4 +74,17 @@ export async function messageChoicePage(visit: Visit, messages: MessageServer, p
       </form>
     ),
   });
+}
+
+/** Undefined if the form has no choice that the page offers. An empty `stopped` means that no messages are stopped. */
+function choiceIn(form: FormData, { t }: Visit) {
+  const stopped = form.get('stopped');
+  if (typeof stopped !== 'string' || !/^(PHONE|EMAIL|PHONE EMAIL)?$/.test(stopped)) return undefined;
+  const [hour] = hours.find(([one]) => String(one) === textIn(form, 'hour')) ?? [];
+  return {
+    stopped: stopped.split(' ').filter(Boolean),
+    ...(hour && { hour }),
+    // Messages are in the language in which the person reads this page. Only a code of two letters can be recorded.
+    ...(/^..\b/.test(t.language) && { language: t.language.slice(0, 2) }),
+  };
 }

@@ -12,6 +12,8 @@ import { INSTALLATION } from '../installation/tokens';
 interface Sender {
   readonly holder: TokenHolder;
   readonly association?: string | undefined;
+  /** Set once the request has written. A request that signs its own sender out is still answered. */
+  readonly written?: Position;
 }
 
 interface SignedIn {
@@ -36,6 +38,12 @@ export const associationUnknown = (): Fault =>
     'You have no role in this association, or it does not exist. Check the header Jointly-Association and your token.',
   );
 
+const signedOut = (): Fault =>
+  new Fault('UNAUTHENTICATED', 'You were signed out on all devices after this token was issued. Get a new one.', 401);
+
+/** The login of a token, whenever it was issued. */
+const withoutTime = ({ issuer, subject }: TokenHolder): TokenHolder => ({ issuer, subject });
+
 /**
  * Finds the person behind a token in an association. This is read from the log and not from a read model: the identity
  * stream of the login names the person, and the person's stream shows whether they were erased.
@@ -48,13 +56,20 @@ export class Viewers {
 
   /**
    * The person and their association: the one that the request names, or the only one that the holder belongs to.
-   * @throws Fault ASSOCIATION_UNKNOWN, also for an association to which the holder does not belong
+   * @throws Fault ASSOCIATION_UNKNOWN, also for an association to which the holder does not belong; UNAUTHENTICATED
    */
-  async identify({ holder, association: named }: Sender): Promise<AssociationPerson> {
+  async identify({ holder: sender, association: named, written }: Sender): Promise<AssociationPerson> {
+    const holder = written === undefined ? sender : withoutTime(sender);
     const association = named === undefined ? await this.onlyOneOf(holder) : readAssociation(named);
     const signedIn = association && (await this.signedIn(holder, association));
     if (signedIn) return { association, ...signedIn };
+    if (await this.wasSignedOut(holder, association)) throw signedOut();
     throw associationUnknown();
+  }
+
+  private async wasSignedOut(holder: TokenHolder, association: AssociationId | undefined): Promise<boolean> {
+    if (association) return (await this.personOf(withoutTime(holder), association)) !== undefined;
+    return (await this.associationsOf(withoutTime(holder))).length > (await this.associationsOf(holder)).length;
   }
 
   private async onlyOneOf(holder: TokenHolder): Promise<AssociationId | undefined> {
@@ -90,7 +105,9 @@ export class Viewers {
       undefined,
       asOf,
     );
-    const { status, login } = state;
+    const { status, login, tokensEndedAt } = state;
+    if (tokensEndedAt && holder.issuedAt !== undefined && holder.issuedAt <= Date.parse(tokensEndedAt))
+      return undefined;
     // After a login was corrected, the old one still names the person for a moment. It has no `signInBy` then.
     const signInBy = codeFrom ?? (login?.identity === parseStreamId(stream).id ? login.by : undefined);
     return status === 'REGISTERED' && signInBy ? { person, signInBy, asOf } : undefined;

@@ -26,10 +26,12 @@ const load = createRequire(__filename);
 export const openConsole = (): Console => load(consoleFile) as Console;
 
 export async function sendPage(reply: FastifyReply, page: Response): Promise<FastifyReply> {
+  // A query of the page may still be running, and sets a status when it ends. So nothing is awaited after the page's.
+  const body = Buffer.from(await page.arrayBuffer());
   const headers = [...page.headers].filter(([name]) => name !== 'set-cookie');
   void reply.code(page.status).headers(Object.fromEntries(headers));
   for (const cookie of page.headers.getSetCookie()) void reply.header('set-cookie', cookie);
-  return reply.send(Buffer.from(await page.arrayBuffer()));
+  return reply.send(body);
 }
 
 export function asRequest({ method, url, headers, body }: FastifyRequest, origin: string): Request {

@@ -28,6 +28,12 @@ describe('an iCalendar feed', () => {
     expect(lines.filter((line) => line === 'END:VEVENT')).toHaveLength(2);
   });
 
+  it('has names without control characters and line breaks', () => {
+    const name = 'Abay\r\nOil\u0007\u2028Press\0';
+    const ics = icsOf({ association: associationId('reop'), name, events: [event({ summary: name })] });
+    expect(linesOf(ics)).toEqual(expect.arrayContaining(['X-WR-CALNAME:Abay Oil Press', 'SUMMARY:Abay Oil Press']));
+  });
+
   it('says when in UTC, and dates each entry by its last event', () => {
     expect(linesOf(text(event()))).toEqual(
       expect.arrayContaining([
@@ -62,12 +68,12 @@ describe('an iCalendar feed', () => {
   it('lets no title smuggle in a line of its own', () => {
     const lines = linesOf(text(event({ summary: 'Fine; really,\r\nEND:VEVENT\nX:\\1' })));
     expect(lines.filter((line) => line === 'END:VEVENT')).toHaveLength(1);
-    expect(lines).toContain('SUMMARY:Fine\\; really\\,\\nEND:VEVENT\\nX:\\\\1');
+    expect(lines).toContain('SUMMARY:Fine\\; really\\, END:VEVENT X:\\\\1');
   });
 
   it.each([
     ['an empty one', []],
-    ['one with an entry', [event({ summary: 'Fine; really,\nyes' })]],
+    ['one with an entry', [event({ summary: 'Fine; really, yes' })]],
   ])('is read alike by two programs: %s', (_, events) => {
     const ics = icsOf({ association: associationId('reop'), name: 'Press; old, and\nslow', events });
     const read = new ICAL.Component(ICAL.parse(ics) as unknown[]);
@@ -79,7 +85,7 @@ describe('an iCalendar feed', () => {
     expect(shown).toEqual(events.map(({ summary, end }) => [summary, new Date(end), expect.any(Number) as number]));
     expect(other).toEqual(shown);
     expect((parseICS(ics) as Partial<Record<string, { name?: string }>>)['vcalendar']?.name).toBe(
-      'Press; old, and\nslow',
+      'Press; old, and slow',
     );
     expect(read.getAllSubcomponents().length).toBeGreaterThan(0);
   });

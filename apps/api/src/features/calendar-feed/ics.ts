@@ -1,5 +1,5 @@
 // Writes a calendar in the format that calendar programs read.
-import type { AssociationId, Instant } from '@jointly/kernel';
+import { oneLine, type AssociationId, type Instant } from '@jointly/kernel';
 import { escape, ICalCalendar, ICalEventStatus, ICalEventTransparency } from 'ical-generator';
 
 /** What a calendar program shows as one entry. */
@@ -36,13 +36,13 @@ const anyComponent = [
 export function icsOf({ association, name, events }: Feed): string {
   const calendar = new ICalCalendar({
     prodId: { company: 'Jointly', product: 'Jointly', language: 'EN' },
-    name: escape(name, false),
+    name: escape(oneLine(name), false),
     ttl: refreshSeconds,
   });
   for (const { id, summary, start, end, status, changedAt } of events)
     calendar.createEvent({
       id: `${id}@${association}.jointly`,
-      summary,
+      summary: oneLine(summary),
       start: new Date(start),
       end: new Date(end),
       status: ICalEventStatus[status],

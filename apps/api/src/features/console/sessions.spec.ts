@@ -28,7 +28,7 @@ describe('whoever guesses codes', () => {
       keys: { secrets },
       filesOf: () => new SharedFolder(directory),
       time: { now: () => instant('2026-03-01T00:00:00Z') },
-      models: { directory: { associationIds: async () => [reop] } },
+      models: { directory: { associationIds: async () => [reop], association: async () => ({}) } },
       executor: { load: async () => ({ state: { sheets: [sheet] } }), execute: async () => ({}) },
     } as never;
     const server = () => new Sessions(installation, new WorkBudget(1_000), new WrongCodes(installation));

@@ -1,13 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
-import { days, later, type Refusal } from '@jointly/kernel';
+import { days, later, type AssociationId, type Refusal } from '@jointly/kernel';
 import {
   hasValidCodes,
   refusal,
   personStream,
+  sheetAfterLoss,
   SignIn,
   signInStream,
   type PersonState,
+  type SignInSheet,
   type SignInState,
 } from '@jointly/domain';
 import { sessionTokens, type SessionGrant } from '@jointly/privacy';
@@ -94,12 +96,11 @@ export class Sessions {
    * by the half that was right and not by address, since a whole village may share one address.
    */
   private async findPerson(halves: readonly string[]) {
-    const { executor, keys, time, models } = this.installation;
+    const { keys, models } = this.installation;
     const rightHalves = new Set<string>();
     for (const association of await models.directory.associationIds()) {
-      const { state } = await executor.load<SignInState>(signInStream(association));
       // A sheet lists people for whom codes were requested together.
-      for (const { sheetId, personIds } of state.sheets.filter((sheet) => hasValidCodes(sheet, time.now())))
+      for (const { sheetId, personIds } of await this.validSheets(association))
         for (const person of personIds) {
           const code = keys.secrets.signInCode(association, sheetId, person);
           if (code.every((half) => halves.includes(half))) {
@@ -112,6 +113,16 @@ export class Sessions {
     }
     await Promise.all([...rightHalves].map((half) => this.wrongCodes.add(half)));
     return undefined;
+  }
+
+  private async validSheets(association: AssociationId): Promise<SignInSheet[]> {
+    const { executor, time, models } = this.installation;
+    const { state } = await executor.load<SignInState>(signInStream(association));
+    const { lostPhoneIds = [] } = (await models.directory.association(association)) ?? {};
+    const afterLoss = lostPhoneIds.map(async (id) =>
+      sheetAfterLoss(id, (await executor.load<PersonState>(personStream(association, id))).state, time.now()),
+    );
+    return [...state.sheets, ...(await Promise.all(afterLoss)).flat()].filter((one) => hasValidCodes(one, time.now()));
   }
 }
 

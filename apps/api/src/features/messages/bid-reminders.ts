@@ -2,7 +2,9 @@ import { randomUUID } from 'node:crypto';
 import {
   bulkPurchaseStream,
   ClaimMessage,
+  isOpen,
   isTimeForMessage,
+  mostInMessage,
   RecordMessageSent,
   RemindSuppliers,
   toRemind,
@@ -12,6 +14,8 @@ import { systemActor, type AssociationId, type JsonObject } from '@jointly/kerne
 import type { ActionDocument, AssociationDocument, SupplierDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import type { Installation } from '@jointly/installation';
+import type { Letter } from '@jointly/messages';
+import { restoredDuring } from '../tender/restored';
 import type { Letters } from './letters';
 import { messagesOf, contactsFor } from './people';
 import { hourIn } from './tasks';
@@ -21,40 +25,77 @@ type Parts = Pick<Installation, 'channels' | 'models' | 'executor'> & {
   readonly letters: Letters;
 };
 
+/** A message to the suppliers of one tender. */
+interface Notice {
+  /** The same text for the same notice. */
+  readonly key: string;
+  readonly letter: () => Letter;
+  /** Records more than that the message was sent. */
+  readonly onSent?: (supplierId: string) => Promise<unknown>;
+}
+
 /**
- * Reminds invited suppliers on the day before the deadline for bids. Officers remind those whom no message reaches. As
- * with messages to people, only one server sends each, none at night, and a failed one is tried again ever more rarely.
+ * Reminds invited suppliers on the day before the deadline for bids, and asks them to bid again after a restore.
+ * Officers tell those whom no message reaches.
  */
-export async function remindSuppliers(associationDocument: AssociationDocument, parts: Parts): Promise<void> {
-  const { id: association, name, locale, timeZone } = associationDocument;
-  const { models, channels, executor, letters, log } = parts;
-  const record = (type: string, idempotencyKey: string, data: JsonObject) =>
-    executor.execute({ type, association, actor: systemActor, idempotencyKey, data });
+export async function remindSuppliers(place: AssociationDocument, parts: Parts): Promise<void> {
+  const { id: association, name, locale, timeZone } = place;
+  const { models, letters, log } = parts;
+  const tellAll = async (ids: readonly string[], notice: Notice): Promise<void> => {
+    for (const supplier of await models.directory.suppliersById(association, ids))
+      await tell(supplier, notice, place, parts).catch(({ name: error }: Error) =>
+        log.warn({ error }, 'a supplier could not be reminded'),
+      );
+  };
   for (const { id: purchaseId, title } of await purchasesWithTender(association, models)) {
     const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
-    if (state.status !== 'UNDERWAY') continue;
-    const { tender } = state;
-    const remind = async (supplier: SupplierDocument): Promise<void> => {
-      // Only people can stop messages. So none of the supplier's contacts is left out.
-      const [reach] = contactsFor(supplier, [], models);
-      const now = models.clock.now();
-      // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
-      const { id: personId } = supplier;
-      const messages = await messagesOf(association, personId, models);
-      if (!reach || !isTimeForMessage(messages, now, hourIn(timeZone, now))) return;
-      const { tenderId, closesAt } = tender!;
-      const { events } = await record(ClaimMessage.type, randomUUID(), { personId, about: [tenderId] });
-      if (events.length === 0) return;
-      const messageId = events[0]!.data['messageId'] as string;
-      const { contact: channel, address } = reach;
-      const letter = letters.bidReminder(locale ?? 'en', { association: name, title, closesAt, timeZone });
-      await channels[channel]!(address, messageId, letter);
-      await record(RemindSuppliers.type, `${tenderId}_${personId}`, { purchaseId, supplierIds: [personId] });
-      await record(RecordMessageSent.type, messageId, { personId, messageId, channel });
-    };
-    for (const supplier of await models.directory.suppliersById(association, toRemind(tender, models.clock.now())))
-      await remind(supplier).catch(({ name: error }: Error) => log.warn({ error }, 'a supplier could not be reminded'));
+    if (state.status !== 'UNDERWAY' || !state.tender) continue;
+    const { tenderId, closesAt, supplierIds } = state.tender;
+    const letterOf = (more: object) => () =>
+      letters.bidReminder(locale ?? 'en', { association: name, title, closesAt, timeZone, ...more });
+    const restoredAt = restoredDuring(association, state.tender, models);
+    if (restoredAt && models.clock.now() < closesAt)
+      await tellAll(supplierIds, { key: `${tenderId} ${restoredAt}`, letter: letterOf({ restoredAt }) });
+    await tellAll(toRemind(state.tender, models.clock.now()), {
+      key: tenderId,
+      letter: letterOf({}),
+      onSent: (id) =>
+        record(parts, association, RemindSuppliers.type, `${tenderId}_${id}`, { purchaseId, supplierIds: [id] }),
+    });
   }
+}
+
+const record = (
+  { executor }: Parts,
+  association: AssociationId,
+  type: string,
+  idempotencyKey: string,
+  data: JsonObject,
+) => executor.execute({ type, association, actor: systemActor, idempotencyKey, data });
+
+/** As with messages to people, only one server sends each, none at night, and a failed one is tried again ever more rarely. */
+async function tell(supplier: SupplierDocument, notice: Notice, place: AssociationDocument, parts: Parts) {
+  const { id: association, timeZone } = place;
+  const { models, channels } = parts;
+  // Only people can stop messages. So none of the supplier's contacts is left out.
+  const [reach] = contactsFor(supplier, [], models);
+  const now = models.clock.now();
+  // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
+  const { id: personId } = supplier;
+  const messages = await messagesOf(association, personId, models);
+  if (!reach || !isTimeForMessage(messages, now, hourIn(timeZone, now))) return;
+  // Only the last message is known, so it also names the notices that were sent before it.
+  const { last } = messages;
+  const told = last && isOpen(last, now) ? last.about.slice(1) : (last?.about ?? []);
+  if (!notice.onSent && told.includes(notice.key)) return;
+  const about = [...new Set([notice.key, ...told])].slice(0, mostInMessage);
+  const { events } = await record(parts, association, ClaimMessage.type, randomUUID(), { personId, about });
+  if (events.length === 0) return;
+  const messageId = events[0]!.data['messageId'] as string;
+  const { contact: channel, address } = reach;
+  await channels[channel]!(address, messageId, notice.letter());
+  await notice.onSent?.(personId);
+  await record(parts, association, RecordMessageSent.type, messageId, { personId, messageId, channel });
 }
 
 /** All purchases that may wait for bids, the newest first. They are read before the first reminder is sent. */

@@ -24,7 +24,7 @@ import { namesIn } from '../../core/queries/queries';
 import { toDo } from '../joint-actions/to-do';
 import { remindSuppliers } from './bid-reminders';
 import { Letters } from './letters';
-import { messagesOf, contactsFor } from './people';
+import { messagesOf, contactsFor, isSaidToHaveLostPhone } from './people';
 import { hourIn, waitingFor } from './tasks';
 
 // Sends people messages about the tasks that wait for them.
@@ -132,11 +132,12 @@ export class Messenger implements OnModuleDestroy {
     isOld: boolean,
   ): Promise<void> {
     const { models } = this.installation;
-    const { id: association, locale } = associationDocument;
+    const { id: association, locale, lostPhoneIds = [] } = associationDocument;
     const { id: person } = personDocument;
     const state = await messagesOf(association, person, models);
     const now = models.clock.now();
-    if (contactsFor(personDocument, state.choice.stopped, models).length === 0) return;
+    const isWarned = lostPhoneIds.includes(person) && (await isSaidToHaveLostPhone(association, person, models));
+    if (contactsFor(personDocument, isWarned ? [] : state.choice.stopped, models).length === 0) return;
     const retryAt = state.last && isOpen(state.last, now) ? nextTry(state.last) : now;
     if (now < retryAt) {
       if (retryAt < this.retryAt) this.retryAt = retryAt;
@@ -158,8 +159,23 @@ export class Messenger implements OnModuleDestroy {
     // `signInBy` is who recorded the login and could sign in as the person. Here nobody signs in, so it names
     // nobody else.
     const letter = await this.letters.waiting({ association, person, signInBy: person }, language, news);
-    const reach = letter && (await this.reachNow(association, person));
-    if (letter && reach) await this.send(letter, association, reach, { personId: person, messageId });
+    if (letter) await this.deliver(letter, association, { personId: person, messageId }, isWarned);
+  }
+
+  /**
+   * Reads the person again, since they may have changed their address or stopped messages while others got theirs.
+   * @param isWarned whether it goes to all their contacts, even to those on which they stopped messages
+   */
+  private async deliver(letter: Letter, association: AssociationId, message: Sent, isWarned: boolean): Promise<void> {
+    const { models, channels } = this.installation;
+    const [person] = await models.directory.personsById(association, [message.personId]);
+    const { choice } = await messagesOf(association, message.personId, models);
+    const [first, ...others] = person ? contactsFor(person, isWarned ? [] : choice.stopped, models) : [];
+    const copies = isWarned ? others : [];
+    await Promise.allSettled(
+      copies.map(({ contact, address }) => channels[contact]!(address, message.messageId, letter)),
+    );
+    if (first) await this.send(letter, association, first, message);
   }
 
   private async send(letter: Letter, association: AssociationId, { contact: channel, address }: Reach, message: Sent) {
@@ -170,14 +186,6 @@ export class Messenger implements OnModuleDestroy {
       throw error;
     });
     await this.record(association, RecordMessageSent.type, messageId, sent);
-  }
-
-  /** Reads the person again, since they may have changed their address or stopped messages while others got theirs. */
-  private async reachNow(association: AssociationId, id: string) {
-    const { models } = this.installation;
-    const [person] = await models.directory.personsById(association, [id]);
-    const { choice } = await messagesOf(association, id, models);
-    return person && contactsFor(person, choice.stopped, models)[0];
   }
 
   /** Lets requests be answered in between, since messages to several people are written at the same time. */

@@ -1,5 +1,12 @@
-import { messagesStream, type Contact, type MessagesState } from '@jointly/domain';
-import type { AssociationId } from '@jointly/kernel';
+import {
+  lostPhoneStatus,
+  messagesStream,
+  personStream,
+  type Contact,
+  type MessagesState,
+  type PersonState,
+} from '@jointly/domain';
+import type { AssociationId, PersonId } from '@jointly/kernel';
 import type { PersonDocument, SupplierDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 
@@ -20,3 +27,9 @@ export function contactsFor(
 /** The newest message to a person or a supplier, and how they want to be reached. */
 export const messagesOf = async (association: AssociationId, person: string, { load }: ReadModels) =>
   (await load<MessagesState>(messagesStream(association, person))).state;
+
+/** Whether two people say that the person has lost their phone, and the person can still object. */
+export async function isSaidToHaveLostPhone(association: AssociationId, person: PersonId, models: ReadModels) {
+  const { lostPhone } = (await models.load<PersonState>(personStream(association, person))).state;
+  return lostPhone !== undefined && lostPhoneStatus(lostPhone, models.clock.now()) === 'CONFIRMED';
+}

@@ -4,6 +4,7 @@ import type { ReadModels } from '@jointly/installation';
 import { kinds } from '../joint-actions/kinds';
 import type { Outcome } from '../joint-actions/outcomes';
 import { toDo } from '../joint-actions/to-do';
+import { reportsIn } from '../sign-in/lost-phone.queries';
 import { Viewer } from '../../core/queries/viewer';
 
 /**
@@ -24,8 +25,13 @@ export async function waitingFor(
     key: [subjectId, command, enterpriseId, dueAt].filter(Boolean).join(' '),
     dueAt,
   }));
+  // Everybody is told of a lost phone while they can object.
+  const reports = own.length > 0 || viewer.hasOfficeAnywhere ? await reportsIn(association, models) : [];
+  const notices = reports.flatMap(({ reportId: key, status }) =>
+    status === 'CONFIRMED' ? [{ key, dueAt: null }] : [],
+  );
   return {
-    tasks: [...outcomes.map((one) => ({ key: keyOf(one), dueAt: null })), ...tasks].slice(0, mostInMessage),
+    tasks: [...notices, ...outcomes.map((one) => ({ key: keyOf(one), dueAt: null })), ...tasks].slice(0, mostInMessage),
     news: outcomes.filter((one) => !last?.isDone || !last.about.includes(keyOf(one))),
   };
 }

@@ -22,6 +22,8 @@ const costOf = ({ length }: Buffer): number => 2_000 + length / 50;
 export interface Claimed {
   readonly uri: SealedAt | null;
   readonly sha256: string;
+  /** Set by a query that knows that many members signed it, however it was recorded. */
+  readonly isSignedList?: true;
 }
 
 type Reader = Pick<Viewer, 'association' | 'person'>;
@@ -64,7 +66,8 @@ export class EvidenceFiles {
    * is not the one with the recorded hash.
    * @param seesLists whether the viewer may see a paper that many members signed
    */
-  addressOf(reader: Reader, { uri: sealed, sha256 }: Claimed, seesLists = false): string | null {
+  addressOf(reader: Reader, { uri: sealed, sha256, isSignedList }: Claimed, seesLists = false): string | null {
+    if (isSignedList && !seesLists) return null;
     // `name` returns the plain text of any sealed value, not only of names.
     const uri = sealed && this.installation.models.name(sealed);
     if (uri !== `${paperScheme}${sha256}` && !(seesLists && uri === `${listScheme}${sha256}`)) return null;

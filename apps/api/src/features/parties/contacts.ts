@@ -57,5 +57,14 @@ function phoneOf(typed: string, country: CountryCode | undefined): string {
   return phones.length === 1 && !fault ? phones[0]! : typed;
 }
 
-/** Phone keyboards add blanks and begin with a capital. Capitals have no meaning in addresses. */
-const emailOf = (typed: string): string => typed.replace(/\s+/g, '').toLowerCase();
+/**
+ * Phone keyboards add blanks around dots and begin with a capital. Capitals have no meaning in addresses. A blank between
+ * two words stays, so that "Hawi bekele@example.org" is refused.
+ */
+const emailOf = (typed: string): string =>
+  typed
+    .trim()
+    .split(/([.@])/)
+    .map((part) => part.trim())
+    .join('')
+    .toLowerCase();

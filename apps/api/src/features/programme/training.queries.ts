@@ -43,12 +43,19 @@ interface ClusterArgs {
   readonly id: string;
 }
 
+const withoutWhoCame = (training: TrainingDocument) => ({
+  ...training,
+  enterpriseIds: [],
+  attendance: null,
+  evidence: { ...training.evidence, isSignedList: true },
+});
+
 /** Everybody may know what took place. Who came is for people who may see totals over all members. */
 export const trainings = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, { id }: ClusterArgs, models) => {
     const held = await models.directory.trainings(viewer.association, id);
-    if (!viewer.seesTotals) return held.map((one) => ({ ...one, enterpriseIds: [], attendance: null }));
+    if (!viewer.seesTotals) return held.map(withoutWhoCame);
     const count = await attendanceIn(viewer, models);
     return held.map((one) => ({ ...one, attendance: count([one]) }));
   },

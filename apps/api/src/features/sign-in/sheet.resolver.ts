@@ -1,11 +1,10 @@
 // Sign-in for people who have no login with an identity provider.
-import { GiveOwnSignInCode, newSheetId, PrepareSignInSheet, SignOutEverywhere } from '@jointly/domain';
+import { GiveOwnSignInCode, newSheetId, PrepareSignInSheet } from '@jointly/domain';
 import { mandateShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import { objectType } from '../../core/graphql/output';
 import type { PayloadField } from '../../core/graphql/payload';
 import { fieldOf, queryField } from '../../core/queries/fields';
-import { changedEntity } from '../../core/queries/entities';
 import { expiredCodesShape, expiredSignInCodes, mandatesOnSheet, sheetShape, signInSheets } from './sheet.queries';
 
 const SignInSheet = objectType(sheetShape);
@@ -22,7 +21,6 @@ const returns = [sheets];
 export const signInResolvers = [
   mutation(PrepareSignInSheet, { returns, creates: ['sheetId', newSheetId] }),
   mutation(GiveOwnSignInCode, { returns }),
-  mutation(SignOutEverywhere, { returns: [changedEntity('Person')] }),
   queryField('signInSheets', signInSheets, {
     type: [SignInSheet],
     description:

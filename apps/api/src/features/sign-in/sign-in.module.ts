@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { signInResolvers } from './sheet.resolver';
+import { signOutResolvers } from './sign-out.resolver';
 
-/** Sheets of codes with which people sign in. */
-@Module({ providers: [...signInResolvers] })
+/** Sheets of codes with which people sign in, and signing out. */
+@Module({ providers: [...signInResolvers, ...signOutResolvers] })
 export class SignInModule {}

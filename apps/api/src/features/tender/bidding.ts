@@ -18,6 +18,7 @@ import { WorkBudget } from '../../core/graphql/work-budget';
 import { userError, type UserError } from '../../core/graphql/mutation.graphql';
 import { Fault } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
+import { restoredDuring } from './restored';
 import { resultFor } from './result';
 
 /** The link of a supplier, with the halves that its browser has. Two people each sent the supplier one half. */
@@ -68,7 +69,8 @@ export class Bidding {
     // Suppliers see the members' quantity rounded to two digits.
     const about = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
     const wanted = { ...tender, title, item, currency, about, packSize: terms.packSize, takes };
-    return { association: name, timeZone, ...wanted, ...resultFor(found) };
+    const restoredAt = restoredDuring(association, tender, this.models);
+    return { association: name, timeZone, restoredAt, ...wanted, ...resultFor(found) };
   }
 
   /**

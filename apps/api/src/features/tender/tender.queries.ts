@@ -3,6 +3,7 @@ import {
   answerFields,
   bulkPurchaseStream,
   idSchema,
+  instantSchema,
   invitationFields,
   areBidsSealed,
   linkHolders,
@@ -16,6 +17,7 @@ import type { ReadModels } from '@jointly/installation';
 import { bidFiles, requireAll } from '@jointly/papers';
 import { defineQuery } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
+import { restoredDuring } from './restored';
 
 const { supplierIds: _, ...invitation } = invitationFields;
 
@@ -43,6 +45,10 @@ export const tenderShape = defineDocument('Tender', 'An invitation of suppliers 
     'Who still has to send the suppliers their half of the links. Suppliers need both halves to bid.',
   ),
   openedByIds: described(Type.Array(idSchema), 'Who agreed to open the bids. Two people are needed.'),
+  restoredAt: nullable(
+    instantSchema,
+    'When the data was restored from a backup while the bids were sealed. Bids from before then may be lost or outdated, so suppliers have to bid again. Null if that did not happen.',
+  ),
   isSealed: described(Type.Boolean(), 'Whether the bids are still sealed.'),
 });
 
@@ -75,6 +81,7 @@ export const tender = defineQuery({
         const contacts = { phone: models.name(phone), email: models.name(email) };
         return { supplierId, ...contacts, link: linkOf(supplierId) };
       }),
+      restoredAt: restoredDuring(viewer.association, found, models),
       isSealed: areBidsSealed(found),
       linksToBeSentByIds: linksAwaitedFrom(found, models.clock.now()),
     };

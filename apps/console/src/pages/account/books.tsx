@@ -97,8 +97,6 @@ export async function books(visit: MemberVisit, consortium?: string): Promise<Pa
     consortium === undefined ? [] : membersByName(visit),
     refusedChanges(visit, book),
   ]);
-  // To people who may not see the accounts of a consortium, the API answers null, and there is no page for them.
-  if (consortium !== undefined && !data.waiting) return undefined;
   // In a consortium's book, an item without a party can also be owed to the association.
   const items = sorted(visit, consortium === undefined ? await withCostNotes(visit, openItems) : openItems);
   const toReceive = items.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');

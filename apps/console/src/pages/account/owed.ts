@@ -1,3 +1,4 @@
+import { parsedField, textIn } from '../../form-text';
 import Decimal from 'decimal.js';
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
@@ -93,11 +94,11 @@ export const agreedPayment = (form: FormData): string =>
 export function questionAboutAmount(form: FormData, format: Formatter): Refusal | undefined {
   const owed = form.get('owed');
   if (typeof owed !== 'string' || form.get('agreed') === agreedPayment(form)) return undefined;
-  const [who, open] = (JSON.parse(owed) as Record<string, [string, string]>)[
+  const [who, open] = (parsedField(owed) as Record<string, [string, string]>)[
     form.get(`${payment}.party.id`) as string
   ] ?? ['', 'Infinity'];
-  const currency = form.get(`${payment}.amount.currency`) as string;
-  const amount = format.read((form.get(`${payment}.amount.amount`) as string | null) ?? '', { currency });
+  const currency = textIn(form, `${payment}.amount.currency`);
+  const amount = format.read(textIn(form, `${payment}.amount.amount`), { currency });
   // The API says what is wrong with an unclear amount.
   if (typeof amount !== 'string' || !(Number(amount) > Number(open))) return undefined;
   const more = format.money({ amount: less(amount, open), currency });

@@ -144,6 +144,7 @@ const staffDocument = graphql(
         tender {
           closesAt
           isSealed
+          restoredAt
           approvedBy {
             id
           }

@@ -1,3 +1,4 @@
+import { unlessWithheld } from '../../api/withheld';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
@@ -74,7 +75,9 @@ export const consortium: Page = async (visit, id, part) => {
   if (id === 'new') return who.me?.roles.includes('COORDINATOR') ? proposeConsortium(visit) : undefined;
   if (part === 'money') return books(visit, id);
   if (part !== undefined) return part === 'call' ? callMeeting(visit, id) : undefined;
-  const { consortium: found, balanceSheet, proposals } = await visit.query(document, { id, firm: firm?.id ?? null });
+  const data = await visit.query(document, { id, firm: firm?.id ?? null });
+  const { consortium: found, proposals } = data;
+  const balanceSheet = unlessWithheld(() => data.balanceSheet);
   if (!found) return undefined;
   const { title, phase } = found;
   return {

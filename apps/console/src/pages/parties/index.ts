@@ -3,6 +3,7 @@ import { addMember } from './add';
 import { codes } from './codes';
 import { firm } from './firm';
 import { importMembers } from './import';
+import { lostPhone } from './lost-phone';
 import { members as allMembers } from './members';
 import { messages } from './messages';
 import { networks } from './networks';
@@ -14,6 +15,7 @@ import { suppliers } from './suppliers';
 export const people: Page = async (visit, part) => {
   if (part === undefined) return officers(visit);
   if (part === 'codes') return codes(visit);
+  if (part === 'lost-phone') return lostPhone(visit);
   if (part === 'settings') return settings(visit);
   if (part === 'messages') return messages(visit);
   if (part === 'networks') return networks(visit);

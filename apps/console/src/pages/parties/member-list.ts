@@ -1,4 +1,5 @@
 // Reads members from the rows of a spreadsheet.
+import { emailPattern } from '@jointly/kernel';
 import { phonesIn, type CountryCode, type PhoneFault } from '@jointly/contacts';
 import { findTable, sectionsOf, type Cell, type Line, type Table } from '@jointly/tables';
 import { headings, type Column } from './headings';
@@ -80,7 +81,7 @@ interface Place {
 
 /** A long number that a spreadsheet shortened, such as 2.51911E+11. */
 const lostDigits = /^\d[.,]\d+E\+\d+$/i;
-const isEmail = /^[^\s@]+@[^\s@.]+(\.[^\s@.]+)+$/;
+const isEmail = new RegExp(emailPattern);
 const isNumber = /\p{Nd}(?:.?\p{Nd}){5}/u;
 
 /** Two numbers or names are the same if they differ only in spaces, punctuation or capitals. */

@@ -126,8 +126,13 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
               <a href={linkTo('people', 'codes')}>{t('people.codes.title')}</a>
             </li>
             <li>
-              <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>
+              <a href={linkTo('people', 'lost-phone')}>{t('lostPhone.title')}</a>
             </li>
+            {visit.who.me?.roles.length !== 0 && (
+              <li>
+                <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>
+              </li>
+            )}
             {visit.who.me?.roles.includes('COORDINATOR') &&
               (['messages', 'settings'] as const).map((page) => (
                 <li>

@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { entriesFor } from '../../api/all';
 import { graphql } from '../../api/graphql';
+import { Withheld } from '../../api/withheld';
 import { SelectField, Field, MutationForm } from '../../forms';
 import { PageHeader, type PageContent } from '../../frame';
 import { keepsBooks, type MemberVisit } from '../../visit';
@@ -54,11 +55,12 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
   const search = address.searchParams.get('q');
   const loadPage = async (after: string | null) => (await visit.query(document, { search, after })).suppliers;
   const currentPage = await loadPage(address.searchParams.get('after'));
+  if (!currentPage) throw new Withheld();
   // If the table is downloaded, it has all suppliers and not only those of this page.
   const tableEntries = await entriesFor(address, currentPage, loadPage);
   const isActive = ({ status }: (typeof tableEntries)[number]): boolean => status === 'ACTIVE';
-  const active = (currentPage?.nodes ?? []).filter(isActive);
-  const showsSearch = search !== null || currentPage?.pageInfo.hasNextPage;
+  const active = currentPage.nodes.filter(isActive);
+  const showsSearch = search !== null || currentPage.pageInfo.hasNextPage;
   const isCoordinator = who.me?.roles.includes('COORDINATOR');
   return {
     title: t('people.suppliers.title'),

@@ -5,6 +5,7 @@ import { useVisit, type Refusal, type Server, type Visit } from '../../visit';
 import { OfferFields } from '../bulk-purchase/offer-fields';
 import { Currencies } from '../exchange';
 import { halvesIn, type Invitation, type Receipt } from './link';
+import { Restored } from './restored';
 
 /**
  * The page of a supplier without an account: what is wanted, and a form that shows no earlier bid. Two people each sent
@@ -76,6 +77,13 @@ function invitationPage(visit: Visit, invitation: Invitation, receipt: Receipt |
         <PageHeader title={title}>
           <p class="small">{t('tender.bid.invitedBy', { association: invitation.association })}</p>
         </PageHeader>
+        {invitation.restoredAt && !receipt && (
+          <Restored
+            at={invitation.restoredAt}
+            says="tender.restored.supplier"
+            then={takes && 'tender.restored.bidAgain'}
+          />
+        )}
         {receipt && (
           <section role="status">
             <h2>{receipt.code ? t('tender.bid.sealed') : t('tender.bid.withdrawn')}</h2>

@@ -3,6 +3,7 @@ import type { MemberVisit } from '../../visit';
 import type { StaffPurchase } from '../bulk-purchase/staff.query';
 import { Send } from '../parties/send';
 import { Answers } from './bid';
+import { Restored } from './restored';
 
 interface InvitedProps {
   readonly visit: MemberVisit;
@@ -29,9 +30,16 @@ export function Invited({ visit, purchase }: InvitedProps) {
   const closes = `${format.day(tender.closesAt)}, ${format.time(tender.closesAt)}`;
   const about = { association: who.association?.name ?? '', title, time: closes };
   const canSendLinks = tender.closesAt > format.now && tender.invited.some(({ link }) => link);
-  const isReminder = maySend(purchase, 'remindSuppliers');
+  const message = maySend(purchase, 'remindSuppliers') ? 'tender.reminderMessage' : 'tender.invitationMessage';
   return (
     <>
+      {tender.restoredAt && (
+        <Restored
+          at={tender.restoredAt}
+          says="tender.restored.officers"
+          then={tender.closesAt <= format.now && 'tender.restored.pastDeadline'}
+        />
+      )}
       <section>
         <h2>{tender.approvedBy ? t('tender.deadline', { time: closes }) : t('tender.awaitingApproval')}</h2>
         {tender.openedBy.map(({ name }) => (
@@ -46,7 +54,7 @@ export function Invited({ visit, purchase }: InvitedProps) {
               {canSendLinks && link && (
                 <Send
                   to={contacts}
-                  text={`${t(isReminder ? 'tender.reminderMessage' : 'tender.invitationMessage', about)} ${address.origin}${link}`}
+                  text={`${t(tender.restoredAt ? 'tender.restored.message' : message, about)} ${address.origin}${link}`}
                   subject={title}
                 />
               )}

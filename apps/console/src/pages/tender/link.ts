@@ -29,6 +29,8 @@ export interface Invitation {
   readonly answers: readonly { readonly question: string; readonly answer: string }[];
   /** Whether all suppliers are told the winning price. */
   readonly tellsPrice?: boolean;
+  /** When the data was restored from a backup while bids were sealed. */
+  readonly restoredAt?: string | null;
   /** Whether bids are taken now. */
   readonly takes: boolean;
   /** `OVER`: the purchase ended without an award. */

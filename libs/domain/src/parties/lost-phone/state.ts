@@ -39,8 +39,10 @@ export const codePeriodAfter = (confirmedAt: Instant) => ({
   end: later(confirmedAt, days(4)),
 });
 
+export type LostPhoneStatus = 'REPORTED' | 'CONFIRMED' | 'CODE_READY' | 'OVER';
+
 /** `OVER`: nobody confirmed the report within three days, or its code has expired. */
-export function lostPhoneStatus({ reportedAt, confirmed }: LostPhone, now: Instant) {
+export function lostPhoneStatus({ reportedAt, confirmed }: LostPhone, now: Instant): LostPhoneStatus {
   if (!confirmed) return now < later(reportedAt, days(3)) ? 'REPORTED' : 'OVER';
   const { start, end } = codePeriodAfter(confirmed.at);
   return now < start ? 'CONFIRMED' : now < end ? 'CODE_READY' : 'OVER';

@@ -1,0 +1,82 @@
+// Signing out on all devices, and what two people do for somebody who has lost their phone.
+import { Type } from '@sinclair/typebox';
+import {
+  CancelLostPhone,
+  ConfirmLostPhone,
+  EndTokens,
+  newReportId,
+  ReportLostPhone,
+  SignOutEverywhere,
+} from '@jointly/domain';
+import { platform, systemActor, wallClock, type AnyCommandDefinition } from '@jointly/kernel';
+import { mutation } from '../../core/commands/mutation';
+import type { MutationHandler } from '../../core/commands/mutations';
+import { objectType } from '../../core/graphql/output';
+import type { PayloadField } from '../../core/graphql/payload';
+import { changedEntity } from '../../core/queries/entities';
+import { queryField } from '../../core/queries/fields';
+import { defineQuery } from '../../core/queries/queries';
+import { inputToDecide, lostPhones, lostPhoneShape } from './lost-phone.queries';
+
+const LostPhone = objectType(lostPhoneShape);
+
+const reports: PayloadField = {
+  field: 'lostPhones',
+  type: () => LostPhone,
+  many: 'All reports that the viewer sees now.',
+  read: (_written, ask) => ask(lostPhones, {}),
+};
+
+/** A token says when it was issued by the real time. So a log whose clock is set by hand needs that time too. */
+const tokenEnder = defineQuery({
+  waitsFor: [],
+  isAboutViewer: () => true,
+  answer: ({ association }, _args: object, { log, execute }) =>
+    Promise.resolve(async (personId: string, idempotencyKey: string): Promise<void> => {
+      if (log.identity.clock === 'wall') return;
+      const data = { personId, realTime: wallClock.now() };
+      // If the request is repeated, this is refused, and the first time stays.
+      await execute({ type: EndTokens.type, association, actor: systemActor, idempotencyKey, data });
+    }),
+});
+
+const signingOut =
+  (handle: MutationHandler): MutationHandler =>
+  async (work, data) => {
+    const outcome = await handle(work, data);
+    // Operators belong to no association, so they can ask no query.
+    if (work.association !== platform)
+      await (
+        await work.ask(tokenEnder, {})
+      )(data['personId'] as string, outcome!.commandId);
+    return outcome;
+  };
+
+const sending =
+  (command: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
+  ({ send }, data) =>
+    send(command, data);
+
+/** The server finds the member for which a delegate decides. */
+const deciding =
+  (command: 'confirm' | 'cancel', definition: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
+  async ({ send, ask }, data) =>
+    send(definition, (await ask(inputToDecide, { command, ...data } as never)) ?? data);
+
+const input = Type.Omit(ConfirmLostPhone.input, ['memberId']);
+const returns = [reports];
+
+export const signOutResolvers = [
+  mutation(SignOutEverywhere, { returns: [changedEntity('Person')], handle: signingOut(sending(SignOutEverywhere)) }),
+  mutation(ReportLostPhone, {
+    returns,
+    creates: ['reportId', newReportId],
+    handle: signingOut(sending(ReportLostPhone)),
+  }),
+  mutation({ ...ConfirmLostPhone, input }, { returns, handle: signingOut(deciding('confirm', ConfirmLostPhone)) }),
+  mutation({ ...CancelLostPhone, input }, { returns, handle: deciding('cancel', CancelLostPhone) }),
+  queryField('lostPhones', lostPhones, {
+    type: [LostPhone],
+    description: 'The reports of lost phones. Every member sees them until the new code has expired, and can object.',
+  }),
+];

@@ -1,0 +1,127 @@
+// The page on which two people sign out somebody who has lost their phone, and on which members can object.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { MutationForm, SelectByName } from '../../forms';
+import { PageHeader, type PageContent } from '../../frame';
+import type { MemberVisit } from '../../visit';
+import type { ToDo } from '../to-do';
+
+export const lostPhoneFields = graphql(`
+  fragment LostPhoneFields on LostPhone {
+    id
+    status
+    codeValidFrom
+    half
+    mayConfirm
+    mayCancel
+    person {
+      id
+      name
+    }
+    reportedBy {
+      name
+    }
+    confirmedBy {
+      name
+    }
+  }
+`);
+
+const document = graphql(
+  `
+    query LostPhones {
+      lostPhones {
+        ...LostPhoneFields
+      }
+      association {
+        roles {
+          person {
+            id
+            name
+          }
+        }
+      }
+    }
+  `,
+  [lostPhoneFields],
+);
+
+type Report = ResultOf<typeof lostPhoneFields>;
+
+/** What the report says, in one or two sentences. */
+export function reportInWords({ t, format }: Pick<MemberVisit, 't' | 'format'>, report: Report): string {
+  const { status, codeValidFrom: from } = report;
+  const [name, reporter, confirmer] = [report.person, report.reportedBy, report.confirmedBy].map(
+    (one) => one?.name ?? t('common.erasedName'),
+  ) as [string, string, string];
+  const time = from ? `${format.day(from)}, ${format.time(from)}` : '';
+  return t(`lostPhone.status.${status}`, { name, reporter, confirmer, time });
+}
+
+/** The reports for the home page: those that the viewer can confirm, object to, or has half a code of. */
+export const lostPhoneToDos = (visit: MemberVisit, all: readonly Report[] | null): ToDo[] =>
+  (all ?? [])
+    .filter(({ status, mayConfirm, half }) => mayConfirm || status === 'CONFIRMED' || half)
+    .map((report) => ({
+      title: reportInWords(visit, report),
+      href: visit.linkTo('people', 'lost-phone'),
+      go: visit.t('home.tasks.view'),
+    }));
+
+export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
+  const { t, who } = visit;
+  const { lostPhones, association } = await visit.query(document, {});
+  const others = (association?.roles ?? []).flatMap(({ person }) =>
+    person && person.id !== who.me?.person?.id ? [person] : [],
+  );
+  const mayReport = who.me?.roles.some((role) => !['AUDITOR', 'PROGRAMME', 'CDA'].includes(role));
+  return {
+    title: t('lostPhone.title'),
+    body: (
+      <>
+        <PageHeader title={t('lostPhone.title')} />
+        {lostPhones?.map((report) => (
+          <Reported visit={visit} report={report} />
+        ))}
+        <section>
+          <p>{t('lostPhone.help')}</p>
+          {mayReport && (
+            <MutationForm mutation="reportLostPhone" class="line">
+              <SelectByName name="personId" label={t('lostPhone.person')} of={others} />
+              <button class="do">{t('lostPhone.report')}</button>
+            </MutationForm>
+          )}
+        </section>
+      </>
+    ),
+  };
+}
+
+function Reported({ visit, report }: { readonly visit: MemberVisit; readonly report: Report }) {
+  const { t } = visit;
+  const values = { personId: report.person?.id, reportId: report.id };
+  return (
+    <section>
+      <p>
+        <b>{reportInWords(visit, report)}</b>
+      </p>
+      {report.half && (
+        <p>
+          {t('lostPhone.half')} <b class="code">{report.half}</b>
+        </p>
+      )}
+      {report.mayConfirm && (
+        <MutationForm mutation="confirmLostPhone" values={values}>
+          <p>{t('lostPhone.confirmHelp')}</p>
+          <button class="do">{t('lostPhone.confirm')}</button>
+        </MutationForm>
+      )}
+      {report.mayCancel && (
+        <MutationForm mutation="cancelLostPhone" values={values}>
+          <p class="small">{t('lostPhone.cancelHelp')}</p>
+          <button>{t('lostPhone.cancel')}</button>
+        </MutationForm>
+      )}
+    </section>
+  );
+}
