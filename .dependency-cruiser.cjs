@@ -19,6 +19,7 @@ const mayImport = {
   'bank-statements': ['kernel', 'domain', 'tables'],
   messages: ['kernel', 'domain'],
   papers: ['kernel', 'domain', 'event-store', 'privacy'],
+  'console-contract': ['languages', 'tables', 'messages'],
   installation: [
     'kernel',
     'domain',

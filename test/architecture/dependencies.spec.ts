@@ -57,6 +57,11 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ['library-by-its-name', 'apps/api/src/c.ts', "import '../../../libs/kernel/src/index';"],
   ['library-not-by-its-own-name', 'libs/projections/src/d.ts', "import '@jointly/projections';"],
   ['no-app-knows-an-app', 'apps/cli/src/a.ts', "import '../../api/src/inner';"],
+  [
+    'console-contract-knows-itself-languages-tables-messages',
+    'libs/console-contract/src/a.ts',
+    "import '@jointly/kernel';",
+  ],
   ['core-without-features', 'apps/api/src/core/a.ts', "import type {} from '../features/upper/inner';"],
   ['feature-without-the-application', 'apps/api/src/features/root/a.ts', "import '../../inner';"],
   // No file is in a cycle here, only the two folders.

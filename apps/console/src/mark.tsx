@@ -1,28 +1,10 @@
-import { findLanguage, translatorFor, type NameIn } from '@jointly/languages';
+import { findLanguage, translatorFor } from '@jointly/languages';
+import type { Licence, NoLicence } from '@jointly/console-contract';
 import { Field } from './forms';
 import { PageHeader, renderPage } from './frame';
 import { languageOfBrowser } from './texts/language';
 import { Formatter } from './texts/formatter';
-import type { Refusal, Visit } from './visit';
-
-/** The licence for a quality mark at some time. */
-interface Licence {
-  readonly mark: string;
-  readonly givenBy: string;
-  readonly requirements: string;
-  readonly holder: string | null;
-  /** Whether its holder could use the mark at this time. */
-  readonly standing: NameIn<'qualityMark.standings'>;
-  readonly products: readonly string[];
-  readonly decidedAt: string;
-  readonly endsAt: string;
-  readonly at: string;
-}
-
-/** Why no licence can be shown. */
-interface NoLicence extends Refusal {
-  readonly status: number;
-}
+import type { Visit } from './visit';
 
 /**
  * The page for somebody who looks up the code on a product: the holder, the products, and whether the licence is valid.

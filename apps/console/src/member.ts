@@ -1,10 +1,15 @@
+import type { Server, Answer, Asker } from '@jointly/console-contract';
 import { frame } from './api/frame';
 import { guardWithheld } from './api/withheld';
 import { Formatter } from './texts/formatter';
-import { QueryFailed, type Answer, type MemberVisit, type Server, type Visit } from './visit';
+import { QueryFailed, type MemberVisit, type Visit } from './visit';
 
 /** Loads the person who asks for a page, with their roles and firms in an association. */
-export async function memberOf(server: Server, visit: Visit, association: string): Promise<MemberVisit> {
+export async function memberOf(
+  server: Asker & Pick<Server, 'textOf' | 'tableOf'>,
+  visit: Visit,
+  association: string,
+): Promise<MemberVisit> {
   const query = async (document: unknown, variables?: unknown) =>
     dataOf(await server.ask(document as string, variables as object));
   // The query `frame` asks for the person, their roles and firms, and the association.

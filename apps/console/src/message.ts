@@ -1,12 +1,12 @@
 import { oneLine } from '@jointly/kernel';
 import { translatorFor, type Key, type NameIn, type Values } from '@jointly/languages';
+import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/console-contract';
 import { graphql } from './api/graphql';
 import { memberOf } from './member';
 import { lostPhoneFields, lostPhoneToDos } from './pages/parties/lost-phone';
 import { toDosOf } from './pages/to-do';
 import { toDoFields } from './pages/to-do.query';
 import { Formatter } from './texts/formatter';
-import type { Server } from './visit';
 
 // Writes the messages that people get.
 
@@ -26,27 +26,10 @@ const document = graphql(
   [lostPhoneFields, toDoFields],
 );
 
+const noList = () => Promise.reject(new TypeError('A message reads no lists.'));
+
 /** The most tasks that a short message names. */
 const mostTasks = 3;
-
-interface MessageInput {
-  readonly association: string;
-  readonly language: string;
-  /** The address at which people reach the server. */
-  readonly origin: string;
-  /** The end of the person's id. The link has it, so that a code can be sent to them if they have to sign in. */
-  readonly to: string;
-  /** The address of the page that stops messages. */
-  readonly stop: string;
-  /** Outcomes of joint actions that no message has reported to the person yet. */
-  readonly news: readonly {
-    readonly subjectId: string;
-    readonly enterpriseId: string;
-    readonly title: string;
-    /** The outcome, as a name of the texts in `message.outcomes`. */
-    readonly became: string;
-  }[];
-}
 
 /** The first part of a page's address, by the beginning of the id that it shows. */
 const pages: Readonly<Record<string, string>> = {
@@ -69,7 +52,7 @@ const withoutAmounts: Partial<Record<Key, Key>> = {
  * The message for the person on whose behalf `server` asks; undefined if there is nothing to tell them any more. It names
  * the member and no amount, since several members may share one telephone.
  */
-export async function messageOf(server: Server, { association, origin, to, stop, news, ...asked }: MessageInput) {
+export async function messageOf(server: Asker, { association, origin, to, stop, news, ...asked }: MessageInput) {
   const t = translatorFor(asked.language);
   const { language } = t;
   const visit = {
@@ -77,7 +60,7 @@ export async function messageOf(server: Server, { association, origin, to, stop,
     t: Object.assign((key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values), t),
     format: new Formatter(t.locale, 'UTC', server.now),
   };
-  const member = await memberOf(server, visit, association);
+  const member = await memberOf({ ...server, textOf: noList, tableOf: noList }, visit, association);
   const { me } = member.who;
   const associationName = oneLine(member.who.association?.name ?? '');
   // Outcomes are listed like tasks: `as` is the member's name, and `go` says what became of the joint action.
@@ -118,10 +101,7 @@ const inLines = <Parts extends Readonly<Record<string, string>>>(parts: Parts): 
   Object.fromEntries(Object.entries(parts).map(([name, text]) => [name, oneLine(text)])) as Parts;
 
 /** The message with a code to sign in. */
-export function codeMessage(
-  requestedLanguage: string,
-  given: Readonly<Record<'person' | 'association' | 'code' | 'link', string>>,
-) {
+export function codeMessage(requestedLanguage: string, given: CodeParts) {
   const parts = inLines(given);
   const t = translatorFor(requestedLanguage);
   const subject = t('message.signInSubject', { association: parts.association });
@@ -138,10 +118,7 @@ export function codeMessage(
  * Reminds a supplier of the deadline for bids, or asks it to bid again after a restore. The message has no link: two
  * people each sent the supplier one half of it, and no message may have both.
  */
-export function bidReminder(
-  requestedLanguage: string,
-  given: Readonly<Record<'association' | 'title' | 'closesAt' | 'timeZone', string>> & { readonly restoredAt?: string },
-) {
+export function bidReminder(requestedLanguage: string, given: BidReminderParts & { readonly restoredAt?: string }) {
   const parts = inLines(given);
   const t = translatorFor(requestedLanguage);
   const { association, title, closesAt, timeZone } = parts;

@@ -1,5 +1,5 @@
+import type { Server } from '@jointly/console-contract';
 import { respond } from './respond';
-import type { Server } from './visit';
 
 describe('A link that changes the language', () => {
   it.each([

@@ -1,5 +1,6 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
 import { findLanguage, translatorFor } from '@jointly/languages';
+import { routeOf, type Refusal, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
 import { downloadResponse, formats, type Format } from './download';
 import { Withheld } from './api/withheld';
 import { brokenForm, textIn } from './form-text';
@@ -17,35 +18,51 @@ import { sentTo } from './sent-to';
 import { mutations, type Mutation } from './api/mutations';
 import { questionAboutAmount } from './pages/account/owed';
 import { requestsIn } from './rows';
-import { takesPart, type MemberVisit, type Refusal, type Server, type Visit } from './visit';
+import { takesPart, type MemberVisit, type Visit } from './visit';
+import { markPage } from './mark';
+import { bidReminder, codeMessage, messageOf } from './message';
 
-export { markPage } from './mark';
-export { bidReminder, codeMessage, messageOf } from './message';
+export const consoleApp: ConsoleApp = { respond, markPage, messageOf, codeMessage, bidReminder };
 
 /** The response to a request for a page, or for a file that belongs to one. */
 export async function respond(request: Request, server: Server): Promise<Response> {
   const address = new URL(request.url);
-  const found = asset(address.pathname);
-  if (found) return found;
   const chosenLanguage = findLanguage(address.searchParams.get('language'));
   if (chosenLanguage) return inLanguage(address, chosenLanguage);
   const t = translatorFor(languageOf(request.headers));
   const visit = { address, t, format: new Formatter(t.locale, 'UTC', server.now) };
-  const [first, ...path] = address.pathname.split('/').filter(Boolean);
-  // Undefined if this installation sends no messages.
-  const { messages } = server;
-  if (messages && first === 'my-messages')
-    return messageChoicePage(visit, messages, path[0] ?? '', await formOf(request));
-  if (first === undefined || first === 'enter') {
-    const form = await formOf(request);
-    if (messages && form?.has('to')) return codeAsked(visit, messages, form);
-    if (path[0] === 'bid') return bidPage(request, visit, server, path.slice(1), form);
-    if (form) return signIn(visit, server, form);
-    return path[0] ? enterByLink(visit, request.headers.get('cookie'), path[0]) : renderPage(visit, signInPage(visit));
-  }
-  if (first === 'my-day') return renderPage(visit, await myDay(visit, server));
-  if (!server.signedIn) return askToSignIn(visit, messages);
-  return pageOfAssociation(request, server, visit, first, path);
+  const { name, rest } = routeOf(address.pathname);
+  return handlers[name]({ request, server, visit }, rest);
+}
+
+interface Call {
+  readonly request: Request;
+  readonly server: Server;
+  readonly visit: Visit;
+}
+
+/** `rest` are the segments of the path after the route's fixed beginning. */
+type Handler = (call: Call, rest: readonly string[]) => Response | Promise<Response>;
+
+const handlers: Readonly<Record<RouteName, Handler>> = {
+  bid: async ({ request, server, visit }, link) => bidPage(request, visit, server, link, await formOf(request)),
+  signIn: signingIn,
+  file: ({ server, visit }) => asset(visit.address.pathname) ?? askToSignIn(visit, server.messages),
+  myDay: async ({ server, visit }) => renderPage(visit, await myDay(visit, server)),
+  messageChoice: async ({ request, server: { messages }, visit }, [pageId = '']) =>
+    messages ? messageChoicePage(visit, messages, pageId, await formOf(request)) : askToSignIn(visit, messages),
+  association: ({ request, server, visit }, [association, ...path]) =>
+    server.signedIn
+      ? pageOfAssociation(request, server, visit, association!, path)
+      : askToSignIn(visit, server.messages),
+};
+
+/** The page to sign in, a link with a code, and the forms that send a code or ask for one. */
+async function signingIn({ request, server, visit }: Call, [code]: readonly string[]): Promise<Response> {
+  const form = await formOf(request);
+  if (server.messages && form?.has('to')) return codeAsked(visit, server.messages, form);
+  if (form) return signIn(visit, server, form);
+  return code ? enterByLink(visit, request.headers.get('cookie'), code) : renderPage(visit, signInPage(visit));
 }
 
 /** Undefined if no form was sent. */

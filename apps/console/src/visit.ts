@@ -1,88 +1,17 @@
 // What a page of the console gets with each request.
-import type { Refusal as Sentence, Translate } from '@jointly/languages';
-import type { Rows } from '@jointly/tables';
+import type { Translate } from '@jointly/languages';
 import type { ResultOf, TadaDocumentNode } from 'gql.tada';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import type { ApiError, Refusal, Server } from '@jointly/console-contract';
 import type { frame } from './api/frame';
-import type { BidLink, Invitation, Receipt } from './pages/tender/link';
-import type { Reading, Formatter } from './texts/formatter';
-
-/** A refusal as the API returns it. */
-export interface Refusal extends Sentence {
-  /** The row that it is about, if several were sent together. */
-  readonly about?: string | undefined;
-  /** The input field that it is about. */
-  readonly path?: string | null;
-}
-
-interface ApiError {
-  readonly message: string;
-  readonly extensions?: Readonly<Record<string, unknown>>;
-}
+import type { Formatter } from './texts/formatter';
 
 /** The API answered with an error instead of data. */
 export class QueryFailed extends Error {
   constructor(readonly errors: readonly ApiError[] = []) {
     super(`The API answered: ${errors.map(({ message }) => message).join(' ')}`);
   }
-}
-
-export interface Answer {
-  readonly data: object | null;
-  readonly errors?: readonly ApiError[];
-  /** The fields that are null because they don't exist or the viewer may not see them. */
-  readonly extensions?: {
-    readonly withheld?: readonly { readonly path: readonly string[]; readonly reason: string }[];
-  };
-}
-
-/** What became of a form. */
-interface Sent {
-  /** Empty if everything was done. */
-  readonly refused: readonly Refusal[];
-  /** How many members a list added and changed. */
-  readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;
-}
-
-/** What the API's server provides for one request of a page. */
-export interface Server {
-  readonly now: string;
-  readonly signedIn: boolean;
-  /** The associations in which this browser is signed in, each with its API. */
-  everywhere(): Promise<readonly { readonly association: string; readonly ask: Server['ask'] }[]>;
-  /** Sends a query to the API, with the rights of the person who is signed in. */
-  ask(document: string, variables?: object): Promise<Answer>;
-  /** Sends a form as the input of a mutation. `reading` converts the figures and days that people typed. */
-  act(mutation: string, form: FormData, reading: Reading): Promise<Sent>;
-  /** The text of a file with a list, or why it can't be read. */
-  textOf(file: File): Promise<string | { readonly reason: string }>;
-  /** The rows of a list that was uploaded or pasted, or why it can't be read. */
-  tableOf(list: File | string): Promise<Rows | { readonly reason: string }>;
-  /** Signs in with a code. */
-  enter(code: string): Promise<{ readonly association: string } | Refusal>;
-  /** Signs out. */
-  leave(): void;
-  readonly messages?: MessageServer;
-  invitation(link: BidLink): Promise<Invitation | undefined>;
-  /** Sends a supplier's bid, or withdraws it if no form is given. */
-  bid(link: BidLink, form: FormData | undefined, reading: Reading): Promise<Receipt | readonly Refusal[]>;
-}
-
-/** What people can do with messages without signing in. */
-export interface MessageServer {
-  /** Sends a code to the person with this telephone number or e-mail address. It leads them to the page `then`. */
-  sendCodes(to: string, then: string): void;
-  /** How messages reach a person, after the change if there is one. Undefined if the server issued no such address. */
-  choiceAt(address: string, change?: MessageChoice): Promise<MessageChoice | undefined>;
-}
-
-interface MessageChoice {
-  /** What the person wants no messages on: `PHONE`, `EMAIL` or both. */
-  readonly stopped: readonly string[];
-  /** The hour of the day at which messages come. */
-  readonly hour?: number;
-  readonly language?: string;
 }
 
 /** A form that was refused. It is shown again as it was filled in, with the reasons. */

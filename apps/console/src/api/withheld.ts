@@ -1,5 +1,5 @@
+import type { Answer } from '@jointly/console-contract';
 // The API answers null for what the viewer may not see. A page must not show that as zero or as an empty list.
-import type { Answer } from '../visit';
 
 /** A page used a value that the viewer may not see. They get a page that says so. */
 export class Withheld extends Error {}

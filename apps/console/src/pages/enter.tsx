@@ -1,9 +1,10 @@
 import type { ComponentChildren } from 'preact';
+import type { Server } from '@jointly/console-contract';
 import { Field } from '../forms';
 import { textIn } from '../form-text';
 import { PageHeader, renderPage, type PageContent } from '../frame';
 import { sentTo } from '../sent-to';
-import type { Server, Visit } from '../visit';
+import type { Visit } from '../visit';
 
 /**
  * The page to sign in with a code. A code has two halves, which come in two messages or on two sheets of paper, and can

@@ -1,7 +1,8 @@
+import type { MessageServer } from '@jointly/console-contract';
 import { SelectField, Field } from '../forms';
 import { textIn } from '../form-text';
 import { PageHeader, renderPage } from '../frame';
-import type { MessageServer, Visit } from '../visit';
+import type { Visit } from '../visit';
 import { signInPage } from './enter';
 
 /** The page to sign in shows an empty field for the code, since the person has not received one yet. */

@@ -1,7 +1,8 @@
+import type { Server } from '@jointly/console-contract';
 import { graphql } from '../api/graphql';
 import { PageHeader, type PageContent } from '../frame';
 import { memberOf } from '../member';
-import { takesPart, type Server, type Visit } from '../visit';
+import { takesPart, type Visit } from '../visit';
 import { dayIn, Totals } from './totals';
 import { toDosOf } from './to-do';
 import { toDoFields } from './to-do.query';

@@ -1,6 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { intendedValue, writtenDay, writtenFigure } from '@jointly/tables';
-import { figureIn, unclear, type Expected, type Unclear } from './typed';
+import type { Expected, Unclear } from '@jointly/console-contract';
+import { figureIn, unclear } from './typed';
 
 export interface Money {
   readonly amount: string;
@@ -27,8 +28,6 @@ function cachedFormat<Format extends Intl.NumberFormat | Intl.DateTimeFormat, Op
   formats.set(key, known);
   return known as Format;
 }
-
-export type Reading = Formatter['reading'];
 
 const dayMs = 86_400_000;
 

@@ -2,24 +2,9 @@
 import { currencyDigits } from '@jointly/kernel';
 import { translatorFor, type NameIn } from '@jointly/languages';
 import { typedFigure, usualDecimals, type FigureField, type Language } from '@jointly/tables';
+import type { Expected, Unclear } from '@jointly/console-contract';
 
-/**
- * What a field expects: a quantity in a unit, an amount of money, the price of one unit, which may have more decimals
- * than the currency, or a plain number.
- */
-export interface Expected {
-  readonly unit?: string;
-  readonly currency?: string;
-  readonly isPrice?: boolean;
-  readonly isWhole?: boolean;
-}
-
-/** Why a typed value is unclear. It has the form of a refusal by the API. */
-export interface Unclear {
-  readonly code: string;
-  readonly message: string;
-  readonly values: readonly { readonly name: string; readonly text: string }[];
-}
+export type { Unclear };
 
 export function unclear(code: NameIn<'formError'>, values: Readonly<Record<string, string>>): Unclear {
   const named = Object.entries(values).map(([name, text]) => ({ name, text }));

@@ -2,28 +2,15 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { Letter } from '@jointly/messages';
+import type { ConsoleApp } from '@jointly/console-contract';
 
-/** The console. It is an app of its own, which is loaded as a built file. */
-interface Console {
-  respond(request: Request, server: object): Promise<Response>;
-  /** The public page about a licence for a quality mark, or about why there is none. */
-  markPage(request: Request, found: object): Response;
-  /** The message about a person's tasks; undefined if there are none. */
-  messageOf(server: object, to: object): Promise<Letter | undefined>;
-  /** The message with a code to sign in. */
-  codeMessage(language: string, parts: object): Letter;
-  /** Reminds a supplier of the deadline for bids. */
-  bidReminder(language: string, parts: object): Letter;
-}
-
-/** No app imports another, so the console is found by its path. */
+/** No app imports another, so the console is found by its path. Both are checked against `ConsoleApp`. */
 const consoleFile = resolve(__dirname, '../../../../console/src/respond.js');
 
-const load = createRequire(__filename);
+const load: (file: string) => { readonly consoleApp: ConsoleApp } = createRequire(__filename);
 
 /** Loads the console when the first page or message needs it. */
-export const openConsole = (): Console => load(consoleFile) as Console;
+export const openConsole = (): ConsoleApp => load(consoleFile).consoleApp;
 
 export async function sendPage(reply: FastifyReply, page: Response): Promise<FastifyReply> {
   // A query of the page may still be running, and sets a status when it ends. So nothing is awaited after the page's.

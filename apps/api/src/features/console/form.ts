@@ -10,29 +10,10 @@ import {
   type GraphQLInputObjectType,
   type GraphQLInputType,
 } from 'graphql';
-
-/** A text that can't be read, or that can be read in two ways, so that the person has to be asked. */
-interface Unclear {
-  readonly code: string;
-  readonly message: string;
-  readonly values: readonly { readonly name: string; readonly text: string }[];
-}
-
-/** The kind of figure that a field expects, by the fields beside it. */
-interface Expected {
-  readonly unit?: string;
-  readonly currency?: string;
-  /** The price of one unit, which may have more decimals than the currency. */
-  readonly isPrice?: boolean;
-  readonly isWhole?: boolean;
-}
+import type { Expected, FieldReader, Unclear } from '@jointly/console-contract';
 
 /** Reads what people type and attach. */
-export interface Reading {
-  /** Reads a figure as people write it, and returns decimal text. */
-  decimal(text: string, expected: Expected): string | Unclear;
-  /** The first moment of a day (`edge` is "start") or of the day after it ("end"), or a time as it is given ("at"). */
-  moment(day: string, edge: string): string | Unclear;
+export interface Reading extends FieldReader {
   /** Stores a document, and returns the reference to it. */
   keep(paper: File): Promise<object>;
 }

@@ -2,11 +2,11 @@
 import cookies from '@fastify/cookie';
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify';
 import { maxPaperBytes } from '@jointly/papers';
+import { routes, type Address } from '@jointly/console-contract';
 import { Fault } from '../../core/http/fault';
 import { sendFault } from '../../core/http/respond';
 import { asRequest, openConsole, sendPage } from '../../core/pages/console';
-import { bidPath } from '../tender/path';
-import { myDay, serverFor, type ConsoleParts, type PageRequest } from './server';
+import { serverFor, type ConsoleParts, type PageRequest } from './server';
 
 const formTypes = ['application/x-www-form-urlencoded', 'multipart/form-data'];
 
@@ -19,26 +19,14 @@ export const consolePages =
     http.addContentTypeParser(formTypes, { parseAs: 'buffer', bodyLimit: maxPaperBytes }, (_request, body, done) =>
       done(null, body),
     );
-    const paths = [
-      '/',
-      '/enter',
-      '/enter/:code',
-      bidPath,
-      // Scripts and the icon.
-      '/look/:file',
-      myDay,
-      '/my-messages/:address',
-      '/:association',
-      listPath,
-      '/:association/*',
-    ];
-    for (const path of paths) {
+    for (const { url, maxBytes = maxPaperBytes, isSecret = false } of Object.values<readonly Address[]>(
+      routes,
+    ).flat()) {
       http.route<{ Params: { association?: string } }>({
         method: ['GET', 'POST'],
-        url: path,
-        // A count or a duration could tell that a supplier has bid.
-        config: { unmeasured: path === bidPath },
-        bodyLimit: path === listPath ? mostListBytes : maxPaperBytes,
+        url,
+        config: { unmeasured: isSecret },
+        bodyLimit: maxBytes,
         // A form that is sent without a session is answered before its body is read, since that could be very long.
         onRequest: async (request, reply) => {
           const { association } = request.params;
@@ -50,13 +38,6 @@ export const consolePages =
       });
     }
   };
-
-/**
- * The path that receives the bank's lists of payments. A file may have 20 MB. A little more is accepted, so that the
- * page can say that it is too large.
- */
-const listPath = '/:association/money/bank';
-const mostListBytes = 24 * 1_048_576;
 
 async function answer(parts: ConsoleParts, http: FastifyInstance, request: PageRequest, reply: FastifyReply) {
   const origin = parts.publicUrl ?? `${request.protocol}://${request.host}`;

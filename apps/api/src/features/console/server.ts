@@ -1,51 +1,22 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { coerceInputValue, type GraphQLInputObjectType } from 'graphql';
 import { bidSchema, type Evidence } from '@jointly/domain';
-import type { Clock, JsonObject, Refusal } from '@jointly/kernel';
+import type { Clock, JsonObject } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
-import { UnreadableTable, type Rows } from '@jointly/tables';
+import { UnreadableTable } from '@jointly/tables';
 import { tableIn, textIn } from '@jointly/bank-statements';
 import { asSignedList, evidenceOf, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
+import { myDayPath, type Answer, type BidLink, type Sent, type Server } from '@jointly/console-contract';
 import { type EvidenceFiles } from '../papers/evidence-files';
 import { costOfList } from '../../core/graphql/cost';
 import { domainData } from '../../core/graphql/input';
 import type { WorkBudget } from '../../core/graphql/work-budget';
 import { Fault, readKnown } from '../../core/http/fault';
+import { userError, type UserError } from '../../core/graphql/mutation.graphql';
 import type { MessagePages } from '../messages/message-pages';
-import type { Bidding, BidLink } from '../tender/bidding';
-import { inputOf, type Reading } from './form';
+import type { Bidding } from '../tender/bidding';
+import { inputOf } from './form';
 import { subjectOf, type Sessions } from './sessions';
-
-/** What the console's pages can use of this server, for one request. */
-export interface Server {
-  /** The time by the installation's clock. */
-  readonly now: string;
-  readonly signedIn: boolean;
-  /** The associations in which this browser is signed in, each with its API. Only for the page `/my-day`. */
-  everywhere(): Promise<readonly { readonly association: string; readonly ask: Server['ask'] }[]>;
-  /** Asks the API with the rights of the person who is signed in. */
-  ask(document: string, variables?: object): Promise<unknown>;
-  /** Sends a form as the mutation with this name. `refused` is empty if it was done. */
-  act(
-    mutation: string,
-    form: FormData,
-    reading: Omit<Reading, 'keep'>,
-  ): Promise<{ readonly refused: readonly unknown[]; readonly listed?: object | null | undefined }>;
-  /** The text of a file with a list, or why it can't be read. */
-  textOf(file: File): Promise<string | { readonly reason: string }>;
-  /** The rows of a list that was uploaded or pasted, or why it can't be read. */
-  tableOf(list: File | string): Promise<Rows | { readonly reason: string }>;
-  /** Signs in. Returns the association, or why it was refused. */
-  enter(code: string): Promise<{ readonly association: string } | Refusal>;
-  leave(): void;
-  /** What people can do with messages without signing in; absent if this installation sends none. */
-  readonly messages?: MessagePages;
-  /** What a supplier reads behind its link. Undefined unless the browser has both halves of the link. */
-  invitation(link: Link): ReturnType<Bidding['invitation']>;
-  /** Seals a supplier's bid, or withdraws it if no form is given. */
-  bid(link: Link, form: FormData | undefined, reading: Omit<Reading, 'keep'>): Promise<unknown>;
-}
-type Link = Omit<BidLink, 'address'>;
 
 export interface ConsoleParts {
   readonly budget: WorkBudget;
@@ -58,11 +29,7 @@ export interface ConsoleParts {
   readonly bidding: Bidding;
 }
 
-/**
- * The page about everything that waits in all associations in which a browser is signed in. No association's id has a
- * hyphen. The browser sends a copy of each session there, under the name of its association.
- */
-export const myDay = '/my-day';
+/** The browser sends a copy of each session to the page "My day", under the name of its association. */
 const copyOf = (association: string): string => `session-${association}`;
 
 export type PageRequest = FastifyRequest<{ Params: { association?: string } }>;
@@ -87,7 +54,7 @@ export async function serverFor(
       const holder = subjectOf(who);
       const { association } = who;
       const context = { holder, correlationId: request.id, association, atLeast: cookies.written, isPage: true };
-      return reply.graphql(document, context, variables);
+      return (await reply.graphql(document, context, variables)) as Answer;
     };
   const ask = askAs(grant);
   return {
@@ -102,7 +69,7 @@ export async function serverFor(
     ...readingLists(budget, grant),
     async enter(code) {
       const entered = await sessions.enter(code);
-      if ('code' in entered) return entered;
+      if ('code' in entered) return { ...userError(entered), path: null };
       cookies.remember(entered.grant.association, entered.cookie);
       return { association: entered.grant.association };
     },
@@ -141,12 +108,12 @@ class Cookies {
   remember(id: string, session: string): void {
     const forMonths = { ...this.options, maxAge: 180 * 86_400 };
     this.reply.setCookie('session', session, { ...forMonths, path: `/${id}` });
-    this.reply.setCookie(copyOf(id), session, { ...forMonths, path: myDay });
+    this.reply.setCookie(copyOf(id), session, { ...forMonths, path: myDayPath });
   }
 
   forget(): void {
     this.reply.clearCookie('session', this.options);
-    this.reply.clearCookie(copyOf(this.association), { ...this.options, path: myDay });
+    this.reply.clearCookie(copyOf(this.association), { ...this.options, path: myDayPath });
   }
 
   /** The sessions in all associations, which only the page `/my-day` gets. */
@@ -220,7 +187,7 @@ function readingLists(budget: WorkBudget, grant: SessionGrant | undefined): Pick
   };
 }
 
-type SendBid = (link: Link, bid: JsonObject | undefined, scan: Buffer | undefined) => ReturnType<Bidding['send']>;
+type SendBid = (link: BidLink, bid: JsonObject | undefined, scan: Buffer | undefined) => ReturnType<Bidding['send']>;
 
 /** Sends a supplier's form as a bid. Its document is kept with the sealed bid, and not among the other documents. */
 const sendingBids =
@@ -269,9 +236,9 @@ function incomplete(error: unknown): Written {
 
 interface Done {
   readonly consistencyToken: string | null;
-  readonly userErrors: readonly { readonly path: string | null }[];
+  readonly userErrors: readonly UserError[];
   /** How many members a list added and changed. */
-  readonly listed?: object | null;
+  readonly listed?: Sent['listed'];
 }
 
 interface Written {

@@ -4,6 +4,7 @@ import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance } from 'fastify';
 import type { Installation } from '@jointly/installation';
 import type { Letter } from '@jointly/messages';
+import type { Answer, Asker, BidReminderParts, CodeParts, MessageInput } from '@jointly/console-contract';
 import type { AssociationPerson } from '../../core/auth/viewers';
 import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
 import { openConsole } from '../../core/pages/console';
@@ -27,15 +28,19 @@ export class Letters {
   }
 
   /** The message about a person's tasks now and about outcomes of joint actions; undefined if there are none. */
-  waiting(reader: AssociationPerson, language: string, news: readonly object[]): Promise<Letter | undefined> {
+  waiting(reader: AssociationPerson, language: string, news: MessageInput['news']): Promise<Letter | undefined> {
     const { origin, installation, host } = this;
     const { time, keys } = installation;
     const http = host.httpAdapter.getInstance<FastifyInstance>();
     const { association, person } = reader;
     // `reader` gives the request the person's rights. With a login of its own, it does not use up their work budget.
     const holder = { issuer: 'urn:jointly:messages', subject: person };
-    const ask = (document: string, variables: object = {}): Promise<unknown> =>
-      http.graphql(document, { holder, correlationId: randomUUID(), association, reader }, variables as never);
+    const ask: Asker['ask'] = (document, variables = {}) =>
+      http.graphql(
+        document,
+        { holder, correlationId: randomUUID(), association, reader },
+        variables as never,
+      ) as Promise<Answer>;
     const stop = `${origin}/my-messages/${association}.${person}.${keys.secrets.messagesPage(association, person)}`;
     return openConsole().messageOf(
       { now: time.now(), ask },
@@ -44,12 +49,12 @@ export class Letters {
   }
 
   /** Reminds a supplier of the deadline for bids. */
-  bidReminder(language: string, parts: object): Letter {
+  bidReminder(language: string, parts: BidReminderParts): Letter {
     return openConsole().bidReminder(language, parts);
   }
 
   /** A code to sign in, with a link that then opens the page that the person wanted to see. */
-  code(language: string, then: string, parts: Readonly<Record<'person' | 'association' | 'code', string>>): Letter {
+  code(language: string, then: string, parts: Omit<CodeParts, 'link'>): Letter {
     const link = `${this.origin}/enter/${parts.code}?then=${encodeURIComponent(then)}`;
     return openConsole().codeMessage(language, { ...parts, link });
   }

@@ -12,6 +12,7 @@ import { systemActor, type AssociationId, type JsonObject, type PersonId } from 
 import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import type { Installation } from '@jointly/installation';
+import type { MessageChoice, MessageServer } from '@jointly/console-contract';
 import { costOfMillisecond } from '../../core/graphql/cost';
 import { WorkBudget, anonymousHolder } from '../../core/graphql/work-budget';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
@@ -24,7 +25,7 @@ const costOfCode = 20 * costOfMillisecond;
 
 /** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
 @Injectable()
-export class MessagePages {
+export class MessagePages implements MessageServer {
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
     @Inject(LOGGER) private readonly log: Logger,
@@ -66,11 +67,11 @@ export class MessagePages {
    * @param pageId the end of the address of the person's page about messages
    * @returns undefined if this server did not issue the address
    */
-  async choiceAt(pageId: string, change?: JsonObject): Promise<MessagesState['choice'] | undefined> {
+  async choiceAt(pageId: string, change?: MessageChoice): Promise<MessagesState['choice'] | undefined> {
     // A link may arrive cut off.
     const [association, person = '' as PersonId, proof] = pageId.split('.') as [AssociationId, PersonId?, string?];
     if (proof !== this.installation.keys.secrets.messagesPage(association, person)) return undefined;
-    if (change) await this.execute(ChooseMessages.type, association, person, change);
+    if (change) await this.execute(ChooseMessages.type, association, person, { ...change });
     return (await messagesOf(association, person, this.installation.models)).choice;
   }
 

@@ -14,6 +14,7 @@ import {
 import { canonicalJson, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
 import { bidFiles, evidenceOf, requireAll, type SealedBid } from '@jointly/papers';
 import type { ReadModels } from '@jointly/installation';
+import type { BidLink, Invitation, Receipt } from '@jointly/console-contract';
 import { WorkBudget } from '../../core/graphql/work-budget';
 import { userError, type UserError } from '../../core/graphql/mutation.graphql';
 import { Fault } from '../../core/http/fault';
@@ -21,19 +22,10 @@ import { READ_MODELS } from '../../core/installation/tokens';
 import { restoredDuring } from './restored';
 import { resultFor } from './result';
 
-/** The link of a supplier, with the halves that its browser has. Two people each sent the supplier one half. */
-export interface BidLink {
-  readonly association: string;
-  readonly purchaseId: string;
-  readonly halves: readonly string[];
+/** The link that a supplier's browser sent. */
+interface SentLink extends BidLink {
   /** The address of the caller, whose work budget is charged. */
   readonly address: string;
-}
-
-export interface Receipt {
-  readonly at: Instant;
-  /** The beginning of the hash that is recorded with the bid when it is opened. Absent if the bid was withdrawn. */
-  readonly code?: string;
 }
 
 /** The cost of one request in the work budget. Each request writes the supplier's file, even if nothing changed. */
@@ -57,7 +49,7 @@ export class Bidding {
   ) {}
 
   /** What the supplier reads; undefined if a half of the link is missing or wrong. @throws Fault RATE_LIMITED */
-  async invitation(link: BidLink) {
+  async invitation(link: SentLink): Promise<Invitation | undefined> {
     const found = await this.find(link);
     if (!found) return undefined;
     const { association, purchase, tender } = found;
@@ -78,7 +70,7 @@ export class Bidding {
    * absent. Returns the errors if the bid is refused.
    * @throws Fault RATE_LIMITED, UNAVAILABLE
    */
-  async send(link: BidLink, sent?: JsonObject, scan?: Buffer): Promise<Receipt | readonly UserError[]> {
+  async send(link: SentLink, sent?: JsonObject, scan?: Buffer): Promise<Receipt | readonly UserError[]> {
     const found = await this.find(link);
     if (!found) return [userError(refusal('NOT_FOUND', { thing: 'invitation' }))];
     const { purchase, tender } = found;
@@ -123,7 +115,7 @@ export class Bidding {
   }
 
   /** The tender and the supplier that a link belongs to. Undefined unless both halves are right. */
-  private async find({ association: named, purchaseId, halves, address }: BidLink): Promise<Invited | undefined> {
+  private async find({ association: named, purchaseId, halves, address }: SentLink): Promise<Invited | undefined> {
     this.budget.spend({ issuer: 'address', subject: address }, cost);
     if (!isId.test(named) || !isId.test(purchaseId) || halves.length !== 2) return undefined;
     const association = named as AssociationId;

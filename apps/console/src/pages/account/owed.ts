@@ -1,8 +1,9 @@
 import { parsedField, textIn } from '../../form-text';
 import Decimal from 'decimal.js';
+import type { Refusal } from '@jointly/console-contract';
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import type { MemberVisit, Refusal } from '../../visit';
+import type { MemberVisit } from '../../visit';
 import type { Formatter } from '../../texts/formatter';
 
 const document = graphql(`

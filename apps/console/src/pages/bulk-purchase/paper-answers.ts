@@ -1,8 +1,8 @@
 // Reads the answers that a coordinator typed in from signed papers.
+import type { Refusal, Unclear } from '@jointly/console-contract';
 import type { Mutation } from '../../api/mutations';
 import type { Money, Quantity } from '../../texts/formatter';
-import type { Unclear } from '../../texts/typed';
-import type { Refusal, Visit } from '../../visit';
+import type { Visit } from '../../visit';
 import type { Participant, StaffPurchase } from './staff.query';
 
 /** What was typed in the row of one member, as text. */

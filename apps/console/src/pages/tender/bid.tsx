@@ -1,10 +1,11 @@
+import type { Refusal, Server, Invitation, Receipt } from '@jointly/console-contract';
 import { Field, EvidenceField } from '../../forms';
 import { PageHeader, renderPage, type PageContent } from '../../frame';
 import { Formatter } from '../../texts/formatter';
-import { useVisit, type Refusal, type Server, type Visit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { OfferFields } from '../bulk-purchase/offer-fields';
 import { Currencies } from '../exchange';
-import { halvesIn, type Invitation, type Receipt } from './link';
+import { halvesIn } from './link';
 import { Restored } from './restored';
 
 /**

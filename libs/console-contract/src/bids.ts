@@ -1,0 +1,39 @@
+/** A supplier's link, with the halves that its browser has. Two people each sent one half, and both are needed. */
+export interface BidLink {
+  readonly association: string;
+  readonly purchaseId: string;
+  readonly halves: readonly string[];
+}
+
+export interface Receipt {
+  readonly at: string;
+  /** Absent if the bid was withdrawn. */
+  readonly code?: string;
+}
+
+/** What a supplier reads behind its link. It never says whether there is a bid. */
+export interface Invitation {
+  readonly association: string;
+  readonly timeZone: string;
+  readonly title: string;
+  readonly item: { readonly name: string; readonly unit: string };
+  /** The approximate quantity. */
+  readonly about: string;
+  /** The quantity in one package, if members buy whole packages. */
+  readonly packSize?: string | undefined;
+  readonly currency: string;
+  readonly currencies?: readonly { readonly currency: string }[];
+  readonly specification?: string | undefined;
+  readonly delivery: string;
+  readonly closesAt: string;
+  readonly answers: readonly { readonly question: string; readonly answer: string }[];
+  /** Whether all suppliers are told the winning price. */
+  readonly tellsPrice?: boolean;
+  /** When the data was restored from a backup while bids were sealed. */
+  readonly restoredAt?: string | null;
+  /** Whether bids are taken now. */
+  readonly takes: boolean;
+  /** `OVER`: the purchase ended without an award. */
+  readonly result: 'SEALED' | 'OPENED' | 'WON' | 'LOST' | 'OVER';
+  readonly winningPrice?: { readonly amount: string; readonly currency: string };
+}

@@ -1,0 +1,63 @@
+// What the API can use of the console.
+import type { NameIn } from '@jointly/languages';
+import type { Letter } from '@jointly/messages';
+import type { Refusal, Server } from './server';
+
+/** The licence for a quality mark at some time. */
+export interface Licence {
+  readonly mark: string;
+  readonly givenBy: string;
+  readonly requirements: string;
+  readonly holder: string | null;
+  /** Whether its holder could use the mark at this time. */
+  readonly standing: NameIn<'qualityMark.standings'>;
+  readonly products: readonly string[];
+  readonly decidedAt: string;
+  readonly endsAt: string;
+  readonly at: string;
+}
+
+/** Why no licence can be shown. */
+export interface NoLicence extends Refusal {
+  readonly status: number;
+}
+
+/** Whom a message about tasks is for, and its links. */
+export interface MessageInput {
+  readonly association: string;
+  readonly language: string;
+  /** The address at which people reach the server. */
+  readonly origin: string;
+  /** The end of the person's id. The link has it, so that a code can be sent to them if they have to sign in. */
+  readonly to: string;
+  /** The address of the page that stops messages. */
+  readonly stop: string;
+  /** Outcomes of joint actions that no message has reported to the person yet. */
+  readonly news: readonly {
+    readonly subjectId: string;
+    readonly enterpriseId: string;
+    readonly title: string;
+    /** The outcome, as a name of the texts in `message.outcomes`. */
+    readonly became: string;
+  }[];
+}
+
+/** Asks the API with the rights of one person. */
+export type Asker = Pick<Server, 'now' | 'ask'>;
+
+export type CodeParts = Readonly<Record<'person' | 'association' | 'code' | 'link', string>>;
+export type BidReminderParts = Readonly<Record<'association' | 'title' | 'closesAt' | 'timeZone', string>>;
+
+/** The pages and the words of messages. */
+export interface ConsoleApp {
+  /** The response to a request at one of the `routes`. */
+  respond(request: Request, server: Server): Promise<Response>;
+  /** The public page about a licence for a quality mark, or about why there is none. */
+  markPage(request: Request, found: Licence | NoLicence): Response;
+  /** The message about a person's tasks; undefined if there are none. */
+  messageOf(server: Asker, to: MessageInput): Promise<Letter | undefined>;
+  /** The message with a code to sign in. */
+  codeMessage(language: string, parts: CodeParts): Letter;
+  /** Reminds a supplier of the deadline for bids. */
+  bidReminder(language: string, parts: BidReminderParts): Letter;
+}

@@ -1,0 +1,5 @@
+// What the API and the console expect of each other. Neither app imports the other.
+export type * from './bids';
+export type * from './console-app';
+export * from './routes';
+export type * from './server';

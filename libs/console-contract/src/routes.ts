@@ -1,0 +1,55 @@
+// The addresses of the console. The API listens at them, and the console has a handler for each route.
+
+export interface Address {
+  /** A pattern as Fastify reads it. */
+  readonly url: string;
+  /** The largest form, if it may be larger than a paper. */
+  readonly maxBytes?: number;
+  /** Set if the metrics must not count its requests. */
+  readonly isSecret?: boolean;
+}
+
+/**
+ * The page about everything that waits in all associations in which a browser is signed in. No association's id has a
+ * hyphen.
+ */
+export const myDayPath = '/my-day';
+
+/** The first route that fits a path answers it. */
+export const routes = {
+  // Two people each send a supplier one half of the link. A count or a duration could tell that it has bid.
+  bid: [{ url: '/enter/bid/:invitedBy/:purchase/:half', isSecret: true }],
+  signIn: [{ url: '/enter' }, { url: '/enter/:code' }, { url: '/' }],
+  // Scripts and the icon.
+  file: [{ url: '/look/:file' }],
+  myDay: [{ url: myDayPath }],
+  messageChoice: [{ url: '/my-messages/:address' }],
+  association: [
+    { url: '/:association' },
+    { url: '/:association/*' },
+    // The bank's list of payments may have 20 MB. A little more is accepted, so that the page can say so.
+    { url: '/:association/money/bank', maxBytes: 24 * 1_048_576 },
+  ],
+} as const satisfies Record<string, readonly Address[]>;
+
+export type RouteName = keyof typeof routes;
+
+const segmentsOf = (path: string): string[] => path.split('/').filter(Boolean);
+
+/** The segments before the first parameter of each route's first address. */
+const beginnings = Object.entries(routes).map(([name, [{ url }]]) => ({
+  name: name as RouteName,
+  fixed: segmentsOf(url.split(':')[0]!),
+}));
+
+/**
+ * The route of a path, and the segments after its fixed beginning. Only the beginning counts, so that a link that
+ * arrived cut off or with a slash at its end still leads to its page.
+ */
+export function routeOf(path: string): { readonly name: RouteName; readonly rest: readonly string[] } {
+  const segments = segmentsOf(path);
+  if (segments.length === 0) return { name: 'signIn', rest: [] };
+  // The last route has no fixed beginning, so one always fits.
+  const { name, fixed } = beginnings.find((route) => route.fixed.every((segment, at) => segment === segments[at]))!;
+  return { name, rest: segments.slice(fixed.length) };
+}

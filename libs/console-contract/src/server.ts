@@ -1,0 +1,101 @@
+// What the console can use of the API's server.
+import type { Refusal as Sentence } from '@jointly/languages';
+import type { Rows } from '@jointly/tables';
+import type { BidLink, Invitation, Receipt } from './bids';
+
+/** A refusal as the API returns it. */
+export interface Refusal extends Sentence {
+  /** The row that it is about, if several were sent together. */
+  readonly about?: string | undefined;
+  /** The input field that it is about. */
+  readonly path?: string | null;
+}
+
+export interface ApiError {
+  readonly message: string;
+  readonly extensions?: Readonly<Record<string, unknown>>;
+}
+
+/** A text that can't be read, or that can be read in two ways, so that the person has to be asked. */
+export interface Unclear {
+  readonly code: string;
+  readonly message: string;
+  readonly values: readonly { readonly name: string; readonly text: string }[];
+}
+
+/** The kind of figure that a field expects, by the fields beside it. */
+export interface Expected {
+  readonly unit?: string;
+  readonly currency?: string;
+  /** The price of one unit, which may have more decimals than the currency. */
+  readonly isPrice?: boolean;
+  readonly isWhole?: boolean;
+}
+
+/** Reads what people type. */
+export interface FieldReader {
+  /** Reads a figure as people write it, and returns decimal text. */
+  decimal(text: string, expected: Expected): string | Unclear;
+  /** The first moment of a day (`edge` is "start") or of the day after it ("end"), or a time as it is given ("at"). */
+  moment(day: string, edge: string): string | Unclear;
+}
+
+export interface Answer {
+  readonly data: object | null;
+  readonly errors?: readonly ApiError[];
+  /** The fields that are null because they don't exist or the viewer may not see them. */
+  readonly extensions?: {
+    readonly withheld?: readonly { readonly path: readonly string[]; readonly reason: string }[];
+  };
+}
+
+/** What became of a form. */
+export interface Sent {
+  /** Empty if everything was done. */
+  readonly refused: readonly Refusal[];
+  /** How many members a list added and changed. */
+  readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;
+}
+
+/** What the API's server provides for one request of a page. */
+export interface Server {
+  /** The time by the installation's clock. */
+  readonly now: string;
+  readonly signedIn: boolean;
+  /** The associations in which this browser is signed in, each with its API. Only for the route `myDay`. */
+  everywhere(): Promise<readonly { readonly association: string; readonly ask: Server['ask'] }[]>;
+  /** Sends a query to the API, with the rights of the person who is signed in. */
+  ask(document: string, variables?: object): Promise<Answer>;
+  /** Sends a form as the input of a mutation. `reading` converts the figures and days that people typed. */
+  act(mutation: string, form: FormData, reading: FieldReader): Promise<Sent>;
+  /** The text of a file with a list, or why it can't be read. */
+  textOf(file: File): Promise<string | { readonly reason: string }>;
+  /** The rows of a list that was uploaded or pasted, or why it can't be read. */
+  tableOf(list: File | string): Promise<Rows | { readonly reason: string }>;
+  /** Signs in with a code. */
+  enter(code: string): Promise<{ readonly association: string } | Refusal>;
+  /** Signs out. */
+  leave(): void;
+  /** Absent if this installation sends no messages. */
+  readonly messages?: MessageServer;
+  /** What a supplier reads behind its link. Undefined unless the browser has both halves of the link. */
+  invitation(link: BidLink): Promise<Invitation | undefined>;
+  /** Sends a supplier's bid, or withdraws it if no form is given. */
+  bid(link: BidLink, form: FormData | undefined, reading: FieldReader): Promise<Receipt | readonly Refusal[]>;
+}
+
+/** What people can do with messages without signing in. */
+export interface MessageServer {
+  /** Sends a code to the person with this telephone number or e-mail address. It leads them to the page `then`. */
+  sendCodes(to: string, then: string): void;
+  /** How messages reach a person, after the change if there is one. Undefined if the server issued no such address. */
+  choiceAt(address: string, change?: MessageChoice): Promise<MessageChoice | undefined>;
+}
+
+export interface MessageChoice {
+  /** What the person wants no messages on: `PHONE`, `EMAIL` or both. */
+  readonly stopped: readonly string[];
+  /** The hour of the day at which messages come. */
+  readonly hour?: number;
+  readonly language?: string;
+}
