@@ -39,6 +39,8 @@ export type UnreadReason = 'NO_DAY' | 'NO_AMOUNT' | 'NOT_COMPLETED';
 export interface BankList {
   readonly rows: readonly BankRow[];
   readonly unread: readonly Unread[];
+  /** Set if it was read from text messages, which are mostly about mobile money. */
+  readonly isOfMessages?: true;
 }
 
 /** A list whose days and amounts are not checked yet. */

@@ -137,7 +137,8 @@ describe('Messages of mobile money', () => {
       'UBC1DE23FG Confirmed. You have received Ksh2,300.00 from AMANI WEAVERS 0700000201 on 3/2/26 at 9:05 AM New M-PESA balance is Ksh2,700.00.',
       'UBC1DE23FH Confirmed. Ksh150.00 paid to POSTA on 14/2/26 at 9:05 AM. New M-PESA balance is Ksh2,550.00. Transaction cost, Ksh5.00.',
     ].join('\n');
-    const { rows } = await readBankList(messages, { currency: 'KES', decimals: 2 });
+    const { rows, isOfMessages } = await readBankList(messages, { currency: 'KES', decimals: 2 });
+    expect(isOfMessages).toBe(true);
     expect(rows).toMatchObject([
       { day: '2026-02-03', amount: '2300', direction: 'IN', reference: 'UBC1DE23FG' },
       { day: '2026-02-14', amount: '150', direction: 'OUT', reference: 'UBC1DE23FH' },

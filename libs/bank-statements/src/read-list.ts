@@ -22,11 +22,12 @@ async function listIn(text: string, books: Books, answers: Answers): Promise<Unc
   if (/<([\w-]+:)?BkToCstmr/.test(start)) return camtList(text);
   if (/<OFX>/i.test(start)) return ofxList(text);
   if (/^:\d\d[A-Z]?:/m.test(start) && /^:61:/m.test(text)) return mt940List(text);
-  return messagesIn(text, books, answers) ?? listOfTables((await readTable(text)).rows, books, answers);
+  const messages = messagesIn(text, books, answers);
+  return messages ? { ...messages, isOfMessages: true } : listOfTables((await readTable(text)).rows, books, answers);
 }
 
 /** Removes the currency from rows in the currency of the books, and reports rows with an impossible day or amount. */
-function inBooks({ rows, unread }: UncheckedList, { currency: own }: Books): BankList {
+function inBooks({ rows, unread, isOfMessages }: UncheckedList, { currency: own }: Books): BankList {
   const isAmount = ({ amount, currency = own }: BankRow): boolean => {
     try {
       return parseMoney(amount, currency).minor > 0;
@@ -43,6 +44,7 @@ function inBooks({ rows, unread }: UncheckedList, { currency: own }: Books): Ban
     else right.push(row);
   }
   return {
+    ...(isOfMessages && { isOfMessages }),
     rows: right.map(({ currency, row: _, ...row }) => (currency && currency !== own ? { ...row, currency } : row)),
     unread: [...unread, ...wrong].sort((one, other) => one.row - other.row),
   };

@@ -261,6 +261,7 @@ export type introspection_types = {
       'certainty': { name: 'certainty'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Certainty'; ofType: null; }; } };
       'day': { name: 'day'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'direction': { name: 'direction'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'PaymentDirection'; ofType: null; }; } };
+      'isMessage': { name: 'isMessage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'items': { name: 'items'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
       'notRead': { name: 'notRead'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnreadBankRow'; ofType: null; }; }; }; } };
       'party': { name: 'party'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } };

@@ -87,7 +87,7 @@ describe('The page of a purchase for officers', () => {
       currency: 'ETB',
     },
     ...{ demandClosesAt: '2026-03-01T00:00:00Z', commitmentsCloseAt: '2026-03-09T00:00:00Z' },
-    ...{ terms: { packSize: null, prepayment: null }, threshold: kg, demanded: kg, committed: kg, gap: kg },
+    ...{ packSize: null, terms: { prepayment: null }, threshold: kg, demanded: kg, committed: kg, gap: kg },
     ...{ baselines: [], offers: [], offerComparison: null, tender: null, conflictsOfInterest: [], award: null },
     ...{ confirmation: null, deliveries: [], invoices: [], participants: { nodes: [], pageInfo: noMore } },
     ...{ waiting: [], rejectedPapers: [], viewerActions: [] },

@@ -2,6 +2,7 @@
 import { Seq } from 'immutable';
 import { latest, money, type Instant } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../framework/get-or-throw';
+import { associationBook } from '../framework/streams';
 import { Draft } from './draft';
 import type { Action, Standing } from './events';
 import { linesOf, writeOffIn } from './lines';
@@ -167,7 +168,7 @@ function matchFreely(draft: Draft): void {
   const pairs = inOrder
     .filter(({ minor }) => minor > 0)
     .flatMap((debit) => inOrder.filter(({ minor }) => minor < 0).map((credit) => ({ debit, credit })))
-    .filter(({ debit, credit }) => debit.payer?.id === credit.payer?.id);
+    .filter(({ debit, credit }) => debit.payer?.id === credit.payer?.id && canBeSetOff(draft.account, debit, credit));
   for (const { debit, credit } of pairs.filter(isBound))
     if (debit.action && credit.action && isOfAction(debit, credit.action)) draft.match(debit.itemId, credit.itemId);
   // This leaves out credit that is reserved for payments to the party that still wait for confirmation. A payer's money
@@ -176,6 +177,17 @@ function matchFreely(draft: Draft): void {
   for (const { debit, credit } of pairs.filter((pair) => !isBound(pair)))
     if (debit.payer) draft.match(debit.itemId, credit.itemId);
     else spareCredit -= draft.match(debit.itemId, credit.itemId, spareCredit);
+}
+
+/**
+ * The book's own account has the items of many parties that have no account. What one of them owes, such as a grant,
+ * pays nothing that is owed to another.
+ */
+function canBeSetOff({ whose: { party, book = associationBook } }: OpenAccount, debit: Item, credit: Item): boolean {
+  if (party.id !== book || debit.kind !== 'OBLIGATION' || credit.kind !== 'OBLIGATION') return true;
+  return (
+    isOfAction(debit, credit.action!) && debit.action!.part === credit.action!.part && debit.against === credit.against
+  );
 }
 
 const isBound = ({ debit, credit }: { readonly debit: Item; readonly credit: Item }): boolean =>

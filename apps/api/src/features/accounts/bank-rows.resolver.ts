@@ -59,6 +59,10 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
   direction: described(paymentDirectionSchema, 'The direction of the money.'),
   text: described(Type.String(), 'The bank’s text.'),
   reference: described(Type.String(), 'The payment’s reference to enter: the text, with the bank’s own number.'),
+  isMessage: described(
+    Type.Boolean(),
+    'Whether it was read from a text message. If that is about mobile money, enter the payment `through` MOBILE.',
+  ),
   certainty: described(
     enumSchema('Certainty', 'How certain a match is.', {
       SURE: 'Its payment reference, or name and amount, fit one open item and no other.',
@@ -127,7 +131,7 @@ const readBankRows = defineQuery({
   answer: async (viewer, args: BankRowsArgs, models): Promise<object[]> => {
     if (!viewer.seesMembers) throw new Fault('FORBIDDEN', 'Only people who keep the books can use bank statements.');
     const { currency } = await association.answer(viewer, {}, models);
-    const { rows, unread } = await listIn(args, currency);
+    const { rows, unread, isOfMessages: isMessage = false } = await listIn(args, currency);
     if (rows.length === 0 && unread.length > 0)
       throw new Fault(
         'BAD_USER_INPUT',
@@ -142,6 +146,7 @@ const readBankRows = defineQuery({
         day,
         direction,
         text,
+        isMessage,
         certainty,
         partyId,
         amount: moneyOf(rows[index]!, currency),

@@ -31,11 +31,12 @@ export function BankRow({ visit: { t, format, who }, index, row }: BankRowProps)
       </td>
       <td>
         {canBeEntered && <input type="hidden" name={fieldOf(index, 'with')} value={paymentOf(row, format)} />}
+        {canBeEntered && <input type="hidden" name={`same.${fieldOf(index, 'through')}`} value="through" />}
         {/* A row that is sure has exactly one item. */}
         {certainty === 'SURE' && (
           <>
             <input type="hidden" name={fieldOf(index, '')} value={partyAndItem(row, items[0])} />
-            {items[0]!.party?.name ?? t('common.erasedName')}
+            {nameOf(items[0]!, t)}
           </>
         )}
         {certainty !== 'SURE' && canBeEntered && <PartyChoice t={t} format={format} index={index} row={row} />}
@@ -58,12 +59,16 @@ const paymentOf = ({ day, amount, direction, reference }: Row, format: MemberVis
 
 type Item = Row['items'][number];
 
+/** An item on the association's own account has no party, and is known by its joint action. */
+const nameOf = ({ party, action }: Item, t: MemberVisit['t']): string =>
+  (party ? party.name : action?.title) ?? t('common.erasedName');
+
 /** The party of the payment, and the item that it pays. Without an item, it is an advance payment. */
 function partyAndItem(row: Row, item: Item | undefined): string {
   const party = item ? item.party : row.party;
   return new URLSearchParams({
     'party.kind': partyKindOf(party),
-    'party.id': party?.id ?? '',
+    'party.id': party?.id ?? 'association',
     ...(item && { obligationId: item.id }),
   }).toString();
 }
@@ -78,8 +83,7 @@ function PartyChoice({ t, format, index, row }: Pick<MemberVisit, 't' | 'format'
         <label>
           <input type="radio" name={fieldOf(index, '')} value={partyAndItem(row, item)} />
           <span>
-            {item.party?.name ?? t('common.erasedName')}{' '}
-            <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
+            {nameOf(item, t)} <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
           </span>
         </label>
       ))}

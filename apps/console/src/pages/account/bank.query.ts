@@ -11,6 +11,7 @@ const document = graphql(`
       text
       direction
       reference
+      isMessage
       certainty
       amount {
         amount

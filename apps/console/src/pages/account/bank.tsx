@@ -5,6 +5,7 @@ import type { MemberVisit } from '../../visit';
 import { readList, partiesByName, type BankList, type Question, type Row } from './bank.query';
 import { optionsFor } from './bank-question';
 import { BankRow, NotRead } from './bank-row';
+import { TillField } from './till';
 
 /**
  * The part of the table for a row: by how certain its match with an open item is. Money that went out and matches
@@ -126,6 +127,7 @@ function Rows({ visit, text, rows, parties }: RowsProps) {
           <option value={name} />
         ))}
       </datalist>
+      <TillField name="through" value={rows[0]!.isMessage ? 'MOBILE' : 'BANK'} />
       <table class="bank">
         {groups.map((group) => (
           <RowGroup visit={visit} group={group} rows={rows} />

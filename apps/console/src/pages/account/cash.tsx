@@ -3,7 +3,7 @@ import { DateField, MoneyField, MutationForm, SelectByName } from '../../forms';
 import { PageHeader, type PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import type { MemberVisit } from '../../visit';
-import { membersByName } from '../parties/members-by-name';
+import { membersByName, nonMembersByName } from '../parties/members-by-name';
 import { agreedPayment, moreThanOwed, owedAfterWaiting, owedByParty, type Owed } from './owed';
 import { paidDocument } from './cash.query';
 import { PaymentRow } from './cash-row';
@@ -17,11 +17,14 @@ const mostShown = 100;
 /** Records cash that a member paid. Another person confirms it. Then there is a receipt to print or to send. */
 export async function cash(visit: MemberVisit): Promise<PageContent> {
   const { t, format, linkTo } = visit;
-  const [members, owed, items] = await Promise.all([
+  const [present, others, owed, items] = await Promise.all([
     membersByName(visit),
+    nonMembersByName(visit),
     owedByParty(visit),
     allOf(async (after) => (await visit.query(paidDocument, { after })).accountItems),
   ]);
+  // A former member still pays what it owes, and so does an enterprise that used a machine without being a member.
+  const members = [...present, ...others.filter(({ id }) => owed.has(id))];
   // Bills are among these items too. They have no `paidAt`.
   const payments = items
     .filter((one) => one.paidAt && one.reference === reference)
@@ -84,6 +87,7 @@ function CashForm({ visit: { t, format, who, refused }, members, owed }: CashFor
       values={{
         'payments.0.party.kind': 'MEMBER',
         'payments.0.direction': 'IN',
+        'payments.0.through': 'CASH',
         'payments.0.reference': reference,
       }}
     >

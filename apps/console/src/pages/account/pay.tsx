@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { DateField, Field, MoneyField, MutationForm, NumberField, SelectByName } from '../../forms';
 import { useVisit, type MemberVisit } from '../../visit';
+import { TillField } from './till';
 
 /**
  * The kind of party in the input of a payment. An item without a party, such as a cost that is owed to nobody, concerns
@@ -61,7 +62,7 @@ export function Pay({ item, book, children }: InBook & { readonly item: Item; re
   );
 }
 
-/** The day and the reference of a payment, with the button that enters it. */
+/** The day, the account and the reference of a payment, with the button that enters it. */
 function DateAndReference() {
   const { t, format } = useVisit();
   return (
@@ -73,6 +74,7 @@ function DateAndReference() {
         value={format.field(format.now)}
         required
       />
+      <TillField name="payments.0.through" />
       <Field name="payments.0.reference" label={t('money.referenceIfAny')} size={24} />
       {/* Cash has no reference, but the API requires one. */}
       <input type="hidden" name="else.payments.0.reference" value="–" />

@@ -24,6 +24,16 @@ const treasurer = (waiting: readonly object[] = []) =>
 const textOf = async (visit: ReturnType<typeof treasurer>) =>
   (await shown(visit, 'money')).replaceAll(/(<[^>]*>|\s)+/g, ' ');
 
+it('A grant without an account is shown with its grantor', async () => {
+  const grant = { ...cost('grant_1', '500.00'), kind: 'CHARGE', inFavourOf: 'ASSOCIATION' };
+  const visit = visitBy(['TREASURER'], () => ({
+    accountItems: { nodes: [grant], pageInfo: noMore },
+    node: { fundings: [{ grants: [{ id: 'grant_1', grantor: 'Ministry' }] }] },
+    waiting: { nodes: [], pageInfo: noMore },
+  }));
+  expect(await textOf(visit)).toContain('Table 500.00 grant from Ministry');
+});
+
 describe('A cost that was recorded without a supplier', () => {
   it('is shown with its purpose, if that is known, and says that no payee was named', async () => {
     expect((await textOf(treasurer())).match(/Table .*?named/g)).toEqual([

@@ -1,3 +1,4 @@
+import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { MutationForm } from '../../forms';
 import type { Unclear } from '../../texts/typed';
@@ -20,6 +21,23 @@ export const answerMutation = (purchase: MyPurchase) =>
 /** The quantity that the member is committed to or, before that, the one that it asked for. */
 export const answeredQuantity = ({ part }: MyPurchase) =>
   (part?.commitment?.status === 'BINDING' ? part.commitment : part?.demand)?.quantity;
+
+/** Members who did not pay were left out, and the price rose. Only then can a member answer after the deadline. */
+const isAskedAgain = ({ visit, purchase }: Parts): boolean =>
+  answerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
+
+/** The member's order, unless the page offers another one in its place. */
+function standingOrder(parts: Parts) {
+  const { purchase, quantity } = parts;
+  const order = purchase.part?.commitment;
+  if (order?.status !== 'BINDING') return undefined;
+  const isUnchanged = order.counts && order.quantity.value === quantity?.value && !isAskedAgain(parts);
+  return isUnchanged || !answerMutation(purchase) ? order : undefined;
+}
+
+/** The most that the member pays for a unit: what it agreed to or, for a new order, what it would agree to. */
+export const highestPrice = (parts: Parts) =>
+  standingOrder(parts)?.maximumLandedUnitPrice ?? parts.quote?.highest.unitPrice;
 
 /** Whether the member answered that it takes no part. It can still change its mind while members answer. */
 export const isDeclined = ({ part }: MyPurchase): boolean => part?.response === 'DECLINED';
@@ -49,7 +67,7 @@ function roundFigure(most: number): number {
  * How much − and + change: one package or, without packages, about a tenth. From an empty field, + goes to about what
  * each member has to take if the purchase just reaches its threshold.
  */
-function stepOf(value: number, { item, threshold, terms: { packSize } }: MyPurchase): number {
+function stepOf(value: number, { item, threshold, packSize }: MyPurchase): number {
   if (packSize !== null) return Number(packSize);
   if (value === 0) return roundFigure(Number(threshold.quantity.value) / threshold.members);
   return item.unitDecimals > 0 && value < 10 ? 0.5 : roundFigure(value / 10);
@@ -81,6 +99,11 @@ export function Quantity(parts: Parts) {
   const { unit } = purchase.item;
   const value = Number(quantity?.value ?? 0);
   const step = stepOf(value, purchase);
+  // From a quantity that is no whole packages, the steps lead to the nearest ones that are.
+  const packs = purchase.packSize === null ? undefined : new Decimal(value).div(step);
+  const [lower = 0, higher = 0] = packs
+    ? [packs.ceil().minus(1), packs.floor().plus(1)].map((count) => count.times(step).toNumber())
+    : [value - step, value + step];
   const stepInWords = format.quantity({ value: `${step}`, unit });
   return (
     <section>
@@ -88,12 +111,7 @@ export function Quantity(parts: Parts) {
         <label for="quantity">{t('purchase.answer.quantityLabel')}</label>
         <span>
           {value > step && (
-            <StepButton
-              id="less"
-              sign="−"
-              value={value - step}
-              label={t('purchase.answer.decrease', { step: stepInWords })}
-            />
+            <StepButton id="less" sign="−" value={lower} label={t('purchase.answer.decrease', { step: stepInWords })} />
           )}
           <span>
             <input
@@ -110,12 +128,7 @@ export function Quantity(parts: Parts) {
             />{' '}
             {unit}
           </span>
-          <StepButton
-            id="more"
-            sign="+"
-            value={value + step}
-            label={t('purchase.answer.increase', { step: stepInWords })}
-          />
+          <StepButton id="more" sign="+" value={higher} label={t('purchase.answer.increase', { step: stepInWords })} />
         </span>
         <button id="ask" class="hide" name="ask" value="price" form={formId}>
           {t('purchase.answer.showPrice')}
@@ -132,17 +145,17 @@ export function Quantity(parts: Parts) {
 }
 
 /** The one button of the page. It says how much is bought, for which firm, and until when this can be changed. */
-export function AnswerForm({ visit, firm, purchase, quantity, quote }: Parts) {
+export function AnswerForm(parts: Parts) {
+  const { visit, firm, purchase, quantity, quote } = parts;
   const { t, format } = visit;
   const mutation = answerMutation(purchase);
   if (!mutation) return null;
   const isCommitment = mutation === 'makeCommitment';
   const isBound = purchase.part?.commitment?.status === 'BINDING';
-  // Members who did not pay were left out, and the price rose above what this member agreed to. Only then can a member
-  // answer after the deadline.
-  const isAskedAgain = isCommitment && purchase.commitmentsCloseAt <= format.now;
   const isUnchanged = quantity && answeredQuantity(purchase)?.value === quantity.value;
-  const isAnswered = isUnchanged && (!isCommitment || isBound) && !isAskedAgain;
+  const isAnswered = isCommitment ? standingOrder(parts) !== undefined : isUnchanged;
+  // A new demand replaces the whole of the earlier one, and the form does not show this price.
+  const wished = isCommitment ? undefined : purchase.part?.demand?.maximumUnitPrice;
   const until = format.lastDay(isCommitment ? purchase.commitmentsCloseAt : purchase.demandClosesAt);
   // The member agrees to pay this price at most.
   const price = isCommitment && quote ? quote.highest.unitPrice : undefined;
@@ -161,6 +174,8 @@ export function AnswerForm({ visit, firm, purchase, quantity, quote }: Parts) {
         'said.quantity.value': price && quantity && format.typed(quantity.value),
         'maximumLandedUnitPrice.amount': price && format.typed(price.amount),
         'maximumLandedUnitPrice.currency': price?.currency,
+        'maximumUnitPrice.amount': wished ? format.typed(wished.amount) : undefined,
+        'maximumUnitPrice.currency': wished?.currency,
       }}
     >
       <p>
@@ -173,7 +188,7 @@ export function AnswerForm({ visit, firm, purchase, quantity, quote }: Parts) {
             })}{' '}
           </b>
         )}
-        {isAskedAgain
+        {isAskedAgain(parts)
           ? t('purchase.prepayment.priceRose')
           : t.rich(isCommitment ? 'purchase.answer.changeUntilConfirmed' : 'purchase.answer.changeUntilClosed', {
               day: until,

@@ -30,8 +30,8 @@ export const memberDocument = graphql(
           unit
           unitDecimals
         }
+        packSize
         terms {
-          packSize
           prepayment {
             share
             dueAt
@@ -47,6 +47,10 @@ export const memberDocument = graphql(
         part(enterpriseId: $firm) {
           response
           demand {
+            maximumUnitPrice {
+              amount
+              currency
+            }
             quantity {
               value
               unit
@@ -54,6 +58,11 @@ export const memberDocument = graphql(
           }
           commitment {
             status
+            counts
+            maximumLandedUnitPrice {
+              amount
+              currency
+            }
             quantity {
               value
               unit

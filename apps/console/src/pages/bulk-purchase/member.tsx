@@ -5,7 +5,7 @@ import { PageHeader, type PageContent } from '../../frame';
 import { StageBar } from '../../pictures/stage-bar';
 import { QueryFailed, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../decisions';
-import { Quantity, quantityIn, answeredQuantity, AnswerForm, answerMutation, isDeclined } from './answer';
+import { Quantity, quantityIn, answeredQuantity, AnswerForm, answerMutation, highestPrice, isDeclined } from './answer';
 import { Ended } from './ended';
 import { FinalQuantity, finalQuantity, isBuyer } from './final-quantity';
 import { memberDocument, type MyPurchase, type Parts } from './member.query';
@@ -34,6 +34,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
           <div>
             <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
             {answerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
+            <MaximumTooLow {...parts} />
             <Price {...parts} />
             <Prepayment {...parts} />
             <Bill {...parts} />
@@ -84,6 +85,14 @@ async function load(visit: MemberVisit, firm: Firm, id: string) {
     rules: association?.rules,
   };
   return { parts, proposals };
+}
+
+/** Warns a member whose order would not count at the present price. */
+function MaximumTooLow({ visit: { t, format }, purchase: { part, phase, currency } }: Parts) {
+  const order = part?.commitment;
+  if (phase !== 'COMMITTING' || order?.status !== 'BINDING' || order.counts) return null;
+  const maximum = `${format.price(order.maximumLandedUnitPrice)} ${currency}`;
+  return <p class="alert">{t('purchase.myOrder.maximumTooLow', { maximum })}</p>;
 }
 
 /** Where and when members collect their goods. */
@@ -147,7 +156,13 @@ function Bill({ visit: { t, format, linkAs, firm }, purchase }: Parts) {
 }
 
 /** What the member agrees to by its order, in a few sentences. */
-function Terms({ visit: { t, format }, purchase, quote, rules }: Parts) {
+function Terms(parts: Parts) {
+  const {
+    visit: { t, format },
+    purchase,
+    quote,
+    rules,
+  } = parts;
   if (answerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt, terms } = purchase;
   // `present` is the price as things are now. A quote also has the price at the next tier.
@@ -166,7 +181,7 @@ function Terms({ visit: { t, format }, purchase, quote, rules }: Parts) {
         </li>
         <li>
           {t('purchase.terms.price', {
-            price: `${format.price(quote.highest.unitPrice)} ${purchase.currency}`,
+            price: `${format.price(highestPrice(parts)!)} ${purchase.currency}`,
             unit: purchase.item.unit,
           })}
         </li>

@@ -1,22 +1,24 @@
 import Decimal from 'decimal.js';
 import { Bar } from '../../pictures/bar';
+import { highestPrice } from './answer';
 import type { Parts } from './member.query';
 
 /**
- * The most that the member can be charged, in whole units of the currency: the `highest` joint price, which becomes its
- * limit when it commits, times the quantity, plus sales tax. The saving is the cost of buying alone minus this, so that
- * the three figures add up.
+ * The most that the member can be charged, in whole units of the currency: its highest price times the quantity, plus
+ * sales tax. The saving is the cost of buying alone minus this, so that the three figures add up.
  */
-function sumsOf({ quote, quantity, rules }: Parts) {
-  if (!quote || !quantity) return undefined;
-  const { highest, alone } = quote;
+function sumsOf(parts: Parts) {
+  const { quote, quantity, rules } = parts;
+  const highest = highestPrice(parts);
+  if (!quote || !quantity || !highest) return undefined;
+  const { alone } = quote;
   const withTax = new Decimal(1).plus(rules?.salesTax ?? 0);
-  const most = new Decimal(highest.unitPrice.amount).times(quantity.value).times(withTax).ceil();
+  const most = new Decimal(highest.amount).times(quantity.value).times(withTax).ceil();
   // After a short delivery, the member gets less than this cost is for.
   const isForAll = Number(quote.quantity.value) === Number(quantity.value);
   const costAlone = isForAll && alone ? new Decimal(alone.total.amount).floor() : undefined;
   const saving = costAlone?.minus(most);
-  return { most, currency: highest.unitPrice.currency, ...(saving?.gt(0) && { costAlone, saving }) };
+  return { most, currency: highest.currency, ...(saving?.gt(0) && { costAlone, saving }) };
 }
 
 /** What the member pays at most, beside the cost of buying alone. */

@@ -3,17 +3,17 @@ import { useVisit } from '../../visit';
 interface TermsToNoteProps {
   readonly purchase: {
     readonly item: { readonly unit: string };
+    readonly packSize: string | null;
     readonly terms: {
-      readonly packSize: string | null;
       readonly prepayment: { readonly share: string; readonly dueAt: string } | null;
     };
   };
 }
 
 /** The terms that only some purchases have: whole packages, and a payment before the order. */
-export function TermsToNote({ purchase: { item, terms } }: TermsToNoteProps) {
+export function TermsToNote({ purchase: { item, packSize, terms } }: TermsToNoteProps) {
   const { t, format } = useVisit();
-  const { packSize, prepayment } = terms;
+  const { prepayment } = terms;
   return (
     <>
       {packSize !== null && (

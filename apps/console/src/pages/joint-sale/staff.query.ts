@@ -77,6 +77,7 @@ export const staffDocument = graphql(
           }
           exchange {
             rate
+            source
           }
           prices {
             ...PriceFields

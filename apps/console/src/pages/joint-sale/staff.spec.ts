@@ -58,3 +58,19 @@ describe('A cost that was entered wrongly', () => {
     expect(await pageOf({ costs })).not.toContain('A cost is wrong');
   });
 });
+
+it('A contract at 11 USD and a later offer of its buyer at 10 EUR are shown apart, each with its currency', async () => {
+  const priced = (amount: string, currency: string) => ({
+    buyer: { id: 'supplier_1', name: 'Exporter' },
+    prices: [{ grade: 'fermented', unitPrice: { amount, currency } }],
+    exchange: { rate: '150', source: 'Bank' },
+  });
+  const offers = [{ ...priced('10', 'EUR'), expiresAt: '2026-04-01T00:00:00Z' }];
+  const page = await pageOf({ contract: priced('11', 'USD'), offers });
+  expect(page.match(/(Contract|Offer|Chosen): Exporter|\d+\.00 [A-Z]{3}/g)).toEqual([
+    'Contract: Exporter',
+    '11.00 USD',
+    'Offer: Exporter',
+    '10.00 EUR',
+  ]);
+});

@@ -19,7 +19,12 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
   const found = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
   const sale = found.jointSale;
   if (!sale) return undefined;
-  const data = { ...found, members: await membersByName(visit) };
+  const members = await membersByName(visit);
+  // A former member still hands over what a contract binds it to.
+  const former = sale.parts.nodes.flatMap(({ enterprise }) =>
+    enterprise && !members.some(({ id }) => id === enterprise.id) ? [enterprise] : [],
+  );
+  const data = { ...found, members: [...members, ...former] };
   const { title, item, terms, promised, handedOver, contract } = sale;
   const amount = contract ? handedOver : promised;
   return {
@@ -70,19 +75,25 @@ const saleLines = ({ t, format }: MemberVisit, { lots, costs }: StaffSale): Line
   })),
 ];
 
-/** The highest price first, and at the end the price that members would get alone. */
+/** The contract, then the offers with the highest price first, and at the end the price that members would get alone. */
 function offerLines(visit: MemberVisit, { offers, contract, gatePrices, currency }: StaffSale): Line[] {
   const { t, format } = visit;
   const priceRows = (prices: readonly GradePrice[]) =>
-    prices.map(({ grade, unitPrice }) => [grade, format.price(unitPrice)] as const);
+    prices.map(({ grade, unitPrice }) => [grade, `${format.price(unitPrice)} ${unitPrice.currency}`] as const);
   const byPrice = [...offers].sort((a, b) => Number(b.value?.amount ?? 0) - Number(a.value?.amount ?? 0));
   const alone = gatePrices.at(-1);
   return [
+    // A later offer of the same buyer does not change the contract.
+    ...(contract ? [contract] : []).map(({ buyer, prices, exchange }) => ({
+      what: t('sale.contractWith', { buyer: buyer?.name ?? t('common.erasedName') }),
+      note: rateOf(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),
+      prices: priceRows(prices),
+    })),
     ...byPrice.map(({ buyer, value, prices, expiresAt, exchange }) => ({
-      what: t(contract?.buyer?.id === buyer?.id ? 'purchase.history.awarded' : 'purchase.history.offer', {
+      what: t('purchase.history.offer', {
         supplier: buyer?.name ?? t('common.erasedName'),
       }),
-      figure: value ? format.exact(value) : undefined,
+      figure: value ? format.money(value) : undefined,
       note: joinWithCommas(
         t('purchase.history.validUntil', { day: format.lastDay(expiresAt) }),
         rateOf(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),

@@ -27,6 +27,7 @@ export const planFields = graphql(`
       dueAt
       actions {
         id
+        title
       }
     }
     targets {

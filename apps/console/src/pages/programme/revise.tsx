@@ -67,7 +67,8 @@ export function Revise({ visit, title, clusterId, plan, actions }: ReviseProps) 
 /** The planned activities, with empty rows for more. */
 function ActivityFields({ visit, plan, actions }: Pick<ReviseProps, 'visit' | 'plan' | 'actions'>) {
   const { t } = visit;
-  const titles = { '': '–', ...Object.fromEntries(actions.map(({ id, title }) => [id, title])) };
+  const planned = plan?.activities.flatMap((activity) => activity.actions) ?? [];
+  const titles = { '': '–', ...Object.fromEntries([...actions, ...planned].map(({ id, title }) => [id, title])) };
   return (
     <>
       {withEmptyRows(plan?.activities, 5).map((activity, row) => (
@@ -117,8 +118,13 @@ interface TargetFieldsProps {
 function TargetFields({ visit, present }: TargetFieldsProps) {
   const { t, format } = visit;
   const indicators = Object.keys(computed) as Indicator[];
+  // A second target for a computed figure has a row like those that people count themselves.
+  const hasField = (target: Plan['targets'][number]): boolean =>
+    target.indicator !== null &&
+    target.indicator in computed &&
+    target === present.find(({ indicator }) => indicator === target.indicator);
   const ownTargets = withEmptyRows(
-    present.filter(({ indicator }) => !indicator),
+    present.filter((target) => !hasField(target)),
     5,
   );
   return (
@@ -126,10 +132,10 @@ function TargetFields({ visit, present }: TargetFieldsProps) {
       <fieldset class="line">
         <legend>{t('programme.plan.automaticTargets')}</legend>
         {indicators.map((indicator, row) => {
-          const { level = computed[indicator], value } = present.find((one) => one.indicator === indicator) ?? {};
+          const { level = computed[indicator], value, name } = present.find((one) => one.indicator === indicator) ?? {};
           return (
             <>
-              {Object.entries({ indicator, level, name: t(`programme.indicators.${indicator}`) }).map(
+              {Object.entries({ indicator, level, name: name ?? t(`programme.indicators.${indicator}`) }).map(
                 ([field, preset]) => (
                   <input type="hidden" name={`targets.${row}.${field}`} value={preset} />
                 ),
@@ -148,6 +154,7 @@ function TargetFields({ visit, present }: TargetFieldsProps) {
         return (
           <fieldset class="line">
             <legend>{t('programme.plan.ownFigure')}</legend>
+            {target?.indicator && <input type="hidden" name={`targets.${row}.indicator`} value={target.indicator} />}
             <Field
               name={`targets.${row}.name`}
               label={t('programme.figures.name')}

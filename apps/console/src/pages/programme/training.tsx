@@ -110,7 +110,9 @@ function TrainingForm({ visit, clusterId, cluster, training, members }: Training
   const { t, format, linkTo } = visit;
   const presentMembers = training?.enterprises ?? [];
   const wasPresent = ({ id }: { readonly id: string }) => presentMembers.some((one) => one.id === id);
-  const activityOptions = cluster.plans.at(-1)?.activities.map(({ name }) => [name, name]) ?? [];
+  // The training may belong to an activity of an earlier plan.
+  const planned = cluster.plans.at(-1)?.activities.map(({ name }) => name) ?? [];
+  const activityOptions = [...planned, ...(training?.activity ? [training.activity] : [])].map((name) => [name, name]);
   return (
     <MutationForm
       mutation={training ? 'correctTraining' : 'recordTraining'}

@@ -160,6 +160,22 @@ export const assetDocument = graphql(
             amount
             currency
           }
+          nonMember {
+            amount
+            currency
+          }
+          minimumCharge {
+            amount
+            currency
+          }
+          noShowFee {
+            amount
+            currency
+          }
+          lateReleaseFee {
+            amount
+            currency
+          }
         }
         rulesVersion
         rules {

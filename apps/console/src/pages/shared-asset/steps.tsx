@@ -1,27 +1,17 @@
 import { maySend } from '../../api/mutations';
-import {
-  DateField,
-  DateTimeField,
-  MoneyField,
-  NumberField,
-  EvidenceField,
-  ReasonField,
-  SelectField,
-} from '../../forms';
+import { DateTimeField, MoneyField, NumberField, EvidenceField, ReasonField, SelectField } from '../../forms';
 import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../next-steps';
 import type { Asset } from './asset.query';
 import { canSayWhen } from './exchanges';
 import { isCoordinator } from './on-behalf';
 import { otherRules, RulesFields } from './rules';
+import { TariffFields } from './tariff';
 
 /** What a coordinator does before members can book an asset, and what can be changed later. */
 export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly asset: Asset }) {
-  const { t, format } = visit;
+  const { t } = visit;
   const { id, currency, meterUnit, phase, tariffs, rules, rulesVersion } = asset;
-  // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
-  // more day is added, since a price begins at the start of a day.
-  const nextPrice = new Date(Date.parse(format.now) + (rules.cutOffHours + 48) * 3_600_000).toISOString();
   const uses = asset.used?.nodes ?? [];
   const fields = {
     recordAcquisition: () => (
@@ -38,24 +28,7 @@ export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly 
         <EvidenceField />
       </>
     ),
-    setTariff: () => (
-      <>
-        <input type="hidden" name="basis" value="HOUR" />
-        {tariffs.length > 0 && (
-          <DateField
-            name="startsAt"
-            sentMoment="start"
-            label={t('equipment.booking.from')}
-            value={format.field(nextPrice)}
-            required
-          />
-        )}
-        <MoneyField name="member" label={t('equipment.tariffs.HOUR', { currency })} currency={currency} required />
-        {/* Others pay the same price as members. */}
-        <input type="hidden" name="same.nonMember.amount" value="member.amount" />
-        <input type="hidden" name="nonMember.currency" value={currency} />
-      </>
-    ),
+    setTariff: () => <TariffFields asset={asset} />,
     changeAccessRules: () => (
       <>
         {Object.entries({ rulesVersion, ...otherRules(rules) }).map(([name, value]) => (

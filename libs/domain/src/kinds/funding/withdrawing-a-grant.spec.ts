@@ -1,5 +1,6 @@
 import { days, later } from '@jointly/kernel';
 import { CampaignStory, etb, idIn, municipality, paper } from '../../testing';
+import { RecordCampaignCost } from '../campaign';
 import { OpenFunding, RecordGrant } from '.';
 
 const code = ({ refusal }: { readonly refusal: { readonly code: string } | undefined }) => refusal?.code;
@@ -23,4 +24,20 @@ describe('A grant', () => {
     story.withdrawsGrant();
     expect(story.owes(municipality)).toBe(0);
   });
+});
+
+it('A grant of 500 without an account and a cost of 500 without a supplier both stay open until each is paid', () => {
+  const story = new CampaignStory().budgets(2_100);
+  story.does(OpenFunding, { target: etb(2_100), closesAt: later(story.world.now, days(10)) });
+  const amount = etb(500);
+  const grantId = idIn(
+    story.does(RecordGrant, { grantor: 'Ministry', goesBack: 'FIRST', amount, evidence: paper }),
+    'grantId',
+  );
+  const costId = idIn(story.does(RecordCampaignCost, { line: 'Stands', amount, evidence: paper }), 'costId');
+  expect(story.openOn('association')).toEqual({ [grantId]: 500_00, [costId]: -500_00 });
+  story.pay('association', 500_00, { obligationId: grantId });
+  expect(story.openOn('association')).toEqual({ [costId]: -500_00 });
+  story.pay('association', 500_00, { obligationId: costId, direction: 'OUT' });
+  expect(story.openOn('association')).toEqual({});
 });

@@ -49,6 +49,13 @@ describe('What a member hands over', () => {
     expect([story.sale.deliveries.size, story.owes(first)]).toEqual([0, 0]);
   });
 
+  it('keeps its plots when its weight is corrected', () => {
+    const story = new SaleStory().contracts(100);
+    const corrects = story.delivers(1, 100, { plots: ['North'] });
+    const corrected = story.delivers(1, 90, { corrects });
+    expect(story.sale.deliveries.get(corrected)!.plots).toEqual(['North']);
+  });
+
   it('is taken from a former member that had promised it, and corrected, but from no other former member', () => {
     const story = new SaleStory().contracts(500);
     for (const enterpriseId of [first, second]) {

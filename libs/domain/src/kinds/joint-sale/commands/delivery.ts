@@ -118,9 +118,14 @@ export const RecordSaleDelivery = memberSaleCommand({
     const { grade, quantity, corrects } = data;
     const worth = priceIn(sale, grade).times(quantity.value);
     const advance = roundMoney(worth.times(sale.terms.advance ?? 0), sale.currency);
-    const before = sale.deliveries.get(corrects ?? '')?.advance ?? money(0, sale.currency);
+    const { advance: before = money(0, sale.currency), plots } = sale.deliveries.get(corrects ?? '') ?? {};
     const credited = { amount: subtractMoney(advance, before), creditId: newId('credit', id) };
-    return accept({ type: 'SaleDelivered', data: { ...data, deliveryId: newId('delivery', id), ...credited } });
+    // A corrected weight keeps the plots, unless the correction names others.
+    const origin = plots && { plots: [...plots] };
+    return accept({
+      type: 'SaleDelivered',
+      data: { ...origin, ...data, deliveryId: newId('delivery', id), ...credited },
+    });
   },
 });
 
