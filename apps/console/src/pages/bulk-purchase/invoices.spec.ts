@@ -6,7 +6,7 @@ import { Steps } from './steps';
 
 const invoice = { id: 'invoice_1', number: 'A-1', total: { amount: '540.00', currency: 'ETB' } };
 
-function pageIn(phase: string, invoices: readonly object[], disputes: readonly object[] = []): string {
+function pageIn(phase: string, invoices: readonly object[]): string {
   const viewerActions = ['recordInvoice', 'voidInvoice'].map((command) => ({ command, refusal: null }));
   const purchase = {
     id: 'purchase_1',
@@ -16,7 +16,6 @@ function pageIn(phase: string, invoices: readonly object[], disputes: readonly o
     participants: [],
     viewerActions,
     invoices,
-    disputes,
   };
   const visit = visitBy(['TREASURER']);
   const steps = h(Steps, { visit, data: { purchase, members: [], suppliers: [] } } as never);
@@ -37,16 +36,5 @@ describe('A supplier’s invoice', () => {
     expect(stepsIn('CLOSED', [{ ...invoice, voided: false }])).toEqual(step);
     expect(stepsIn('SETTLING', [{ ...invoice, voided: false }])).toEqual(['The supplier’s invoice', ...step]);
     expect(stepsIn('CLOSED', [{ ...invoice, voided: true }])).toEqual([]);
-  });
-
-  it('keeps its number when it is corrected after a dispute, so that the decision still counts', () => {
-    const dispute = (amount: object | null) => ({
-      outcomes: [{ status: 'DECIDED', amount }],
-      subject: { invoiceNumber: 'A-1' },
-    });
-    const advises = (voided: boolean, amount: object | null) =>
-      pageIn('SETTLING', [{ ...invoice, voided }], [dispute(amount)]).includes('invoice A-1, which was taken back');
-    const changed = { amount: '400.00' };
-    expect([advises(true, changed), advises(false, changed), advises(true, null)]).toEqual([true, false, false]);
   });
 });

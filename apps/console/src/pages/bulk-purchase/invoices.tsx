@@ -1,6 +1,5 @@
 import { DateField, EvidenceField, Field, MoneyField, ReasonField, SelectByName } from '../../forms';
 import { useVisit } from '../../visit';
-import { numberToKeep } from './corrected-invoice';
 import type { StaffData, StaffPurchase } from './staff.query';
 
 interface FieldsProps {
@@ -11,7 +10,6 @@ interface FieldsProps {
 export function NewInvoice({ data }: FieldsProps) {
   const { currency, award } = data.purchase;
   const { t } = useVisit();
-  const number = numberToKeep(data.purchase);
   return (
     <>
       <input type="hidden" name="supplierId" value={award?.supplier?.id} />
@@ -22,7 +20,6 @@ export function NewInvoice({ data }: FieldsProps) {
       <input type="hidden" name="lines.1.kind" value="FREIGHT" />
       <MoneyField name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
       <EvidenceField required />
-      {number !== undefined && <p class="small wide">{t('purchase.keepInvoiceNumber', { number })}</p>}
     </>
   );
 }

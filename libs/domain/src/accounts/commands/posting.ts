@@ -11,6 +11,7 @@ import { systemCommand, type SystemCommandData } from './following';
 import { whoseIn } from './account-command';
 import { dateField, dateOfPosting } from '../dates';
 import { ledgerAccountSchema, type AccountEvent, type Action } from '../events';
+import { mostFormerDocuments } from '../settlement/postings';
 import { reversalOf, postingOf } from '../matching';
 import {
   canBeRepeated,
@@ -46,6 +47,8 @@ const obligation = {
   guaranteed: optional(Type.Literal(true)),
   /** The number of the document behind it. */
   document: optional(nameSchema),
+  /** The numbers of earlier documents that it corrects. */
+  formerDocuments: optional(Type.Array(nameSchema, { maxItems: mostFormerDocuments })),
   /** An earlier obligation, or a correction of one, that is cancelled first. */
   undoes: optional(idSchema),
   /** The part of the cancelled item that is still owed. */
@@ -169,9 +172,9 @@ const isOfPart = (
   { action, against }: Pick<Item, 'against'> & { readonly action: Action },
 ) => isOfAction(item, action) && item.action?.part === action.part && item.against === against;
 
-/** Whether a bill is the corrected one for an earlier bill: the invoice behind it has the same number. */
+/** Whether a bill is the corrected one for an earlier bill: its invoice has the same number, or corrects that one. */
 const isReplacedBy = (earlier: Item, data: Obligation): boolean =>
-  isOfPart(earlier, data) && earlier.document === data.document;
+  isOfPart(earlier, data) && [data.document, ...(data.formerDocuments ?? [])].includes(earlier.document);
 
 /** What disputes took off earlier bills and also have to take off a new bill of this amount. */
 const reductionsFor = (items: Items, billed: number, data: Obligation) =>

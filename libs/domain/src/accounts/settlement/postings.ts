@@ -14,6 +14,9 @@ export const ownAccount = (book = associationBook): Party => ({ kind: 'BOOK', id
 export const creditor = ({ id }: Action, supplierId?: string): Party =>
   supplierId === undefined ? ownAccount(bookOf(id)) : supplierParty(supplierId);
 
+/** The most earlier documents that one document corrects. */
+export const mostFormerDocuments = 10;
+
 interface Owed {
   readonly itemId: string;
   readonly action: Action;
@@ -32,6 +35,8 @@ interface Owed {
   readonly guaranteed?: true;
   /** The number of the document behind it. */
   readonly document?: string;
+  /** The numbers of earlier documents that it corrects. */
+  readonly formerDocuments?: readonly string[];
   /** Set if the amount is a change of what was owed. A negative amount reduces the oldest open items first. */
   readonly corrects?: true;
 }

@@ -67,6 +67,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
         dueAt,
         undoes,
         ...invoice,
+        ...(data.formerDocuments && { formerDocuments: data.formerDocuments }),
         corrects: true as const,
       };
       return postDebt(memberParty(enterpriseId), charge);

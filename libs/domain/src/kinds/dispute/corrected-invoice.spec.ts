@@ -44,6 +44,24 @@ describe('The decision on a disputed bill', () => {
     expect(corrects(28_500)).toEqual([4_000, 19_000, 0]);
   });
 
+  it('also counts if the corrected invoices have other numbers', () => {
+    const { story, voidsInvoice, losses } = loweredBill();
+    for (const number of ['B-1', 'C-1']) {
+      voidsInvoice();
+      story.invoice([{ kind: 'GOODS', minor: 28_500_00 }], number);
+      expect([story.owes(first), losses()]).toEqual([4_000_00, [5_500, 0]]);
+    }
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('also counts if the supplier credits the whole invoice and sends a new one', () => {
+    const { story, losses } = loweredBill();
+    const lines = [{ kind: 'GOODS' as const, minor: 28_500_00 }];
+    story.invoice(lines, 'N-1', { credits: story.purchase.invoices.keySeq().first()! });
+    story.invoice(lines, 'B-1');
+    expect([story.owes(first), losses()]).toEqual([4_000_00, [5_500, 0]]);
+  });
+
   it('can be replaced after the supplier’s invoice was corrected', () => {
     const { story, disputes, opened, corrects, losses } = loweredBill();
     corrects(27_000);

@@ -257,7 +257,7 @@ const neverOwed = { awaitsApproval: true as const };
 export const VoidInvoice = purchaseCommand({
   type: 'VoidInvoice',
   description:
-    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number.',
+    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one.',
   fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: [requiresRole('TREASURER'), isNotClusterAgent],
   rules: [canBeVoided, everyMemberIsRecorded],

@@ -200,6 +200,10 @@ export const MemberCostAllocated = defineEvent(
     undoes: optional(idSchema),
     /** The number of the invoice. Absent if several were shared together. */
     document: optional(nameSchema),
+    formerDocuments: optional(
+      Type.Array(nameSchema, { maxItems: 10 }),
+      'The numbers of earlier invoices that this one corrects. What disputes decided about them still counts.',
+    ),
     acceptedQuantity: quantitySchema,
     lines: Type.Array(allocatedLineSchema, { minItems: 1, maxItems: 500 }),
     /** The change of the amount above the member's maximum price, which the association pays. */
