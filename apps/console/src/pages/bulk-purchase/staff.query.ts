@@ -4,7 +4,6 @@ import { proposalFields } from '../decisions';
 import { rejectedPaperFields } from '../rejected-papers';
 import { searchedSupplier } from '../parties/find-supplier';
 import { membersByName } from '../parties/members-by-name';
-import { disputedInvoiceFields } from './corrected-invoice';
 import { participantsOf } from './participants.query';
 
 /**
@@ -31,8 +30,8 @@ const staffDocument = graphql(
           name
           unit
         }
+        packSize
         terms {
-          packSize
           prepayment {
             share
             dueAt
@@ -243,7 +242,6 @@ const staffDocument = graphql(
             value
           }
         }
-        ...DisputedInvoices
         ...RejectedPapers
         viewerActions {
           command
@@ -274,7 +272,7 @@ const staffDocument = graphql(
       }
     }
   `,
-  [disputedInvoiceFields, proposalFields, rejectedPaperFields],
+  [proposalFields, rejectedPaperFields],
 );
 
 /** Everything that officers see of a purchase. Undefined if the purchase does not exist. */
