@@ -29,7 +29,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     await openTask(treasurer, 'Is this what it cost?');
     await send(treasurer, 'It is');
     await openTask(coordinator, 'Let members book it');
-    await send(coordinator, 'Save', { 'ETB an hour': '120' });
+    await send(coordinator, 'Save', { 'Price for members': '120' });
     await send(coordinator, 'Members can book it');
     await member.goto(coordinator.url());
     await member.getByText('120.00 ETB an hour').waitFor();
