@@ -86,7 +86,7 @@ function offerLines(visit: MemberVisit, { offers, contract, gatePrices, currency
     // A later offer of the same buyer does not change the contract.
     ...(contract ? [contract] : []).map(({ buyer, prices, exchange }) => ({
       what: t('sale.contractWith', { buyer: buyer?.name ?? t('common.erasedName') }),
-      note: rateOf(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),
+      note: rateOf(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }) ?? undefined,
       prices: priceRows(prices),
     })),
     ...byPrice.map(({ buyer, value, prices, expiresAt, exchange }) => ({
