@@ -99,10 +99,10 @@ describe('two members buy cheese, get their invoices, and buy again', () => {
   it('selects the books by the invoice’s date, and by the time of recording as before', async () => {
     const day = '"2026-02-13T00:00:00Z"';
     const books = await village.by.treasurer.ask(`{
-      dated: balanceSheet(datedUntil: ${day}) { payables { amount } }
+      dated: balanceSheet(periodEndsAt: ${day}) { payables { amount } }
       recorded: balanceSheet(asOf: ${day}) { payables { amount } }
-      openItems(datedUntil: ${day}) { kind datedAt recordedAt }
-      memberStatement(partyId: "${village.supplierId}", first: 5, datedUntil: ${day}) { nodes { at datedAt } }
+      openItems(periodEndsAt: ${day}) { kind datedAt recordedAt }
+      memberStatement(partyId: "${village.supplierId}", first: 5, periodEndsAt: ${day}) { nodes { at datedAt } }
     }`);
     const [datedAt, at] = ['2026-02-12T08:00:00.000Z', '2026-02-14T08:00:00.000Z'];
     expect(books).toEqual({

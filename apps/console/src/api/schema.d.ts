@@ -2116,7 +2116,6 @@ export type introspection_types = {
       'lineActions': { name: 'lineActions'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ViewerAction'; ofType: null; }; }; } };
       'lostPhones': { name: 'lostPhones'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'LostPhone'; ofType: null; }; }; } };
       'me': { name: 'me'; type: { kind: 'OBJECT'; name: 'Me'; ofType: null; } };
-      'memberInvoice': { name: 'memberInvoice'; type: { kind: 'OBJECT'; name: 'MemberInvoice'; ofType: null; } };
       'memberInvoices': { name: 'memberInvoices'; type: { kind: 'OBJECT'; name: 'MemberInvoiceConnection'; ofType: null; } };
       'memberStatement': { name: 'memberStatement'; type: { kind: 'OBJECT'; name: 'StatementLineConnection'; ofType: null; } };
       'messages': { name: 'messages'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MessagesToPerson'; ofType: null; }; }; } };

@@ -41,8 +41,8 @@ interface BookArgs {
   /** The end of the period for queries that show a state, such as the balance sheet. They have no `start` and `end`. */
   readonly asOf?: Instant | null;
   /** The period of accounting dates. The fields above are about the time of recording. */
-  readonly datedFrom?: Instant | null;
-  readonly datedUntil?: Instant | null;
+  readonly periodStartsAt?: Instant | null;
+  readonly periodEndsAt?: Instant | null;
 }
 
 /** The viewer with the rights that they have in this book. */
@@ -52,12 +52,12 @@ const atBook = (viewer: Viewer, book: string | null = null): Promise<Viewer> =>
 const forbiddenBooks = (): Fault => new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
 
 /** The arguments as the read model takes them. It finds the association's own book if none is named. */
-const inBook = ({ book, start: from, end, asOf: until = end, datedFrom, datedUntil }: BookArgs): InBook => ({
+const inBook = ({ book, start: from, end, asOf: until = end, periodStartsAt, periodEndsAt }: BookArgs): InBook => ({
   ...(book && book !== associationBook && { book }),
   ...(from && { from }),
   ...(until && { until }),
-  ...(datedFrom && { datedFrom }),
-  ...(datedUntil && { datedUntil }),
+  ...(periodStartsAt && { datedFrom: periodStartsAt }),
+  ...(periodEndsAt && { datedUntil: periodEndsAt }),
 });
 
 interface StatementArgs extends PageArgs, BookArgs {
@@ -142,11 +142,11 @@ const maxOpenItems = 500;
 /** The items that were open at a time, for people who keep the accounts. @throws Fault FORBIDDEN */
 export const openItems = defineQuery({
   waitsFor,
-  answer: async (viewer, { asOf, datedUntil, ...args }: BookArgs, models): Promise<Item[]> => {
+  answer: async (viewer, { asOf, periodEndsAt, ...args }: BookArgs, models): Promise<Item[]> => {
     if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
-    if (asOf && datedUntil) throw new Fault('BAD_USER_INPUT', 'Give either asOf or datedUntil, not both.');
-    const at = datedUntil ?? asOf ?? models.clock.now();
-    const query = datedUntil ? 'openItemsByDate' : 'openItems';
+    if (asOf && periodEndsAt) throw new Fault('BAD_USER_INPUT', 'Give either asOf or periodEndsAt, not both.');
+    const at = periodEndsAt ?? asOf ?? models.clock.now();
+    const query = periodEndsAt ? 'openItemsByDate' : 'openItems';
     return (await models.accounts[query](viewer.association, at, maxOpenItems, inBook(args).book)).map(itemAt(at));
   },
 });

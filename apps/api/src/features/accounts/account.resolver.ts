@@ -29,8 +29,8 @@ const Item = objectType(itemShape);
 
 const theBook = 'The book, by the id of a registered consortium. Absent for the association’s own.';
 
-const datedFrom = 'Only entries with this accounting date or a later one, whenever they were recorded.';
-const datedUntil = 'Only entries with an earlier accounting date, whenever they were recorded.';
+const periodStartsAt = 'Only entries with this accounting date or a later one, whenever they were recorded.';
+const periodEndsAt = 'Only entries with an earlier accounting date, whenever they were recorded.';
 
 @ArgsType()
 class StatementArgs extends PageArgs {
@@ -46,16 +46,16 @@ class StatementArgs extends PageArgs {
   @DateTimeField('Only lines recorded before then.', { optional: true })
   end?: Instant | null;
 
-  @DateTimeField(`${datedFrom} The balance includes earlier ones.`, { optional: true })
-  datedFrom?: Instant | null;
+  @DateTimeField(`${periodStartsAt} The balance includes earlier ones.`, { optional: true })
+  periodStartsAt?: Instant | null;
 
-  @DateTimeField(datedUntil, { optional: true })
-  datedUntil?: Instant | null;
+  @DateTimeField(periodEndsAt, { optional: true })
+  periodEndsAt?: Instant | null;
 
   @Field(() => Boolean, {
     nullable: true,
     description:
-      'True for lines and balances in the order of accounting dates, which `datedFrom` and `datedUntil` imply. Otherwise they are in the order of recording.',
+      'True for lines and balances in the order of accounting dates, which `periodStartsAt` and `periodEndsAt` imply. Otherwise they are in the order of recording.',
   })
   byDate?: boolean | null;
 
@@ -74,8 +74,8 @@ class BookArgs {
   @DateTimeField('The state at that time, regardless of later entries. Absent for now.', { optional: true })
   asOf?: Instant | null;
 
-  @DateTimeField(datedUntil, { optional: true })
-  datedUntil?: Instant | null;
+  @DateTimeField(periodEndsAt, { optional: true })
+  periodEndsAt?: Instant | null;
 }
 
 @ArgsType()
@@ -89,11 +89,11 @@ class BookPeriodArgs {
   @DateTimeField('Only entries recorded before then.', { optional: true })
   end?: Instant | null;
 
-  @DateTimeField(datedFrom, { optional: true })
-  datedFrom?: Instant | null;
+  @DateTimeField(periodStartsAt, { optional: true })
+  periodStartsAt?: Instant | null;
 
-  @DateTimeField(datedUntil, { optional: true })
-  datedUntil?: Instant | null;
+  @DateTimeField(periodEndsAt, { optional: true })
+  periodEndsAt?: Instant | null;
 }
 
 @ArgsType()
@@ -104,8 +104,8 @@ class OpenItemsArgs {
   @DateTimeField('The state at that time. Absent for now.', { optional: true })
   asOf?: Instant | null;
 
-  @DateTimeField(`${datedUntil} It can’t be combined with \`asOf\`.`, { optional: true })
-  datedUntil?: Instant | null;
+  @DateTimeField(`${periodEndsAt} It can’t be combined with \`asOf\`.`, { optional: true })
+  periodEndsAt?: Instant | null;
 }
 
 @ArgsType()

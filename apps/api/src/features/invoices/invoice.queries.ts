@@ -3,6 +3,7 @@ import { associationBook } from '@jointly/domain';
 import { directory, memberInvoices, type BillingDetails, type MemberInvoiceDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/connection.graphql';
+import { Fault } from '../../core/http/fault';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
 import { filterAsync } from '../../core/queries/filter-async';
 import { connectionOf, pageRequest } from '../../core/queries/paging';
@@ -47,12 +48,13 @@ export const buyerDetails = defineQuery({
     ((await viewer.sees(id)) && (await models.memberInvoices.details(viewer.association, id))) || null,
 });
 
-/** For people who keep the book. Members find the same on their invoices. */
+/** For people who keep the book. Members find the same on their invoices. @throws Fault FORBIDDEN */
 export const sellerDetails = defineQuery({
   waitsFor: [memberInvoices.name],
   answer: async (viewer, args: { readonly book?: string | null }, models): Promise<BillingDetails | null> => {
     const book = args.book ?? associationBook;
-    if (!(await viewer.withRightsIn(book)).seesMembers) return null;
+    if (!(await viewer.withRightsIn(book)).seesMembers)
+      throw new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
     return (await models.memberInvoices.details(viewer.association, book)) ?? null;
   },
 });

@@ -5,7 +5,6 @@ import { connectionType } from '../../core/graphql/connection.graphql';
 import { IdField } from '../../core/graphql/fields';
 import { objectType } from '../../core/graphql/output';
 import { PageArgs } from '../../core/queries/arguments.graphql';
-import { entityQuery } from '../../core/queries/entities';
 import { fieldOf, queryField } from '../../core/queries/fields';
 import { buyerDetails, invoiceList, sellerDetails } from './invoice.queries';
 
@@ -37,11 +36,10 @@ export const invoiceResolvers = [
     description:
       'Members’ invoices and credit notes, the newest first. A delegate sees those of the enterprises that they act for, in all books unless one is named.',
   }),
-  entityQuery('MemberInvoice', 'One invoice or credit note of a member.'),
   queryField('sellerDetails', sellerDetails, {
     type: objectType(billingDetailsShape),
     args: SellerArgs,
-    description: 'What the next invoice of a book states about the seller. Null if the viewer does not keep the book.',
+    description: 'What the next invoice of a book states about the seller.',
   }),
   fieldOf(objectType(enterpriseShape), 'buyerDetails', buyerDetails, {
     type: objectType(billingDetailsShape),

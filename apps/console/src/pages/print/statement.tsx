@@ -20,7 +20,14 @@ const document = graphql(
           name
         }
       }
-      memberStatement(partyId: $id, first: 100, byDate: true, datedFrom: $start, datedUntil: $end, after: $after) {
+      memberStatement(
+        partyId: $id
+        first: 100
+        byDate: true
+        periodStartsAt: $start
+        periodEndsAt: $end
+        after: $after
+      ) {
         pageInfo {
           hasNextPage
           endCursor
