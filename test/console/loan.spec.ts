@@ -66,7 +66,7 @@ describe('A bank’s loan to shoemakers, in the pages of two officers of their c
 
   it('is nothing that a member without an office can lend', async () => {
     const answer = await shoemaker.goto(`${company}/money`);
-    expect(answer!.status()).toBe(404);
+    expect(answer!.status()).toBe(403);
   });
 
   it('is paid back', async () => {

@@ -76,6 +76,9 @@ function Tabs({ visit }: { readonly visit: MemberVisit }) {
 
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
 
+const isOnlyAuditor = ({ who: { me } }: MemberVisit): boolean =>
+  me?.roles.join() === 'AUDITOR' && me.enterprises.length === 0;
+
 /** Lets a person with several roles or firms choose one. The choice is part of the address. */
 function RoleSwitch({ visit: { who, firm, t, linkAs, address } }: { readonly visit: MemberVisit }) {
   const { enterprises = [], roles = [] } = who.me ?? {};
@@ -196,6 +199,7 @@ function Page({ visit, title, body, table, isForWall }: PageContent & { readonly
         {takesPart(visit) && !isForWall && <Tabs visit={visit} />}
         <main id="main">
           {isSignedIn(visit) && !isForWall && <RoleSwitch visit={visit} />}
+          {isSignedIn(visit) && isOnlyAuditor(visit) && <p class="small">{t('frame.underPermit')}</p>}
           <RefusalReasons visit={visit} />
           {body}
           {table && <Downloads visit={visit} />}

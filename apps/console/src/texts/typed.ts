@@ -1,5 +1,5 @@
 // Reads numbers that people typed into forms.
-import { currencyDigits } from '@jointly/kernel';
+import { currencyDigits, isCurrency } from '@jointly/kernel';
 import { translatorFor, type NameIn } from '@jointly/languages';
 import { typedFigure, usualDecimals, type FigureField, type Language } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
@@ -17,7 +17,8 @@ const mostDecimals = 6;
 /** `decimals` is the usual number of decimals, and `mostDecimals` the largest that is accepted. Pieces have none. */
 function fieldOf({ unit, currency, isPrice, isWhole }: Expected, language: Language): FigureField {
   if (isWhole) return { of: undefined, decimals: 0, language };
-  if (currency !== undefined)
+  // The API says what is wrong with a currency that somebody mistyped.
+  if (currency !== undefined && isCurrency(currency))
     return { of: { currency }, decimals: currencyDigits(currency), ...(isPrice && { mostDecimals }), language };
   if (unit === undefined) return { of: undefined, mostDecimals, language };
   return { of: { unit }, ...(usualDecimals(unit) > 0 && { mostDecimals }), language };

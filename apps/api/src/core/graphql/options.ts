@@ -100,6 +100,8 @@ function formatErrors(result: Failed, context: MercuriusContext): { statusCode: 
   // Mercurius uses only data and errors of the returned object, so the extensions are added to the result itself.
   if (why.length > 0) Object.assign(result, { extensions: { withheld: why } });
   const response = { data, ...(errors.length > 0 && { errors: errors as unknown as GraphQLError[] }) };
+  // The reply is that of the page, which may have its status already while one of its queries still runs.
+  if ('isPage' in context) return { statusCode: reply.statusCode, response };
   return { statusCode: data ? 200 : Math.max(...faults.map(({ fault }) => fault.status)), response };
 }
 

@@ -13,12 +13,10 @@ const load: (file: string) => { readonly consoleApp: ConsoleApp } = createRequir
 export const openConsole = (): ConsoleApp => load(consoleFile).consoleApp;
 
 export async function sendPage(reply: FastifyReply, page: Response): Promise<FastifyReply> {
-  // A query of the page may still be running, and sets a status when it ends. So nothing is awaited after the page's.
-  const body = Buffer.from(await page.arrayBuffer());
   const headers = [...page.headers].filter(([name]) => name !== 'set-cookie');
   void reply.code(page.status).headers(Object.fromEntries(headers));
   for (const cookie of page.headers.getSetCookie()) void reply.header('set-cookie', cookie);
-  return reply.send(body);
+  return reply.send(Buffer.from(await page.arrayBuffer()));
 }
 
 export function asRequest({ method, url, headers, body }: FastifyRequest, origin: string): Request {

@@ -1,7 +1,7 @@
 // The page on which two people sign out somebody who has lost their phone, and on which members can object.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { MutationForm, SelectByName } from '../../forms';
+import { MutationForm, SelectField } from '../../forms';
 import { PageHeader, type PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import type { ToDo } from '../to-do';
@@ -71,8 +71,10 @@ export const lostPhoneToDos = (visit: MemberVisit, all: readonly Report[] | null
 export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
   const { t, who } = visit;
   const { lostPhones, association } = await visit.query(document, {});
-  const others = (association?.roles ?? []).flatMap(({ person }) =>
-    person && person.id !== who.me?.person?.id ? [person] : [],
+  const others = Object.fromEntries(
+    (association?.roles ?? []).flatMap(({ person }) =>
+      person?.name && person.id !== who.me?.person?.id ? [[person.id, person.name]] : [],
+    ),
   );
   const mayReport = who.me?.roles.some((role) => !['AUDITOR', 'PROGRAMME', 'CDA'].includes(role));
   return {
@@ -87,7 +89,7 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
           <p>{t('lostPhone.help')}</p>
           {mayReport && (
             <MutationForm mutation="reportLostPhone" class="line">
-              <SelectByName name="personId" label={t('lostPhone.person')} of={others} />
+              <SelectField name="personId" label={t('lostPhone.person')} options={{ '': '', ...others }} required />
               <button class="do">{t('lostPhone.report')}</button>
             </MutationForm>
           )}
