@@ -27,6 +27,7 @@ export * from './catalogue/leaving';
 export * from './invoices';
 export * from './kinds/funding';
 export * from './kinds/joint-sale';
+export * from './kinds/order-round';
 export { bookOfCommand } from './framework/lookups';
 export * from './parties/identity/commands';
 export * from './parties/identity/state';

@@ -1,4 +1,5 @@
 import { bulkPurchaseKind } from '../kinds/bulk-purchase/kind';
+import { orderRoundKinds } from '../kinds/order-round/kind';
 import { sharedAssetKind } from '../kinds/shared-asset/kind';
 import { consortiumKind, rulePackKind } from '../kinds/consortium/kind';
 import { jointSaleKind } from '../kinds/joint-sale/kind';
@@ -16,6 +17,7 @@ import { invoiceKind } from '../invoices/kind';
  */
 export const kinds = [
   bulkPurchaseKind,
+  ...orderRoundKinds,
   sharedAssetKind,
   consortiumKind,
   rulePackKind,

@@ -68,6 +68,7 @@ export interface Proposal {
   readonly assetId?: string;
   readonly consortiumId?: string;
   readonly saleId?: string;
+  readonly roundId?: string;
   readonly markId?: string;
   readonly campaignId?: string;
   readonly networkId?: string;

@@ -28,6 +28,7 @@ export const billedKindSchema = enumSchema('InvoiceLineKind', 'What a line of a 
   INSURANCE: 'Insurance.',
   FEE: 'A fee.',
   OTHER: 'Another cost.',
+  SUPPLIER_TAX: 'The supplier’s tax, which an association that is not registered for tax passes on as a cost.',
   RELIEF: 'A change of the amount above the member’s maximum price, which the association bears.',
 });
 

@@ -7,13 +7,25 @@ import { Type } from '@sinclair/typebox';
  */
 export const partsSchema = Type.Integer({ minimum: 1 });
 
+const linesPerAppend = 1500;
+
 /**
  * The number of members' events in one append, given the number of lines in each. A store accepts 900 KiB at once; an
  * event needs about 1 KiB, and each line less than a third of that. This must never change, since a sharing that is in
  * progress continues by it.
  */
-export const maxMembersPerAppend = (lines = 0): number => Math.max(1, Math.floor(1500 / (lines + 4)));
+export const maxMembersPerAppend = (lines = 0): number => Math.max(1, Math.floor(linesPerAppend / (lines + 4)));
 
 /** The number of appends for these events. */
 export const appendCount = (events: readonly unknown[], size = maxMembersPerAppend()): number =>
   Math.max(1, Math.ceil(events.length / size));
+
+/**
+ * The first items whose events fit in one append, by the same measure, and at least one.
+ * @param taken the number of lines that other events of the append have
+ */
+export function firstThatFit<Item>(items: readonly Item[], linesOf: (item: Item) => number, taken = 0): Item[] {
+  let lines = taken;
+  const over = items.findIndex((item) => (lines += linesOf(item) + 4) > linesPerAppend);
+  return items.slice(0, over < 0 ? undefined : Math.max(1, over));
+}

@@ -7,6 +7,7 @@ export * from './disputes';
 export * from './mark-story';
 export * from './parties';
 export * from './purchase-story';
+export * from './round-story';
 export * from './sale-story';
 export * from './specification';
 export * from './story';

@@ -49,15 +49,15 @@ const tillSchema = enumSchema('Till', 'Where money is kept.', {
 /** The kind of joint action that an advance is for. Events name a kind by the category of its stream. */
 const advancedKindSchema = {
   ...idSchema,
-  pattern: '^(bulkPurchase|sharedAsset|jointSale|campaign|consortium)$',
-  must: 'be bulkPurchase, sharedAsset, jointSale, campaign or consortium',
+  pattern: '^(bulkPurchase|orderRound|sharedAsset|jointSale|campaign|consortium)$',
+  must: 'be bulkPurchase, orderRound, sharedAsset, jointSale, campaign or consortium',
 };
 
 export const jointActionSchema = named(
   'JointActionReference',
   'A joint action, by its kind and its id.',
   objectSchema({
-    kind: described(advancedKindSchema, 'Its kind: bulkPurchase, sharedAsset, jointSale, campaign or consortium.'),
+    kind: described(advancedKindSchema, 'Its kind: bulkPurchase, orderRound, sharedAsset, jointSale, campaign or consortium.'),
     id: described(idSchema, 'Its id.'),
   }),
 );

@@ -12,6 +12,9 @@ type Ending = DomainEvent<
   | 'PurchaseFailed'
   | 'BulkPurchaseCancelled'
   | 'BulkPurchaseClosed'
+  | 'OrderRoundFailed'
+  | 'OrderRoundCancelled'
+  | 'RoundBillingFinished'
   | 'JointSaleCancelled'
   | 'SaleGainVerified'
   | 'CampaignEnded'
@@ -35,6 +38,9 @@ export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountE
     PurchaseFailed: releaseAdvances,
     BulkPurchaseCancelled: releaseAdvances,
     BulkPurchaseClosed: releaseAdvances,
+    OrderRoundFailed: releaseAdvances,
+    OrderRoundCancelled: releaseAdvances,
+    RoundBillingFinished: releaseAdvances,
     JointSaleCancelled: releaseAdvances,
     SaleGainVerified: releaseAdvances,
     CampaignEnded: releaseAdvances,

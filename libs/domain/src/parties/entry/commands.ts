@@ -49,6 +49,7 @@ const titledCategories = new Map([
   ['cluster', 'cluster'],
   ['network', 'network'],
   ['purchase', 'bulkPurchase'],
+  ['round', 'orderRound'],
   ['asset', 'sharedAsset'],
   ['sale', 'jointSale'],
   ['campaign', 'campaign'],

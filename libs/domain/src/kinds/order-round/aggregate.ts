@@ -1,0 +1,59 @@
+// Joins the state, the commands and the deadlines of an order round.
+import { days, Decimal, later, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
+import { confirmationCommands } from '../../framework/confirmation-commands';
+import { requireExisting } from '../../framework/existing';
+import { plainSnapshot } from '../../framework/snapshot';
+import { progressDeadline, progressDeadlines, stepOf } from '../../parts/progress';
+import { DropBasket, SetBasket } from './commands/basket';
+import { BillRound } from './commands/bill';
+import { RecordRoundHandOut, RecordRoundReceipt } from './commands/goods';
+import { ApproveRoundInvoice, RecordRoundInvoice, VoidRoundInvoice } from './commands/invoice';
+import { CancelOrderRound, ChangeRoundDeadline, OpenOrderRound } from './commands/open';
+import { ContinueRound, PlaceRoundOrder } from './commands/order';
+import { roundCommand } from './commands/round-command';
+import type { RoundEvent } from './events';
+import { evolveRound } from './evolve';
+import { sumOfMinor } from './rules/order';
+import { basketsIn, type Round, type RoundState } from './state';
+
+/** Members are not bound without end. */
+export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => later(closesAt, days(14));
+
+function deadlines(state: RoundState): Deadline[] {
+  if (state.status === 'CLOSED') return [{ name: 'order', due: orderDueAt(state) }];
+  if (state.status !== 'OPEN') return [];
+  return [{ name: 'baskets', due: state.closesAt }, ...(state.terms.minimumOrder?.minor ? progressDeadlines(state) : [])];
+}
+
+function passDeadline(state: RoundState, { name }: Deadline): RoundEvent[] {
+  const round = requireExisting(state);
+  const { roundId, terms, openedIn } = round;
+  if (name !== progressDeadline) return [{ type: name === 'order' ? 'OrderRoundFailed' : 'BasketsClosed', data: { roundId } }];
+  const goods = new Decimal(sumOfMinor(basketsIn(round), (basket) => basket.goods));
+  return [{ type: 'PoolProgressTold', data: { progress: stepOf(goods, new Decimal(terms.minimumOrder!.minor), openedIn) } }];
+}
+
+export const orderRound: Aggregate<RoundState, RoundEvent> = {
+  category: 'orderRound',
+  initial: { status: 'ABSENT' },
+  evolve: evolveRound,
+  commands: [
+    OpenOrderRound,
+    ChangeRoundDeadline,
+    SetBasket,
+    ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundCommand, [SetBasket]),
+    DropBasket,
+    PlaceRoundOrder,
+    ContinueRound,
+    RecordRoundReceipt,
+    RecordRoundHandOut,
+    RecordRoundInvoice,
+    ApproveRoundInvoice,
+    VoidRoundInvoice,
+    BillRound,
+    CancelOrderRound,
+  ],
+  deadlines,
+  passDeadline,
+  snapshot: plainSnapshot(1),
+};

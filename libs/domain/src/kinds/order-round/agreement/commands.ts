@@ -1,0 +1,127 @@
+// Others decide on a proposed version. An agreement can be ended, and counts the orders of its rounds.
+import { accept, described, money, recordAs, type Aggregate, type StreamState } from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole } from '../../../authority';
+import { commandsOn, type ActionRule } from '../../../framework/commands-on';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema, personIdSchema, reasonSchema } from '../../../framework/schemas';
+import { orderRoundStream, supplyAgreementStream } from '../../../framework/streams';
+import { systemOnly } from '../../../framework/system-only';
+import { decisionRefusal } from '../../../parts/another-person';
+import { hasNoConflict, isStatedByAnother, officersWhoChoose } from '../../../parts/conflict';
+import { refusal } from '../refusals';
+import type { RoundState } from '../state';
+import { versionNumberSchema, type AgreementEvent } from './events';
+import { lapsedTermsEvents, ProposeSupplyTerms } from './propose';
+import { evolveAgreement, type Agreement, type AgreementState } from './state';
+
+const { command } = commandsOn<Agreement, AgreementEvent, 'agreementId'>({
+  id: 'agreementId',
+  idDescription: 'The supply agreement.',
+  stream: supplyAgreementStream,
+  notFound: noSuch('supply agreement', 'agreementId'),
+  // New terms can be proposed for an agreement that has ended.
+  isUnderway: ({ status, proposed }) => (status === 'ACTIVE' || proposed ? undefined : refusal('AGREEMENT_ENDED')),
+});
+
+/** A decision names the version, so that a person who looked at one does not approve the next by mistake. */
+const aVersion = { version: described(versionNumberSchema, 'The proposed version.') };
+type VersionRule = ActionRule<Agreement, { readonly version: number }>;
+
+const isProposedByAnother: VersionRule = ({ proposed }, { actor, data }) =>
+  decisionRefusal(actor, proposed && { by: proposed.proposedBy }, noSuch('proposal')) ??
+  (data.version === proposed!.version ? undefined : noSuch('proposal'));
+
+const canBeApproved: VersionRule = ({ proposed }, { actor, now }) => {
+  if (proposed?.approvedBy.includes(actor)) return refusal('ALREADY_APPROVED');
+  return proposed && proposed.terms.validUntil <= now ? refusal('OFFER_EXPIRED', { field: 'version' }) : undefined;
+};
+
+const approvers = [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent];
+
+export const ApproveSupplyTerms = command({
+  type: 'ApproveSupplyTerms',
+  description:
+    'A person other than the proposer approves a version of a supply agreement, with its prices alone. After the last approval, new rounds use it.',
+  fields: aVersion,
+  allowed: approvers,
+  rules: [hasNoConflict, isProposedByAnother, canBeApproved],
+  decide: ({ data }, { supplierId, proposed }) => {
+    const approvalsOutstanding = proposed!.approvalsOutstanding - 1;
+    return accept({ type: 'SupplyTermsApproved', data: { ...data, supplierId, approvalsOutstanding } });
+  },
+});
+
+export const RejectSupplyTerms = command({
+  type: 'RejectSupplyTerms',
+  description: 'A person other than the proposer rejects a version of a supply agreement.',
+  fields: { ...aVersion, reason: described(reasonSchema, 'Why it is rejected.') },
+  allowed: approvers,
+  rules: [hasNoConflict, isProposedByAnother],
+  decide: ({ data }, { supplierId }) => accept({ type: 'SupplyTermsRejected', data: { ...data, supplierId } }),
+});
+
+export const EndSupplyAgreement = command({
+  type: 'EndSupplyAgreement',
+  description:
+    'A coordinator ends a supply agreement. No round can be opened or ordered under it until new terms are approved.',
+  fields: { reason: described(reasonSchema, 'Why it ends.') },
+  allowed: [requiresRole('COORDINATOR')],
+  decide: ({ data }, agreement) =>
+    accept(...lapsedTermsEvents(agreement), {
+      type: 'SupplyAgreementEnded',
+      data: { ...data, supplierId: agreement.supplierId },
+    }),
+});
+
+export const StateSupplierInterest = command({
+  type: 'StateSupplierInterest',
+  description:
+    'An officer states a personal interest in the supplier of an agreement. From then on, this person can neither propose its terms nor decide on them.',
+  fields: { reason: described(reasonSchema, 'What the interest is.') },
+  allowed: [officersWhoChoose],
+  rules: [hasNoConflict],
+  allowedWhenClosed: true,
+  decide: ({ actor, data }) => accept({ type: 'SupplierInterestStated', data: { ...data, personId: actor } }),
+});
+
+export const EndSupplierInterest = command({
+  type: 'EndSupplierInterest',
+  description: 'Another officer finds that a stated interest in a supplier does not exist, or not any more.',
+  fields: { personId: personIdSchema, reason: described(reasonSchema, 'Why.') },
+  allowed: [officersWhoChoose],
+  rules: [isStatedByAnother],
+  allowedWhenClosed: true,
+  decide: recordAs('SupplierInterestEnded'),
+});
+
+/** It compares with the round's present state, so it records nothing when it is sent again. */
+const CountRoundOrder = command({
+  type: 'CountRoundOrder',
+  description: 'The system counts the order of a round towards the ceiling of its agreement.',
+  fields: { roundId: idSchema },
+  lookups: ({ association, data }) => ({ round: orderRoundStream(association, data.roundId) }),
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: ({ data }, { orders }, { round: { state } }: { readonly round: StreamState<RoundState> }) => {
+    if (state.status === 'ABSENT' || !state.order) return accept();
+    const { orderedAt, goods, freight } = state.order;
+    const minor = state.status === 'CANCELLED' ? 0 : goods.minor + freight.minor;
+    if (minor === (orders.get(data.roundId)?.minor ?? 0)) return accept();
+    return accept({ type: 'RoundOrderCounted', data: { ...data, orderedAt, amount: money(minor, goods.currency) } });
+  },
+});
+
+export const supplyAgreement: Aggregate<AgreementState, AgreementEvent> = {
+  category: 'supplyAgreement',
+  initial: { status: 'ABSENT' },
+  evolve: evolveAgreement,
+  commands: [
+    ProposeSupplyTerms,
+    ApproveSupplyTerms,
+    RejectSupplyTerms,
+    EndSupplyAgreement,
+    StateSupplierInterest,
+    EndSupplierInterest,
+    CountRoundOrder,
+  ],
+};

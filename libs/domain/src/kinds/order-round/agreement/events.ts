@@ -1,0 +1,126 @@
+// What can happen to a supply agreement, and its terms.
+import { Type, type Static } from '@sinclair/typebox';
+import { defineEvent, described, enumSchema, named, optional, personal, type EventOf } from '@jointly/kernel';
+import {
+  amountSchema,
+  idSchema,
+  instantSchema,
+  objectSchema,
+  personIdSchema,
+  reasonSchema,
+  shareSchema,
+  supplierIdSchema,
+} from '../../../framework/schemas';
+import { baselineBasisSchema } from '../../../parts/baseline';
+import { evidenceAbout } from '../../../parts/evidence';
+import { paymentTimeSchema } from '../../../parts/tiers';
+
+const freightBasisSchema = enumSchema('FreightBasis', 'How freight is shared among the members.', {
+  VALUE: 'By the value of their goods.',
+  WEIGHT: 'By the weight of their goods.',
+});
+
+export const supplyTermsSchema = named(
+  'SupplyTerms',
+  'What is agreed with a supplier beside its prices. Amounts are without tax.',
+  objectSchema({
+    freight: described(amountSchema, 'The freight of one order. Members never share more than this.'),
+    freightTaxRate: described({ ...shareSchema, default: '0' }, 'The rate of tax on freight.'),
+    freeFrom: optional(amountSchema, 'The value of goods from which an order has no freight.'),
+    freightBy: { ...freightBasisSchema, default: 'VALUE' },
+    minimumOrder: optional(amountSchema, 'The least value of goods that the supplier delivers.'),
+    fillFrom: described(
+      { ...shareSchema, default: '1' },
+      'The share of a case that members have to accept for it to be ordered. The association bears the rest. With "1", only full cases are ordered.',
+    ),
+    ceiling: described(amountSchema, 'The most that the orders of any 365 days may cost, with freight.'),
+    payment: { ...paymentTimeSchema, default: 'IN_30_DAYS' },
+    paidAhead: described(Type.Boolean({ default: false }), 'Whether members are asked to pay before the order.'),
+    validUntil: described(instantSchema, 'Until when rounds can close under these terms: in one year at most.'),
+  }),
+);
+export type SupplyTerms = Static<typeof supplyTermsSchema>;
+
+export const agreementCodeSchema = Type.String({
+  pattern: '^[A-Z][A-Z0-9]{1,11}$',
+  must: 'have 2 to 12 capital letters or digits and begin with a letter, such as MILL',
+});
+
+export const versionNumberSchema = Type.Integer({ minimum: 1, maximum: 1_000_000 });
+
+const ofAgreement = { agreementId: idSchema, supplierId: supplierIdSchema };
+const ofVersion = { ...ofAgreement, version: versionNumberSchema };
+const reason = personal(reasonSchema, 'supplierId');
+
+export const SupplyTermsProposed = defineEvent(
+  'SupplyTermsProposed',
+  'A price list and terms were proposed as the next version of a supply agreement.',
+  {
+    ...ofVersion,
+    code: agreementCodeSchema,
+    priceListId: idSchema,
+    terms: supplyTermsSchema,
+    evidence: evidenceAbout('supplierId'),
+    reason: optional(reason),
+    pricesAlone: optional(objectSchema({ quotedAt: instantSchema, evidence: evidenceAbout('supplierId') })),
+    /** What savings against the list's prices alone count as. */
+    basis: baselineBasisSchema,
+    approvalsNeeded: Type.Integer({ minimum: 1 }),
+  },
+);
+
+export const SupplyTermsApproved = defineEvent(
+  'SupplyTermsApproved',
+  'Another person approved a version of a supply agreement. After the last approval, new rounds use it.',
+  { ...ofVersion, approvalsOutstanding: Type.Integer({ minimum: 0 }) },
+);
+
+export const SupplyTermsRejected = defineEvent(
+  'SupplyTermsRejected',
+  'A proposed version of a supply agreement was rejected.',
+  { ...ofVersion, reason },
+);
+
+export const SupplyTermsLapsed = defineEvent(
+  'SupplyTermsLapsed',
+  'A proposed version of a supply agreement was replaced by a newer one, or the agreement ended before its approval.',
+  ofVersion,
+);
+
+export const SupplyAgreementEnded = defineEvent(
+  'SupplyAgreementEnded',
+  'A supply agreement was ended. Orders that are placed go on.',
+  { ...ofAgreement, reason },
+);
+
+const conflict = { agreementId: idSchema, personId: personIdSchema, reason: personal(reasonSchema, 'personId') };
+
+export const SupplierInterestStated = defineEvent(
+  'SupplierInterestStated',
+  'An officer stated a personal interest in the supplier of an agreement.',
+  conflict,
+);
+
+export const SupplierInterestEnded = defineEvent(
+  'SupplierInterestEnded',
+  'Another officer found that an interest in the supplier of an agreement does not exist, or not any more.',
+  conflict,
+);
+
+export const RoundOrderCounted = defineEvent(
+  'RoundOrderCounted',
+  'The order of a round was counted towards the ceiling of its agreement, with zero if it was cancelled.',
+  { agreementId: idSchema, roundId: idSchema, orderedAt: instantSchema, amount: amountSchema },
+);
+
+export const agreementEvents = [
+  SupplyTermsProposed,
+  SupplyTermsApproved,
+  SupplyTermsRejected,
+  SupplyTermsLapsed,
+  SupplyAgreementEnded,
+  SupplierInterestStated,
+  SupplierInterestEnded,
+  RoundOrderCounted,
+];
+export type AgreementEvent = EventOf<typeof agreementEvents>;

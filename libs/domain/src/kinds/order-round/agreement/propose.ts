@@ -1,0 +1,127 @@
+// A coordinator proposes a price list and terms. The first proposal for a supplier makes its agreement.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  defineCommand,
+  described,
+  later,
+  named,
+  optional,
+  type Instant,
+  type Policy,
+} from '@jointly/kernel';
+import {
+  isNotClusterAgent,
+  requiresRole,
+  supplierIsActive,
+  type AssociationLookups,
+  type SupplierLookups,
+} from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { withSupplier } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema, instantSchema, objectSchema, reasonSchema, supplierIdSchema } from '../../../framework/schemas';
+import { priceListStream, supplyAgreementStream } from '../../../framework/streams';
+import { moneyRefusal } from '../../../parts/amounts';
+import { oldestDays, type BaselineBasis } from '../../../parts/baseline';
+import { hasNoConflict } from '../../../parts/conflict';
+import { evidenceSchema } from '../../../parts/evidence';
+import type { PriceListLookups } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { agreementCodeSchema, supplyTermsSchema, type AgreementEvent } from './events';
+import { agreementIdOf, type AgreementState } from './state';
+
+const proposal = objectSchema({
+  supplierId: supplierIdSchema,
+  code: described(agreementCodeSchema, 'The agreement’s code. With MILL, its rounds are MILL-1, MILL-2 and so on.'),
+  priceListId: described(idSchema, 'The supplier’s price list.'),
+  terms: supplyTermsSchema,
+  evidence: described(evidenceSchema, 'The supplier’s offer as it was received.'),
+  pricesAlone: optional(
+    named(
+      'PricesAloneSource',
+      'Where the prices alone of a list come from.',
+      objectSchema({
+        quotedAt: described(instantSchema, 'When they were quoted.'),
+        evidence: described(evidenceSchema, 'The quote or the shop’s price list.'),
+      }),
+    ),
+    'With evidence that is at most 30 days old, savings count as STANDALONE, and otherwise as BENCHMARK.',
+  ),
+  reason: optional(reasonSchema, 'Why this supplier is chosen. Required if the ceiling is above `sealedBidsAbove`.'),
+});
+type Input = Static<typeof proposal>;
+type Lookups = AssociationLookups & SupplierLookups & PriceListLookups;
+type Rule = Policy<Input, AgreementState, Lookups>;
+
+const fitsAgreement: Rule = (command, state, known) => {
+  if (state.status === 'ABSENT') return undefined;
+  const refused = hasNoConflict(state, command, known);
+  return refused ?? (state.code === command.data.code ? undefined : refusal('AGREEMENT_CODE_FIXED', { code: state.code }));
+};
+
+const listIsComplete: Rule = ({ data }, _state, { priceList: { state } }) => {
+  if (state.status === 'ABSENT' || state.supplierId !== data.supplierId) return noSuch('price list', 'priceListId');
+  return state.status === 'COMPLETE' ? undefined : refusal('PRICE_LIST_INCOMPLETE');
+};
+
+const hasValidTerms: Rule = ({ data: { terms, pricesAlone }, now }, _state, { association }) => {
+  if (terms.validUntil <= now) return refusal('DEADLINE_PASSED', { field: 'terms.validUntil' });
+  if (terms.validUntil > later(now, days(366))) return refusal('VALID_TOO_LONG');
+  if (terms.ceiling.minor === 0) return refusal('AMOUNT_NOT_POSITIVE', { field: 'terms.ceiling' });
+  if (pricesAlone && pricesAlone.quotedAt > now)
+    return refusal('OCCURRED_IN_THE_FUTURE', { field: 'pricesAlone.quotedAt' });
+  return firstRefusalIn(['freight', 'freeFrom', 'minimumOrder', 'ceiling'] as const, (name) =>
+    moneyRefusal(requireExisting(association.state), terms[name], `terms.${name}`),
+  );
+};
+
+/** The ceiling is the value of the award, so many small rounds can't avoid the rule on sealed bids unseen. */
+const isExplained: Rule = ({ data: { terms, reason } }, _state, { association }) => {
+  const { sealedBidsAbove: limit } = requireExisting(association.state).rules;
+  const needsReason = limit && limit.minor > 0 && terms.ceiling.minor > limit.minor;
+  return needsReason && reason === undefined ? refusal('CEILING_NEEDS_REASON', { limit }) : undefined;
+};
+
+const basisOf = ({ pricesAlone }: Input, now: Instant): BaselineBasis =>
+  pricesAlone && later(pricesAlone.quotedAt, days(oldestDays.STANDALONE!)) >= now ? 'STANDALONE' : 'BENCHMARK';
+
+/** Ends the proposal that waits, if there is one. */
+export function lapsedTermsEvents(state: AgreementState): AgreementEvent[] {
+  if (state.status === 'ABSENT' || !state.proposed) return [];
+  const { agreementId, supplierId, proposed } = state;
+  return [{ type: 'SupplyTermsLapsed', data: { agreementId, supplierId, version: proposed.version } }];
+}
+
+export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, AgreementEvent>({
+  type: 'ProposeSupplyTerms',
+  description:
+    'A coordinator proposes a price list and terms as the next version of the agreement with a supplier. Others approve it as they approve an award whose value is the ceiling.',
+  stream: ({ association, data }) => supplyAgreementStream(association, agreementIdOf(data.supplierId)),
+  lookups: (command) => ({
+    ...withSupplier(command),
+    priceList: priceListStream(command.association, command.data.priceListId),
+  }),
+  input: proposal,
+  policies: [
+    requiresRole('COORDINATOR'),
+    isNotClusterAgent,
+    supplierIsActive,
+    fitsAgreement,
+    listIsComplete,
+    hasValidTerms,
+    isExplained,
+  ],
+  decide: ({ data, now }, state, { association }) => {
+    const { directAwardLimit, awardApprovals } = requireExisting(association.state).rules;
+    const version = {
+      agreementId: agreementIdOf(data.supplierId),
+      version: state.status === 'ABSENT' ? 1 : state.versions + 1,
+      basis: basisOf(data, now),
+      approvalsNeeded: data.terms.ceiling.minor <= directAwardLimit.minor ? 1 : awardApprovals,
+    };
+    return accept(...lapsedTermsEvents(state), { type: 'SupplyTermsProposed', data: { ...data, ...version } });
+  },
+});

@@ -1,0 +1,82 @@
+// The state of a supply agreement: its approved and its proposed version, and what was ordered under it.
+import { Map } from 'immutable';
+import { days, later, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
+import { evolveByType } from '../../../framework/fold-table';
+import type { BaselineBasis } from '../../../parts/baseline';
+import type { AgreementEvent, SupplyTerms } from './events';
+
+export interface Version {
+  readonly version: number;
+  readonly priceListId: string;
+  readonly terms: SupplyTerms;
+  readonly basis: BaselineBasis;
+  readonly proposedBy: PersonId;
+  readonly approvedBy: readonly PersonId[];
+  readonly approvalsOutstanding: number;
+}
+
+export interface Agreement {
+  readonly status: 'ACTIVE' | 'ENDED';
+  readonly agreementId: string;
+  readonly supplierId: string;
+  readonly code: string;
+  /** The number of versions that were ever proposed. */
+  readonly versions: number;
+  /** The newest approved version. */
+  readonly approved?: Version | undefined;
+  readonly proposed?: Version | undefined;
+  readonly conflicts: readonly PersonId[];
+  /** Goods and freight of each round's order, in minor units. */
+  readonly orders: Map<string, { readonly orderedAt: Instant; readonly minor: number }>;
+}
+export type AgreementState = Agreement | { readonly status: 'ABSENT' };
+export type AgreementLookups = { readonly agreement: StreamState<AgreementState> };
+
+/** A supplier has one agreement. */
+export const agreementIdOf = (supplierId: string): string => partId('agreement', supplierId, '');
+
+/** The id follows from the agreement and the number, so that no number is used twice. */
+export const roundIdOf = (agreementId: string, number: number): string => partId('round', agreementId, String(number));
+
+export const versionIdOf = (of: { readonly agreementId: string; readonly version: number }): string =>
+  partId('version', of.agreementId, String(of.version));
+
+/** What the orders of the last 365 days cost, in minor units. */
+export const orderedInLastYear = ({ orders }: Agreement, now: Instant): number =>
+  orders.reduce((sum, { orderedAt, minor }) => (later(orderedAt, days(365)) > now ? sum + minor : sum), 0);
+
+const withoutProposal = (agreement: Agreement): Agreement => ({ ...agreement, proposed: undefined });
+
+export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
+  SupplyTermsProposed: {
+    creates: ({ data, metadata: { actor: proposedBy } }, state) => {
+      const { agreementId, supplierId, code, version, priceListId, terms, basis, approvalsNeeded } = data;
+      const first = { status: 'ACTIVE', agreementId, supplierId, code, conflicts: [], orders: Map<never, never>() } as const;
+      const approvals = { proposedBy, approvedBy: [], approvalsOutstanding: approvalsNeeded };
+      const proposed = { version, priceListId, terms, basis, ...approvals };
+      return { ...(state.status === 'ABSENT' ? first : state), versions: version, proposed };
+    },
+  },
+  SupplyTermsApproved: (agreement, { data: { approvalsOutstanding }, metadata: { actor } }) => {
+    const proposed = agreement.proposed!;
+    const version = { ...proposed, approvalsOutstanding, approvedBy: [...proposed.approvedBy, actor] };
+    return approvalsOutstanding > 0
+      ? { ...agreement, proposed: version }
+      : { ...withoutProposal(agreement), status: 'ACTIVE', approved: version };
+  },
+  SupplyTermsRejected: withoutProposal,
+  SupplyTermsLapsed: withoutProposal,
+  SupplyAgreementEnded: (agreement) => ({ ...agreement, status: 'ENDED', approved: undefined }),
+  SupplierInterestStated: (agreement, { data }) => ({
+    ...agreement,
+    conflicts: [...agreement.conflicts, data.personId],
+  }),
+  SupplierInterestEnded: (agreement, { data }) => ({
+    ...agreement,
+    conflicts: agreement.conflicts.filter((person) => person !== data.personId),
+  }),
+  RoundOrderCounted: (agreement, { data: { roundId, orderedAt, amount } }) => ({
+    ...agreement,
+    orders: agreement.orders.set(roundId, { orderedAt, minor: amount.minor }),
+  }),
+});

@@ -1,0 +1,112 @@
+// A member fills its basket. It binds from the deadline on.
+import { accept, Decimal, described, money, type EnterpriseId, type Refusal } from '@jointly/kernel';
+import { isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
+import { replacedWordEvents, type WordEvent } from '../../../authority/unconfirmed-commands';
+import { enterpriseIdSchema } from '../../../framework/schemas';
+import { systemOnly } from '../../../framework/system-only';
+import { isMember } from '../../../parties/enterprise/state';
+import { largeQuantityRefusal } from '../../../parts/item';
+import type { RoundEvent } from '../events';
+import { basketLinesSchema, type BasketLine } from '../events/ordering';
+import { minorAt, partRefusal, type Article } from '../price-list/article';
+import { articlesOf, type Articles } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { basketValue } from '../rules/order';
+import { isCounted, type Round } from '../state';
+import {
+  linesRefusal,
+  memberRoundCommand,
+  roundCommand,
+  withRoundMember,
+  type RoundLookups,
+  type RoundRule,
+} from './round-command';
+
+const mostBaskets = 2000;
+
+const basket = {
+  lines: described(
+    basketLinesSchema,
+    'All lines of the basket, 200 at most. They replace the earlier ones. Without lines, the member orders nothing.',
+  ),
+};
+type BasketRule = RoundRule<
+  OnBehalf & { readonly enterpriseId: EnterpriseId; readonly lines: readonly BasketLine[] },
+  MemberLookups
+>;
+
+/** A paper that was recorded in time can be confirmed until the order is placed. */
+const basketsAreOpen: BasketRule = ({ status }, { data }) =>
+  status === 'OPEN' || (status === 'CLOSED' && data.confirmed) ? undefined : refusal('BASKETS_CLOSED');
+
+const hasRoom: BasketRule = ({ baskets }, { data }) =>
+  baskets.size < mostBaskets || baskets.has(data.enterpriseId) ? undefined : refusal('ROUND_FULL', { most: mostBaskets });
+
+function lineRefusal({ quantity, most = quantity }: BasketLine, article: Article, at: string): Refusal | undefined {
+  const { code, unit, step, priceAlone } = article;
+  const uneven = Object.entries({ quantity, most }).find(([, value]) => !new Decimal(value).mod(step).isZero());
+  if (uneven) return refusal('NOT_WHOLE_STEPS', { code, step: { value: step, unit }, field: `${at}.${uneven[0]}` });
+  if (new Decimal(most).lt(quantity)) return refusal('MOST_BELOW_QUANTITY', { code, field: `${at}.most` });
+  return (
+    largeQuantityRefusal({ value: most, unit }, `${at}.quantity`) ??
+    (priceAlone && partRefusal(minorAt(priceAlone, most), `${at}.quantity`))
+  );
+}
+
+/** The refusal for lines that no basket can have. */
+export const basketRefusal = (round: Round, articles: Articles, lines: readonly BasketLine[]): Refusal | undefined =>
+  linesRefusal(articles, lines, 'lines', lineRefusal) ?? partRefusal(basketValue(round, articles, lines).limit, 'lines');
+
+const hasValidLines: BasketRule = (round, { data }, known) => basketRefusal(round, articlesOf(known), data.lines);
+
+/** A form that is not filled in asks for nothing. */
+const wantedLines = (lines: readonly BasketLine[]): BasketLine[] =>
+  lines.filter(({ quantity, most = quantity }) => most !== '0');
+
+const isCoveredByMandate: BasketRule = (round, command, known) => {
+  const limit = () => new Decimal(basketValue(round, articlesOf(known), wantedLines(command.data.lines)).limit);
+  return isWithinMandate('COMMIT', limit)(round, command, known);
+};
+
+export const SetBasket = memberRoundCommand<RoundLookups & MemberLookups, typeof basket>({
+  type: 'SetBasket',
+  description:
+    'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices.',
+  fields: basket,
+  mandate: 'COMMIT',
+  binds: true,
+  replacesUnconfirmed: true,
+  lookups: withRoundMember,
+  rules: [
+    (round, command, known) => requiresMembership(command, round, known),
+    basketsAreOpen,
+    hasRoom,
+    hasValidLines,
+    isCoveredByMandate,
+  ],
+  decide: ({ data }, round, known) => {
+    const lines = wantedLines(data.lines);
+    const { goods, limit } = basketValue(round, articlesOf(known), lines);
+    const value = { goods: money(goods, round.currency), limit: money(limit, round.currency) };
+    return accept({ type: 'BasketSet', data: { ...data, lines, ...value } });
+  },
+});
+
+const leaver = { enterpriseId: enterpriseIdSchema };
+
+/** It compares with the member's present state, so it records nothing when it is sent again. */
+export const DropBasket = roundCommand<RoundLookups & MemberLookups, typeof leaver>({
+  type: 'DropBasket',
+  description: 'The system empties the basket of a member that left the association before the deadline.',
+  fields: leaver,
+  lookups: withRoundMember,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: ({ data }, round, { enterprise: { state } }) => {
+    const leftAt = !isMember(state) && 'leftAt' in state ? state.leftAt : undefined;
+    const leftInTime = leftAt !== undefined && leftAt <= round.closesAt;
+    if (!leftInTime || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return accept();
+    const dropped = isCounted(round.baskets.get(data.enterpriseId)) ? [{ type: 'BasketDropped' as const, data }] : [];
+    return accept<RoundEvent | WordEvent>(...dropped, ...replacedWordEvents(round, data.enterpriseId, undefined));
+  },
+});

@@ -1,0 +1,69 @@
+// A treasurer bills the members, and bills them again after a correction.
+import { accept, days, Decimal, later, newIdOf, type Refusal } from '@jointly/kernel';
+import { freeReserve } from '../../../accounts/balances';
+import { isNotClusterAgent, requiresRole, type AccountLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { ownAccountStream } from '../../../framework/streams';
+import type { RoundEvent } from '../events';
+import { articlesOf, type Articles } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { receivedOf, takenInAll } from '../rules/allotment';
+import { billingOf, memberBillEvents } from '../rules/billing';
+import { agreedInvoice, exceedsAgreed } from '../rules/invoice';
+import type { Round } from '../state';
+import { noInvoiceWaits } from './invoice';
+import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
+
+const hasChanged: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
+
+/** The receipt may have been corrected after the invoice was compared with it. */
+const isInvoicedAsAgreed: RoundRule = (round, _command, known) => {
+  const [articles, { invoices }] = [articlesOf(known), round];
+  const last = invoices.at(-1);
+  if (!last) return agreedInvoice(round, articles).lines.length > 0 ? refusal('INVOICE_MISSING') : undefined;
+  if (invoices[0]!.approval === 'GIVEN') return undefined;
+  const { invoiceTolerance } = requireExisting(known.association.state).rules;
+  return exceedsAgreed(round, articles, last, invoiceTolerance) ? refusal('INVOICE_ABOVE_RECEIPT') : undefined;
+};
+
+const recordedNoHandOut: RoundRule = ({ handOuts }, { actor }) =>
+  handOuts.some((lines) => lines.some(({ by }) => by === actor)) ? refusal('SAME_PERSON') : undefined;
+
+/** Weighed goods may exceed the receipt by 5 %, since scales differ. */
+const takenRefusal = (round: Round, articles: Articles): Refusal | undefined =>
+  firstRefusalIn([...takenInAll(round)], ([code, taken]) => {
+    const [{ unit, unitDecimals }, received] = [articles.get(code)!, receivedOf(round, code)];
+    if (taken.lte(new Decimal(received).times(unitDecimals > 0 ? '1.05' : 1))) return undefined;
+    const figures = { taken: { value: taken.toFixed(), unit }, received: { value: received, unit } };
+    return refusal('MORE_THAN_RECEIVED', { code, ...figures });
+  });
+
+const newBillingId = newIdOf('billing');
+
+export const BillRound = roundCommand<RoundLookups & AccountLookups>({
+  type: 'BillRound',
+  description:
+    'A treasurer who recorded none of the hand-outs bills the members for what they took. After a correction, only members whose invoice changed get the difference.',
+  lookups: withRound,
+  lookupsOf: (_round, association) => ({ account: ownAccountStream(association) }),
+  allowed: [requiresRole('TREASURER'), isNotClusterAgent],
+  rules: [
+    isReceived,
+    isNotBusy,
+    hasChanged,
+    noInvoiceWaits,
+    isInvoicedAsAgreed,
+    recordedNoHandOut,
+    (round, _command, known) => takenRefusal(round, articlesOf(known)),
+  ],
+  decide: ({ id, now }, round, known) => {
+    const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });
+    const dueAt = later(now, days(requireExisting(known.association.state).rules.paymentDueDays));
+    const billed = { ...billingOf(round, articlesOf(known), reserve), billingId: newBillingId(id), dueAt };
+    return accept<RoundEvent>(
+      { type: 'RoundBilled', data: billed },
+      ...memberBillEvents({ ...round, billing: { ...billed, done: 0 } }, articlesOf(known), round.baskets.size / 3),
+    );
+  },
+});

@@ -1,0 +1,110 @@
+// Opens a round, moves its deadline, and cancels it.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  described,
+  optional,
+  type Instant,
+  type Policy,
+  type Refusal,
+  type StreamState,
+} from '@jointly/kernel';
+import { clusterExists, requiresRole, type AssociationLookups, type ClusterLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { withCluster } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
+import { instantSchema, nameSchema, objectSchema, reasonSchema } from '../../../framework/schemas';
+import { orderRoundStream, supplyAgreementStream } from '../../../framework/streams';
+import type { SupplyTerms } from '../agreement/events';
+import { roundIdOf, type AgreementLookups } from '../agreement/state';
+import type { RoundEvent } from '../events';
+import { roundFields } from '../events/ordering';
+import { refusal } from '../refusals';
+import type { RoundState } from '../state';
+import { isNotBusy, isNotOrdered, roundCommand, withRound, type RoundLookups } from './round-command';
+
+const opening = objectSchema({
+  ...roundFields,
+  number: described(
+    roundFields.number,
+    'The agreement’s `nextRoundNumber`. So two people who open the next round at once make only one.',
+  ),
+  title: optional(nameSchema, 'Its title, such as "November supplies". Absent for its reference, such as MILL-17.'),
+});
+type Opening = Static<typeof opening>;
+type Lookups = AssociationLookups & ClusterLookups & AgreementLookups & { readonly previous: StreamState<RoundState> };
+type Rule = Policy<Opening, RoundState, Lookups>;
+
+function deadlineRefusal(terms: SupplyTerms, closesAt: Instant, now: Instant): Refusal | undefined {
+  if (closesAt <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
+  return closesAt <= terms.validUntil ? undefined : refusal('NO_AGREED_PRICES');
+}
+
+const hasAgreedPrices: Rule = ({ data, now }, _state, { agreement: { state } }) => {
+  if (state.status === 'ABSENT') return noSuch('supply agreement', 'agreementId');
+  if (state.status === 'ENDED') return refusal('AGREEMENT_ENDED');
+  return state.approved ? deadlineRefusal(state.approved.terms, data.closesAt, now) : refusal('NO_AGREED_PRICES');
+};
+
+const isTheNext: Rule = ({ data }, { status }, { previous }) =>
+  status === 'ABSENT' && (data.number === 1 || previous.state.status !== 'ABSENT')
+    ? undefined
+    : refusal('NOT_THE_NEXT_ROUND');
+
+export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundEvent>({
+  type: 'OpenOrderRound',
+  description: 'A coordinator opens an order round under the newest approved version of a supply agreement.',
+  stream: ({ association, data }) => orderRoundStream(association, roundIdOf(data.agreementId, data.number)),
+  lookups: ({ association, data }) => ({
+    ...withCluster({ association, data }),
+    agreement: supplyAgreementStream(association, data.agreementId),
+    previous: orderRoundStream(association, roundIdOf(data.agreementId, data.number - 1)),
+  }),
+  input: opening,
+  policies: [requiresRole('COORDINATOR'), clusterExists, hasAgreedPrices, isTheNext],
+  decide: ({ data }, _state, known) => {
+    const { currency, rules } = requireExisting(known.association.state);
+    const { disclosure, purchaseFee: fee = '0', salesTax = '0' } = rules;
+    const { code, supplierId, approved } = requireExisting(known.agreement.state);
+    const { version, priceListId, terms, basis } = approved!;
+    const reference = `${code}-${data.number}`;
+    const agreed = { reference, supplierId, version, priceListId, terms, basis };
+    const frozen = { currency, disclosure, fee, ...(Number(salesTax) > 0 && { salesTax }) };
+    const round = { roundId: roundIdOf(data.agreementId, data.number), title: reference, ...data };
+    return accept({ type: 'OrderRoundOpened', data: { ...round, ...agreed, ...frozen } });
+  },
+});
+
+const deadline = { closesAt: optional(instantSchema, 'The new deadline. Absent to close ordering now.') };
+
+export const ChangeRoundDeadline = roundCommand<RoundLookups, typeof deadline>({
+  type: 'ChangeRoundDeadline',
+  description:
+    'A coordinator moves the deadline for baskets, or closes ordering now. After the deadline, this opens the baskets again.',
+  fields: deadline,
+  lookups: withRound,
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [isNotOrdered, ({ terms }, { data: { closesAt }, now }) => closesAt && deadlineRefusal(terms, closesAt, now)],
+  decide: ({ data: { roundId, closesAt }, now }, { status }) => {
+    if (closesAt) return accept({ type: 'RoundDeadlineChanged', data: { roundId, closesAt } });
+    if (status === 'CLOSED') return accept();
+    return accept<RoundEvent>(
+      { type: 'RoundDeadlineChanged', data: { roundId, closesAt: now } },
+      { type: 'BasketsClosed', data: { roundId } },
+    );
+  },
+});
+
+const cancellation = { reason: described(reasonSchema, 'Why it is cancelled.') };
+
+export const CancelOrderRound = roundCommand<RoundLookups, typeof cancellation>({
+  type: 'CancelOrderRound',
+  description: 'A coordinator cancels a round before its goods have arrived. Its baskets then bind nobody.',
+  fields: cancellation,
+  lookups: withRound,
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [({ receipt }) => (receipt ? refusal('ROUND_RECEIVED') : undefined), isNotBusy],
+  decide: ({ data }, { agreementId, supplierId }) =>
+    accept({ type: 'OrderRoundCancelled', data: { ...data, agreementId, supplierId } }),
+});

@@ -1,0 +1,92 @@
+// A coordinator turns the baskets into one order.
+import { Type } from '@sinclair/typebox';
+import { Map } from 'immutable';
+import {
+  accept,
+  described,
+  money,
+  named,
+  optional,
+  refuse,
+  type Instant,
+  type Refusal,
+} from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { enterpriseIdSchema, nameSchema, objectSchema } from '../../../framework/schemas';
+import { supplyAgreementStream } from '../../../framework/streams';
+import { systemOnly } from '../../../framework/system-only';
+import { orderedInLastYear, type Agreement, type AgreementLookups } from '../agreement/state';
+import type { RoundEvent } from '../events';
+import { articlesOf } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { allotmentEvents } from '../rules/allotment';
+import { memberBillEvents } from '../rules/billing';
+import { orderOf, type OrderFigures } from '../rules/order';
+import { isBusy, withLeftOut, type Round } from '../state';
+import { isNotOrdered, membersRefusal, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
+
+const leftOutSchema = named(
+  'LeftOutBasket',
+  'A basket that is left out of an order. This does not count against the member.',
+  objectSchema({
+    enterpriseId: described(enterpriseIdSchema, 'The member.'),
+    reason: described(nameSchema, 'Why, such as a payment that is missing.'),
+  }),
+);
+const ordering = { leftOut: optional(Type.Array(leftOutSchema, { maxItems: 300 }), 'Baskets to leave out, 300 at most.') };
+
+const basketsAreBinding: RoundRule = ({ status, words }) => {
+  if (status === 'OPEN') return refusal('BASKETS_STILL_OPEN');
+  return words.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
+};
+
+/** The refusal for an order that the supplier would not take, or that nobody has approved. */
+export function orderRefusal({ terms }: Round, { goods, freight }: OrderFigures, agreement: Agreement, now: Instant): Refusal | undefined {
+  const { minimumOrder: minimum } = terms;
+  if (!agreement.approved) return refusal('AGREEMENT_ENDED');
+  if (goods.minor === 0) return refusal('NOTHING_TO_ORDER');
+  if (minimum && goods.minor < minimum.minor) return refusal('BELOW_MINIMUM_ORDER', { goods, minimum });
+  const { ceiling } = agreement.approved.terms;
+  const total = money(orderedInLastYear(agreement, now) + goods.minor + freight.minor, goods.currency);
+  return total.minor > ceiling.minor ? refusal('ABOVE_CEILING', { total, ceiling }) : undefined;
+}
+
+export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typeof ordering>({
+  type: 'PlaceRoundOrder',
+  description:
+    'A coordinator places the order, within 14 days after the deadline. Whole cases are ordered and shared among the baskets.',
+  fields: ordering,
+  lookups: withRound,
+  lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
+  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  rules: [isNotOrdered, basketsAreBinding, (round, { data }) => membersRefusal(round, data.leftOut ?? [], 'leftOut')],
+  // The figures are no rule, since leaving baskets out changes them, and so a form can't know them in advance.
+  decide: ({ data: { roundId, leftOut = [] }, now }, all, known) => {
+    const round = withLeftOut(all, leftOut.map(({ enterpriseId }) => enterpriseId));
+    const order = orderOf(round, articlesOf(known));
+    const refused = orderRefusal(round, order, requireExisting(known.agreement.state), now);
+    if (refused) return refuse(refused);
+    const lines = Map(order.lines.map((line) => [line.article, line]));
+    const allotting = { of: 'ORDER' as const, articles: order.lines.map(({ article }) => article), done: 0 };
+    const ordered = { ...round, order: { ...order, lines, orderedAt: now }, allotting };
+    return accept<RoundEvent>(
+      ...leftOut.map((basket) => ({ type: 'BasketLeftOut' as const, data: { roundId, ...basket } })),
+      { type: 'RoundOrderPlaced', data: { roundId, agreementId: round.agreementId, ...order } },
+      ...allotmentEvents(ordered, articlesOf(known), lines.size / 2 + leftOut.length * 4),
+    );
+  },
+});
+
+/** Does nothing if there is nothing to continue. */
+export const ContinueRound = roundCommand<RoundLookups>({
+  type: 'ContinueRound',
+  description: 'The system records the next allotments or members’ invoices of a decision that needs several appends.',
+  lookups: withRound,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: (_command, round, known) => {
+    if (!isBusy(round)) return accept();
+    return accept(...(round.allotting ? allotmentEvents : memberBillEvents)(round, articlesOf(known)));
+  },
+});

@@ -1,0 +1,82 @@
+// Defines commands on a round, with the rules that several of them share.
+import { Decimal, type Refusal, type StreamId } from '@jointly/kernel';
+import type { AssociationLookups, MemberLookups } from '../../../authority';
+import { commandsOn, type ActionRule } from '../../../framework/commands-on';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { withAssociation, withEnterprise } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
+import { orderRoundStream, priceListStream } from '../../../framework/streams';
+import type { RoundEvent } from '../events';
+import type { Article } from '../price-list/article';
+import type { Articles, PriceListLookups } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { isBusy, isCalledOff, isCounted, type Basket, type Round } from '../state';
+
+export type RoundLookups = AssociationLookups & PriceListLookups;
+export type RoundRule<Data = unknown, More = unknown> = ActionRule<Round, Data, RoundLookups & More>;
+
+/** The lookups that follow from a command's input. Their type also has the streams that `lookupsOf` adds. */
+type Lookups<Of extends (request: never) => unknown, Names extends PropertyKey> = (
+  ...request: Parameters<Of>
+) => Record<Names, StreamId>;
+export const withRound = withAssociation as Lookups<typeof withAssociation, keyof RoundLookups | 'agreement' | 'account'>;
+export const withRoundMember = withEnterprise as Lookups<typeof withEnterprise, keyof (RoundLookups & MemberLookups)>;
+
+const notFound = noSuch('order round', 'roundId');
+
+export const { command: roundCommand, memberCommand: memberRoundCommand } = commandsOn<Round, RoundEvent, 'roundId'>({
+  id: 'roundId',
+  idDescription: 'The order round.',
+  stream: orderRoundStream,
+  notFound,
+  lookupsOf: ({ priceListId }, association) => ({ priceList: priceListStream(association, priceListId) }),
+  isUnderway: (round, _command, known) => {
+    // The price list was not looked up if the round was opened in the same moment.
+    if (!('priceList' in (known as object))) return notFound;
+    return isCalledOff(round) ? refusal('ROUND_CALLED_OFF') : undefined;
+  },
+});
+
+export const isNotOrdered: RoundRule = ({ order }) => (order ? refusal('ROUND_ORDERED') : undefined);
+
+export const isReceived: RoundRule = ({ receipt }) => (receipt ? undefined : refusal('ROUND_NOT_RECEIVED'));
+
+export const isNotBusy: RoundRule = (round) => (isBusy(round) ? refusal('ROUND_BUSY') : undefined);
+
+/** Checks that each line names a listed article once, and then the line itself. */
+export function linesRefusal<Line extends { readonly article: string }>(
+  articles: Articles,
+  lines: readonly Line[],
+  list: string,
+  lineRefusal: (line: Line, article: Article, field: string) => Refusal | undefined,
+): Refusal | undefined {
+  const seen = new Set<string>();
+  return firstRefusalIn(lines, (line, index) => {
+    const [code, article, field] = [line.article, articles.get(line.article), `${list}.${index}`];
+    if (!article) return refusal('ARTICLE_NOT_LISTED', { code, field: `${field}.article` });
+    if (seen.has(code)) return refusal('ARTICLE_REPEATED', { code, row: index + 1, field: `${field}.article` });
+    seen.add(code);
+    return lineRefusal(line, article, field);
+  });
+}
+
+/** Goods that were counted or weighed need not be whole steps, but have no more decimals than their article. */
+export const decimalsRefusal = (quantity: string, { unitDecimals: decimals }: Article, field: string) =>
+  new Decimal(quantity).decimalPlaces() > decimals
+    ? refusal('QUANTITY_TOO_FINE', { decimals, field: `${field}.quantity` })
+    : undefined;
+
+/** Checks that each entry names another member that has a basket. */
+export function membersRefusal(
+  { baskets }: Round,
+  entries: readonly Pick<Basket, 'enterpriseId'>[],
+  list: string,
+): Refusal | undefined {
+  const seen = new Set<string>();
+  return firstRefusalIn(entries, ({ enterpriseId }, index) => {
+    const field = `${list}.${index}.enterpriseId`;
+    if (seen.has(enterpriseId)) return refusal('MEMBER_REPEATED', { field });
+    seen.add(enterpriseId);
+    return isCounted(baskets.get(enterpriseId)) ? undefined : refusal('NO_BASKET', { field });
+  });
+}

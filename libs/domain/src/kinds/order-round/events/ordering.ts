@@ -1,0 +1,137 @@
+// What happens in a round until its order is placed.
+import { Type, type Static } from '@sinclair/typebox';
+import { defineEvent, described, enumSchema, named, optional, personal, quantityValueSchema } from '@jointly/kernel';
+import {
+  amountSchema,
+  clusterIdSchema,
+  currencySchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  objectSchema,
+  reasonSchema,
+  shareSchema,
+} from '../../../framework/schemas';
+import { frozenDisclosure } from '../../../parties/association/rules';
+import { baselineBasisSchema } from '../../../parts/baseline';
+import { consentSchema } from '../../../parts/evidence';
+import { unitPriceSchema } from '../../../parts/price';
+import { supplyTermsSchema, versionNumberSchema } from '../agreement/events';
+import { articleCodeSchema } from '../price-list/article';
+
+export const ofRound = { roundId: idSchema };
+export const ofMember = { ...ofRound, enterpriseId: enterpriseIdSchema };
+
+/** Set on the last event of an append if the members' parts need another append. */
+export const goesOn = optional(Type.Literal(true));
+
+export const roundFields = {
+  agreementId: described(idSchema, 'The supply agreement.'),
+  number: described(Type.Integer({ minimum: 1, maximum: 1_000_000 }), 'Its number within the agreement, from 1.'),
+  clusterId: described(clusterIdSchema, 'The cluster that it is for.'),
+  closesAt: described(instantSchema, 'The deadline for baskets.'),
+  deliveryAt: optional(instantSchema, 'When the goods are expected.'),
+  pickUp: optional(nameSchema, 'Where and when members collect their goods.'),
+};
+
+/** What a round takes over from its agreement and from the association's rules. It never changes. */
+export const frozenFields = {
+  reference: described(nameSchema, 'The agreement’s code and the round’s number, such as MILL-17. The order has it too.'),
+  supplierId: described(idSchema, 'The supplier.'),
+  version: described(versionNumberSchema, 'The version of the agreement.'),
+  priceListId: described(idSchema, 'The price list.'),
+  terms: described(supplyTermsSchema, 'The terms of that version.'),
+  basis: described(baselineBasisSchema, 'What its savings count as.'),
+  currency: described(currencySchema, 'The currency of all its amounts, ISO 4217.'),
+  disclosure: frozenDisclosure,
+  fee: described(shareSchema, 'The association’s fee on goods and freight: "0.02" is 2 %.'),
+  salesTax: optional(shareSchema, 'The tax on the fee, if the association is registered for tax.'),
+};
+
+export const OrderRoundOpened = defineEvent('OrderRoundOpened', 'An order round was opened.', {
+  ...ofRound,
+  title: nameSchema,
+  ...roundFields,
+  ...frozenFields,
+});
+
+export const RoundDeadlineChanged = defineEvent('RoundDeadlineChanged', 'The deadline for baskets was moved.', {
+  ...ofRound,
+  closesAt: instantSchema,
+});
+
+export const basketLineSchema = named(
+  'BasketLine',
+  'What a member wants of one article.',
+  objectSchema({
+    article: articleCodeSchema,
+    quantity: described(quantityValueSchema, 'The quantity that it wants, in whole steps. It may be zero.'),
+    most: optional(quantityValueSchema, 'The most that it accepts, to help fill a case. Absent for the quantity.'),
+  }),
+);
+export type BasketLine = Static<typeof basketLineSchema>;
+
+export const basketLinesSchema = Type.Array(basketLineSchema, { maxItems: 200 });
+
+export const BasketSet = defineEvent('BasketSet', 'A member filled, changed or emptied its basket.', {
+  ...ofMember,
+  lines: basketLinesSchema,
+  /** The quantities at list prices. */
+  goods: amountSchema,
+  /** The most that the basket can cost without tax. */
+  limit: amountSchema,
+  consent: consentSchema,
+});
+
+export const BasketDropped = defineEvent(
+  'BasketDropped',
+  'A basket was emptied, because its member left the association before the deadline.',
+  ofMember,
+);
+
+export const BasketsClosed = defineEvent('BasketsClosed', 'The deadline passed, and the baskets are binding.', ofRound);
+
+export const BasketLeftOut = defineEvent('BasketLeftOut', 'A basket was left out of the order.', {
+  ...ofMember,
+  reason: personal(nameSchema, 'enterpriseId'),
+});
+
+const orderLineSchema = objectSchema({
+  article: articleCodeSchema,
+  quantity: quantityValueSchema,
+  unitPrice: unitPriceSchema,
+  /** The part of the quantity that no member accepts. */
+  rest: quantityValueSchema,
+});
+export type OrderLine = Static<typeof orderLineSchema>;
+
+export const RoundOrderPlaced = defineEvent('RoundOrderPlaced', 'The order of a round was placed with the supplier.', {
+  ...ofRound,
+  agreementId: idSchema,
+  lines: Type.Array(orderLineSchema, { minItems: 1 }),
+  goods: amountSchema,
+  freight: amountSchema,
+  total: amountSchema,
+});
+
+export const ArticleAllotted = defineEvent('ArticleAllotted', 'One article was shared among the baskets.', {
+  ...ofRound,
+  article: articleCodeSchema,
+  of: enumSchema('Allotted', 'What is shared.', { ORDER: 'What was ordered.', RECEIPT: 'What arrived.' }),
+  shares: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, quantity: quantityValueSchema })),
+  goesOn,
+});
+
+export const OrderRoundCancelled = defineEvent('OrderRoundCancelled', 'An order round was cancelled.', {
+  ...ofRound,
+  agreementId: idSchema,
+  supplierId: idSchema,
+  reason: personal(reasonSchema, 'supplierId'),
+});
+
+export const OrderRoundFailed = defineEvent(
+  'OrderRoundFailed',
+  'A round was not ordered within 14 days after its deadline, so its baskets bind nobody.',
+  ofRound,
+);

@@ -1,0 +1,119 @@
+// How each event changes the state of a round.
+import { Map } from 'immutable';
+import type { EnterpriseId, EventId } from '@jointly/kernel';
+import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
+import { evolveByType, unchanged } from '../../framework/fold-table';
+import { noProgress, withChangedPart } from '../../parts/progress';
+import type { RoundData, RoundEvent } from './events';
+import { afterCorrection } from './rules/correction';
+import { withLeftOut, type Basket, type HandedOut, type Round, type RoundState } from './state';
+
+const byArticle = <Line extends { readonly article: string }>(lines: readonly Line[]) =>
+  Map(lines.map((line) => [line.article, line]));
+
+function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: EventId): Round {
+  const earlier = round.baskets.get(basket.enterpriseId)?.number ?? 0;
+  const number = earlier === 0 && basket.lines.length > 0 ? round.numbered + 1 : earlier;
+  const baskets = round.baskets.set(basket.enterpriseId, { ...basket, number, ...(number > 0 && { statedIn: eventId }) });
+  return { ...round, baskets, numbered: Math.max(number, round.numbered) };
+}
+
+const toAllot = (of: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
+  articles.length > 0 ? { of, articles, done: 0 } : undefined;
+
+function withAllotment(round: Round, { article, of, shares }: RoundData<'ArticleAllotted'>): Round {
+  const field = of === 'ORDER' ? 'allotted' : 'replanned';
+  const quantities = Map(shares.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
+  const { articles, done } = round.allotting!;
+  const allotting = done + 1 < articles.length ? { of, articles, done: done + 1 } : undefined;
+  return { ...round, [field]: round[field].set(article, quantities), allotting };
+}
+
+function withBill(round: Round, { enterpriseId, memberInvoice, sums }: RoundData<'RoundMemberBilled'>): Round {
+  const { billingId, lines = [] } = round.bills.get(enterpriseId) ?? { billingId: memberInvoice.billingId };
+  const bill = { billingId, lines: afterCorrection(lines, memberInvoice.lines), sums };
+  const billing = { ...round.billing!, done: round.billing!.done + 1 };
+  return { ...round, billing, bills: round.bills.set(enterpriseId, bill) };
+}
+
+const folded = evolveByType<RoundState, RoundEvent>({
+  OrderRoundOpened: {
+    creates: ({ data, eventId }) => ({
+      ...data,
+      status: 'OPEN',
+      openedIn: eventId,
+      words: Map(),
+      progress: noProgress,
+      baskets: Map<EnterpriseId, Basket>(),
+      numbered: 0,
+      allotted: Map(),
+      replanned: Map(),
+      handOuts: Map(),
+      invoices: [],
+      bills: Map(),
+      isUnbilled: true,
+    }),
+  },
+  TitleCorrected: (round, { data: { title } }) => ({ ...round, title }),
+  RoundDeadlineChanged: (round, { data: { closesAt } }) => ({ ...round, status: 'OPEN', closesAt }),
+  BasketSet: (round, event) => {
+    const { enterpriseId, lines, goods, limit } = event.data;
+    const next = withBasket(round, { enterpriseId, lines, goods: goods.minor, limit: limit.minor }, event.eventId);
+    // An answer that changes no amount would let one member publish a step by itself.
+    const isChanged = goods.minor !== (round.baskets.get(enterpriseId)?.goods ?? 0);
+    return isChanged ? { ...next, progress: withChangedPart(round.progress, event) } : next;
+  },
+  BasketDropped: (round, { data: { enterpriseId }, eventId }) =>
+    withBasket(round, { enterpriseId, lines: [], goods: 0, limit: 0 }, eventId),
+  PoolProgressTold: (round, { data: { progress: told } }) => ({ ...round, progress: { ...noProgress, told } }),
+  BasketsClosed: (round) => ({ ...round, status: 'CLOSED' }),
+  BasketLeftOut: (round, { data }) => withLeftOut(round, [data.enterpriseId]),
+  RoundOrderPlaced: (round, { data: { lines, goods, freight, total }, occurredAt: orderedAt }) => ({
+    ...round,
+    status: 'ORDERED',
+    order: { orderedAt, lines: byArticle(lines), goods, freight, total },
+    allotting: toAllot('ORDER', lines.map(({ article }) => article)),
+  }),
+  ArticleAllotted: (round, { data }) => withAllotment(round, data),
+  OrderRoundCancelled: (round) => ({ ...round, status: 'CANCELLED' }),
+  OrderRoundFailed: (round) => ({ ...round, status: 'FAILED' }),
+  RoundReceiptRecorded: (round, { data: { lines, replanned }, occurredAt, metadata }) => ({
+    ...round,
+    status: round.billing ? 'BILLED' : 'RECEIVED',
+    receipt: {
+      receivedAt: round.receipt?.receivedAt ?? occurredAt,
+      recordedBy: metadata.actor,
+      differences: byArticle(lines).map(({ quantity }) => quantity),
+    },
+    allotting: toAllot('RECEIPT', replanned),
+    isUnbilled: true,
+  }),
+  RoundGoodsHandedOut: (round, { data: { enterpriseId, lines }, metadata: { actor: by } }) => {
+    const stated = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
+    const handOuts = round.handOuts.update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
+    return { ...round, handOuts, isUnbilled: true };
+  },
+  RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy } }) => {
+    const { lines, freight, grounds, agreed: _agreed, evidence: _evidence, ...owed } = data;
+    const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
+    const invoice = { owed, lines, freight: freight.minor, recordedBy, ...approval };
+    return { ...round, invoices: [...round.invoices, invoice], isUnbilled: true };
+  },
+  // Only the last of the invoices can be approved or voided.
+  RoundInvoiceApproved: (round) => ({
+    ...round,
+    invoices: [...round.invoices.slice(0, -1), { ...round.invoices.at(-1)!, approval: 'GIVEN' }],
+  }),
+  RoundInvoiceVoided: (round) => ({ ...round, invoices: round.invoices.slice(0, -1), isUnbilled: true }),
+  RoundBilled: (round, { data }) => ({
+    ...round,
+    status: 'BILLED',
+    billing: { ...data, done: 0 },
+    handOuts: round.handOuts.map((lines) => lines.map(({ quantity }) => ({ quantity }))),
+    isUnbilled: false,
+  }),
+  RoundMemberBilled: (round, { data }) => withBill(round, data),
+  RoundBillingFinished: unchanged,
+});
+
+export const evolveRound = withUnconfirmedCommands(folded);

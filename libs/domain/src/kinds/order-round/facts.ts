@@ -1,0 +1,79 @@
+// The facts that follow from the events of rounds. The indicators are computed from facts.
+import { money, type EnterpriseId, type NewFact } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
+import { baselineClass } from '../../parts/baseline';
+import type { AgreementEvent } from './agreement/events';
+import { versionIdOf, type AgreementState } from './agreement/state';
+import type { RoundData, RoundEvent } from './events';
+import { isCounted, type Round, type RoundState } from './state';
+
+const about = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
+  ...fact,
+  action: { kind: 'orderRound', id: roundId },
+});
+
+const baskets = (count: 0 | 1) => ({ value: String(count), unit: 'basket' });
+
+/** The commitment of a basket. One that was emptied or left out counts neither for nor against the member. */
+function committedFacts(
+  before: RoundState,
+  { data: { enterpriseId: enterprise }, eventId }: { data: { enterpriseId: EnterpriseId }; eventId: string },
+  after: Round,
+): NewFact[] {
+  const [earlier, basket] = [requireExisting(before).baskets.get(enterprise), after.baskets.get(enterprise)];
+  const binding = isCounted(basket);
+  if (!binding && !earlier?.statedIn) return [];
+  const value = money(binding ? basket.limit : 0, after.currency);
+  const ids = { id: `${eventId}/committed`, ...(earlier?.statedIn && { supersedes: `${earlier.statedIn}/committed` }) };
+  return [about(after, { fact: 'committed', enterprise, quantity: baskets(1), value, binding, ...ids })];
+}
+
+/** The member's whole saving in the round. A correction states it again, as zero if nothing is covered any more. */
+function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData<'RoundMemberBilled'>): NewFact[] {
+  const { covered, alone, saving } = sums;
+  if (covered === 0 && !round.bills.get(enterprise)?.sums.covered) return [];
+  const { basis, currency } = round;
+  const against = { baseline: versionIdOf(round), basis, class: baselineClass[basis] };
+  const costs = { baselineCost: money(alone, currency), jointCost: money(alone - saving, currency) };
+  const quantity = baskets(covered > 0 ? 1 : 0);
+  return [about(round, { fact: 'saving', stage: 'REALISED', enterprise, ...against, quantity, ...costs })];
+}
+
+export const roundFacts: FactTable<RoundState, RoundEvent> = {
+  OrderRoundOpened: noFacts,
+  TitleCorrected: noFacts,
+  RoundDeadlineChanged: noFacts,
+  BasketSet: committedFacts,
+  BasketDropped: committedFacts,
+  BasketLeftOut: committedFacts,
+  PoolProgressTold: noFacts,
+  BasketsClosed: noFacts,
+  RoundOrderPlaced: noFacts,
+  ArticleAllotted: noFacts,
+  OrderRoundCancelled: noFacts,
+  OrderRoundFailed: noFacts,
+  RoundReceiptRecorded: noFacts,
+  RoundGoodsHandedOut: noFacts,
+  RoundInvoiceRecorded: noFacts,
+  RoundInvoiceApproved: noFacts,
+  RoundInvoiceVoided: noFacts,
+  // A tie connects the members that took goods. It is stated once, with the first invoices.
+  RoundBilled: (_before, { data: { members } }, round) =>
+    round.bills.isEmpty() && members.length > 0
+      ? [about(round, { fact: 'tie', parties: members.map(({ enterpriseId }) => enterpriseId) })]
+      : [],
+  RoundMemberBilled: (before, { data }) => savingFacts(requireExisting(before), data),
+  RoundBillingFinished: noFacts,
+};
+
+export const agreementFacts: FactTable<AgreementState, AgreementEvent> = {
+  SupplyTermsProposed: noFacts,
+  SupplyTermsApproved: noFacts,
+  SupplyTermsRejected: noFacts,
+  SupplyTermsLapsed: noFacts,
+  SupplyAgreementEnded: noFacts,
+  SupplierInterestStated: noFacts,
+  SupplierInterestEnded: noFacts,
+  RoundOrderCounted: noFacts,
+};

@@ -1,0 +1,87 @@
+// An article of a price list, and which articles are valid.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  currencyDigits,
+  Decimal,
+  described,
+  named,
+  optional,
+  quantityValueSchema,
+  type Currency,
+  type Refusal,
+} from '@jointly/kernel';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
+import { amountRefusal } from '../../../parts/amounts';
+import { itemSchema, largeQuantityRefusal } from '../../../parts/item';
+import { unitPriceSchema, type UnitPrice } from '../../../parts/price';
+import { tierSchema } from '../../../parts/tiers';
+import { refusal } from '../refusals';
+
+export const articleCodeSchema = described(textSchema(40), 'The article’s code in the price list.');
+
+export const articleSchema = named(
+  'Article',
+  'An article of a price list. Prices are without tax.',
+  objectSchema({
+    code: described(articleCodeSchema, 'Its code, by which lists are compared and baskets are repeated.'),
+    name: described(textSchema(120), 'Its name.'),
+    section: optional(textSchema(60), 'The heading that it is listed under, such as "Seed".'),
+    unit: itemSchema.properties.unit,
+    unitDecimals: itemSchema.properties.unitDecimals,
+    step: described(quantityValueSchema, 'Members order multiples of this quantity.'),
+    caseSize: described(quantityValueSchema, 'The supplier sells multiples of this quantity. It is whole steps.'),
+    weight: optional(quantityValueSchema, 'The weight of one unit, if freight is shared by weight.'),
+    taxRate: described(shareSchema, 'The rate of tax: "0.06" is 6 %.'),
+    tiers: described(
+      Type.Array(tierSchema, { minItems: 1, maxItems: 5 }),
+      'Its prices, which fall as the order grows. The first applies from zero, and is the list price.',
+    ),
+    priceAlone: optional(unitPriceSchema, 'What a member would pay alone. Savings are measured against it.'),
+  }),
+);
+export type Article = Static<typeof articleSchema>;
+
+/** No member pays more than this for one unit. */
+export const listPriceOf = ({ tiers }: Article): UnitPrice => tiers[0]!.unitPrice;
+
+/** Price × quantity in minor units, halves rounded away from zero. */
+export const minorAt = ({ amount, currency }: UnitPrice, quantity: Decimal | string): number =>
+  new Decimal(amount)
+    .times(quantity)
+    .times(10 ** currencyDigits(currency))
+    .round()
+    .toNumber();
+
+/** An amount of which thousands are added up has to be this much smaller than the largest amount. */
+export const partRefusal = (minor: number, field: string): Refusal | undefined =>
+  amountRefusal(new Decimal(minor).times(100), field);
+
+/** The refusal for an article that can't be ordered as it stands. `row` is its place in the whole list, from 1. */
+export function articleRefusal(article: Article, currency: Currency, row: number, field: string): Refusal | undefined {
+  const { code, tiers, priceAlone, caseSize, unit } = article;
+  if (!hasWholeSteps(article)) return refusal('ARTICLE_SIZES_WRONG', { code, row, field: `${field}.caseSize` });
+  if (!hasFallingTiers(article)) return refusal('ARTICLE_TIERS_WRONG', { code, row, field: `${field}.tiers` });
+  const prices = [...tiers.map(({ unitPrice }) => unitPrice), ...(priceAlone ? [priceAlone] : [])];
+  return (
+    largeQuantityRefusal({ value: caseSize, unit }, `${field}.caseSize`) ??
+    firstRefusalIn(prices, (price) =>
+      price.currency === currency
+        ? partRefusal(minorAt(price, caseSize), field)
+        : refusal('WRONG_CURRENCY', { currency, field }),
+    )
+  );
+}
+
+const hasWholeSteps = ({ step, caseSize, unitDecimals }: Article): boolean =>
+  step !== '0' &&
+  caseSize !== '0' &&
+  new Decimal(step).decimalPlaces() <= unitDecimals &&
+  new Decimal(caseSize).mod(step).isZero();
+
+const hasFallingTiers = ({ tiers }: Article): boolean =>
+  tiers.every(({ from, unitPrice }, index) => {
+    const before = tiers[index - 1];
+    if (!before) return from === '0';
+    return new Decimal(from).gt(before.from) && new Decimal(unitPrice.amount).lte(before.unitPrice.amount);
+  });

@@ -1,0 +1,111 @@
+// A supplier's price list. It is imported in parts, can be used once it is complete, and never changes.
+import { Type, type Static } from '@sinclair/typebox';
+import { OrderedMap } from 'immutable';
+import {
+  accept,
+  defineCommand,
+  defineEvent,
+  described,
+  newIdOf,
+  optional,
+  type Aggregate,
+  type EventOf,
+  type Policy,
+  type StreamState,
+} from '@jointly/kernel';
+import { requiresRole, supplierIsActive, type AssociationLookups, type SupplierLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { evolveByType } from '../../../framework/fold-table';
+import { withSupplier } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema, objectSchema, supplierIdSchema } from '../../../framework/schemas';
+import { priceListStream } from '../../../framework/streams';
+import { refusal } from '../refusals';
+import { articleRefusal, articleSchema, type Article } from './article';
+
+export const articleLimits = { inList: 5000, inRequest: 500 } as const;
+
+const partFields = {
+  supplierId: supplierIdSchema,
+  articles: described(
+    Type.Array(articleSchema, { minItems: 1, maxItems: articleLimits.inRequest }),
+    'The next articles, 500 at most. A list can have 5,000.',
+  ),
+  isLast: described(Type.Boolean({ default: true }), 'Whether the list is complete with them.'),
+};
+
+export const ArticlesListed = defineEvent('ArticlesListed', 'Articles were added to a supplier’s price list.', {
+  priceListId: idSchema,
+  ...partFields,
+});
+export type PriceListEvent = EventOf<typeof ArticlesListed>;
+
+/** The articles by their codes, in the order of the list. */
+export type Articles = OrderedMap<string, Article>;
+
+export interface PriceList {
+  readonly status: 'IMPORTING' | 'COMPLETE';
+  readonly supplierId: string;
+  readonly articles: Articles;
+}
+export type PriceListState = PriceList | { readonly status: 'ABSENT' };
+export type PriceListLookups = { readonly priceList: StreamState<PriceListState> };
+
+export const articlesOf = ({ priceList }: PriceListLookups): Articles => requireExisting(priceList.state).articles;
+
+const articlesSoFar = (state: PriceListState): Articles => (state.status === 'ABSENT' ? OrderedMap() : state.articles);
+
+const part = objectSchema({
+  priceListId: optional(idSchema, 'The list that an earlier request began. Absent for a new one.'),
+  ...partFields,
+});
+type Lookups = AssociationLookups & SupplierLookups;
+type Rule = Policy<Static<typeof part>, PriceListState, Lookups>;
+
+const canBeContinued: Rule = ({ data: { priceListId, supplierId } }, state) => {
+  if (priceListId === undefined) return undefined;
+  if (state.status === 'ABSENT' || state.supplierId !== supplierId) return noSuch('price list', 'priceListId');
+  return state.status === 'COMPLETE' ? refusal('PRICE_LIST_COMPLETE') : undefined;
+};
+
+const hasValidArticles: Rule = ({ data: { articles } }, state, { association }) => {
+  const { currency } = requireExisting(association.state);
+  const codes = new Set(articlesSoFar(state).keys());
+  if (codes.size + articles.length > articleLimits.inList)
+    return refusal('PRICE_LIST_TOO_LONG', { most: articleLimits.inList });
+  return firstRefusalIn(articles, (article, index) => {
+    const [{ code }, row, field] = [article, codes.size + 1, `articles.${index}`];
+    if (codes.has(code)) return refusal('ARTICLE_REPEATED', { code, row, field: `${field}.code` });
+    codes.add(code);
+    return articleRefusal(article, currency, row, field);
+  });
+};
+
+export const newPriceListId = newIdOf('priceList');
+
+export const ImportPriceList = defineCommand<Static<typeof part>, PriceListState, Lookups, PriceListEvent>({
+  type: 'ImportPriceList',
+  description:
+    'A coordinator imports a supplier’s price list, a long one in several requests. It has no effect until terms that name it are approved.',
+  stream: ({ association, id, data }) => priceListStream(association, data.priceListId ?? newPriceListId(id)),
+  lookups: withSupplier,
+  input: part,
+  policies: [requiresRole('COORDINATOR', 'CDA'), supplierIsActive, canBeContinued, hasValidArticles],
+  decide: ({ id, data }) => accept({ type: 'ArticlesListed', data: { priceListId: newPriceListId(id), ...data } }),
+});
+
+export const priceList: Aggregate<PriceListState, PriceListEvent> = {
+  category: 'priceList',
+  initial: { status: 'ABSENT' },
+  evolve: evolveByType<PriceListState, PriceListEvent>({
+    ArticlesListed: {
+      creates: ({ data: { supplierId, articles, isLast } }, state) => ({
+        status: isLast ? 'COMPLETE' : 'IMPORTING',
+        supplierId,
+        articles: articlesSoFar(state).merge(articles.map((article) => [article.code, article] as [string, Article])),
+      }),
+    },
+  }),
+  commands: [ImportPriceList],
+};

@@ -1,0 +1,75 @@
+// What a second person decides on: a version of a supply agreement, and a supplier's invoice that differs.
+import { money, type EnterpriseId } from '@jointly/kernel';
+import { absoluteAmount, type ProposalsOf } from '../../framework/proposals';
+import type { AgreementEvent } from './agreement/events';
+import { versionIdOf, type Agreement } from './agreement/state';
+import type { RoundEvent } from './events';
+import { receivedOf } from './rules/allotment';
+import { netAmountOf } from './rules/invoice';
+import type { Round } from './state';
+
+export const agreementProposals: ProposalsOf<AgreementEvent, Agreement> = {
+  opened: {
+    SupplyTermsProposed: ({ agreementId, version, supplierId, terms }) => ({
+      id: versionIdOf({ agreementId, version }),
+      kind: 'AWARD',
+      subjectId: agreementId,
+      supplierId,
+      amount: terms.ceiling,
+      data: { agreementId, version },
+      approve: 'ApproveSupplyTerms',
+      reject: 'RejectSupplyTerms',
+    }),
+  },
+  changes: {
+    SupplyTermsProposed: {
+      before: (_data, { approved }) => ({ priceListId: approved?.priceListId, terms: approved?.terms }),
+    },
+  },
+  approved: {
+    SupplyTermsApproved: (data) => (data.approvalsOutstanding === 0 ? versionIdOf(data) : { partly: versionIdOf(data) }),
+  },
+  rejected: { SupplyTermsRejected: versionIdOf },
+  lapsed: { SupplyTermsLapsed: versionIdOf },
+};
+
+export const roundProposals: ProposalsOf<RoundEvent, Round> = {
+  opened: {
+    RoundInvoiceRecorded: ({ roundId, invoiceId, supplierId, total, grounds }) =>
+      grounds.length === 0
+        ? undefined
+        : {
+            id: invoiceId,
+            kind: 'INVOICE',
+            subjectId: roundId,
+            roundId,
+            supplierId,
+            amount: absoluteAmount(total),
+            data: { roundId, invoiceId },
+            approve: 'ApproveRoundInvoice',
+            reject: 'VoidRoundInvoice',
+          },
+  },
+  changes: {
+    RoundInvoiceRecorded: {
+      effects: ({ lines, freight, agreed }) => ({
+        difference: money(netAmountOf({ lines, freight: freight.minor }) - agreed.minor, agreed.currency),
+      }),
+      // Each line stands beside what was received and agreed.
+      before: ({ lines }, round) => ({
+        lines: lines.map(({ article }) => ({
+          article,
+          quantity: receivedOf(round, article),
+          unitPrice: round.order?.lines.get(article)?.unitPrice,
+        })),
+        freight: round.order?.freight,
+      }),
+    },
+  },
+  changesOfPapers: {
+    SetBasket: { before: ({ enterpriseId }, { baskets }) => ({ lines: baskets.get(enterpriseId as EnterpriseId)?.lines }) },
+  },
+  approved: { RoundInvoiceApproved: 'invoiceId' },
+  rejected: { RoundInvoiceVoided: 'invoiceId' },
+  calledOff: { OrderRoundCancelled: 'roundId', OrderRoundFailed: 'roundId' },
+};

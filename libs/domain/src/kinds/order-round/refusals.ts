@@ -1,0 +1,80 @@
+import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
+import { commonRefusals } from '../../framework/refusals';
+
+/** Refusals about price lists, supply agreements and order rounds. */
+export const roundRefusals = {
+  PRICE_LIST_COMPLETE: ['This price list is complete and can’t change. Import a new one.', 'priceListId'],
+  PRICE_LIST_INCOMPLETE: ['The import of this price list was not finished. Import it again.', 'priceListId'],
+  PRICE_LIST_TOO_LONG: ['A price list can have {most} articles at most. Leave some out.', 'articles'],
+  ARTICLE_REPEATED: 'The article {code} appears twice, the second time in row {row}. Keep only one of the rows.',
+  ARTICLE_SIZES_WRONG:
+    'In row {row}, the case of {code} is not a whole number of steps, or its step has too many decimals. Correct them.',
+  ARTICLE_TIERS_WRONG:
+    'In row {row}, the prices of {code} have to start at quantity 0 and fall as the quantity rises. Correct them.',
+  ARTICLE_NOT_LISTED: 'The article {code} is not in the price list of this round. Check the code.',
+  NOT_WHOLE_STEPS: 'The article {code} is ordered in steps of {step}. Enter a multiple of that.',
+  MOST_BELOW_QUANTITY: 'The most that you accept of {code} is less than the quantity. Raise it, or leave it out.',
+
+  AGREEMENT_CODE_FIXED: ['The agreement with this supplier has the code {code}. Use that code.', 'code'],
+  VALID_TOO_LONG: ['Prices can be agreed for one year at most. Choose an earlier end.', 'terms.validUntil'],
+  CEILING_NEEDS_REASON: [
+    'Purchases above {limit} usually need sealed bids here. Say why this supplier is chosen without them.',
+    'reason',
+  ],
+  NO_AGREED_PRICES: [
+    'No approved prices are valid until then. Propose new terms for this supplier, or choose an earlier deadline.',
+    'ASK_SOMEBODY',
+  ],
+  AGREEMENT_ENDED: 'The agreement with this supplier has ended. Propose new terms to order from it again.',
+  NOT_THE_NEXT_ROUND: [
+    'This is not the number of the next round. Somebody may have opened it already. Load the page again.',
+    'number',
+    'REFRESH',
+  ],
+
+  ROUND_CALLED_OFF: 'This round was cancelled, or was not ordered in time. Open a new one.',
+  BASKETS_CLOSED: ['The deadline has passed, so baskets can’t change. Ask a coordinator to move it.', 'ASK_SOMEBODY'],
+  BASKETS_STILL_OPEN: ['Members can still change their baskets. Wait for the deadline, or close ordering now.', 'WAIT'],
+  ROUND_FULL: 'A round can have {most} baskets at most. Open another round for the other members.',
+  NO_BASKET: 'This member has no basket in this round, or its basket was left out.',
+  PAPER_BASKETS_WAIT: [
+    'Some baskets on paper are not decided yet. Another person has to confirm or reject them first.',
+    'ASK_SOMEBODY',
+  ],
+  NOTHING_TO_ORDER: 'The baskets fill no case. Move the deadline, or cancel the round.',
+  BELOW_MINIMUM_ORDER:
+    'The goods cost {goods}, and the supplier’s minimum order is {minimum}. Move the deadline, or cancel the round.',
+  ABOVE_CEILING: [
+    'With this order, the orders of the last 365 days would cost {total}. The agreed ceiling is {ceiling}. Propose terms with a higher ceiling.',
+    'ASK_SOMEBODY',
+  ],
+  ROUND_ORDERED: 'The order is placed already.',
+  ROUND_NOT_ORDERED: ['The order is not placed yet. Place it first.', 'WAIT'],
+  ROUND_RECEIVED: 'The goods have arrived, so the round can’t be cancelled. Correct the receipt instead.',
+  ROUND_NOT_RECEIVED: ['The goods have not arrived yet. Record the receipt first.', 'WAIT'],
+  ROUND_BUSY: ['The members’ parts are still being recorded. Try again in a few seconds.', 'WAIT'],
+  HAND_OUT_TOO_LONG: [
+    'One entry can have {most} lines at most, and one member can take {each} articles at most. Enter fewer lines.',
+    'members',
+  ],
+  MEMBER_REPEATED: 'A member appears twice in this list. Keep only one of the entries.',
+  SLIP_NEEDED: [
+    'A member takes more of {code} than it accepted in its basket. Attach the slip that it signed.',
+    'evidence',
+  ],
+  ROUND_INVOICED: [
+    'This round has an invoice already. Record a credit note for it, or void it first.',
+    'credits',
+    'REFRESH',
+  ],
+  CREDIT_NOT_LOWER: ['A credit note has to lower the invoice. Enter the lines as they are after it.', 'lines'],
+  INVOICE_MISSING: ['The supplier’s invoice is missing. Record it first.', 'WAIT'],
+  INVOICE_WAITS: ['The supplier’s invoice or credit note waits for approval. Ask another officer.', 'ASK_SOMEBODY'],
+  INVOICE_ABOVE_RECEIPT:
+    'The receipt has changed, and the invoice now asks for more than was agreed. Record a credit note, or void the invoice and record it again for approval.',
+  MORE_THAN_RECEIVED:
+    'Members take {taken} of {code}, but only {received} arrived. Correct the hand-out or the receipt.',
+  NOTHING_TO_BILL: 'Members are billed already, and nothing has changed since.',
+} as const satisfies RefusalTable;
+
+export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...roundRefusals });

@@ -1,0 +1,95 @@
+// Who gets what: after the order, after the receipt, and in the end.
+import { allocateQuantity, Decimal, type EnterpriseId } from '@jointly/kernel';
+import { firstThatFit } from '../../../parts/appends';
+import type { RoundEvent } from '../events';
+import type { Article } from '../price-list/article';
+import type { Articles } from '../price-list/price-list';
+import { basketsIn, type Basket, type Round } from '../state';
+
+/** One basket's line for an article, in steps. */
+interface Claim {
+  readonly basket: Basket;
+  readonly wanted: Decimal;
+  readonly more: Decimal;
+}
+
+/** Shares whole steps. Ties follow from the round's number and the baskets' numbers, never from generated ids. */
+function shared(round: Round, article: string, claims: readonly Claim[], by: 'wanted' | 'more', steps: Decimal) {
+  if (steps.gte(Decimal.sum(0, ...claims.map((claim) => claim[by])))) return claims.map((claim) => claim[by]);
+  if (steps.isZero()) return claims.map(() => steps);
+  const shares = claims.map((claim) => ({ id: String(claim.basket.number), weight: claim[by] }));
+  return [...allocateQuantity(steps, shares, 0, { action: String(round.number), line: article }).values()];
+}
+
+/** Up to what members want, by their quantities. Above that, by how much more each of them accepts. */
+function allot(round: Round, { code, step }: Article, claims: readonly Claim[], quantity: Decimal) {
+  const steps = quantity.divToInt(step);
+  const first = shared(round, code, claims, 'wanted', steps);
+  const extra = shared(round, code, claims, 'more', steps.minus(Decimal.sum(0, ...first)));
+  return claims
+    .map(({ basket }, at) => ({
+      enterpriseId: basket.enterpriseId,
+      quantity: first[at]!.plus(extra[at]!).times(step).toFixed(),
+    }))
+    .filter((share) => share.quantity !== '0');
+}
+
+type WithGoods = Pick<Round, 'order' | 'receipt'>;
+
+export const orderedOf = ({ order }: WithGoods, article: string): string => order?.lines.get(article)?.quantity ?? '0';
+
+export const receivedOf = (round: WithGoods, article: string): string =>
+  round.receipt?.differences.get(article) ?? orderedOf(round, article);
+
+/** The articles that were ordered or received, in the order of the price list. */
+export const deliveredArticles = ({ order, receipt }: WithGoods, articles: Articles): Article[] =>
+  [...articles.values()].filter(({ code }) => order?.lines.has(code) || receipt?.differences.has(code));
+
+/**
+ * The events for the next articles that wait to be allotted.
+ * @param taken the part of the append that other events take, in lines
+ */
+export function allotmentEvents(round: Round, articles: Articles, taken = 0): RoundEvent[] {
+  if (!round.allotting) return [];
+  const { of, articles: all, done } = round.allotting;
+  const claimants = new Map(all.slice(done).map((code) => [code, [] as [Basket, string, string][]]));
+  for (const basket of basketsIn(round))
+    for (const { article, quantity, most = quantity } of basket.lines)
+      claimants.get(article)?.push([basket, quantity, most]);
+  // Four shares are as large as one line of an invoice.
+  const next = firstThatFit([...claimants], ([, lines]) => lines.length / 4, taken);
+  return next.map(([code, lines], index) => {
+    const article = articles.get(code)!;
+    const claims = lines.map(([basket, quantity, most]) => ({
+      basket,
+      wanted: new Decimal(quantity).divToInt(article.step),
+      more: new Decimal(most).minus(quantity).divToInt(article.step),
+    }));
+    const shares = allot(round, article, claims, Decimal.min(orderedOf(round, code), receivedOf(round, code)));
+    const goesOn = index === next.length - 1 && next.length < claimants.size && { goesOn: true as const };
+    return { type: 'ArticleAllotted', data: { roundId: round.roundId, article: code, of, shares, ...goesOn } };
+  });
+}
+
+export const allottedTo = ({ allotted }: Round, member: EnterpriseId, article: string): string =>
+  allotted.get(article)?.get(member) ?? '0';
+
+export const plannedFor = ({ allotted, replanned }: Round, member: EnterpriseId, article: string): string =>
+  (replanned.get(article) ?? allotted.get(article))?.get(member) ?? '0';
+
+/** What a member takes of each article: its plan, except where a hand-out states another quantity. */
+export function takenBy(round: Round, { enterpriseId, lines }: Basket): Map<string, string> {
+  const taken = new Map(lines.map(({ article }) => [article, plannedFor(round, enterpriseId, article)]));
+  const handedOut = round.handOuts.get(enterpriseId)?.sortBy((_line, article) => article) ?? [];
+  for (const [article, { quantity }] of handedOut) taken.set(article, quantity);
+  return taken;
+}
+
+/** What all members take of each article. */
+export function takenInAll(round: Round): Map<string, Decimal> {
+  const sums = new Map<string, Decimal>();
+  for (const basket of basketsIn(round))
+    for (const [article, quantity] of takenBy(round, basket))
+      sums.set(article, sums.get(article)?.plus(quantity) ?? new Decimal(quantity));
+  return sums;
+}

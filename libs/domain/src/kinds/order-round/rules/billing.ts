@@ -1,0 +1,113 @@
+// Bills all members of a round: shares the freight, and finds what the association bears.
+import { allocate, Decimal, money, type EnterpriseId } from '@jointly/kernel';
+import { totalOf, type BilledLine } from '../../../invoices/content';
+import { firstThatFit } from '../../../parts/appends';
+import type { RoundData, RoundEvent } from '../events';
+import type { Sums } from '../events/billing';
+import type { Articles } from '../price-list/price-list';
+import { basketsIn, type Round } from '../state';
+import { correctingLines, correctingTaxes } from './correction';
+import { netAmountOf, standingInvoice } from './invoice';
+import { billOf, goodsIn, minorIn, noSums } from './member-bill';
+import { sumOfMinor } from './order';
+
+type Billed = RoundData<'RoundBilled'>;
+type Goods = ReadonlyMap<EnterpriseId, BilledLine[]>;
+
+/** Later billings keep the first weights, so that one corrected line does not change every member's invoice. */
+function freightWeights({ billing, terms }: Round, articles: Articles, goods: Goods): Billed['weights'] {
+  if (billing && billing.weights.length > 0) return billing.weights;
+  const weightOf = ({ code, quantity }: BilledLine) => new Decimal(quantity!).times(articles.get(code!)!.weight ?? 0);
+  const measure = (lines: BilledLine[]): string =>
+    terms.freightBy === 'VALUE' ? String(minorIn(lines)) : Decimal.sum(0, ...lines.map(weightOf)).toFixed();
+  return [...goods].flatMap(([enterpriseId, lines]) => (lines.length > 0 ? { enterpriseId, weight: measure(lines) } : []));
+}
+
+function freightShares(round: Round, weights: Billed['weights'], invoiced: number): Map<EnterpriseId, number> {
+  if (weights.every(({ weight }) => weight === '0')) return new Map();
+  const shares = weights.map(({ enterpriseId, weight }) => ({
+    id: String(round.baskets.get(enterpriseId)!.number),
+    weight: new Decimal(weight),
+  }));
+  const shared = money(Math.min(invoiced, round.terms.freight.minor), round.currency);
+  const parts = allocate(shared, shares, { action: String(round.number), line: 'freight' });
+  return new Map(weights.map(({ enterpriseId }, index) => [enterpriseId, parts.get(shares[index]!.id)!.minor]));
+}
+
+const added = (one: Sums, other: Sums): Sums =>
+  Object.fromEntries(Object.entries(one).map(([name, minor]) => [name, minor + other[name as keyof Sums]])) as Sums;
+
+/** Every member's whole bill as things stand. Until the invoice is recorded, it is taken to be as agreed. */
+export function billsIn(round: Round, articles: Articles) {
+  const goodsOf = goodsIn(round, articles);
+  const goods = new Map(basketsIn(round).map((basket) => [basket.enterpriseId, goodsOf(basket)]));
+  const weights = freightWeights(round, articles, goods);
+  const freight = freightShares(round, weights, standingInvoice(round, articles).freight);
+  const bills = [...goods].map(([enterpriseId, lines]) => ({
+    enterpriseId,
+    ...billOf(round, articles, lines, freight.get(enterpriseId) ?? 0),
+  }));
+  return { weights, bills, sums: bills.reduce((sum, { sums }) => added(sum, sums), noSums) };
+}
+
+/** What the supplier gets, and the part of it that members don't pay. Tax that is paid back is on neither side. */
+export function borneIn({ invoices, salesTax }: Round, { goods, freight, tax }: Sums) {
+  const supplierTotal = sumOfMinor(invoices, ({ owed }) => owed.total.minor);
+  const net = invoices.length > 0 ? netAmountOf(invoices.at(-1)!) : 0;
+  return { supplierTotal, borne: (salesTax === undefined ? supplierTotal - tax : net) - goods - freight };
+}
+
+/**
+ * The figures of a billing.
+ * @param reserve the association's free reserve in minor units, without what this round added to it
+ */
+export function billingOf(round: Round, articles: Articles, reserve: number): Omit<Billed, 'billingId' | 'dueAt'> {
+  const { roundId, currency, billing: last, salesTax } = round;
+  const { weights, bills, sums } = billsIn(round, articles);
+  const members = bills
+    .filter(({ enterpriseId, lines }) => correctingLines(round.bills.get(enterpriseId)?.lines ?? [], lines).length > 0)
+    .map(({ enterpriseId, sums: { freight } }) => ({ enterpriseId, freight }));
+  const { supplierTotal, borne } = borneIn(round, sums);
+  const paidBefore = Math.max(0, last?.fromReserve.minor ?? 0);
+  // A gain goes to the reserve. What the reserve can't pay is a loss.
+  const fromReserve = Math.min(borne, Math.max(0, reserve) + paidBefore);
+  const amount = (minor: number, before = 0) => money(minor - before, currency);
+  const change = {
+    borne: amount(borne, last?.borne.minor),
+    fromReserve: amount(fromReserve, last?.fromReserve.minor),
+    tax: salesTax === undefined ? amount(0) : amount(sums.tax, last?.sums.tax),
+    fee: amount(sums.fee, last?.sums.fee),
+  };
+  const own = { supplierTotal: amount(supplierTotal), borne: amount(borne), fromReserve: amount(fromReserve) };
+  return { roundId, weights, members, sums, ...own, change };
+}
+
+/**
+ * The documents of the next members that wait for one. Nothing that they follow from can change meanwhile.
+ * @param taken the part of the append that other events take, in lines
+ */
+export function memberBillEvents(round: Round, articles: Articles, taken = 0): RoundEvent[] {
+  const { roundId, currency } = round;
+  const { billingId, dueAt, members, done } = round.billing!;
+  const goodsOf = goodsIn(round, articles);
+  const mostLines = ({ enterpriseId: id }: Billed['members'][number]): number =>
+    round.baskets.get(id)!.lines.length + (round.handOuts.get(id)?.size ?? 0) + (round.bills.get(id)?.lines.length ?? 0);
+  const next = firstThatFit(members.slice(done), mostLines, taken);
+  const isFinished = done + next.length === members.length;
+  const events = next.map(({ enterpriseId, freight }, index): RoundEvent => {
+    const earlier = round.bills.get(enterpriseId);
+    const right = billOf(round, articles, goodsOf(round.baskets.get(enterpriseId)!), freight);
+    const lines = [...correctingLines(earlier?.lines ?? [], right.lines)];
+    const taxes = correctingTaxes(earlier?.lines ?? [], right.lines);
+    const isLast = index === next.length - 1;
+    const memberInvoice = {
+      ...{ billingId, deliveredAt: round.receipt!.receivedAt, dueAt, lines, taxes },
+      total: totalOf(lines, taxes, currency),
+      ...(earlier && { corrects: earlier.billingId }),
+      ...(isLast && isFinished && { lastOf: members.length }),
+    };
+    const goesOn = isLast && !isFinished && { goesOn: true as const };
+    return { type: 'RoundMemberBilled', data: { roundId, enterpriseId, memberInvoice, sums: right.sums, ...goesOn } };
+  });
+  return isFinished ? [...events, { type: 'RoundBillingFinished', data: { roundId } }] : events;
+}

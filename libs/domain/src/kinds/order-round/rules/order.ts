@@ -1,0 +1,79 @@
+// How baskets become an order: which cases are ordered, and what they cost.
+import { Decimal, money, type Money } from '@jointly/kernel';
+import { taxesOf } from '../../../invoices/content';
+import { roundedPart } from '../../../parts/tax';
+import { unitPriceAt } from '../../../parts/tiers';
+import type { SupplyTerms } from '../agreement/events';
+import type { BasketLine, OrderLine } from '../events/ordering';
+import { listPriceOf, minorAt, type Article } from '../price-list/article';
+import type { Articles } from '../price-list/price-list';
+import { basketsIn, type Round } from '../state';
+
+export const sumOfMinor = <Item>(items: readonly Item[], minorOf: (item: Item) => number): number =>
+  items.reduce((sum, item) => sum + minorOf(item), 0);
+
+/** What all baskets want of an article, and the most that they accept. */
+export interface Demand {
+  readonly wanted: Decimal;
+  readonly accepted: Decimal;
+}
+
+export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, Demand> {
+  const demands = new Map<string, Demand>();
+  const none = { wanted: new Decimal(0), accepted: new Decimal(0) };
+  for (const { lines } of basketsIn(round))
+    for (const { article, quantity, most = quantity } of lines) {
+      const { wanted, accepted } = demands.get(article) ?? none;
+      demands.set(article, { wanted: wanted.plus(quantity), accepted: accepted.plus(most) });
+    }
+  return demands;
+}
+
+/** The full cases that members want, and one more if they want some of it and accept enough of it. */
+export function orderedQuantity({ caseSize }: Article, { wanted, accepted }: Demand, fillFrom: string): Decimal {
+  const full = wanted.divToInt(caseSize).times(caseSize);
+  const isFilled = wanted.gt(full) && accepted.minus(full).gte(new Decimal(caseSize).times(fillFrom));
+  return isFilled ? full.plus(caseSize) : full;
+}
+
+export const freightFor = ({ freight, freeFrom }: SupplyTerms, goods: number): number =>
+  goods === 0 || (freeFrom && goods >= freeFrom.minor) ? 0 : freight.minor;
+
+/** The tax on amounts, rounded once for each rate. */
+export const taxOnAll = (amounts: readonly { readonly minor: number; readonly taxRate: string }[]): number =>
+  sumOfMinor(taxesOf(amounts.map((amount) => ({ kind: 'OTHER', ...amount }))), ({ tax }) => tax);
+
+export interface OrderFigures {
+  readonly lines: OrderLine[];
+  readonly goods: Money;
+  readonly freight: Money;
+  readonly total: Money;
+}
+
+/** The order that the baskets lead to, in the order of the price list. */
+export function orderOf(round: Round, articles: Articles, demands = demandsIn(round)): OrderFigures {
+  const { terms, currency } = round;
+  const lines = [...articles.values()].flatMap((article) => {
+    const demand = demands.get(article.code);
+    const quantity = demand && orderedQuantity(article, demand, terms.fillFrom);
+    if (!quantity || quantity.isZero()) return [];
+    const rest = Decimal.max(0, quantity.minus(demand.accepted)).toFixed();
+    return { article: article.code, quantity: quantity.toFixed(), unitPrice: unitPriceAt(article.tiers, quantity)!, rest };
+  });
+  const amounts = lines.map(({ article, unitPrice, quantity }) => ({
+    minor: minorAt(unitPrice, quantity),
+    taxRate: articles.get(article)!.taxRate,
+  }));
+  const goods = sumOfMinor(amounts, ({ minor }) => minor);
+  const freight = freightFor(terms, goods);
+  const total = goods + freight + taxOnAll([...amounts, { minor: freight, taxRate: terms.freightTaxRate }]);
+  return { lines, goods: money(goods, currency), freight: money(freight, currency), total: money(total, currency) };
+}
+
+/** A basket's quantities at list prices, and the most that it can cost with all the freight and the fee. */
+export function basketValue({ terms, fee }: Round, articles: Articles, lines: readonly BasketLine[]) {
+  const at = (quantityOf: (line: BasketLine) => string): number =>
+    sumOfMinor(lines, (line) => minorAt(listPriceOf(articles.get(line.article)!), quantityOf(line)));
+  const highest = lines.length === 0 ? 0 : at(({ quantity, most = quantity }) => most) + terms.freight.minor;
+  return { goods: at(({ quantity }) => quantity), limit: highest + roundedPart(highest, fee).toNumber() };
+}

@@ -1,0 +1,73 @@
+import { money, type Instant } from '@jointly/kernel';
+import type { Action } from '../../accounts/events';
+import {
+  memberParty,
+  postCancellation,
+  postCredit,
+  postDebt,
+  postTransfer,
+  supplierParty,
+} from '../../accounts/settlement/postings';
+import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import { memberInvoiceId } from '../../invoices/content';
+import { postOwnShare } from '../../parts/own-share';
+import type { RoundEvent } from './events';
+import type { Owed } from './events/billing';
+
+/**
+ * Connects rounds with their agreements and with accounts, as a table of reactions without state: orders count towards
+ * the ceiling, the invoice is owed to the supplier, and members owe their bills.
+ */
+export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-settlement', {
+  RoundOrderPlaced: ({ data }) => countOrder(data),
+  OrderRoundCancelled: ({ data }) => countOrder(data),
+  ArticleAllotted: ({ data }) => continued(data),
+  RoundInvoiceRecorded: ({ data }) => (data.grounds.length > 0 ? [] : invoicePosted(data)),
+  RoundInvoiceApproved: ({ data }) => invoicePosted(data),
+  RoundInvoiceVoided: ({ data }) => {
+    const { supplierId, invoiceId: undoes, recovered, wasOwed } = data;
+    if (!wasOwed) return [];
+    return [
+      ...postCancellation(supplierParty(supplierId), { itemId: `${undoes}_void`, action: actionOf(data), undoes }),
+      ...taxRecovered(data, `${undoes}_tax_void`, -recovered.minor),
+    ];
+  },
+  RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
+  RoundMemberBilled: ({ data }) => {
+    const { billingId, corrects, total: amount, dueAt } = data.memberInvoice;
+    const itemOf = (billing: string): string => memberInvoiceId(billing, data.enterpriseId);
+    const undoes = corrects !== undefined && amount.minor < 0 ? itemOf(corrects) : undefined;
+    const debt = { itemId: itemOf(billingId), action: actionOf(data), amount, dueAt, undoes, corrects: true as const };
+    return [...postDebt(memberParty(data.enterpriseId), debt), ...continued(data)];
+  },
+});
+
+interface OfRound {
+  readonly roundId: string;
+}
+
+const actionOf = ({ roundId }: OfRound): Action => ({ kind: 'orderRound', id: roundId });
+
+const countOrder = ({ roundId, agreementId }: OfRound & { readonly agreementId: string }): Reaction[] => [
+  { type: 'CountRoundOrder', data: { agreementId, roundId } },
+];
+
+const continued = ({ roundId, goesOn }: OfRound & { readonly goesOn?: true }): Reaction[] =>
+  goesOn ? [{ type: 'ContinueRound', data: { roundId } }] : [];
+
+/** A credit note is posted as the opposite of an invoice. */
+function invoicePosted(owed: Owed): Reaction[] {
+  const { supplierId, invoiceId: itemId, number: document, total: amount, credits: undoes, dueAt } = owed;
+  const datedAt = owed.invoicedAt;
+  return [
+    ...postCredit(supplierParty(supplierId), { itemId, action: actionOf(owed), amount, dueAt, undoes, document, datedAt }),
+    ...taxRecovered(owed, `${itemId}_tax`, owed.recovered.minor, datedAt),
+  ];
+}
+
+/** Tax that the association gets back is no cost of the round. */
+const taxRecovered = (owed: Owed, itemId: string, minor: number, datedAt?: Instant): Reaction[] =>
+  postTransfer({
+    ...{ itemId, action: actionOf(owed), amount: money(minor, owed.total.currency) },
+    ...{ against: 'action', to: 'tax', ...(datedAt && { datedAt }) },
+  });

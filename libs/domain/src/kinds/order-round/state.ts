@@ -1,0 +1,109 @@
+// The state of an order round. Quantities are decimal text, and amounts without a currency are in minor units.
+import type { Map } from 'immutable';
+import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
+import type { UnconfirmedCommands } from '../../authority';
+import type { BilledLine } from '../../invoices/content';
+import type { Progress } from '../../parts/progress';
+import type { RoundData } from './events';
+import type { InvoicedLine, Owed, Sums } from './events/billing';
+import type { BasketLine, OrderLine } from './events/ordering';
+
+export type RoundPhase = 'OPEN' | 'CLOSED' | 'ORDERED' | 'RECEIVED' | 'BILLED' | 'CANCELLED' | 'FAILED';
+
+export interface Basket {
+  readonly enterpriseId: EnterpriseId;
+  /** From 1, in the order in which baskets first had lines. Zero until then. It decides ties. */
+  readonly number: number;
+  readonly lines: readonly BasketLine[];
+  readonly goods: number;
+  readonly limit: number;
+  readonly leftOut?: true;
+  /** The event that stated the member's commitment last. */
+  readonly statedIn?: EventId | undefined;
+}
+
+export interface Order {
+  readonly orderedAt: Instant;
+  readonly lines: Map<string, OrderLine>;
+  readonly goods: Money;
+  readonly freight: Money;
+  readonly total: Money;
+}
+
+export interface Receipt {
+  readonly receivedAt: Instant;
+  readonly recordedBy: PersonId;
+  /** The quantities that differ from the order, by article. */
+  readonly differences: Map<string, string>;
+}
+
+/** The quantity of each member, by article. Members that get nothing are left out. */
+export type Allotments = Map<string, Map<EnterpriseId, string>>;
+
+/** A quantity that a hand-out states. `by` is the person who recorded it, until it is billed. */
+export interface HandedOut {
+  readonly quantity: string;
+  readonly by?: PersonId;
+}
+
+/** The supplier's invoice or a credit note, with all lines and the freight as they stand after it. */
+export interface SupplierInvoice {
+  readonly owed: Owed;
+  readonly lines: readonly InvoicedLine[];
+  readonly freight: number;
+  readonly recordedBy: PersonId;
+  readonly approval?: 'AWAITED' | 'GIVEN';
+}
+
+/** What a member was billed so far, over its invoice and all corrections. */
+export interface Bill {
+  /** The billing of its first invoice. */
+  readonly billingId: string;
+  readonly lines: readonly BilledLine[];
+  readonly sums: Sums;
+}
+
+export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
+  readonly status: RoundPhase;
+  /** No member knows this id, so it can shift the steps of `progress`. */
+  readonly openedIn: EventId;
+  readonly words: UnconfirmedCommands;
+  readonly progress: Progress;
+  readonly baskets: Map<EnterpriseId, Basket>;
+  /** The highest number of a basket. */
+  readonly numbered: number;
+  readonly order?: Order;
+  readonly allotted: Allotments;
+  /** Only the articles that were allotted again after the receipt. */
+  readonly replanned: Allotments;
+  /** Present while articles remain to be allotted. */
+  readonly allotting?: { readonly of: 'ORDER' | 'RECEIPT'; readonly articles: readonly string[]; readonly done: number } | undefined;
+  readonly receipt?: Receipt;
+  readonly handOuts: Map<EnterpriseId, Map<string, HandedOut>>;
+  /** The invoice and then its credit notes, without those that were voided. */
+  readonly invoices: readonly SupplierInvoice[];
+  /** The last billing, and how many of its members have their document. */
+  readonly billing?: Readonly<RoundData<'RoundBilled'>> & { readonly done: number };
+  readonly bills: Map<EnterpriseId, Bill>;
+  /** Whether the receipt, a hand-out or an invoice has changed since the last billing. */
+  readonly isUnbilled: boolean;
+}
+export type RoundState = Round | { readonly status: 'ABSENT' };
+
+/** The baskets that count, in the order of their numbers. */
+export const basketsIn = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
+  [...baskets.values()].filter(isCounted).sort((one, other) => one.number - other.number);
+
+export const isCounted = (basket: Basket | undefined): basket is Basket =>
+  basket !== undefined && basket.lines.length > 0 && !basket.leftOut;
+
+/** Whether allotments or members' invoices remain to be recorded. */
+export const isBusy = ({ allotting, billing }: Round): boolean =>
+  allotting !== undefined || (billing !== undefined && billing.done < billing.members.length);
+
+export const isCalledOff = ({ status }: Pick<Round, 'status'>): boolean => status === 'CANCELLED' || status === 'FAILED';
+
+export const withLeftOut = (round: Round, members: readonly EnterpriseId[]): Round => ({
+  ...round,
+  baskets: members.reduce((all, id) => all.update(id, (basket) => basket && { ...basket, leftOut: true }), round.baskets),
+});
