@@ -1,0 +1,148 @@
+// Baskets, as far as the viewer may see them.
+import {
+  accountStream,
+  basketLinesSchema,
+  basketRefusal,
+  creditFor,
+  type AccountState,
+  type Basket,
+  type BasketLine,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { Type } from '@sinclair/typebox';
+import { inputRefusals, money, type EnterpriseId } from '@jointly/kernel';
+import { directory, orderRounds } from '@jointly/read-models';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import { domainData } from '../../core/graphql/input';
+import { userError } from '../../core/graphql/mutation.graphql';
+import type { IdArgs, PageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { defineQuery } from '../../core/queries/queries';
+import { matchingPage } from '../../core/queries/search';
+import type { Viewer } from '../../core/queries/viewer';
+import type { BasketStatus } from './basket.shapes';
+import { contentsIn, draftOf, shownSums, statusOf } from './basket.view';
+import { loadRound, pageOfAll, seesBaskets, type Loaded } from './reading';
+
+const waitsFor = [orderRounds.name, directory.name];
+
+/** What the member has paid ahead, while that matters. */
+async function creditOf({ round }: Loaded, member: string, { association }: Viewer, { load }: ReadModels) {
+  if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return null;
+  const { state } = await load<AccountState>(accountStream(association, member));
+  return money(creditFor(state, { kind: 'orderRound', id: round.roundId }), round.currency);
+}
+
+/** Who may see what a member takes need not be allowed to see its account. */
+async function shownBaskets(loaded: Loaded, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
+  const [{ round }, contentOf] = [loaded, contentsIn(loaded)];
+  const own = await viewer.ownEnterprises(models.directory);
+  const answers = await models.orderRounds.answersIn(viewer.association, round.roundId, members);
+  const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
+  const shown = members.map(async (enterpriseId) => {
+    const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
+    const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
+    const credit = seesAccount ? await creditOf(loaded, enterpriseId, viewer, models) : null;
+    return {
+      ...{ enterpriseId, status: statusOf(basket), ...content, paperWaits: withPaper.has(enterpriseId), credit },
+      number: (viewer.seesTotals && basket?.number) || null,
+      leftOutReason: (seesAccount && answers.find((one) => one.enterpriseId === enterpriseId)?.leftOutReason) || null,
+      isPaidAhead: credit && credit.minor >= content.limitWithTax.minor,
+      bill: bill ? shownSums(bill.sums, round.currency) : null,
+    };
+  });
+  return Promise.all(shown);
+}
+
+export interface OfMember extends IdArgs {
+  readonly enterpriseId?: string | null;
+}
+
+/** The named member if the viewer may see its basket, or else the viewer's own. */
+async function memberAsked({ enterpriseId }: OfMember, seesAll: boolean, viewer: Viewer, models: ReadModels) {
+  const own = await viewer.ownEnterprises(models.directory);
+  if (!enterpriseId) return own[0];
+  return seesAll || own.includes(enterpriseId as EnterpriseId) ? (enterpriseId as EnterpriseId) : undefined;
+}
+
+export const basket = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: OfMember, models) => {
+    const loaded = await loadRound(viewer, args.id, models);
+    const member = await memberAsked(args, seesBaskets(viewer, loaded.round), viewer, models);
+    return member ? (await shownBaskets(loaded, [member], viewer, models))[0]! : null;
+  },
+});
+
+export interface BasketsAsked extends PageArgs {
+  readonly status?: BasketStatus | null;
+  readonly withHandOut?: boolean | null;
+}
+
+/** The members that have answered, in the order of their baskets, or those of the cluster that have not. */
+async function membersIn({ round }: Loaded, args: BasketsAsked, viewer: Viewer, models: ReadModels): Promise<Connection<EnterpriseId>> {
+  const own = await viewer.ownEnterprises(models.directory);
+  const isSeen = (member: EnterpriseId): boolean => seesBaskets(viewer, round) || own.includes(member);
+  if (args.status === 'NO_ANSWER') {
+    const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
+    const members = async (page: PageArgs) => connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), only));
+    const isSilent = ({ id }: { id: string }) => isSeen(id as EnterpriseId) && !round.baskets.has(id as EnterpriseId);
+    const { nodes, pageInfo } = await matchingPage(members, args, isSilent);
+    return { ...connectionOf({ entries: nodes, hasNextPage: false }, ({ id }) => id as EnterpriseId), pageInfo };
+  }
+  const fits = (one: Basket): boolean =>
+    isSeen(one.enterpriseId) &&
+    (!args.status || statusOf(one) === args.status) &&
+    (!args.withHandOut || round.handOuts.has(one.enterpriseId));
+  const sorted = round.baskets.filter(fits).sortBy((one) => one.enterpriseId).sortBy((one) => one.number || Infinity);
+  return pageOfAll([...sorted.keys()], args);
+}
+
+export const baskets = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: BasketsAsked & IdArgs, models): Promise<Connection<object>> => {
+    const loaded = await loadRound(viewer, args.id, models);
+    const page = await membersIn(loaded, args, viewer, models);
+    const nodes = await shownBaskets(loaded, page.nodes, viewer, models);
+    return { ...page, nodes, edges: page.edges.map(({ cursor }, index) => ({ cursor, node: nodes[index]! })) };
+  },
+});
+
+/** The member's last basket with this supplier, as far as it fits today's price list. */
+export const lastBasket = defineQuery({
+  waitsFor,
+  answer: async (viewer, args: OfMember, models) => {
+    const { association } = viewer;
+    const member = await memberAsked(args, viewer.seesMembers, viewer, models);
+    const [round] = await models.orderRounds.roundsById(association, [args.id]);
+    if (!member || !round) return null;
+    const only = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };
+    const [last] = (await models.orderRounds.answersOf(association, member, { first: 1, after: round.since }, only)).entries;
+    // A role may reach this round and not the earlier one.
+    if (!last || !(await (await viewer.within(last.roundId)).sees(member))) return null;
+    const [now, then] = await Promise.all([loadRound(viewer, args.id, models), loadRound(viewer, last.roundId, models)]);
+    const fits = (line: BasketLine): boolean =>
+      now.articles.get(line.article)?.unit === then.articles.get(line.article)!.unit && !basketRefusal(now.round, now.articles, [line]);
+    const { lines } = then.round.baskets.get(member)!;
+    const missingArticles = lines.filter((line) => !fits(line)).map(({ article }) => article);
+    return { roundId: last.roundId, ...draftOf(now, lines.filter(fits)), missingArticles, refusal: null };
+  },
+});
+
+const linesArgument = Type.Object({ lines: basketLinesSchema });
+
+/** Lines that a query got as an argument, in the form of the domain, and why they are malformed. */
+export function linesIn(args: { readonly lines?: readonly object[] | null }) {
+  const data = domainData(linesArgument, args);
+  return { lines: data['lines'] as unknown as BasketLine[], malformed: inputRefusals(linesArgument, data)[0] };
+}
+
+export const basketQuote = defineQuery({
+  waitsFor: [],
+  answer: async (viewer, args: IdArgs & { readonly lines: readonly object[] }, models) => {
+    const loaded = await loadRound(viewer, args.id, models);
+    const { lines, malformed } = linesIn(args);
+    const refusal = malformed ?? basketRefusal(loaded.round, loaded.articles, lines);
+    return { roundId: null, ...draftOf(loaded, refusal ? [] : lines), missingArticles: [], refusal: refusal ? userError(refusal) : null };
+  },
+});

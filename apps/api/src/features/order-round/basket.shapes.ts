@@ -1,0 +1,75 @@
+// What the API shows of baskets and of billing.
+import { Type } from '@sinclair/typebox';
+import { articleSchema, enterpriseIdSchema, idSchema, unitPriceSchema } from '@jointly/domain';
+import { described, enumSchema, moneySchema, nullable, quantityValueSchema } from '@jointly/kernel';
+import { defineDocument, sealedText } from '@jointly/read-models';
+
+export const userErrorShape = Type.Object({}, { title: 'UserError' });
+
+/** What is billed to one member, or to all. */
+export const sumFields = {
+  goods: described(moneySchema, 'The goods.'),
+  freight: described(moneySchema, 'The freight.'),
+  fee: described(moneySchema, 'The association’s fee.'),
+  tax: described(moneySchema, 'The tax.'),
+  total: described(moneySchema, 'The sum of these four.'),
+  covered: described(moneySchema, 'The goods that have a price alone.'),
+  alone: nullable(moneySchema, 'What those would have cost alone. Null if nothing is covered.'),
+  saving: nullable(moneySchema, 'What was saved on them, after their part of freight and fee. Null if nothing is covered.'),
+  coverage: nullable(quantityValueSchema, 'The share of the goods that the saving is about. Null without goods.'),
+};
+
+const lineShape = defineDocument('BasketArticle', 'One article of a member in a round.', {
+  article: described(articleSchema, 'The article.'),
+  quantity: described(quantityValueSchema, 'What the member wants. Zero for a rest or a replacement that it took.'),
+  most: described(quantityValueSchema, 'The most that it accepts.'),
+  allotted: nullable(quantityValueSchema, 'Its part of the order. Null before the order.'),
+  planned: nullable(quantityValueSchema, 'Its part of what arrived, or of the order until then. Null before the order.'),
+  taken: nullable(quantityValueSchema, 'The planned quantity, unless a hand-out states another. Null before the order.'),
+  unitPrice: described(unitPriceSchema, 'The list price. After the order, the price of what the member takes.'),
+  amount: described(moneySchema, 'The quantity at that price, without tax. After the order, what it takes.'),
+});
+
+const contentFields = {
+  lines: described(Type.Array(lineShape), 'Its articles.'),
+  goods: described(moneySchema, 'The sum of the lines.'),
+  limit: described(moneySchema, 'The most that it can cost without tax, even if the member bore all the freight.'),
+  limitWithTax: described(moneySchema, 'The same with tax.'),
+  savingOnGoods: nullable(moneySchema, 'What the lines cost less than alone, before freight and fee. Null if none has a price alone.'),
+};
+
+export const basketStatusSchema = enumSchema('BasketStatus', 'A member’s answer in an order round.', {
+  NO_ANSWER: 'It has not answered.',
+  EMPTY: 'It orders nothing.',
+  FILLED: 'It has a basket.',
+  LEFT_OUT: 'Its basket was left out of the order.',
+});
+export type BasketStatus = keyof (typeof basketStatusSchema)['words'];
+
+export const basketShape = defineDocument('Basket', 'A member’s part in an order round.', {
+  enterpriseId: described(enterpriseIdSchema, 'The member.'),
+  status: basketStatusSchema,
+  number: nullable(Type.Integer(), 'Its number in the round. Null for members, and if it never had lines.'),
+  ...contentFields,
+  paperWaits: described(Type.Boolean(), 'Whether a basket on paper waits for a second person.'),
+  leftOutReason: nullable(sealedText, 'Why it was left out.'),
+  credit: nullable(
+    moneySchema,
+    'If members pay ahead, until the order: the member’s credit and its advance for this round, less its debts.',
+  ),
+  isPaidAhead: nullable(Type.Boolean(), 'Whether that credit covers `limitWithTax`.'),
+  bill: nullable(
+    defineDocument('BasketBill', 'What a member was billed in a round, with all corrections.', sumFields),
+    'Null until it is billed, and for viewers who may not see its account.',
+  ),
+});
+
+export const basketDraftShape = defineDocument('BasketDraft', 'A basket that is not set yet, at a round’s prices.', {
+  roundId: nullable(idSchema, 'The earlier round that it is copied from.'),
+  ...contentFields,
+  missingArticles: described(
+    Type.Array(Type.String()),
+    'The codes of copied lines that are left out, since the article is no longer listed or has other steps.',
+  ),
+  refusal: nullable(userErrorShape, 'What is wrong with its lines. It then has none.'),
+});

@@ -1,0 +1,127 @@
+// Imports a price list from a file or from pasted cells: all of it, or nothing.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  articleLimits,
+  articleRefusal,
+  associationStream,
+  ImportPriceList,
+  newPriceListId,
+  objectSchema,
+  priceListStream,
+  requireExisting,
+  roundRefusal as refusal,
+  shareSchema,
+  supplierIdSchema,
+  type Article,
+  type AssociationState,
+} from '@jointly/domain';
+import { MalformedCommand } from '@jointly/event-store';
+import { enumSchema, optional, type Refusal } from '@jointly/kernel';
+import { readPriceList, UnreadableTable, type ListedArticle, type PriceListProblem } from '@jointly/tables';
+import type { MutationHandler } from '../../core/commands/mutations';
+import { defineQuery } from '../../core/queries/queries';
+import { refusalNow } from '../../core/queries/refusal';
+
+/** 5,000 articles need about a quarter of this. */
+const mostCharacters = 3_000_000;
+const mostProblems = 50;
+
+const input = objectSchema({
+  supplierId: supplierIdSchema,
+  text: optional(Type.String({ maxLength: mostCharacters, must: 'have 3 million characters at most' }), 'Pasted cells, or the text of a .csv file.'),
+  file: optional(
+    Type.String({ maxLength: mostCharacters, must: 'be a file of 2 MB at most, as Base64' }),
+    'In place of `text`: an .xlsx or .csv file of 2 MB at most, as Base64.',
+  ),
+  taxRate: optional(shareSchema, 'The rate of tax of rows that have none: "0.06" is 6 %.'),
+  decimalMark: optional(
+    enumSchema('PriceListMark', 'The decimal mark of a price list.', { DOT: '1.25', COMMA: '1,25' }),
+    'Required only if the list does not show it.',
+  ),
+  pricePer: optional(
+    enumSchema('PricePer', 'What a listed price is for.', { UNIT: 'One unit.', CASE: 'The whole case.' }),
+    'Required only for packs such as "6 x 1 l", if the list does not say it.',
+  ),
+});
+type Input = Static<typeof input>;
+
+export const ImportPriceListFile = {
+  type: 'ImportPriceListFile',
+  description:
+    'A coordinator imports a supplier’s price list as the supplier wrote it. If rows are wrong or unclear, `userErrors` names up to 50 of them, and nothing is imported.',
+  input,
+};
+
+/** The person's rights are checked before the file is read. */
+const importing = defineQuery({
+  waitsFor: [],
+  answer: async (viewer, { supplierId }: Pick<Input, 'supplierId'>, models) => {
+    const { state } = await models.load<AssociationState>(associationStream(viewer.association));
+    // Without an id, the command names no stream. Any id that no list has will do.
+    const draft = { ...ImportPriceList, stream: () => priceListStream(viewer.association, 'new') };
+    return { currency: requireExisting(state).currency, refused: await refusalNow(draft, { supplierId }, viewer, models) };
+  },
+});
+
+function refusalFor({ reason, row, column, text }: PriceListProblem, field: string): Refusal {
+  const refusals: Readonly<Record<PriceListProblem['reason'], () => Refusal>> = {
+    NO_PRICES: () => refusal('NO_PRICE_TABLE', { field }),
+    PRICES_WITH_TAX: () => refusal('PRICES_WITH_TAX', { row, field }),
+    SEVERAL_PRICES: () => refusal('SEVERAL_PRICE_COLUMNS', { row, field }),
+    EMPTY: () => refusal('CELL_EMPTY', { row, column, field }),
+    UNREADABLE: () => refusal('CELL_UNREADABLE', { row, column, text, field }),
+    TOO_LONG: () => refusal('CELL_TOO_LONG', { row, column, field }),
+    DECIMAL_MARK: () => refusal('DECIMAL_MARK_UNCLEAR', { row, text }),
+    PRICE_PER: () => refusal('PRICE_PER_UNCLEAR', { row, text }),
+    TAX_RATE: () => refusal('TAX_RATE_MISSING', { row }),
+  };
+  return refusals[reason]();
+}
+
+const articleOf = ({ tiers, priceAlone, ...article }: ListedArticle, currency: string): Article => ({
+  ...article,
+  tiers: tiers.map(({ from, price: amount }) => ({ from, unitPrice: { amount, currency } })),
+  ...(priceAlone && { priceAlone: { amount: priceAlone, currency } }),
+});
+
+/** @throws MalformedCommand with all that is wrong. A question about the whole list is asked once. */
+async function articlesIn({ text, file, taxRate, decimalMark, pricePer }: Input, currency: string): Promise<Article[]> {
+  const field = file === undefined ? 'text' : 'file';
+  const options = { currency, taxRate, pricePer, decimalMark: decimalMark && ({ DOT: '.', COMMA: ',' } as const)[decimalMark] };
+  const read = await readPriceList(file === undefined ? (text ?? '') : Buffer.from(file, 'base64'), options).catch((error: unknown) => {
+    if (!(error instanceof UnreadableTable)) throw error;
+    const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
+    throw new MalformedCommand([isTooLong ? tooLong(field) : refusal('PRICE_FILE_UNREADABLE', { field })]);
+  });
+  if (read.articles.length > articleLimits.inList) throw new MalformedCommand([tooLong(field)]);
+  const [codes, asked] = [new Set<string>(), new Set<string | undefined>()];
+  const articles = read.articles.map(({ article }) => articleOf(article, currency));
+  const wrong = read.articles.flatMap(({ row }, index) => {
+    const { code } = articles[index]!;
+    const refused = codes.has(code) ? refusal('ARTICLE_REPEATED', { code, row }) : articleRefusal(articles[index]!, currency, row, field);
+    codes.add(code);
+    return refused ? { ...refused, field } : [];
+  });
+  const unread = read.problems.map((problem) => refusalFor(problem, field));
+  const all = [...unread.filter((one) => one.field === field || (!asked.has(one.field) && asked.add(one.field))), ...wrong];
+  if (all.length > 0) throw new MalformedCommand(all.slice(0, mostProblems));
+  return articles;
+}
+
+const tooLong = (field: string): Refusal => refusal('PRICE_LIST_TOO_LONG', { most: articleLimits.inList, field });
+
+export const importFile: MutationHandler = async ({ ask, send }, data) => {
+  const { supplierId } = data as Input;
+  const { currency, refused } = await ask(importing, { supplierId });
+  if (refused) throw new MalformedCommand([refused]);
+  const articles = await articlesIn(data as Input, currency);
+  const partFrom = (start: number) => {
+    const end = start + articleLimits.inRequest;
+    return { supplierId, articles: articles.slice(start, end), isLast: end >= articles.length };
+  };
+  let outcome = await send(ImportPriceList, partFrom(0));
+  const priceListId = newPriceListId(outcome.commandId);
+  for (let start = articleLimits.inRequest; start < articles.length; start += articleLimits.inRequest)
+    outcome = await send(ImportPriceList, { priceListId, ...partFrom(start) }, String(start));
+  return outcome;
+};

@@ -1,0 +1,70 @@
+// Loads rounds and price lists from their streams, and says what a viewer may see of them.
+import {
+  offices,
+  orderRoundStream,
+  priceListStream,
+  requireExisting,
+  type Article,
+  type Articles,
+  type PriceListState,
+  type Round,
+  type RoundState,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import type { AssociationId } from '@jointly/kernel';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import type { PageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { matchesSearch } from '../../core/queries/search';
+import type { Viewer } from '../../core/queries/viewer';
+
+export interface Loaded {
+  readonly round: Round;
+  readonly articles: Articles;
+}
+
+export async function articlesIn(association: AssociationId, id: string, { load }: ReadModels): Promise<Articles> {
+  return requireExisting((await load<PriceListState>(priceListStream(association, id))).state).articles;
+}
+
+export async function loadRound({ association }: Viewer, id: string, models: ReadModels): Promise<Loaded> {
+  const round = requireExisting((await models.load<RoundState>(orderRoundStream(association, id))).state);
+  return { round, articles: await articlesIn(association, round.priceListId, models) };
+}
+
+/** Agreements belong to no cluster, so an officer of any cluster sees them. They show nothing about a member. */
+export const seesAgreements = ({ roles }: Viewer): boolean => roles.some((role) => offices.includes(role));
+
+/** Inspectors hand out goods, so they see what each member gets. */
+export const seesBaskets = (viewer: Viewer, { disclosure }: Round): boolean =>
+  viewer.seesMembers || viewer.holds('INSPECTOR') || disclosure === 'OPEN';
+
+export const seesOrder = (viewer: Viewer, { disclosure }: Round): boolean => viewer.seesTotals || disclosure === 'OPEN';
+
+/** A page of a list that is in memory. */
+export function pageOfAll<Entry>(all: readonly Entry[], args: PageArgs): Connection<Entry> {
+  const { first, after = 0 } = pageRequest(args);
+  const entries = all.slice(after, after + first).map((entry, index) => ({ entry, since: after + index + 1 }));
+  return connectionOf({ entries, hasNextPage: all.length > after + first, total: all.length }, ({ entry }) => entry);
+}
+
+export interface ArticlesAsked extends PageArgs {
+  readonly search?: string | null;
+  readonly section?: string | null;
+}
+
+/** Each word of the search has to occur in the article's code, name or section, in any order. */
+export function articlePage(articles: Articles, { search, section, ...page }: ArticlesAsked): Connection<Article> {
+  const words = search?.split(/\s+/).slice(0, 5) ?? [];
+  const fits = (article: Article): boolean =>
+    (!section || article.section === section) &&
+    words.every((word) => matchesSearch(word, `${article.code} ${article.name} ${article.section ?? ''}`));
+  return pageOfAll([...articles.values()].filter(fits), page);
+}
+
+export function sectionsIn(articles: Articles): { name: string; articleCount: number }[] {
+  const counts = articles.valueSeq().flatMap(({ section }) => (section === undefined ? [] : [section]));
+  const sections = new Map<string, number>();
+  for (const name of counts) sections.set(name, (sections.get(name) ?? 0) + 1);
+  return [...sections].map(([name, articleCount]) => ({ name, articleCount }));
+}

@@ -1,0 +1,46 @@
+import {
+  BillRound,
+  CancelOrderRound,
+  ChangeRoundDeadline,
+  EndSupplierInterest,
+  EndSupplyAgreement,
+  ImportPriceList,
+  newRoundInvoiceId,
+  OpenOrderRound,
+  PlaceRoundOrder,
+  ProposeSupplyTerms,
+  RecordRoundHandOut,
+  RecordRoundInvoice,
+  RecordRoundReceipt,
+  SetBasket,
+  StateSupplierInterest,
+  VoidRoundInvoice,
+} from '@jointly/domain';
+import { idOfStream, mutation } from '../../core/commands/mutation';
+import { changedEntity } from '../../core/queries/entities';
+import { importFile, ImportPriceListFile } from './import-file';
+import { SetBaskets, setEachBasket } from './set-baskets';
+
+const list = { returns: [changedEntity('PriceList')], creates: ['priceListId', idOfStream] } as const;
+const agreement = { returns: [changedEntity('SupplyAgreement')] };
+const returns = [changedEntity('OrderRound')];
+
+export const roundMutations = [
+  mutation(ImportPriceList, list),
+  mutation(ImportPriceListFile, { ...list, handle: importFile }),
+  mutation(ProposeSupplyTerms, { ...agreement, creates: ['agreementId', idOfStream] }),
+  mutation(EndSupplyAgreement, agreement),
+  mutation(StateSupplierInterest, agreement),
+  mutation(EndSupplierInterest, agreement),
+  mutation(OpenOrderRound, { returns, creates: ['roundId', idOfStream] }),
+  mutation(ChangeRoundDeadline, { returns }),
+  mutation(SetBasket, { returns }),
+  mutation(SetBaskets, { returns, handle: setEachBasket }),
+  mutation(PlaceRoundOrder, { returns }),
+  mutation(RecordRoundReceipt, { returns }),
+  mutation(RecordRoundHandOut, { returns }),
+  mutation(RecordRoundInvoice, { returns, creates: ['invoiceId', newRoundInvoiceId] }),
+  mutation(VoidRoundInvoice, { returns, part: { field: 'invoiceId', follows: ['roundId'] } }),
+  mutation(BillRound, { returns }),
+  mutation(CancelOrderRound, { returns }),
+];

@@ -1,0 +1,42 @@
+// The baskets of several members from one signed list.
+import { Type, type Static } from '@sinclair/typebox';
+import { basketLinesSchema, enterpriseIdSchema, evidenceSchema, idSchema, objectSchema, roundRefusal, SetBasket } from '@jointly/domain';
+import { MalformedCommand, type Outcome } from '@jointly/event-store';
+import { described, named, optional } from '@jointly/kernel';
+import { allOrNothing, CommandRefused } from '../../core/commands/mutations';
+
+const listedBasket = named(
+  'ListedBasket',
+  'One member’s basket on a list.',
+  objectSchema({
+    enterpriseId: described(enterpriseIdSchema, 'The member.'),
+    lines: described(basketLinesSchema, 'All lines of its basket.'),
+  }),
+);
+
+const input = objectSchema({
+  roundId: described(idSchema, 'The order round.'),
+  baskets: described(Type.Array(listedBasket, { minItems: 1, maxItems: 100 }), 'The baskets, 100 at most.'),
+  evidence: optional(evidenceSchema, 'The signed list. A leader who acts for all these members needs none.'),
+});
+
+export const SetBaskets = {
+  type: 'SetBaskets',
+  description:
+    'A coordinator enters baskets from a meeting, which another person then confirms, or a leader sets those of its members. If one is refused, none is set.',
+  input,
+};
+
+export const setEachBasket = allOrNothing(async ({ send }, data) => {
+  const { baskets, ...common } = data as Static<typeof input>;
+  const repeated = baskets.findIndex((one, at) => baskets.findIndex((other) => other.enterpriseId === one.enterpriseId) < at);
+  if (repeated >= 0) throw new MalformedCommand([roundRefusal('MEMBER_REPEATED', { field: `baskets.${repeated}.enterpriseId` })]);
+  let outcome: Outcome | undefined;
+  for (const [index, basket] of baskets.entries())
+    outcome = await send(SetBasket, { ...common, ...basket }, basket.enterpriseId).catch((error: unknown) => {
+      if (!(error instanceof CommandRefused)) throw error;
+      const { field = 'enterpriseId', ...refusal } = error.outcome.refusal!;
+      throw new MalformedCommand([{ ...refusal, field: field in input.properties ? field : `baskets.${index}.${field}` }]);
+    });
+  return outcome;
+});

@@ -1,0 +1,77 @@
+// How the events of price lists and supply agreements change their documents.
+import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
+import type { Recorded } from '@jointly/projections';
+import {
+  documentKey,
+  documentsUnchanged,
+  withChange,
+  withChangesWhere,
+  withSealPlaces,
+  type Change,
+  type FoldsInto,
+} from '../documents';
+import type { SupplyAgreementDocument, SupplyVersionDocument } from './documents';
+import type { RoundTables } from './tables';
+
+const update = (event: Recorded<AgreementEvent>, { agreements }: RoundTables, change: Change<SupplyAgreementDocument>) =>
+  agreements.update(documentKey(event.association, event.data.agreementId), (known) => withChange(known, change));
+
+const withVersion =
+  (version: number, change: Change<SupplyVersionDocument>) =>
+  ({ versions }: Pick<SupplyAgreementDocument, 'versions'>) => ({ versions: withChangesWhere(versions, { version }, change) });
+
+const withoutCurrent = ({ versions }: SupplyAgreementDocument) => ({
+  versions: withChangesWhere(versions, { status: 'CURRENT' }, { status: 'REPLACED' }),
+});
+
+export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEvent> = {
+  ArticlesListed: ({ association, data, sequence: since, occurredAt: importedAt }, { priceLists }) => {
+    const { priceListId: id, supplierId, articles, isLast: isComplete } = data;
+    const known = priceLists.get(documentKey(association, id)) ?? { id, supplierId, since, importedAt, articleCount: 0 };
+    priceLists.put(documentKey(association, id), { ...known, isComplete, articleCount: known.articleCount + articles.length });
+  },
+  SupplyTermsProposed: (event, { agreements }) => {
+    const { agreementId: id, supplierId, code, pricesAlone, ...terms } = withSealPlaces(event.data, event);
+    const key = documentKey(event.association, id);
+    const first = { id, supplierId, code, since: event.sequence, hasEnded: false, endReason: null, nextRoundNumber: 1 };
+    const known = agreements.get(key) ?? { ...first, versions: [], interests: [] };
+    const version: SupplyVersionDocument = {
+      ...terms,
+      ...(pricesAlone && { pricesAloneAt: pricesAlone.quotedAt, pricesAloneEvidence: pricesAlone.evidence }),
+      status: 'PROPOSED',
+      replaces: known.versions.find(({ status }) => status === 'CURRENT' || status === 'REPLACED')?.version ?? null,
+      proposedById: event.metadata.actor,
+      proposedAt: event.occurredAt,
+      approvedByIds: [],
+    };
+    agreements.put(key, { ...known, versions: [version, ...known.versions] });
+  },
+  SupplyTermsApproved: (event, tables) => {
+    const { version, approvalsOutstanding } = event.data;
+    const isInForce = approvalsOutstanding === 0;
+    if (isInForce) update(event, tables, (known) => ({ ...withoutCurrent(known), hasEnded: false, endReason: null }));
+    const approved = withVersion(version, ({ approvedByIds }) => ({
+      approvedByIds: [...approvedByIds, event.metadata.actor],
+      status: isInForce ? 'CURRENT' : 'PROPOSED',
+    }));
+    update(event, tables, approved);
+  },
+  SupplyTermsRejected: (event, tables) => {
+    const { version, reason: rejection } = withSealPlaces(event.data, event);
+    update(event, tables, withVersion(version, { status: 'REJECTED', rejection }));
+  },
+  SupplyTermsLapsed: (event, tables) => update(event, tables, withVersion(event.data.version, { status: 'LAPSED' })),
+  SupplyAgreementEnded: (event, tables) => {
+    const { reason: endReason } = withSealPlaces(event.data, event);
+    update(event, tables, (known) => ({ ...withoutCurrent(known), hasEnded: true, endReason }));
+  },
+  SupplierInterestStated: (event, tables) => {
+    const { personId, reason } = withSealPlaces(event.data, event);
+    update(event, tables, ({ interests }) => ({ interests: [...interests, { personId, reason }] }));
+  },
+  SupplierInterestEnded: (event, tables) =>
+    update(event, tables, ({ interests }) => ({
+      interests: interests.filter(({ personId }) => personId !== event.data.personId),
+    })),
+  RoundOrderCounted: documentsUnchanged,
+};

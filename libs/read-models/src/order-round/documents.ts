@@ -1,0 +1,151 @@
+// What the read model of order rounds stores and the API shows. Articles and baskets are read from their streams.
+import { Type } from '@sinclair/typebox';
+import {
+  approvalGroundSchema,
+  baselineBasisSchema,
+  frozenFields,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  personIdSchema,
+  progressSchema,
+  roundFields,
+  supplyTermsSchema,
+  versionNumberSchema,
+} from '@jointly/domain';
+import {
+  described,
+  enumSchema,
+  memberTotal,
+  moneySchema,
+  nullable,
+  optional,
+  type EnterpriseId,
+  type SealedAt,
+} from '@jointly/kernel';
+import { defineDocument, evidence, id, sealedText, type DocumentOf } from '../shown';
+
+const supplierId = described(idSchema, 'The supplier.');
+
+export const priceListShape = defineDocument('PriceList', 'A supplier’s price list. It never changes.', {
+  id,
+  supplierId,
+  articleCount: described(Type.Integer(), 'The number of its articles.'),
+  isComplete: described(Type.Boolean(), 'Whether its import was finished. Only then can terms name it.'),
+  importedAt: described(instantSchema, 'When its import began.'),
+});
+
+const versionShape = defineDocument('SupplyVersion', 'A price list with terms, as one version of an agreement.', {
+  version: described(versionNumberSchema, 'Its number, from 1.'),
+  status: enumSchema('SupplyVersionStatus', 'Whether a version of a supply agreement is in force.', {
+    PROPOSED: 'It waits for approval.',
+    CURRENT: 'New rounds use it.',
+    REPLACED: 'It was approved. A newer version has replaced it, or the agreement has ended.',
+    REJECTED: 'It was rejected.',
+    LAPSED: 'It was replaced, or the agreement ended, before it was approved.',
+  }),
+  priceListId: described(idSchema, 'Its price list.'),
+  terms: described(supplyTermsSchema, 'Its terms.'),
+  replaces: nullable(versionNumberSchema, 'The last version that was approved before it. Null for none.'),
+  basis: described(baselineBasisSchema, 'What savings against its prices alone count as.'),
+  evidence: described(evidence, 'The supplier’s offer.'),
+  pricesAloneAt: optional(instantSchema, 'When the prices alone were quoted.'),
+  pricesAloneEvidence: optional(evidence, 'The evidence of the prices alone.'),
+  reason: optional(sealedText, 'Why this supplier was chosen.'),
+  rejection: optional(sealedText, 'Why it was rejected.'),
+  proposedById: described(personIdSchema, 'Who proposed it.'),
+  proposedAt: described(instantSchema, 'When it was proposed.'),
+  approvedByIds: described(Type.Array(personIdSchema), 'Who has approved it.'),
+  approvalsNeeded: described(Type.Integer(), 'How many people have to approve it.'),
+});
+export type SupplyVersionDocument = DocumentOf<typeof versionShape>;
+
+export const supplyAgreementShape = defineDocument('SupplyAgreement', 'What is agreed with one supplier for order rounds.', {
+  id,
+  supplierId,
+  code: described(nameSchema, 'Its code, such as MILL.'),
+  hasEnded: described(Type.Boolean(), 'Whether it was ended, and no new terms were approved since.'),
+  endReason: nullable(sealedText, 'Why it was ended.'),
+  versions: described(Type.Array(versionShape), 'Its versions, the newest first.'),
+  nextRoundNumber: described(Type.Integer(), 'The number of the next round.'),
+  interests: described(
+    Type.Array(
+      defineDocument('SupplierInterest', 'An officer’s personal interest in a supplier.', {
+        personId: described(personIdSchema, 'The officer.'),
+        reason: described(sealedText, 'What the interest is.'),
+      }),
+    ),
+    'The officers who take no part in agreeing its terms.',
+  ),
+});
+
+export const roundPhaseSchema = enumSchema('OrderRoundPhase', 'The phase of an order round.', {
+  OPEN: 'Members fill their baskets.',
+  CLOSED: 'The baskets are binding, and the order has to be placed.',
+  ORDERED: 'The order is placed, and the goods are awaited.',
+  RECEIVED: 'The goods have arrived. They are handed out and billed.',
+  BILLED: 'Members have their invoices.',
+  CANCELLED: 'It was cancelled.',
+  FAILED: 'It was not ordered in time.',
+});
+
+const invoiceShape = defineDocument('RoundInvoice', 'The supplier’s invoice for a round, or a credit note.', {
+  id,
+  number: described(nameSchema, 'Its number.'),
+  isCreditNote: described(Type.Boolean(), 'Whether it is a credit note.'),
+  status: enumSchema('RoundInvoiceStatus', 'Whether a supplier’s invoice for a round is owed.', {
+    WAITING: 'It waits for another person’s approval.',
+    OWED: 'It is on the supplier’s account.',
+    VOIDED: 'It was voided.',
+  }),
+  grounds: described(Type.Array(approvalGroundSchema), 'Why it needs or needed approval. Empty if it does not.'),
+  total: described(moneySchema, 'Its total with tax. Negative for a credit note.'),
+  freight: described(moneySchema, 'The whole freight without tax, as it stands after it.'),
+  invoicedAt: described(instantSchema, 'Its date.'),
+  dueAt: described(instantSchema, 'When it is due.'),
+  recordedById: described(personIdSchema, 'Who recorded it.'),
+  evidence: described(evidence, 'The document.'),
+});
+
+export const orderRoundShape = defineDocument('OrderRound', 'One order of many articles from one supplier.', {
+  id,
+  title: described(nameSchema, 'Its title.'),
+  ...roundFields,
+  ...frozenFields,
+  agreementId: described(idSchema, 'The supply agreement. Null for members.'),
+  priceListId: described(idSchema, 'The price list. Null for members, who read `articles`.'),
+  phase: described(roundPhaseSchema, 'Its phase.'),
+  progress: nullable(
+    progressSchema,
+    'How near the baskets are to the minimum order, in percent: 0, 25, 50, 75, 100, 200, 400 or 800. It is updated a day after at least three members changed their baskets. Null without a minimum order.',
+  ),
+  openedAt: described(instantSchema, 'When it was opened.'),
+  orderedAt: nullable(instantSchema, 'When the order was placed.'),
+  receivedAt: nullable(instantSchema, 'When the goods arrived.'),
+  billedAt: nullable(instantSchema, 'When members were first billed.'),
+  calledOffAt: nullable(instantSchema, 'When it was cancelled or failed.'),
+  cancelReason: nullable(sealedText, 'Why it was cancelled.'),
+  orderTotal: memberTotal(nullable(moneySchema), 'The order with freight and tax, once it is placed.'),
+  deliveryNote: memberTotal(nullable(evidence), 'The delivery note, if one was attached.'),
+  invoices: memberTotal(Type.Array(invoiceShape), 'The supplier’s invoice and credit notes, in the order of recording.'),
+});
+
+/** `since` is the number of the first event about it. */
+type Stored<Document> = Document & { readonly since: number };
+
+export type PriceListDocument = Stored<DocumentOf<typeof priceListShape>>;
+export type SupplyAgreementDocument = Stored<DocumentOf<typeof supplyAgreementShape>>;
+
+export interface OrderRoundDocument extends Stored<DocumentOf<typeof orderRoundShape>> {
+  /** Whether an officer has a step to take, now or when the goods arrive. */
+  readonly work: 'WAITS' | 'NONE';
+}
+
+/** That a member has answered in a round. `since` is that of the round. */
+export type AnswerDocument = Stored<{
+  readonly roundId: string;
+  readonly agreementId: string;
+  readonly enterpriseId: EnterpriseId;
+  readonly status: 'FILLED' | 'EMPTY' | 'LEFT_OUT';
+  readonly leftOutReason?: SealedAt;
+}>;

@@ -1,0 +1,3 @@
+export * from './documents';
+export { orderRounds } from './projection';
+export { OrderRoundQueries } from './queries';

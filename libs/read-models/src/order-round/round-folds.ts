@@ -1,0 +1,94 @@
+// How the events of a round change its document, and the list of who has answered.
+import type { RoundEvent } from '@jointly/domain';
+import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
+import type { Recorded } from '@jointly/projections';
+import {
+  documentKey,
+  documentsUnchanged,
+  withChange,
+  withChangesWhere,
+  withSealPlaces,
+  type Change,
+  type FoldsInto,
+} from '../documents';
+import type { AnswerDocument, OrderRoundDocument } from './documents';
+import type { RoundTables } from './tables';
+
+type Event<Type extends RoundEvent['type']> = Recorded<Extract<RoundEvent, { type: Type }>>;
+
+const keyOf = ({ association, stream }: Recorded<RoundEvent>): string => documentKey(association, parseStreamId(stream).id);
+
+/** Makes the fold of an event that changes only the round's document. */
+const changes =
+  <One extends Recorded<RoundEvent>>(change: (event: One) => Change<OrderRoundDocument>) =>
+  (event: One, { rounds }: RoundTables): void =>
+    rounds.update(keyOf(event), (known) => withChange(known, change(event)));
+
+function answered(
+  event: Recorded<RoundEvent> & { readonly data: { readonly enterpriseId: EnterpriseId } },
+  { rounds, answers }: RoundTables,
+  answer: Pick<AnswerDocument, 'status' | 'leftOutReason'>,
+): void {
+  const [{ id: roundId, agreementId, since }, { enterpriseId }] = [rounds.getOrThrow(keyOf(event)), event.data];
+  answers.put(documentKey(event.association, roundId, enterpriseId), { roundId, agreementId, enterpriseId, since, ...answer });
+}
+
+function opened(event: Event<'OrderRoundOpened'>, { rounds, agreements }: RoundTables): void {
+  const { roundId: id, ...round } = event.data;
+  rounds.put(keyOf(event), {
+    ...{ id, ...round, since: event.sequence, phase: 'OPEN', work: 'NONE', openedAt: event.occurredAt },
+    progress: round.terms.minimumOrder?.minor ? 0 : null,
+    ...{ orderedAt: null, receivedAt: null, billedAt: null, calledOffAt: null, cancelReason: null },
+    ...{ orderTotal: null, deliveryNote: null, invoices: [] },
+  });
+  const nextRoundNumber = round.number + 1;
+  agreements.update(documentKey(event.association, round.agreementId), (known) => ({ ...known, nextRoundNumber }));
+}
+
+function invoiceOf(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['invoices'][number] {
+  const { invoiceId: id, number, credits, grounds, total, freight, invoicedAt, dueAt, evidence } = event.data;
+  return {
+    ...{ id, number, grounds, total, freight, invoicedAt, dueAt },
+    isCreditNote: credits !== undefined,
+    status: grounds.length > 0 ? 'WAITING' : 'OWED',
+    recordedById: event.metadata.actor,
+    evidence: withSealPlaces(evidence, event),
+  };
+}
+
+const invoiceIs =
+  (status: 'OWED' | 'VOIDED') =>
+  ({ data }: Event<'RoundInvoiceApproved' | 'RoundInvoiceVoided'>): Change<OrderRoundDocument> =>
+  ({ invoices }) => ({ invoices: withChangesWhere(invoices, { id: data.invoiceId }, { status }), work: 'WAITS' });
+
+export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
+  OrderRoundOpened: opened,
+  TitleCorrected: changes(({ data: { title } }) => ({ title })),
+  RoundDeadlineChanged: changes(({ data: { closesAt } }) => ({ closesAt, phase: 'OPEN', work: 'NONE' })),
+  PoolProgressTold: changes(({ data: { progress } }) => ({ progress })),
+  BasketSet: (event, tables) => answered(event, tables, { status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY' }),
+  BasketDropped: (event, tables) => answered(event, tables, { status: 'EMPTY' }),
+  BasketLeftOut: (event, tables) =>
+    answered(event, tables, { status: 'LEFT_OUT', leftOutReason: withSealPlaces(event.data, event).reason }),
+  BasketsClosed: changes(() => ({ phase: 'CLOSED', work: 'WAITS' })),
+  RoundOrderPlaced: changes(({ data, occurredAt }) => ({ phase: 'ORDERED', orderedAt: occurredAt, orderTotal: data.total })),
+  ArticleAllotted: documentsUnchanged,
+  OrderRoundCancelled: changes((event) => {
+    const { reason: cancelReason } = withSealPlaces(event.data, event);
+    return { phase: 'CANCELLED', work: 'NONE', calledOffAt: event.occurredAt, cancelReason };
+  }),
+  OrderRoundFailed: changes(({ occurredAt }) => ({ phase: 'FAILED', work: 'NONE', calledOffAt: occurredAt })),
+  RoundReceiptRecorded: changes((event) => ({ billedAt, receivedAt, deliveryNote }) => ({
+    phase: billedAt ? 'BILLED' : 'RECEIVED',
+    work: 'WAITS',
+    receivedAt: receivedAt ?? event.occurredAt,
+    deliveryNote: withSealPlaces(event.data.evidence, event) ?? deliveryNote,
+  })),
+  RoundGoodsHandedOut: changes(() => ({ work: 'WAITS' })),
+  RoundInvoiceRecorded: changes((event) => ({ invoices }) => ({ invoices: [...invoices, invoiceOf(event)], work: 'WAITS' })),
+  RoundInvoiceApproved: changes(invoiceIs('OWED')),
+  RoundInvoiceVoided: changes(invoiceIs('VOIDED')),
+  RoundBilled: changes(({ occurredAt }) => ({ billedAt }) => ({ phase: 'BILLED', work: 'NONE', billedAt: billedAt ?? occurredAt })),
+  RoundMemberBilled: documentsUnchanged,
+  RoundBillingFinished: documentsUnchanged,
+};

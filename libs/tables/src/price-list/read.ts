@@ -1,0 +1,88 @@
+// Reads a supplier's price list from a workbook or from text. What is wrong or unclear is named, and never guessed.
+import type { Cell } from '../cell';
+import { writtenFigure } from '../figure';
+import { findTable, type Line, type Table } from '../headings';
+import { isPacked, limits, readTable, requireSize } from '../read-table';
+import { UnreadableTable } from '../unreadable';
+import { sheetsOf } from '../workbook';
+import { headings, layoutOf, type Column, type Layout } from './columns';
+import { Row, textIn, WrongCell, type CellReason, type ListedArticle, type PriceListOptions } from './row';
+
+export type { ListedArticle, PriceListOptions };
+
+export interface PriceListProblem {
+  readonly reason: CellReason | Extract<ReturnType<typeof layoutOf>, string>;
+  /** The row as a spreadsheet numbers it, with the sheet if there are several: "14" or "14 (Seed)". */
+  readonly row: string;
+  /** The heading of the column, and the content of the cell. */
+  readonly column: string;
+  readonly text: string;
+}
+
+export interface ReadPriceList {
+  readonly articles: readonly { readonly row: string; readonly article: ListedArticle }[];
+  readonly problems: readonly PriceListProblem[];
+}
+
+/** Reads every sheet that has a table of articles. @throws UnreadableTable */
+export async function readPriceList(content: Uint8Array | string, options: PriceListOptions): Promise<ReadPriceList> {
+  requireSize(content);
+  const sheets = isPacked(content) ? await sheetsOf(content) : [{ name: '', rows: (await readTable(content)).rows }];
+  if (sheets.flatMap(({ rows }) => rows).length > limits.rows) throw new UnreadableTable('TOO_MANY_ROWS');
+  const tables = sheets.flatMap(({ name, rows }) => {
+    const table = findTable(rows, headings);
+    return table && layoutOf(table) !== 'NO_PRICES' ? { name, table } : [];
+  });
+  const lists = tables.map(({ name, table }) => listIn(table, options, tables.length > 1 ? name : undefined));
+  const [articles, problems] = [lists.flatMap((list) => list.articles), lists.flatMap((list) => list.problems)];
+  if (articles.length + problems.length > 0) return { articles, problems };
+  return { articles, problems: [{ reason: 'NO_PRICES', row: '1', column: '', text: '' }] };
+}
+
+function listIn(table: Table<Column>, given: PriceListOptions, sheet: string | undefined): ReadPriceList {
+  const placeOf = ({ row }: Line): string => (sheet === undefined ? `${row}` : `${row} (${sheet})`);
+  const layout = layoutOf(table);
+  if (typeof layout === 'string')
+    return { articles: [], problems: [{ reason: layout, row: placeOf(table.heading), column: '', text: '' }] };
+  const options = { ...given, decimalMark: given.decimalMark ?? decimalMarkIn(table, layout) };
+  const [articles, problems]: [ReadPriceList['articles'][number][], PriceListProblem[]] = [[], []];
+  let section = sheet;
+  for (const line of linesIn(table, layout)) {
+    const [row, { cells }] = [placeOf(line), line];
+    try {
+      const title = titleIn(cells, layout);
+      if (title !== undefined) section = title;
+      else articles.push({ row, article: new Row(cells, layout, options).article(section) });
+    } catch (error) {
+      if (!(error instanceof WrongCell)) throw error;
+      const [column, text] = [table.heading.cells, cells].map((of) => textIn(of[error.column ?? -1]).slice(0, 60));
+      problems.push({ reason: error.reason, row, column: column!, text: text! });
+    }
+  }
+  return { articles, problems };
+}
+
+/** A row that begins with "Total" is an article if it says more, such as "Total 15W-40". */
+const linesIn = ({ lines, totals }: Table<Column>, { at }: Layout): Line[] =>
+  [...lines, ...totals.filter(({ cells }) => /\d/.test(textIn(cells[at.name!])))].sort((one, other) => one.row - other.row);
+
+/** A row with one text is the heading of the rows below it, or a note. Merged cells may repeat the text. */
+function titleIn(cells: readonly Cell[], { price }: Layout): string | undefined {
+  const texts = new Set(cells.map(textIn).filter((text) => text !== ''));
+  const [text = ''] = texts;
+  const isPrice = textIn(cells[price]) !== '' && writtenFigure(text) !== undefined;
+  return texts.size <= 1 && !isPrice ? text : undefined;
+}
+
+/** The decimal mark, if the figures that can be read in only one way all show the same. */
+function decimalMarkIn({ lines }: Table<Column>, { at, price, tiers }: Layout): '.' | ',' | undefined {
+  const columns = [price, at.priceAlone, at.tax, at.weight, at.step, at.pack, ...tiers.map((tier) => tier.price)];
+  const marks = new Set<'.' | ','>();
+  for (const { cells } of lines)
+    for (const cell of columns.map((column) => cells[column ?? -1])) {
+      const [only, other] = (typeof cell === 'string' && writtenFigure(cell)?.values) || [];
+      const mark = only?.mark ?? (only?.groupedBy && (only.groupedBy === '.' ? ',' : '.'));
+      if (mark && !other) marks.add(mark);
+    }
+  return marks.size === 1 ? [...marks][0] : undefined;
+}
