@@ -22,6 +22,7 @@ import { TenderModule } from './features/tender/tender.module';
 import { SharedAssetModule } from './features/shared-asset/shared-asset.module';
 import { ConsortiumModule } from './features/consortium/consortium.module';
 import { JointSaleModule } from './features/joint-sale/joint-sale.module';
+import { OrderRoundModule } from './features/order-round/order-round.module';
 import { CampaignModule } from './features/campaign/campaign.module';
 import { QualityMarkModule } from './features/quality-mark/quality-mark.module';
 import { IndicatorsModule } from './features/indicators/indicators.module';
@@ -67,6 +68,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     ConsortiumModule,
     JointSaleModule,
     CampaignModule,
+    OrderRoundModule,
     QualityMarkModule,
 
     // Figures and proofs

@@ -8,12 +8,14 @@ import {
   type ActiveAssociation,
   type AllocatedLine,
   type NameOf,
+  type RoundData,
 } from '@jointly/domain';
 import {
   formatMoney,
   instant,
   formatFigure,
   latest,
+  money,
   parseStreamId,
   platform,
   systemActor,
@@ -168,9 +170,25 @@ export class Explained {
 }
 
 function sharesIn({ type, data }: RecordedEvent): string[] {
+  if (type === 'RoundMemberBilled') return billedLines(data as unknown as RoundData<'RoundMemberBilled'>);
   if (type !== 'MemberCostAllocated') return [];
   return (data['lines'] as unknown as AllocatedLine[]).map(
     ({ kind, weight, totalWeight, amount, lineAmount }) =>
       `${kind}: ${weight} of ${totalWeight}, so ${formatMoney(amount)} of ${formatFigure(lineAmount)}`,
   );
+}
+
+/** The lines of a member's invoice in a round, and how its saving follows from them. */
+function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'RoundMemberBilled'>): string[] {
+  const amount = (minor: number): string => formatFigure(money(minor, total.currency));
+  const { alone, covered, goods, saving } = sums;
+  const saved = `SAVING: ${amount(alone)} alone, less ${amount(covered)} of goods for ${amount(goods)}, less their part of freight and fee, ${amount(alone - covered - saving)}, so ${amount(saving)}`;
+  return [
+    ...lines.map(({ kind, code, quantity, unit, unitPrice, minor }) =>
+      code === undefined
+        ? `${kind}: ${amount(minor)}`
+        : `${code}: ${quantity} ${unit} at ${unitPrice}, so ${amount(minor)}`,
+    ),
+    ...(covered > 0 ? [saved] : []),
+  ];
 }

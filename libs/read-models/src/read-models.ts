@@ -18,6 +18,7 @@ import { FundingQueries, fundings } from './funding';
 import { InvoiceQueries, memberInvoices } from './invoices';
 import { JointSaleQueries, jointSales } from './joint-sale';
 import { NetworkQueries, networks } from './network';
+import { OrderRoundQueries, orderRounds } from './order-round';
 import { history, HistoryQueries } from './history';
 import { ProposalQueries, proposals } from './proposals';
 import { QualityMarkQueries, qualityMarks } from './quality-mark';
@@ -27,6 +28,7 @@ import { BookingQueries, SharedAssetQueries, sharedAssets } from './shared-asset
 const queries = {
   directory: [directory, DirectoryQueries],
   bulkPurchases: [bulkPurchases, BulkPurchaseQueries],
+  orderRounds: [orderRounds, OrderRoundQueries],
   sharedAssets: [sharedAssets, SharedAssetQueries],
   bookings: [sharedAssets, BookingQueries],
   consortia: [consortia, ConsortiumQueries],

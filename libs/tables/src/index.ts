@@ -3,6 +3,7 @@ export * from './cell';
 export * from './day';
 export * from './figure';
 export * from './headings';
+export * from './price-list/read';
 export { limits, readTable, type Rows } from './read-table';
 export * from './text-of';
 export * from './typed-figure';

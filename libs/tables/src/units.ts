@@ -17,6 +17,10 @@ export type Measure = { readonly unit: string } | { readonly currency: string } 
 /** The usual number of decimals: none for pieces, and three for everything that is weighed or measured. */
 export const usualDecimals = (unit: string): number => (namesOfUnits[0]!.has(folded(unit)) ? 0 : 3);
 
+/** Whether it is a unit of weight, volume, length or time. */
+export const isMeasured = (unit: string): boolean =>
+  !/\d/.test(unit) && namesOfUnits.slice(1).some((names) => names.has(folded(unit)));
+
 /** Whether the text beside a figure names the expected unit or currency, or is empty. */
 export function namesMeasure(words: string, measure: Measure): boolean {
   if (!/[^\s.:/=]/.test(words)) return true;

@@ -10,6 +10,9 @@ may use it, a coordinator can record it too, with the enterprise’s signed pape
 /** Titles by the category of the stream that a command decides on. Other commands are about the association itself. */
 const titles: Readonly<Record<string, string>> = {
   bulkPurchase: 'Bulk purchases',
+  priceList: 'Order rounds',
+  supplyAgreement: 'Order rounds',
+  orderRound: 'Order rounds',
   sharedAsset: 'Shared equipment',
   consortium: 'Consortia',
   jointSale: 'Joint sales',

@@ -4,6 +4,7 @@ import { bookings } from './bookings';
 import type { Invariant } from './check';
 import { consentsToTerms, keepsOwnMaximum } from './commitments';
 import { numberedInvoices } from './member-invoices';
+import { billedAsOrdered } from './rounds';
 import { soldOnce } from './selling';
 import { shares } from './shares';
 import { isCovered, isQuorate, votesOnce } from './statutes';
@@ -21,6 +22,7 @@ export const invariants = (): readonly (readonly [says: string, holds: Invariant
   ['no member is bound by terms that it did not consent to', consentsToTerms],
   ['a second person verifies, approves or confirms', anotherPerson()],
   ['the baseline is verified before the first offer, and the award approved before the first commitment', inOrder()],
+  ['a round’s invoices follow from its baskets, and add up to what the supplier gets', billedAsOrdered()],
   ['only one enterprise has an asset at a time', bookings],
   ['what a meter counted is billed only once', billedOnce()],
   ['what a member handed over is sold only once, across all joint sales', soldOnce()],

@@ -31,6 +31,13 @@ export function freeCredit(account: OpenAccount, payer?: Party): number {
   return waitingPayouts.reduce((left, { amount }) => left - amount.minor, credit);
 }
 
+/** The party's credit and its advances for a joint action, less its debts. */
+export const creditFor = (state: AccountState, action: Pick<Action, 'kind' | 'id'>): number =>
+  state.status === 'ABSENT'
+    ? 0
+    : openOf(state, (item) => item.minor < 0 && (!item.bound || isOfAction(item, action))) -
+      openOf(state, ({ minor }) => minor > 0);
+
 /** All advances that the party received for a joint action, even if they were matched since. */
 export const advancedFor = (state: AccountState, action: Pick<Action, 'kind' | 'id'>): number =>
   state.status === 'ABSENT'

@@ -9,5 +9,5 @@ export { EnterTransfer } from './commands/transfer';
 export { accountingDateOf } from './dates';
 export * from './events';
 export * from './facts';
-export { creditOf, freeReserve, isSettled, netOf } from './balances';
+export { creditFor, creditOf, freeReserve, isSettled, netOf } from './balances';
 export type { AccountState, OpenAccount } from './state';

@@ -76,11 +76,14 @@ interface Located {
  * command that creates it says.
  */
 export function placeOf(state: unknown, data: unknown): Place {
-  const { status, clusterId, purchaseId, assetId, saleId, campaignId, consortiumId, action } = (state ?? {}) as Located;
+  const { status, clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action } = (state ??
+    {}) as Located;
   // A member has a cluster, but belongs to the whole association.
   if ('mandates' in ((state ?? {}) as object)) return [];
   if (status !== 'ABSENT')
-    return [clusterId, purchaseId, assetId, saleId, campaignId, consortiumId, action?.id].flatMap((id) => id ?? []);
+    return [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action?.id].flatMap(
+      (id) => id ?? [],
+    );
   // For a form that is not filled in yet, the rules get data that throws an error when a missing field is read. The
   // copy returns undefined instead, so that the rule goes on.
   const input = { ...(data as Located) };

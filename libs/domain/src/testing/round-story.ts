@@ -16,7 +16,7 @@ import {
   roundIdOf,
   SetBasket,
   type Article,
-  type PriceList,
+  type SupplierPriceList,
   type Round,
   type SupplyTerms,
 } from '../kinds/order-round';
@@ -67,7 +67,7 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
   }
 
   get articles() {
-    return this.world.state<PriceList>(priceListStream(testAssociation, this.round.priceListId)).articles;
+    return this.world.state<SupplierPriceList>(priceListStream(testAssociation, this.round.priceListId)).articles;
   }
 
   /** The input that proposes these articles and terms. The list is imported first. */

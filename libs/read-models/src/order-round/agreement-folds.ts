@@ -13,12 +13,17 @@ import {
 import type { SupplyAgreementDocument, SupplyVersionDocument } from './documents';
 import type { RoundTables } from './tables';
 
-const update = (event: Recorded<AgreementEvent>, { agreements }: RoundTables, change: Change<SupplyAgreementDocument>) =>
-  agreements.update(documentKey(event.association, event.data.agreementId), (known) => withChange(known, change));
+const update = (
+  event: Recorded<AgreementEvent>,
+  { agreements }: RoundTables,
+  change: Change<SupplyAgreementDocument>,
+) => agreements.update(documentKey(event.association, event.data.agreementId), (known) => withChange(known, change));
 
 const withVersion =
   (version: number, change: Change<SupplyVersionDocument>) =>
-  ({ versions }: Pick<SupplyAgreementDocument, 'versions'>) => ({ versions: withChangesWhere(versions, { version }, change) });
+  ({ versions }: Pick<SupplyAgreementDocument, 'versions'>) => ({
+    versions: withChangesWhere(versions, { version }, change),
+  });
 
 const withoutCurrent = ({ versions }: SupplyAgreementDocument) => ({
   versions: withChangesWhere(versions, { status: 'CURRENT' }, { status: 'REPLACED' }),
@@ -27,8 +32,18 @@ const withoutCurrent = ({ versions }: SupplyAgreementDocument) => ({
 export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEvent> = {
   ArticlesListed: ({ association, data, sequence: since, occurredAt: importedAt }, { priceLists }) => {
     const { priceListId: id, supplierId, articles, isLast: isComplete } = data;
-    const known = priceLists.get(documentKey(association, id)) ?? { id, supplierId, since, importedAt, articleCount: 0 };
-    priceLists.put(documentKey(association, id), { ...known, isComplete, articleCount: known.articleCount + articles.length });
+    const known = priceLists.get(documentKey(association, id)) ?? {
+      id,
+      supplierId,
+      since,
+      importedAt,
+      articleCount: 0,
+    };
+    priceLists.put(documentKey(association, id), {
+      ...known,
+      isComplete,
+      articleCount: known.articleCount + articles.length,
+    });
   },
   SupplyTermsProposed: (event, { agreements }) => {
     const { agreementId: id, supplierId, code, pricesAlone, ...terms } = withSealPlaces(event.data, event);

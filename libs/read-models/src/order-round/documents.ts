@@ -60,24 +60,28 @@ const versionShape = defineDocument('SupplyVersion', 'A price list with terms, a
 });
 export type SupplyVersionDocument = DocumentOf<typeof versionShape>;
 
-export const supplyAgreementShape = defineDocument('SupplyAgreement', 'What is agreed with one supplier for order rounds.', {
-  id,
-  supplierId,
-  code: described(nameSchema, 'Its code, such as MILL.'),
-  hasEnded: described(Type.Boolean(), 'Whether it was ended, and no new terms were approved since.'),
-  endReason: nullable(sealedText, 'Why it was ended.'),
-  versions: described(Type.Array(versionShape), 'Its versions, the newest first.'),
-  nextRoundNumber: described(Type.Integer(), 'The number of the next round.'),
-  interests: described(
-    Type.Array(
-      defineDocument('SupplierInterest', 'An officer’s personal interest in a supplier.', {
-        personId: described(personIdSchema, 'The officer.'),
-        reason: described(sealedText, 'What the interest is.'),
-      }),
+export const supplyAgreementShape = defineDocument(
+  'SupplyAgreement',
+  'What is agreed with one supplier for order rounds.',
+  {
+    id,
+    supplierId,
+    code: described(nameSchema, 'Its code, such as MILL.'),
+    hasEnded: described(Type.Boolean(), 'Whether it was ended, and no new terms were approved since.'),
+    endReason: nullable(sealedText, 'Why it was ended.'),
+    versions: described(Type.Array(versionShape), 'Its versions, the newest first.'),
+    nextRoundNumber: described(Type.Integer(), 'The number of the next round.'),
+    interests: described(
+      Type.Array(
+        defineDocument('SupplierInterest', 'An officer’s personal interest in a supplier.', {
+          personId: described(personIdSchema, 'The officer.'),
+          reason: described(sealedText, 'What the interest is.'),
+        }),
+      ),
+      'The officers who take no part in agreeing its terms.',
     ),
-    'The officers who take no part in agreeing its terms.',
-  ),
-});
+  },
+);
 
 export const roundPhaseSchema = enumSchema('OrderRoundPhase', 'The phase of an order round.', {
   OPEN: 'Members fill their baskets.',
@@ -127,7 +131,10 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
   cancelReason: nullable(sealedText, 'Why it was cancelled.'),
   orderTotal: memberTotal(nullable(moneySchema), 'The order with freight and tax, once it is placed.'),
   deliveryNote: memberTotal(nullable(evidence), 'The delivery note, if one was attached.'),
-  invoices: memberTotal(Type.Array(invoiceShape), 'The supplier’s invoice and credit notes, in the order of recording.'),
+  invoices: memberTotal(
+    Type.Array(invoiceShape),
+    'The supplier’s invoice and credit notes, in the order of recording.',
+  ),
 });
 
 /** `since` is the number of the first event about it. */

@@ -28,7 +28,11 @@ export class OrderRoundQueries {
     return findByIds(this.database, 'agreements', association, ids);
   }
 
-  rounds(association: AssociationId, page: PageRequest, only: Only<'agreement' | 'phase' | 'work'> = {}): Promise<Page<OrderRoundDocument>> {
+  rounds(
+    association: AssociationId,
+    page: PageRequest,
+    only: Only<'agreement' | 'phase' | 'work'> = {},
+  ): Promise<Page<OrderRoundDocument>> {
     return newestFirst(this.database, 'rounds', { association, ...only }, page);
   }
 
@@ -37,11 +41,21 @@ export class OrderRoundQueries {
   }
 
   /** A member's answers, that in the newest round first. */
-  answersOf(association: AssociationId, enterprise: string, page: PageRequest, only: Only<'agreement' | 'status'> = {}): Promise<Page<AnswerDocument>> {
+  answersOf(
+    association: AssociationId,
+    enterprise: string,
+    page: PageRequest,
+    only: Only<'agreement' | 'status'> = {},
+  ): Promise<Page<AnswerDocument>> {
     return newestFirst(this.database, 'answers', { association, enterprise, ...only }, page);
   }
 
   answersIn(association: AssociationId, roundId: string, enterprises: readonly string[]): Promise<AnswerDocument[]> {
-    return findByIds(this.database, 'answers', association, enterprises.map((enterprise) => [roundId, enterprise]));
+    return findByIds(
+      this.database,
+      'answers',
+      association,
+      enterprises.map((enterprise) => [roundId, enterprise]),
+    );
   }
 }

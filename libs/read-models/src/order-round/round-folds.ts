@@ -16,7 +16,8 @@ import type { RoundTables } from './tables';
 
 type Event<Type extends RoundEvent['type']> = Recorded<Extract<RoundEvent, { type: Type }>>;
 
-const keyOf = ({ association, stream }: Recorded<RoundEvent>): string => documentKey(association, parseStreamId(stream).id);
+const keyOf = ({ association, stream }: Recorded<RoundEvent>): string =>
+  documentKey(association, parseStreamId(stream).id);
 
 /** Makes the fold of an event that changes only the round's document. */
 const changes =
@@ -30,7 +31,13 @@ function answered(
   answer: Pick<AnswerDocument, 'status' | 'leftOutReason'>,
 ): void {
   const [{ id: roundId, agreementId, since }, { enterpriseId }] = [rounds.getOrThrow(keyOf(event)), event.data];
-  answers.put(documentKey(event.association, roundId, enterpriseId), { roundId, agreementId, enterpriseId, since, ...answer });
+  answers.put(documentKey(event.association, roundId, enterpriseId), {
+    roundId,
+    agreementId,
+    enterpriseId,
+    since,
+    ...answer,
+  });
 }
 
 function opened(event: Event<'OrderRoundOpened'>, { rounds, agreements }: RoundTables): void {
@@ -71,7 +78,11 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   BasketLeftOut: (event, tables) =>
     answered(event, tables, { status: 'LEFT_OUT', leftOutReason: withSealPlaces(event.data, event).reason }),
   BasketsClosed: changes(() => ({ phase: 'CLOSED', work: 'WAITS' })),
-  RoundOrderPlaced: changes(({ data, occurredAt }) => ({ phase: 'ORDERED', orderedAt: occurredAt, orderTotal: data.total })),
+  RoundOrderPlaced: changes(({ data, occurredAt }) => ({
+    phase: 'ORDERED',
+    orderedAt: occurredAt,
+    orderTotal: data.total,
+  })),
   ArticleAllotted: documentsUnchanged,
   OrderRoundCancelled: changes((event) => {
     const { reason: cancelReason } = withSealPlaces(event.data, event);
@@ -85,10 +96,17 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     deliveryNote: withSealPlaces(event.data.evidence, event) ?? deliveryNote,
   })),
   RoundGoodsHandedOut: changes(() => ({ work: 'WAITS' })),
-  RoundInvoiceRecorded: changes((event) => ({ invoices }) => ({ invoices: [...invoices, invoiceOf(event)], work: 'WAITS' })),
+  RoundInvoiceRecorded: changes((event) => ({ invoices }) => ({
+    invoices: [...invoices, invoiceOf(event)],
+    work: 'WAITS',
+  })),
   RoundInvoiceApproved: changes(invoiceIs('OWED')),
   RoundInvoiceVoided: changes(invoiceIs('VOIDED')),
-  RoundBilled: changes(({ occurredAt }) => ({ billedAt }) => ({ phase: 'BILLED', work: 'NONE', billedAt: billedAt ?? occurredAt })),
+  RoundBilled: changes(({ occurredAt }) => ({ billedAt }) => ({
+    phase: 'BILLED',
+    work: 'NONE',
+    billedAt: billedAt ?? occurredAt,
+  })),
   RoundMemberBilled: documentsUnchanged,
   RoundBillingFinished: documentsUnchanged,
 };

@@ -40,6 +40,7 @@ export const proposalShape = defineDocument(
     proposedById: described(idSchema, 'The person who proposed it.'),
     proposedAt: described(instantSchema, 'When it was proposed.'),
     purchaseId: optional(idSchema, 'The purchase, where it is about one.'),
+    roundId: optional(idSchema, 'The order round, where it is about one.'),
     assetId: optional(idSchema, 'The asset, where it is about one.'),
     consortiumId: optional(idSchema, 'The consortium, where it is about one.'),
     saleId: optional(idSchema, 'The sale, where it is about one.'),

@@ -19,7 +19,9 @@ const oneFigure = new RegExp(String.raw`^\D*?(${figure}) ?(\p{L}*)\D*$`, 'u');
  */
 export function packingOf(unit: string, pack: string, pricedBy = ''): Packing | undefined {
   const several = multipack.exec(pack) ?? multipack.exec(unit);
-  const packing = several ? { unit: several[2]!, caseSize: several[1]!, isMultipack: true as const } : singleOf(unit, pack);
+  const packing = several
+    ? { unit: several[2]!, caseSize: several[1]!, isMultipack: true as const }
+    : singleOf(unit, pack);
   if (!packing || !isMeasured(pricedBy) || namesMeasure(pricedBy, packing)) return packing;
   // A sack of 25 kg with a price for each kilogram is sold by the kilogram, in cases of 25.
   const [, size, of = ''] = oneFigure.exec(packing.unit) ?? [];

@@ -64,7 +64,9 @@ function listIn(table: Table<Column>, given: PriceListOptions, sheet: string | u
 
 /** A row that begins with "Total" is an article if it says more, such as "Total 15W-40". */
 const linesIn = ({ lines, totals }: Table<Column>, { at }: Layout): Line[] =>
-  [...lines, ...totals.filter(({ cells }) => /\d/.test(textIn(cells[at.name!])))].sort((one, other) => one.row - other.row);
+  [...lines, ...totals.filter(({ cells }) => /\d/.test(textIn(cells[at.name!])))].sort(
+    (one, other) => one.row - other.row,
+  );
 
 /** A row with one text is the heading of the rows below it, or a note. Merged cells may repeat the text. */
 function titleIn(cells: readonly Cell[], { price }: Layout): string | undefined {

@@ -44,7 +44,10 @@ export class WrongCell extends Error {
   }
 }
 
-export const textIn = (cell: Cell | undefined): string => String(cell ?? '').replace(/\s+/g, ' ').trim();
+export const textIn = (cell: Cell | undefined): string =>
+  String(cell ?? '')
+    .replace(/\s+/g, ' ')
+    .trim();
 
 /** Decimal text with at most six decimals. */
 const decimal = (value: number): string => value.toFixed(6).replace(/\.?0+$/, '');
@@ -73,7 +76,15 @@ export class Row {
     const section = (this.text('section', 200) || heading)?.slice(0, 60);
     const weight = this.weight(packing.unit);
     const prices = this.prices(packing, Number(sizes.caseSize));
-    return { code, name, ...(section && { section }), ...sizes, ...(weight && { weight }), taxRate: this.taxRate(), ...prices };
+    return {
+      code,
+      name,
+      ...(section && { section }),
+      ...sizes,
+      ...(weight && { weight }),
+      taxRate: this.taxRate(),
+      ...prices,
+    };
   }
 
   private text(column: Column, longest: number): string {
@@ -95,7 +106,9 @@ export class Row {
   private sizes({ unit, caseSize: written }: Packing) {
     const { at } = this.layout;
     const isNumber = typeof this.cells[at.pack ?? -1] === 'number';
-    const stated = isNumber ? this.figure(at.pack) : written && this.valueOf(writtenFigure(written), at.pack ?? at.unit);
+    const stated = isNumber
+      ? this.figure(at.pack)
+      : written && this.valueOf(writtenFigure(written), at.pack ?? at.unit);
     const step = this.figure(at.step, { unit }) ?? (Number.isInteger(Number(stated ?? 1)) ? '1' : stated!);
     const unitDecimals = Number(this.figure(at.decimals) ?? (isMeasured(unit) ? 3 : 0));
     if (!Number.isInteger(unitDecimals) || unitDecimals > 6) throw new WrongCell('UNREADABLE', at.decimals);
@@ -116,7 +129,8 @@ export class Row {
     const { tax: column } = this.layout.at;
     const text = this.text('tax', 60);
     if (exempt.test(wordsOf(text))) return '0';
-    const figure = typeof this.cells[column ?? -1] === 'number' ? this.figure(column) : this.figureIn(text.replace('%', ''), column);
+    const figure =
+      typeof this.cells[column ?? -1] === 'number' ? this.figure(column) : this.figureIn(text.replace('%', ''), column);
     if (figure === undefined && this.options.taxRate === undefined) throw new WrongCell('TAX_RATE', column);
     if (figure === undefined) return this.options.taxRate!;
     const rate = text.includes('%') || Number(figure) >= 1 ? Number(figure) / 100 : Number(figure);
@@ -125,15 +139,24 @@ export class Row {
   }
 
   private prices({ isMultipack }: Packing, caseSize: number): Pick<ListedArticle, 'tiers' | 'priceAlone'> {
-    const { at, price, tiers, pricePer = this.perInCell() ?? (isMultipack ? this.options.pricePer : 'UNIT') } = this.layout;
+    const {
+      at,
+      price,
+      tiers,
+      pricePer = this.perInCell() ?? (isMultipack ? this.options.pricePer : 'UNIT'),
+    } = this.layout;
     const listPrice = this.price(price);
     if (listPrice === undefined) throw new WrongCell('EMPTY', price);
     if (!pricePer && caseSize !== 1) throw new WrongCell('PRICE_PER', at.pack ?? at.unit);
     const ofUnit = (value: string): string => (pricePer === 'CASE' ? decimal(Number(value) / (caseSize || 1)) : value);
     const lower = tiers.flatMap((tier) => {
-      const [from, value] = [typeof tier.from === 'number' ? this.figure(tier.from) : tier.from.quantity, this.price(tier.price)];
+      const [from, value] = [
+        typeof tier.from === 'number' ? this.figure(tier.from) : tier.from.quantity,
+        this.price(tier.price),
+      ];
       if (value === undefined && (from === undefined || typeof tier.from !== 'number')) return [];
-      if (from === undefined || value === undefined) throw new WrongCell('EMPTY', from ? tier.price : (tier.from as number));
+      if (from === undefined || value === undefined)
+        throw new WrongCell('EMPTY', from ? tier.price : (tier.from as number));
       // A list that prices whole cases counts its quantities in cases too.
       return { from: pricePer === 'CASE' ? decimal(Number(from) * caseSize) : from, price: ofUnit(value) };
     });
@@ -145,13 +168,17 @@ export class Row {
   private perInCell(): 'UNIT' | 'CASE' | undefined {
     const per = perUnit.exec(textIn(this.cells[this.layout.price]))?.[1];
     if (per === undefined) return undefined;
-    const isCase = /^(?:case|carton|box|pack|colis|caja)$/i.test(per) && wordsOf(per) !== wordsOf(this.text('unit', 60));
+    const isCase =
+      /^(?:case|carton|box|pack|colis|caja)$/i.test(per) && wordsOf(per) !== wordsOf(this.text('unit', 60));
     return isCase ? 'CASE' : 'UNIT';
   }
 
   private price(column: number | undefined): string | undefined {
     const cell = this.cells[column ?? -1];
-    const value = typeof cell === 'string' ? this.figureIn(textIn(cell).replace(perUnit, ''), column, this.options) : this.figure(column);
+    const value =
+      typeof cell === 'string'
+        ? this.figureIn(textIn(cell).replace(perUnit, ''), column, this.options)
+        : this.figure(column);
     if (value === '0') throw new WrongCell('UNREADABLE', column);
     return value;
   }

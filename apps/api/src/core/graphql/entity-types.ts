@@ -15,12 +15,15 @@ import {
   meetingShape,
   memberInvoiceShape,
   networkShape,
+  orderRoundShape,
   personShape,
+  priceListShape,
   proposalShape,
   qualityMarkShape,
   readingShape,
   seriesShape,
   supplierShape,
+  supplyAgreementShape,
 } from '@jointly/read-models';
 import { JointAction, Node, Party } from './node.graphql';
 
@@ -46,6 +49,9 @@ export const entityTypes = {
   Consortium: { shape: consortiumShape, fields: ['consortium', 'book'], is: JointAction },
   Meeting: { shape: meetingShape, fields: ['meeting'] },
   BulkPurchase: { shape: bulkPurchaseShape, fields: ['purchase'], is: JointAction },
+  PriceList: { shape: priceListShape, fields: ['priceList'] },
+  SupplyAgreement: { shape: supplyAgreementShape, fields: ['agreement'] },
+  OrderRound: { shape: orderRoundShape, fields: ['round'], is: JointAction },
   SharedAsset: { shape: assetShape, fields: ['asset'], is: JointAction },
   JointSale: { shape: jointSaleShape, fields: ['sale'], is: JointAction },
   QualityMark: { shape: qualityMarkShape, fields: ['mark'] },

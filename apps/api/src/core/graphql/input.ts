@@ -32,7 +32,7 @@ export function inputType<Input extends object>(
 ): Type<Input> {
   InputType(name, { description })(Input);
   for (const [field, schema] of Object.entries(properties)) {
-    const type = typeOf(schema, typesByTitle, (part) => partOf(part, `${name}.${field}`));
+    const type = typeOf(schema, typesByTitle, (part) => inputPartOf(part, `${name}.${field}`));
     const defaultValue = schema.default as unknown;
     // Fields with a default are nullable too, since a compiled query ignores the default of a required field.
     const nullable = defaultValue !== undefined || !required?.includes(field);
@@ -43,7 +43,8 @@ export function inputType<Input extends object>(
   return Object.defineProperty(Input, 'name', { value: name });
 }
 
-function partOf(schema: TObject, place: string): object {
+/** The input type of an object inside an input or an argument. */
+export function inputPartOf(schema: TObject, place: string): object {
   if (!schema.title) throw new TypeError(`${place} has no name for the API. Give its schema one with named().`);
   const part = parts.get(schema.properties) ?? inputType(class {}, `${schema.title}Input`, schema);
   parts.set(schema.properties, part);

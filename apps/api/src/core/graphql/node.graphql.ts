@@ -22,7 +22,8 @@ export abstract class Party extends Node {
 }
 
 @InterfaceType({
-  description: 'A joint action of any kind: a bulk purchase, a shared asset, a consortium, a joint sale or a campaign.',
+  description:
+    'A joint action of any kind: a bulk purchase, an order round, a shared asset, a consortium, a joint sale or a campaign.',
   implements: () => [Node],
   resolveType,
 })

@@ -35,9 +35,38 @@ export async function refundable(
   return filterAsync(credits, async ({ partyId }) => {
     const enterprise = partyId as EnterpriseId;
     if (await hasUnbilledBooking(association, enterprise, models)) return false;
+    if (await paysAheadForRounds(association, enterprise, models)) return false;
     const parts = await models.bulkPurchases.partsOf(association, enterprise, [...phases.keys()]);
     return !parts.some((part) => isStillBilled(part, phases.get(part.purchaseId)!));
   });
+}
+
+/** Whether the member has a basket that is not billed yet, or keeps credit for the next round of a supplier. */
+async function paysAheadForRounds(association: AssociationId, enterprise: EnterpriseId, models: ReadModels) {
+  const { orderRounds, directory } = models;
+  const { entries } = await orderRounds.answersOf(
+    association,
+    enterprise,
+    { first: searchLimit },
+    { status: 'FILLED' },
+  );
+  if (entries.length === 0) return false;
+  const rounds = await orderRounds.roundsById(
+    association,
+    entries.map(({ roundId }) => roundId),
+  );
+  if (rounds.some(({ billedAt, calledOffAt }) => billedAt === null && calledOffAt === null)) return true;
+  const [member] = await directory.enterprisesById(association, [enterprise]);
+  const agreements = await orderRounds.agreementsById(
+    association,
+    rounds.map(({ agreementId }) => agreementId),
+  );
+  const asksAhead = agreements.some(({ versions }) =>
+    versions.some(
+      ({ status, terms }) => status === 'CURRENT' && terms.paidAhead && terms.validUntil > models.clock.now(),
+    ),
+  );
+  return asksAhead && member?.membership === 'MEMBER';
 }
 
 /** Whether the member booked something of the association that is not free. A consortium's bills have a book of their own. */

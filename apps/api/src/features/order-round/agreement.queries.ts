@@ -13,7 +13,12 @@ import {
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { days, described, later, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
-import { defineDocument, orderRounds, type OrderRoundDocument, type SupplyAgreementDocument } from '@jointly/read-models';
+import {
+  defineDocument,
+  orderRounds,
+  type OrderRoundDocument,
+  type SupplyAgreementDocument,
+} from '@jointly/read-models';
 import { userError } from '../../core/graphql/mutation.graphql';
 import type { IdArgs, PageArgs } from '../../core/queries/arguments.graphql';
 import { connectionOf, pageRequest } from '../../core/queries/paging';
@@ -36,7 +41,9 @@ export const priceListsShownTo = async (viewer: Viewer, ids: readonly string[], 
 export const agreementList = defineQuery({
   waitsFor,
   answer: async (viewer, args: PageArgs, models) =>
-    seesAgreements(viewer) ? connectionOf(await models.orderRounds.agreements(viewer.association, pageRequest(args))) : nothing,
+    seesAgreements(viewer)
+      ? connectionOf(await models.orderRounds.agreements(viewer.association, pageRequest(args)))
+      : nothing,
 });
 
 export const priceListList = defineQuery({
@@ -50,7 +57,8 @@ export const priceListList = defineQuery({
 
 export const listedArticles = defineQuery({
   waitsFor: [],
-  answer: async ({ association }, args: ArticlesAsked & IdArgs, models) => articlePage(await articlesIn(association, args.id, models), args),
+  answer: async ({ association }, args: ArticlesAsked & IdArgs, models) =>
+    articlePage(await articlesIn(association, args.id, models), args),
 });
 
 export const listedSections = defineQuery({
@@ -80,9 +88,15 @@ export const agreementActions = defineQuery({
   waitsFor: [],
   answer: async (viewer, { id }: IdArgs, models) => {
     const { supplierId, conflicts } = await agreementState(viewer, id, models);
-    const target = { aggregate: supplyAgreement, id: 'agreementId', parts: () => Promise.resolve({ personId: conflicts }) };
+    const target = {
+      aggregate: supplyAgreement,
+      id: 'agreementId',
+      parts: () => Promise.resolve({ personId: conflicts }),
+    };
     // The list is unknown until the form is filled in. Any complete list of the supplier stands for it.
-    const [{ versions }] = (await models.orderRounds.agreementsById(viewer.association, [id])) as [SupplyAgreementDocument];
+    const [{ versions }] = (await models.orderRounds.agreementsById(viewer.association, [id])) as [
+      SupplyAgreementDocument,
+    ];
     return actionsOn(target, { agreementId: id, supplierId, priceListId: versions[0]!.priceListId }, viewer, models);
   },
 });
@@ -90,7 +104,10 @@ export const agreementActions = defineQuery({
 export const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound`, filled in as last time.', {
   number: described(Type.Integer(), 'The number.'),
   clusterId: nullable(idSchema, 'The cluster of the last round, or else the first cluster.'),
-  closesAt: described(instantSchema, 'The same weekday and time as last time, at least a day from now. At first: in a week.'),
+  closesAt: described(
+    instantSchema,
+    'The same weekday and time as last time, at least a day from now. At first: in a week.',
+  ),
   deliveryAt: nullable(instantSchema, 'As long after the deadline as last time.'),
   pickUp: nullable(nameSchema, 'As last time.'),
   refusal: nullable(userErrorShape, 'Why the viewer can’t open it like this. Null if they can.'),
@@ -106,10 +123,22 @@ function datesAfter(last: OrderRoundDocument | undefined, now: Instant) {
 export const nextRound = defineQuery({
   waitsFor,
   answer: async (viewer, { id: agreementId }: IdArgs, models) => {
-    const [last] = (await models.orderRounds.rounds(viewer.association, { first: 1 }, { agreement: agreementId })).entries;
+    const [last] = (await models.orderRounds.rounds(viewer.association, { first: 1 }, { agreement: agreementId }))
+      .entries;
     const round = { number: (last?.number ?? 0) + 1, ...datesAfter(last, models.clock.now()) };
-    const clusterId = last?.clusterId ?? (await models.directory.clusters(viewer.association, { first: 1 })).entries[0]?.id;
-    const refusal = await refusalNow(OpenOrderRound, { agreementId, ...round, ...(clusterId && { clusterId }) }, viewer, models);
-    return { ...round, clusterId: clusterId ?? null, pickUp: last?.pickUp ?? null, refusal: refusal ? userError(refusal) : null };
+    const clusterId =
+      last?.clusterId ?? (await models.directory.clusters(viewer.association, { first: 1 })).entries[0]?.id;
+    const refusal = await refusalNow(
+      OpenOrderRound,
+      { agreementId, ...round, ...(clusterId && { clusterId }) },
+      viewer,
+      models,
+    );
+    return {
+      ...round,
+      clusterId: clusterId ?? null,
+      pickUp: last?.pickUp ?? null,
+      refusal: refusal ? userError(refusal) : null,
+    };
   },
 });

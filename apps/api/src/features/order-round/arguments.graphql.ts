@@ -70,7 +70,8 @@ export class MemberArgs {
 export class BasketsArgs extends PageArgs {
   @Field(() => enumOf(basketStatusSchema), {
     nullable: true,
-    description: 'Only those with this status. NO_ANSWER lists the members of the round’s cluster that have not answered.',
+    description:
+      'Only those with this status. NO_ANSWER lists the members of the round’s cluster that have not answered.',
   })
   status?: BasketStatus | null;
 
@@ -87,7 +88,10 @@ export class LinesArgs {
 
 @ArgsType()
 export class OrderArgs {
-  @Field(() => [ID], { nullable: true, description: 'Before the order: as if the baskets of these members were left out.' })
+  @Field(() => [ID], {
+    nullable: true,
+    description: 'Before the order: as if the baskets of these members were left out.',
+  })
   @IsOptional()
   @AtMost(300)
   @AreIds()

@@ -80,12 +80,18 @@ export interface BasketsAsked extends PageArgs {
 }
 
 /** The members that have answered, in the order of their baskets, or those of the cluster that have not. */
-async function membersIn({ round }: Loaded, args: BasketsAsked, viewer: Viewer, models: ReadModels): Promise<Connection<EnterpriseId>> {
+async function membersIn(
+  { round }: Loaded,
+  args: BasketsAsked,
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<Connection<EnterpriseId>> {
   const own = await viewer.ownEnterprises(models.directory);
   const isSeen = (member: EnterpriseId): boolean => seesBaskets(viewer, round) || own.includes(member);
   if (args.status === 'NO_ANSWER') {
     const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
-    const members = async (page: PageArgs) => connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), only));
+    const members = async (page: PageArgs) =>
+      connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), only));
     const isSilent = ({ id }: { id: string }) => isSeen(id as EnterpriseId) && !round.baskets.has(id as EnterpriseId);
     const { nodes, pageInfo } = await matchingPage(members, args, isSilent);
     return { ...connectionOf({ entries: nodes, hasNextPage: false }, ({ id }) => id as EnterpriseId), pageInfo };
@@ -94,7 +100,10 @@ async function membersIn({ round }: Loaded, args: BasketsAsked, viewer: Viewer, 
     isSeen(one.enterpriseId) &&
     (!args.status || statusOf(one) === args.status) &&
     (!args.withHandOut || round.handOuts.has(one.enterpriseId));
-  const sorted = round.baskets.filter(fits).sortBy((one) => one.enterpriseId).sortBy((one) => one.number || Infinity);
+  const sorted = round.baskets
+    .filter(fits)
+    .sortBy((one) => one.enterpriseId)
+    .sortBy((one) => one.number || Infinity);
   return pageOfAll([...sorted.keys()], args);
 }
 
@@ -117,12 +126,17 @@ export const lastBasket = defineQuery({
     const [round] = await models.orderRounds.roundsById(association, [args.id]);
     if (!member || !round) return null;
     const only = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };
-    const [last] = (await models.orderRounds.answersOf(association, member, { first: 1, after: round.since }, only)).entries;
+    const [last] = (await models.orderRounds.answersOf(association, member, { first: 1, after: round.since }, only))
+      .entries;
     // A role may reach this round and not the earlier one.
     if (!last || !(await (await viewer.within(last.roundId)).sees(member))) return null;
-    const [now, then] = await Promise.all([loadRound(viewer, args.id, models), loadRound(viewer, last.roundId, models)]);
+    const [now, then] = await Promise.all([
+      loadRound(viewer, args.id, models),
+      loadRound(viewer, last.roundId, models),
+    ]);
     const fits = (line: BasketLine): boolean =>
-      now.articles.get(line.article)?.unit === then.articles.get(line.article)!.unit && !basketRefusal(now.round, now.articles, [line]);
+      now.articles.get(line.article)?.unit === then.articles.get(line.article)!.unit &&
+      !basketRefusal(now.round, now.articles, [line]);
     const { lines } = then.round.baskets.get(member)!;
     const missingArticles = lines.filter((line) => !fits(line)).map(({ article }) => article);
     return { roundId: last.roundId, ...draftOf(now, lines.filter(fits)), missingArticles, refusal: null };
@@ -143,6 +157,11 @@ export const basketQuote = defineQuery({
     const loaded = await loadRound(viewer, args.id, models);
     const { lines, malformed } = linesIn(args);
     const refusal = malformed ?? basketRefusal(loaded.round, loaded.articles, lines);
-    return { roundId: null, ...draftOf(loaded, refusal ? [] : lines), missingArticles: [], refusal: refusal ? userError(refusal) : null };
+    return {
+      roundId: null,
+      ...draftOf(loaded, refusal ? [] : lines),
+      missingArticles: [],
+      refusal: refusal ? userError(refusal) : null,
+    };
   },
 });

@@ -15,7 +15,10 @@ export const sumFields = {
   total: described(moneySchema, 'The sum of these four.'),
   covered: described(moneySchema, 'The goods that have a price alone.'),
   alone: nullable(moneySchema, 'What those would have cost alone. Null if nothing is covered.'),
-  saving: nullable(moneySchema, 'What was saved on them, after their part of freight and fee. Null if nothing is covered.'),
+  saving: nullable(
+    moneySchema,
+    'What was saved on them, after their part of freight and fee. Null if nothing is covered.',
+  ),
   coverage: nullable(quantityValueSchema, 'The share of the goods that the saving is about. Null without goods.'),
 };
 
@@ -24,8 +27,14 @@ const lineShape = defineDocument('BasketArticle', 'One article of a member in a 
   quantity: described(quantityValueSchema, 'What the member wants. Zero for a rest or a replacement that it took.'),
   most: described(quantityValueSchema, 'The most that it accepts.'),
   allotted: nullable(quantityValueSchema, 'Its part of the order. Null before the order.'),
-  planned: nullable(quantityValueSchema, 'Its part of what arrived, or of the order until then. Null before the order.'),
-  taken: nullable(quantityValueSchema, 'The planned quantity, unless a hand-out states another. Null before the order.'),
+  planned: nullable(
+    quantityValueSchema,
+    'Its part of what arrived, or of the order until then. Null before the order.',
+  ),
+  taken: nullable(
+    quantityValueSchema,
+    'The planned quantity, unless a hand-out states another. Null before the order.',
+  ),
   unitPrice: described(unitPriceSchema, 'The list price. After the order, the price of what the member takes.'),
   amount: described(moneySchema, 'The quantity at that price, without tax. After the order, what it takes.'),
 });
@@ -35,7 +44,10 @@ const contentFields = {
   goods: described(moneySchema, 'The sum of the lines.'),
   limit: described(moneySchema, 'The most that it can cost without tax, even if the member bore all the freight.'),
   limitWithTax: described(moneySchema, 'The same with tax.'),
-  savingOnGoods: nullable(moneySchema, 'What the lines cost less than alone, before freight and fee. Null if none has a price alone.'),
+  savingOnGoods: nullable(
+    moneySchema,
+    'What the lines cost less than alone, before freight and fee. Null if none has a price alone.',
+  ),
 };
 
 export const basketStatusSchema = enumSchema('BasketStatus', 'A member’s answer in an order round.', {

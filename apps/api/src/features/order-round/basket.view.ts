@@ -2,7 +2,7 @@
 import {
   allottedTo,
   basketValue,
-  isCounted,
+  isInOrder,
   listPriceOf,
   membersPrices,
   minorAt,
@@ -19,7 +19,10 @@ import type { BasketStatus } from './basket.shapes';
 import type { Loaded } from './reading';
 
 export function shownSums({ goods, freight, fee, tax, total, covered, alone, saving }: Sums, currency: Currency) {
-  const amounts = Object.entries({ goods, freight, fee, tax, total, covered }).map(([name, minor]) => [name, money(minor, currency)]);
+  const amounts = Object.entries({ goods, freight, fee, tax, total, covered }).map(([name, minor]) => [
+    name,
+    money(minor, currency),
+  ]);
   const ifCovered = (minor: number) => (covered > 0 ? money(minor, currency) : null);
   const coverage = goods > 0 ? new Decimal(covered).div(goods).toDecimalPlaces(6).toFixed() : null;
   return { ...(Object.fromEntries(amounts) as object), alone: ifCovered(alone), saving: ifCovered(saving), coverage };
@@ -58,7 +61,10 @@ function limitsOf({ round, articles }: Loaded, lines: readonly BasketLine[]) {
     taxRate: article.taxRate,
   }));
   const freight = { minor: lines.length > 0 ? round.terms.freight.minor : 0, taxRate: round.terms.freightTaxRate };
-  const fee = { minor: limit - sumOfMinor([...amounts, freight], ({ minor }) => minor), taxRate: round.salesTax ?? '0' };
+  const fee = {
+    minor: limit - sumOfMinor([...amounts, freight], ({ minor }) => minor),
+    taxRate: round.salesTax ?? '0',
+  };
   const tax = taxOnAll([...amounts, freight, fee]);
   return { limit: money(limit, round.currency), limitWithTax: money(limit + tax, round.currency) };
 }
@@ -67,21 +73,36 @@ type Priced = ReturnType<typeof wantedLines | typeof orderedLines>[number];
 
 function contentWith(loaded: Loaded, wanted: readonly BasketLine[], priced: readonly Priced[]) {
   const { currency } = loaded.round;
-  const lines = priced.map((line) => ({ ...line, amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency) }));
+  const lines = priced.map((line) => ({
+    ...line,
+    amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
+  }));
   const compared = lines.filter(({ article }) => article.priceAlone);
-  const saved = sumOfMinor(compared, (line) => minorAt(line.article.priceAlone!, line.taken ?? line.quantity) - line.amount.minor);
-  const goods = money(sumOfMinor(lines, ({ amount }) => amount.minor), currency);
-  return { lines, goods, ...limitsOf(loaded, wanted), savingOnGoods: compared.length > 0 ? money(saved, currency) : null };
+  const saved = sumOfMinor(
+    compared,
+    (line) => minorAt(line.article.priceAlone!, line.taken ?? line.quantity) - line.amount.minor,
+  );
+  const goods = money(
+    sumOfMinor(lines, ({ amount }) => amount.minor),
+    currency,
+  );
+  return {
+    lines,
+    goods,
+    ...limitsOf(loaded, wanted),
+    savingOnGoods: compared.length > 0 ? money(saved, currency) : null,
+  };
 }
 
 /** The lines and sums of a basket before the order. */
-export const draftOf = (loaded: Loaded, lines: readonly BasketLine[]) => contentWith(loaded, lines, wantedLines(loaded, lines));
+export const draftOf = (loaded: Loaded, lines: readonly BasketLine[]) =>
+  contentWith(loaded, lines, wantedLines(loaded, lines));
 
 /** Makes the function that gives the lines and sums of any basket of the round. */
 export function contentsIn(loaded: Loaded) {
   const priceOf = membersPrices(loaded.round, loaded.articles);
   return (basket: Basket | undefined) =>
-    loaded.round.order && isCounted(basket)
+    loaded.round.order && isInOrder(basket)
       ? contentWith(loaded, basket.lines, orderedLines(loaded, basket, priceOf))
       : draftOf(loaded, basket?.lines ?? []);
 }

@@ -25,14 +25,24 @@ import { articlesIn, loadRound, pageOfAll, seesOrder } from './reading';
 
 const waitsFor = [orderRounds.name];
 
-export const listCostShape = defineDocument('PriceListCost', 'What the same goods cost by one price list, without tax.', {
-  priceListId: described(idSchema, 'The list.'),
-  articleCount: described(Type.Integer(), 'The number of articles that all lists have. Only those are priced.'),
-  goods: described(moneySchema, 'Their quantities, at the tiers that these reach.'),
-  freight: nullable(moneySchema, 'By the terms that name the list, or else the supplier’s newest. Null if it has none.'),
-  total: described(moneySchema, 'The sum of both.'),
-  missingArticles: described(Type.Array(Type.String()), 'The codes that it lacks, or lists in another unit than the first list that has them.'),
-});
+export const listCostShape = defineDocument(
+  'PriceListCost',
+  'What the same goods cost by one price list, without tax.',
+  {
+    priceListId: described(idSchema, 'The list.'),
+    articleCount: described(Type.Integer(), 'The number of articles that all lists have. Only those are priced.'),
+    goods: described(moneySchema, 'Their quantities, at the tiers that these reach.'),
+    freight: nullable(
+      moneySchema,
+      'By the terms that name the list, or else the supplier’s newest. Null if it has none.',
+    ),
+    total: described(moneySchema, 'The sum of both.'),
+    missingArticles: described(
+      Type.Array(Type.String()),
+      'The codes that it lacks, or lists in another unit than the first list that has them.',
+    ),
+  },
+);
 
 type Wanted = readonly { readonly article: string; readonly quantity: string }[];
 
@@ -40,12 +50,19 @@ type Wanted = readonly { readonly article: string; readonly quantity: string }[]
 async function versionsFor({ id, supplierId }: PriceListDocument, { association }: Viewer, models: ReadModels) {
   const [{ versions = [] } = {}] = await models.orderRounds.agreementsById(association, [agreementIdOf(supplierId)]);
   const own = versions.find(({ priceListId }) => priceListId === id);
-  const replaced = versions.find(({ version, status }) => (own ? version === own.replaces : status === 'CURRENT' || status === 'REPLACED'));
+  const replaced = versions.find(({ version, status }) =>
+    own ? version === own.replaces : status === 'CURRENT' || status === 'REPLACED',
+  );
   return { terms: (own ?? replaced ?? versions[0])?.terms, replaced };
 }
 
 /** Without `wanted`, one of each article of the first list is priced. */
-async function costsOf(lists: readonly PriceListDocument[], wanted: Wanted | undefined, viewer: Viewer, models: ReadModels) {
+async function costsOf(
+  lists: readonly PriceListDocument[],
+  wanted: Wanted | undefined,
+  viewer: Viewer,
+  models: ReadModels,
+) {
   const all = await Promise.all(lists.map(({ id }) => articlesIn(viewer.association, id, models)));
   const lines = wanted ?? [...all[0]!.keys()].map((article) => ({ article, quantity: '1' }));
   const has = (articles: Articles, code: string): boolean =>
@@ -54,12 +71,22 @@ async function costsOf(lists: readonly PriceListDocument[], wanted: Wanted | und
   const costs = lists.map(async (list, index) => {
     const [articles, { terms }] = [all[index]!, await versionsFor(list, viewer, models)];
     const { currency } = listPriceOf(articles.first()!);
-    const goods = sumOfMinor(common, ({ article, quantity }) => minorAt(unitPriceAt(articles.get(article)!.tiers, new Decimal(quantity))!, quantity));
-    if (goods > 1e15) throw new Fault('BAD_USER_INPUT', 'The quantities are too large to compare.', 200, { field: 'lines' });
+    const goods = sumOfMinor(common, ({ article, quantity }) =>
+      minorAt(unitPriceAt(articles.get(article)!.tiers, new Decimal(quantity))!, quantity),
+    );
+    if (goods > 1e15)
+      throw new Fault('BAD_USER_INPUT', 'The quantities are too large to compare.', 200, { field: 'lines' });
     const freight = terms ? money(freightFor(terms, goods), currency) : null;
     const missingArticles = lines.flatMap(({ article }) => (has(articles, article) ? [] : article));
     const total = money(goods + (freight?.minor ?? 0), currency);
-    return { priceListId: list.id, articleCount: common.length, goods: money(goods, currency), freight, total, missingArticles };
+    return {
+      priceListId: list.id,
+      articleCount: common.length,
+      goods: money(goods, currency),
+      freight,
+      total,
+      missingArticles,
+    };
   });
   return Promise.all(costs);
 }
@@ -117,41 +144,74 @@ function kindOfChange(before: Article | null, after: Article | null): ChangeKind
 async function changesOf(id: string, viewer: Viewer, models: ReadModels) {
   const [list] = (await models.orderRounds.priceListsById(viewer.association, [id])) as [PriceListDocument];
   const { replaced } = await versionsFor(list, viewer, models);
-  const [now, then] = await Promise.all([id, replaced?.priceListId].map(async (one) => (one ? articlesIn(viewer.association, one, models) : undefined)));
+  const [now, then] = await Promise.all(
+    [id, replaced?.priceListId].map(async (one) => (one ? articlesIn(viewer.association, one, models) : undefined)),
+  );
   const changes = [...new Set([...now!.keys(), ...(then?.keys() ?? [])])].flatMap((code) => {
     const [before, after] = [then?.get(code) ?? null, now!.get(code) ?? null];
     const kind = kindOfChange(before, after);
     return kind ? { kind, before, after } : [];
   });
-  return { list, replaced, changes: changes.sort((one, other) => changeKinds.indexOf(one.kind) - changeKinds.indexOf(other.kind)) };
+  return {
+    list,
+    replaced,
+    changes: changes.sort((one, other) => changeKinds.indexOf(one.kind) - changeKinds.indexOf(other.kind)),
+  };
 }
 
 export const changedArticles = defineQuery({
   waitsFor,
   answer: async (viewer, args: PageArgs & IdArgs & { readonly kind?: ChangeKind | null }, models) => {
     const { changes } = await changesOf(args.id, viewer, models);
-    return pageOfAll(changes.filter(({ kind }) => kind === (args.kind ?? kind)), args);
+    return pageOfAll(
+      changes.filter(({ kind }) => kind === (args.kind ?? kind)),
+      args,
+    );
   },
 });
 
-export const listChangesShape = defineDocument('PriceListChanges', 'How a price list differs from the one that it replaces.', {
-  priceListId: nullable(idSchema, 'The list that it replaces. Null for a supplier’s first list, whose articles are all new.'),
-  ...Object.fromEntries(changeKinds.map((kind) => [kind.toLowerCase(), described(Type.Integer(), `The number of articles with the change ${kind}.`)])),
-  roundId: nullable(idSchema, 'The last round that was ordered from the supplier. Null if there is none that the viewer may see.'),
-  lastOrderBefore: nullable(listCostShape, 'The order of that round at the old prices.'),
-  lastOrderAfter: nullable(listCostShape, 'The same order at the new prices.'),
-});
+export const listChangesShape = defineDocument(
+  'PriceListChanges',
+  'How a price list differs from the one that it replaces.',
+  {
+    priceListId: nullable(
+      idSchema,
+      'The list that it replaces. Null for a supplier’s first list, whose articles are all new.',
+    ),
+    ...Object.fromEntries(
+      changeKinds.map((kind) => [
+        kind.toLowerCase(),
+        described(Type.Integer(), `The number of articles with the change ${kind}.`),
+      ]),
+    ),
+    roundId: nullable(
+      idSchema,
+      'The last round that was ordered from the supplier. Null if there is none that the viewer may see.',
+    ),
+    lastOrderBefore: nullable(listCostShape, 'The order of that round at the old prices.'),
+    lastOrderAfter: nullable(listCostShape, 'The same order at the new prices.'),
+  },
+);
 
 export const listChanges = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: IdArgs, models) => {
     const { list, replaced, changes } = await changesOf(id, viewer, models);
-    const counts = changeKinds.map((kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length] as const);
+    const counts = changeKinds.map(
+      (kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length] as const,
+    );
     const only = { agreement: agreementIdOf(list.supplierId), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
     const [last] = (await models.orderRounds.rounds(viewer.association, { first: 1 }, only)).entries;
     const ordered = last && (await orderIn(last.id, viewer, models));
     const [old] = await models.orderRounds.priceListsById(viewer.association, replaced ? [replaced.priceListId] : []);
-    const [lastOrderBefore = null, lastOrderAfter = null] = ordered && old ? await costsOf([old, list], ordered, viewer, models) : [];
-    return { priceListId: old?.id ?? null, ...Object.fromEntries(counts), roundId: ordered ? last.id : null, lastOrderBefore, lastOrderAfter };
+    const [lastOrderBefore = null, lastOrderAfter = null] =
+      ordered && old ? await costsOf([old, list], ordered, viewer, models) : [];
+    return {
+      priceListId: old?.id ?? null,
+      ...Object.fromEntries(counts),
+      roundId: ordered ? last.id : null,
+      lastOrderBefore,
+      lastOrderAfter,
+    };
   },
 });

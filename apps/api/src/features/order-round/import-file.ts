@@ -28,7 +28,10 @@ const mostProblems = 50;
 
 const input = objectSchema({
   supplierId: supplierIdSchema,
-  text: optional(Type.String({ maxLength: mostCharacters, must: 'have 3 million characters at most' }), 'Pasted cells, or the text of a .csv file.'),
+  text: optional(
+    Type.String({ maxLength: mostCharacters, must: 'have 3 million characters at most' }),
+    'Pasted cells, or the text of a .csv file.',
+  ),
   file: optional(
     Type.String({ maxLength: mostCharacters, must: 'be a file of 2 MB at most, as Base64' }),
     'In place of `text`: an .xlsx or .csv file of 2 MB at most, as Base64.',
@@ -59,7 +62,10 @@ const importing = defineQuery({
     const { state } = await models.load<AssociationState>(associationStream(viewer.association));
     // Without an id, the command names no stream. Any id that no list has will do.
     const draft = { ...ImportPriceList, stream: () => priceListStream(viewer.association, 'new') };
-    return { currency: requireExisting(state).currency, refused: await refusalNow(draft, { supplierId }, viewer, models) };
+    return {
+      currency: requireExisting(state).currency,
+      refused: await refusalNow(draft, { supplierId }, viewer, models),
+    };
   },
 });
 
@@ -87,23 +93,35 @@ const articleOf = ({ tiers, priceAlone, ...article }: ListedArticle, currency: s
 /** @throws MalformedCommand with all that is wrong. A question about the whole list is asked once. */
 async function articlesIn({ text, file, taxRate, decimalMark, pricePer }: Input, currency: string): Promise<Article[]> {
   const field = file === undefined ? 'text' : 'file';
-  const options = { currency, taxRate, pricePer, decimalMark: decimalMark && ({ DOT: '.', COMMA: ',' } as const)[decimalMark] };
-  const read = await readPriceList(file === undefined ? (text ?? '') : Buffer.from(file, 'base64'), options).catch((error: unknown) => {
-    if (!(error instanceof UnreadableTable)) throw error;
-    const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
-    throw new MalformedCommand([isTooLong ? tooLong(field) : refusal('PRICE_FILE_UNREADABLE', { field })]);
-  });
+  const options = {
+    currency,
+    taxRate,
+    pricePer,
+    decimalMark: decimalMark && ({ DOT: '.', COMMA: ',' } as const)[decimalMark],
+  };
+  const read = await readPriceList(file === undefined ? (text ?? '') : Buffer.from(file, 'base64'), options).catch(
+    (error: unknown) => {
+      if (!(error instanceof UnreadableTable)) throw error;
+      const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
+      throw new MalformedCommand([isTooLong ? tooLong(field) : refusal('PRICE_FILE_UNREADABLE', { field })]);
+    },
+  );
   if (read.articles.length > articleLimits.inList) throw new MalformedCommand([tooLong(field)]);
   const [codes, asked] = [new Set<string>(), new Set<string | undefined>()];
   const articles = read.articles.map(({ article }) => articleOf(article, currency));
   const wrong = read.articles.flatMap(({ row }, index) => {
     const { code } = articles[index]!;
-    const refused = codes.has(code) ? refusal('ARTICLE_REPEATED', { code, row }) : articleRefusal(articles[index]!, currency, row, field);
+    const refused = codes.has(code)
+      ? refusal('ARTICLE_REPEATED', { code, row })
+      : articleRefusal(articles[index]!, currency, row, field);
     codes.add(code);
     return refused ? { ...refused, field } : [];
   });
   const unread = read.problems.map((problem) => refusalFor(problem, field));
-  const all = [...unread.filter((one) => one.field === field || (!asked.has(one.field) && asked.add(one.field))), ...wrong];
+  const all = [
+    ...unread.filter((one) => one.field === field || (!asked.has(one.field) && asked.add(one.field))),
+    ...wrong,
+  ];
   if (all.length > 0) throw new MalformedCommand(all.slice(0, mostProblems));
   return articles;
 }

@@ -25,19 +25,21 @@ export const roundKind: Kind = {
   targets: [roundCommands],
   list: roundList,
   stages,
-  dueAt: (round: OrderRoundDocument) => ({ OPEN: round.closesAt, CLOSED: orderDueAt(round) })[round.phase as string] ?? null,
-  toDo: async (viewer, own, models) => (await Promise.all([stepsToRun(viewer, models), basketsToFill(viewer, own, models)])).flat(),
+  dueAt: (round: OrderRoundDocument) =>
+    ({ OPEN: round.closesAt, CLOSED: orderDueAt(round) })[round.phase as string] ?? null,
+  toDo: async (viewer, own, models) =>
+    (await Promise.all([stepsToRun(viewer, models), basketsToFill(viewer, own, models)])).flat(),
   outcomes,
 };
 
-/** Any member may order. Only those of the round's cluster, or of no cluster, are asked to. */
+/** Any member may order. Only those of the round's cluster are asked to. */
 async function basketsToFill(viewer: Viewer, own: readonly EnterpriseId[], models: ReadModels): Promise<ToDo[]> {
   if (own.length === 0) return [];
   const { association } = viewer;
   const { entries } = await models.orderRounds.rounds(association, { first: searchLimit }, { phase: 'OPEN' });
   const enterprises = entries.length > 0 ? await models.directory.enterprisesById(association, own) : [];
   const found = entries.map(async ({ id: roundId, clusterId, closesAt: dueAt }) => {
-    const asked = enterprises.filter((one) => (one.clusterId ?? clusterId) === clusterId).map(({ id }) => id as EnterpriseId);
+    const asked = enterprises.filter((one) => one.clusterId === clusterId).map(({ id }) => id as EnterpriseId);
     const answers = await models.orderRounds.answersIn(association, roundId, asked);
     return tasksToJoin(asked, answers, { definition: SetBasket, data: { roundId }, dueAt }, viewer, models);
   });
@@ -51,12 +53,22 @@ const became: Readonly<Partial<Record<RoundPhase, Outcome['became']>>> = {
 };
 
 /** Tells members with a basket what became of a round. For a basket that was left out, the round is cancelled. */
-async function outcomes(association: AssociationId, own: readonly EnterpriseId[], models: ReadModels): Promise<Outcome[]> {
-  const { entries } = await models.orderRounds.rounds(association, { first: searchLimit }, { phase: Object.keys(became) });
+async function outcomes(
+  association: AssociationId,
+  own: readonly EnterpriseId[],
+  models: ReadModels,
+): Promise<Outcome[]> {
+  const { entries } = await models.orderRounds.rounds(
+    association,
+    { first: searchLimit },
+    { phase: Object.keys(became) },
+  );
   const recent = entries.filter(({ calledOffAt, orderedAt }) => isRecent(calledOffAt ?? orderedAt, models));
   const found = recent.map(async ({ id: subjectId, title, phase }) =>
     (await models.orderRounds.answersIn(association, subjectId, own)).flatMap(({ enterpriseId, status }): Outcome[] =>
-      status === 'EMPTY' ? [] : [{ subjectId, enterpriseId, title, became: status === 'FILLED' ? became[phase]! : 'CANCELLED' }],
+      status === 'EMPTY'
+        ? []
+        : [{ subjectId, enterpriseId, title, became: status === 'FILLED' ? became[phase]! : 'CANCELLED' }],
     ),
   );
   return (await Promise.all(found)).flat();

@@ -30,7 +30,10 @@ export const nextStepShape = defineDocument('RoundStep', 'What has to happen nex
   isCorrection: described(Type.Boolean(), 'Whether members were billed before.'),
 });
 
-function commandFor({ round, articles }: Loaded): readonly [command: string | null, dueAt?: Instant | undefined] | undefined {
+function commandFor({
+  round,
+  articles,
+}: Loaded): readonly [command: string | null, dueAt?: Instant | undefined] | undefined {
   if (isCalledOff(round)) return undefined;
   if (isBusy(round)) return [null];
   if (round.status === 'OPEN') return ['setBasket', round.closesAt];
@@ -58,7 +61,9 @@ export async function stepsToRun(viewer: Viewer, models: ReadModels): Promise<To
   const found = entries.map(async ({ id }): Promise<ToDo[]> => {
     const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
     const [action] = command ? await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]) : [];
-    return action && action.refusal?.remedy !== 'ASK_SOMEBODY' ? [{ command: action.command, dueAt, subjectId: id }] : [];
+    return action && action.refusal?.remedy !== 'ASK_SOMEBODY'
+      ? [{ command: action.command, dueAt, subjectId: id }]
+      : [];
   });
   return (await Promise.all(found)).flat();
 }

@@ -11,7 +11,9 @@ import { articlePage, loadRound, sectionsIn, type ArticlesAsked } from './readin
 
 /** A role that is limited to other joint actions does not count. */
 const visibleTo = (viewer: Viewer, found: readonly OrderRoundDocument[]): Promise<OrderRoundDocument[]> =>
-  Promise.all(found.map(async (one) => visiblePart({ totals: (await viewer.within(one.id)).seesTotals }, orderRoundShape, one)));
+  Promise.all(
+    found.map(async (one) => visiblePart({ totals: (await viewer.within(one.id)).seesTotals }, orderRoundShape, one)),
+  );
 
 export const roundsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
   visibleTo(viewer, await models.orderRounds.roundsById(viewer.association, ids));
@@ -33,7 +35,8 @@ export const roundList = defineQuery({
 
 export const roundArticles = defineQuery({
   waitsFor: [],
-  answer: async (viewer, args: ArticlesAsked & IdArgs, models) => articlePage((await loadRound(viewer, args.id, models)).articles, args),
+  answer: async (viewer, args: ArticlesAsked & IdArgs, models) =>
+    articlePage((await loadRound(viewer, args.id, models)).articles, args),
 });
 
 export const roundSections = defineQuery({

@@ -33,7 +33,11 @@ const sectionShape = defineDocument('ArticleSection', 'A heading in a price list
   name: described(Type.String(), 'Its name.'),
   articleCount: described(Type.Integer(), 'The number of articles under it.'),
 });
-const sections = { type: [objectType(sectionShape)] as [typeof PriceList], cost: 200, description: 'The headings of its articles.' };
+const sections = {
+  type: [objectType(sectionShape)] as [typeof PriceList],
+  cost: 200,
+  description: 'The headings of its articles.',
+};
 
 const priceListResolvers = [
   entityQuery('PriceList', 'One price list, for officers.'),

@@ -1,6 +1,14 @@
 // The baskets of several members from one signed list.
 import { Type, type Static } from '@sinclair/typebox';
-import { basketLinesSchema, enterpriseIdSchema, evidenceSchema, idSchema, objectSchema, roundRefusal, SetBasket } from '@jointly/domain';
+import {
+  basketLinesSchema,
+  enterpriseIdSchema,
+  evidenceSchema,
+  idSchema,
+  objectSchema,
+  roundRefusal,
+  SetBasket,
+} from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import { described, named, optional } from '@jointly/kernel';
 import { allOrNothing, CommandRefused } from '../../core/commands/mutations';
@@ -29,14 +37,19 @@ export const SetBaskets = {
 
 export const setEachBasket = allOrNothing(async ({ send }, data) => {
   const { baskets, ...common } = data as Static<typeof input>;
-  const repeated = baskets.findIndex((one, at) => baskets.findIndex((other) => other.enterpriseId === one.enterpriseId) < at);
-  if (repeated >= 0) throw new MalformedCommand([roundRefusal('MEMBER_REPEATED', { field: `baskets.${repeated}.enterpriseId` })]);
+  const repeated = baskets.findIndex(
+    (one, at) => baskets.findIndex((other) => other.enterpriseId === one.enterpriseId) < at,
+  );
+  if (repeated >= 0)
+    throw new MalformedCommand([roundRefusal('MEMBER_REPEATED', { field: `baskets.${repeated}.enterpriseId` })]);
   let outcome: Outcome | undefined;
   for (const [index, basket] of baskets.entries())
     outcome = await send(SetBasket, { ...common, ...basket }, basket.enterpriseId).catch((error: unknown) => {
       if (!(error instanceof CommandRefused)) throw error;
       const { field = 'enterpriseId', ...refusal } = error.outcome.refusal!;
-      throw new MalformedCommand([{ ...refusal, field: field in input.properties ? field : `baskets.${index}.${field}` }]);
+      throw new MalformedCommand([
+        { ...refusal, field: field in input.properties ? field : `baskets.${index}.${field}` },
+      ]);
     });
   return outcome;
 });

@@ -57,7 +57,10 @@ export const jointActionSchema = named(
   'JointActionReference',
   'A joint action, by its kind and its id.',
   objectSchema({
-    kind: described(advancedKindSchema, 'Its kind: bulkPurchase, orderRound, sharedAsset, jointSale, campaign or consortium.'),
+    kind: described(
+      advancedKindSchema,
+      'Its kind: bulkPurchase, orderRound, sharedAsset, jointSale, campaign or consortium.',
+    ),
     id: described(idSchema, 'Its id.'),
   }),
 );

@@ -22,15 +22,21 @@ export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => la
 function deadlines(state: RoundState): Deadline[] {
   if (state.status === 'CLOSED') return [{ name: 'order', due: orderDueAt(state) }];
   if (state.status !== 'OPEN') return [];
-  return [{ name: 'baskets', due: state.closesAt }, ...(state.terms.minimumOrder?.minor ? progressDeadlines(state) : [])];
+  return [
+    { name: 'baskets', due: state.closesAt },
+    ...(state.terms.minimumOrder?.minor ? progressDeadlines(state) : []),
+  ];
 }
 
 function passDeadline(state: RoundState, { name }: Deadline): RoundEvent[] {
   const round = requireExisting(state);
   const { roundId, terms, openedIn } = round;
-  if (name !== progressDeadline) return [{ type: name === 'order' ? 'OrderRoundFailed' : 'BasketsClosed', data: { roundId } }];
+  if (name !== progressDeadline)
+    return [{ type: name === 'order' ? 'OrderRoundFailed' : 'BasketsClosed', data: { roundId } }];
   const goods = new Decimal(sumOfMinor(basketsIn(round), (basket) => basket.goods));
-  return [{ type: 'PoolProgressTold', data: { progress: stepOf(goods, new Decimal(terms.minimumOrder!.minor), openedIn) } }];
+  return [
+    { type: 'PoolProgressTold', data: { progress: stepOf(goods, new Decimal(terms.minimumOrder!.minor), openedIn) } },
+  ];
 }
 
 export const orderRound: Aggregate<RoundState, RoundEvent> = {

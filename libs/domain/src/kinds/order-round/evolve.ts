@@ -14,7 +14,11 @@ const byArticle = <Line extends { readonly article: string }>(lines: readonly Li
 function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: EventId): Round {
   const earlier = round.baskets.get(basket.enterpriseId)?.number ?? 0;
   const number = earlier === 0 && basket.lines.length > 0 ? round.numbered + 1 : earlier;
-  const baskets = round.baskets.set(basket.enterpriseId, { ...basket, number, ...(number > 0 && { statedIn: eventId }) });
+  const baskets = round.baskets.set(basket.enterpriseId, {
+    ...basket,
+    number,
+    ...(number > 0 && { statedIn: eventId }),
+  });
   return { ...round, baskets, numbered: Math.max(number, round.numbered) };
 }
 
@@ -72,7 +76,10 @@ const folded = evolveByType<RoundState, RoundEvent>({
     ...round,
     status: 'ORDERED',
     order: { orderedAt, lines: byArticle(lines), goods, freight, total },
-    allotting: toAllot('ORDER', lines.map(({ article }) => article)),
+    allotting: toAllot(
+      'ORDER',
+      lines.map(({ article }) => article),
+    ),
   }),
   ArticleAllotted: (round, { data }) => withAllotment(round, data),
   OrderRoundCancelled: (round) => ({ ...round, status: 'CANCELLED' }),

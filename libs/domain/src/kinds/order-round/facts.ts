@@ -6,7 +6,7 @@ import { baselineClass } from '../../parts/baseline';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type AgreementState } from './agreement/state';
 import type { RoundData, RoundEvent } from './events';
-import { isCounted, type Round, type RoundState } from './state';
+import { isInOrder, type Round, type RoundState } from './state';
 
 const about = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
   ...fact,
@@ -22,7 +22,7 @@ function committedFacts(
   after: Round,
 ): NewFact[] {
   const [earlier, basket] = [requireExisting(before).baskets.get(enterprise), after.baskets.get(enterprise)];
-  const binding = isCounted(basket);
+  const binding = isInOrder(basket);
   if (!binding && !earlier?.statedIn) return [];
   const value = money(binding ? basket.limit : 0, after.currency);
   const ids = { id: `${eventId}/committed`, ...(earlier?.statedIn && { supersedes: `${earlier.statedIn}/committed` }) };

@@ -14,6 +14,7 @@ export { approvalGroundSchema, type InvoicedLine, type Sums } from './events/bil
 export { basketLineSchema, basketLinesSchema, frozenFields, roundFields, type BasketLine } from './events/ordering';
 export * from './price-list/article';
 export * from './price-list/price-list';
+export { refusal as roundRefusal } from './refusals';
 export * from './rules/allotment';
 export { billsIn, borneIn } from './rules/billing';
 export * from './rules/invoice';

@@ -27,7 +27,8 @@ export const agreementProposals: ProposalsOf<AgreementEvent, Agreement> = {
     },
   },
   approved: {
-    SupplyTermsApproved: (data) => (data.approvalsOutstanding === 0 ? versionIdOf(data) : { partly: versionIdOf(data) }),
+    SupplyTermsApproved: (data) =>
+      data.approvalsOutstanding === 0 ? versionIdOf(data) : { partly: versionIdOf(data) },
   },
   rejected: { SupplyTermsRejected: versionIdOf },
   lapsed: { SupplyTermsLapsed: versionIdOf },
@@ -67,7 +68,9 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
     },
   },
   changesOfPapers: {
-    SetBasket: { before: ({ enterpriseId }, { baskets }) => ({ lines: baskets.get(enterpriseId as EnterpriseId)?.lines }) },
+    SetBasket: {
+      before: ({ enterpriseId }, { baskets }) => ({ lines: baskets.get(enterpriseId as EnterpriseId)?.lines }),
+    },
   },
   approved: { RoundInvoiceApproved: 'invoiceId' },
   rejected: { RoundInvoiceVoided: 'invoiceId' },

@@ -11,6 +11,24 @@ export const roundRefusals = {
     'In row {row}, the case of {code} is not a whole number of steps, or its step has too many decimals. Correct them.',
   ARTICLE_TIERS_WRONG:
     'In row {row}, the prices of {code} have to start at quantity 0 and fall as the quantity rises. Correct them.',
+  PRICE_FILE_UNREADABLE:
+    'This file can’t be read. Save the list as .xlsx or .csv, without a password, and bring that file.',
+  NO_PRICE_TABLE: 'No articles were found. The list needs a row of headings, with at least Name and Price.',
+  PRICES_WITH_TAX: 'The heading in row {row} says that the prices include tax. Bring a list with prices without tax.',
+  SEVERAL_PRICE_COLUMNS: 'Row {row} has several headings for prices. Remove the columns that don’t apply.',
+  CELL_EMPTY: 'In row {row}, the column “{column}” is empty. Fill it in, or remove the row.',
+  CELL_UNREADABLE:
+    'In row {row}, “{text}” is not a valid value for the column “{column}”. Correct it, or remove the row.',
+  CELL_TOO_LONG: 'In row {row}, the text in the column “{column}” is too long. Shorten it.',
+  DECIMAL_MARK_UNCLEAR: [
+    'In row {row}, “{text}” can be read in two ways. Say which decimal mark the list uses.',
+    'decimalMark',
+  ],
+  PRICE_PER_UNCLEAR: [
+    'Row {row} has the pack “{text}”. Say whether such prices are for one unit or for the whole case.',
+    'pricePer',
+  ],
+  TAX_RATE_MISSING: ['Row {row} has no rate of tax. Enter the rate for such rows, or 0.', 'taxRate'],
   ARTICLE_NOT_LISTED: 'The article {code} is not in the price list of this round. Check the code.',
   NOT_WHOLE_STEPS: 'The article {code} is ordered in steps of {step}. Enter a multiple of that.',
   MOST_BELOW_QUANTITY: 'The most that you accept of {code} is less than the quantity. Raise it, or leave it out.',

@@ -60,7 +60,15 @@ function invoicePosted(owed: Owed): Reaction[] {
   const { supplierId, invoiceId: itemId, number: document, total: amount, credits: undoes, dueAt } = owed;
   const datedAt = owed.invoicedAt;
   return [
-    ...postCredit(supplierParty(supplierId), { itemId, action: actionOf(owed), amount, dueAt, undoes, document, datedAt }),
+    ...postCredit(supplierParty(supplierId), {
+      itemId,
+      action: actionOf(owed),
+      amount,
+      dueAt,
+      undoes,
+      document,
+      datedAt,
+    }),
     ...taxRecovered(owed, `${itemId}_tax`, owed.recovered.minor, datedAt),
   ];
 }

@@ -56,7 +56,7 @@ export interface SupplierInvoice {
 }
 
 /** What a member was billed so far, over its invoice and all corrections. */
-export interface Bill {
+export interface MemberBill {
   /** The billing of its first invoice. */
   readonly billingId: string;
   readonly lines: readonly BilledLine[];
@@ -77,14 +77,16 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   /** Only the articles that were allotted again after the receipt. */
   readonly replanned: Allotments;
   /** Present while articles remain to be allotted. */
-  readonly allotting?: { readonly of: 'ORDER' | 'RECEIPT'; readonly articles: readonly string[]; readonly done: number } | undefined;
+  readonly allotting?:
+    | { readonly of: 'ORDER' | 'RECEIPT'; readonly articles: readonly string[]; readonly done: number }
+    | undefined;
   readonly receipt?: Receipt;
   readonly handOuts: Map<EnterpriseId, Map<string, HandedOut>>;
   /** The invoice and then its credit notes, without those that were voided. */
   readonly invoices: readonly SupplierInvoice[];
   /** The last billing, and how many of its members have their document. */
   readonly billing?: Readonly<RoundData<'RoundBilled'>> & { readonly done: number };
-  readonly bills: Map<EnterpriseId, Bill>;
+  readonly bills: Map<EnterpriseId, MemberBill>;
   /** Whether the receipt, a hand-out or an invoice has changed since the last billing. */
   readonly isUnbilled: boolean;
 }
@@ -92,18 +94,22 @@ export type RoundState = Round | { readonly status: 'ABSENT' };
 
 /** The baskets that count, in the order of their numbers. */
 export const basketsIn = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
-  [...baskets.values()].filter(isCounted).sort((one, other) => one.number - other.number);
+  [...baskets.values()].filter(isInOrder).sort((one, other) => one.number - other.number);
 
-export const isCounted = (basket: Basket | undefined): basket is Basket =>
+export const isInOrder = (basket: Basket | undefined): basket is Basket =>
   basket !== undefined && basket.lines.length > 0 && !basket.leftOut;
 
 /** Whether allotments or members' invoices remain to be recorded. */
 export const isBusy = ({ allotting, billing }: Round): boolean =>
   allotting !== undefined || (billing !== undefined && billing.done < billing.members.length);
 
-export const isCalledOff = ({ status }: Pick<Round, 'status'>): boolean => status === 'CANCELLED' || status === 'FAILED';
+export const isCalledOff = ({ status }: Pick<Round, 'status'>): boolean =>
+  status === 'CANCELLED' || status === 'FAILED';
 
 export const withLeftOut = (round: Round, members: readonly EnterpriseId[]): Round => ({
   ...round,
-  baskets: members.reduce((all, id) => all.update(id, (basket) => basket && { ...basket, leftOut: true }), round.baskets),
+  baskets: members.reduce(
+    (all, id) => all.update(id, (basket) => basket && { ...basket, leftOut: true }),
+    round.baskets,
+  ),
 });

@@ -59,7 +59,9 @@ type Rule = Policy<Input, AgreementState, Lookups>;
 const fitsAgreement: Rule = (command, state, known) => {
   if (state.status === 'ABSENT') return undefined;
   const refused = hasNoConflict(state, command, known);
-  return refused ?? (state.code === command.data.code ? undefined : refusal('AGREEMENT_CODE_FIXED', { code: state.code }));
+  return (
+    refused ?? (state.code === command.data.code ? undefined : refusal('AGREEMENT_CODE_FIXED', { code: state.code }))
+  );
 };
 
 const listIsComplete: Rule = ({ data }, _state, { priceList: { state } }) => {

@@ -51,7 +51,14 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
   SupplyTermsProposed: {
     creates: ({ data, metadata: { actor: proposedBy } }, state) => {
       const { agreementId, supplierId, code, version, priceListId, terms, basis, approvalsNeeded } = data;
-      const first = { status: 'ACTIVE', agreementId, supplierId, code, conflicts: [], orders: Map<never, never>() } as const;
+      const first = {
+        status: 'ACTIVE',
+        agreementId,
+        supplierId,
+        code,
+        conflicts: [],
+        orders: Map<never, never>(),
+      } as const;
       const approvals = { proposedBy, approvedBy: [], approvalsOutstanding: approvalsNeeded };
       const proposed = { version, priceListId, terms, basis, ...approvals };
       return { ...(state.status === 'ABSENT' ? first : state), versions: version, proposed };

@@ -12,7 +12,7 @@ import { minorAt, partRefusal, type Article } from '../price-list/article';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { basketValue } from '../rules/order';
-import { isCounted, type Round } from '../state';
+import { isInOrder, type Round } from '../state';
 import {
   linesRefusal,
   memberRoundCommand,
@@ -40,7 +40,9 @@ const basketsAreOpen: BasketRule = ({ status }, { data }) =>
   status === 'OPEN' || (status === 'CLOSED' && data.confirmed) ? undefined : refusal('BASKETS_CLOSED');
 
 const hasRoom: BasketRule = ({ baskets }, { data }) =>
-  baskets.size < mostBaskets || baskets.has(data.enterpriseId) ? undefined : refusal('ROUND_FULL', { most: mostBaskets });
+  baskets.size < mostBaskets || baskets.has(data.enterpriseId)
+    ? undefined
+    : refusal('ROUND_FULL', { most: mostBaskets });
 
 function lineRefusal({ quantity, most = quantity }: BasketLine, article: Article, at: string): Refusal | undefined {
   const { code, unit, step, priceAlone } = article;
@@ -55,7 +57,8 @@ function lineRefusal({ quantity, most = quantity }: BasketLine, article: Article
 
 /** The refusal for lines that no basket can have. */
 export const basketRefusal = (round: Round, articles: Articles, lines: readonly BasketLine[]): Refusal | undefined =>
-  linesRefusal(articles, lines, 'lines', lineRefusal) ?? partRefusal(basketValue(round, articles, lines).limit, 'lines');
+  linesRefusal(articles, lines, 'lines', lineRefusal) ??
+  partRefusal(basketValue(round, articles, lines).limit, 'lines');
 
 const hasValidLines: BasketRule = (round, { data }, known) => basketRefusal(round, articlesOf(known), data.lines);
 
@@ -106,7 +109,7 @@ export const DropBasket = roundCommand<RoundLookups & MemberLookups, typeof leav
     const leftAt = !isMember(state) && 'leftAt' in state ? state.leftAt : undefined;
     const leftInTime = leftAt !== undefined && leftAt <= round.closesAt;
     if (!leftInTime || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return accept();
-    const dropped = isCounted(round.baskets.get(data.enterpriseId)) ? [{ type: 'BasketDropped' as const, data }] : [];
+    const dropped = isInOrder(round.baskets.get(data.enterpriseId)) ? [{ type: 'BasketDropped' as const, data }] : [];
     return accept<RoundEvent | WordEvent>(...dropped, ...replacedWordEvents(round, data.enterpriseId, undefined));
   },
 });

@@ -42,12 +42,17 @@ const isOrdered: RoundRule = ({ order }) => (order ? undefined : refusal('ROUND_
 const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) =>
   invoices.some(({ recordedBy, approval }) => recordedBy === actor && !approval) ? refusal('SAME_PERSON') : undefined;
 
-const hasCountedLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }> = (_round, { data: { lines } }, known) => {
+const hasCountedLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }> = (
+  _round,
+  { data: { lines } },
+  known,
+) => {
   const articles = articlesOf(known);
   const valueOf = ({ article, quantity }: ArticleQuantity) => minorAt(listPriceOf(articles.get(article)!), quantity);
   return (
-    linesRefusal(articles, lines, 'lines', ({ quantity }, article, field) => decimalsRefusal(quantity, article, field)) ??
-    amountRefusal(new Decimal(sumOfMinor(lines, valueOf)), 'lines')
+    linesRefusal(articles, lines, 'lines', ({ quantity }, article, field) =>
+      decimalsRefusal(quantity, article, field),
+    ) ?? amountRefusal(new Decimal(sumOfMinor(lines, valueOf)), 'lines')
   );
 };
 
@@ -120,7 +125,10 @@ const hasTakenLines: HandOutRule = (round, { data: { members, evidence } }, know
       return (
         decimalsRefusal(quantity, article, field) ??
         largeQuantityRefusal({ value: quantity, unit }, `${field}.quantity`) ??
-        partRefusal(Math.max(minorAt(priceAlone, quantity), minorAt(listPriceOf(article), quantity)), `${field}.quantity`)
+        partRefusal(
+          Math.max(minorAt(priceAlone, quantity), minorAt(listPriceOf(article), quantity)),
+          `${field}.quantity`,
+        )
       );
     };
     return linesRefusal(articlesOf(known), lines, `members.${index}.lines`, lineRefusal);

@@ -79,8 +79,12 @@ const hasValidFigures: InvoiceRule = (round, { data, now }, known) =>
   (data.invoicedAt && data.invoicedAt > now ? refusal('OCCURRED_IN_THE_FUTURE', { field: 'invoicedAt' }) : undefined) ??
   moneyRefusal(round, data.freight, 'freight') ??
   moneyRefusal(round, data.total, 'total') ??
-  linesRefusal(articlesOf(known), data.lines, 'lines', ({ quantity = '0', unitPrice }, article, field) =>
-    decimalsRefusal(quantity, article, field) ?? moneyRefusal(round, unitPrice, `${field}.unitPrice`),
+  linesRefusal(
+    articlesOf(known),
+    data.lines,
+    'lines',
+    ({ quantity = '0', unitPrice }, article, field) =>
+      decimalsRefusal(quantity, article, field) ?? moneyRefusal(round, unitPrice, `${field}.unitPrice`),
   ) ??
   amountRefusal(new Decimal(netAmountOf(invoicedBy(round, data, known))), 'lines');
 
@@ -141,12 +145,14 @@ const approval = { ...anInvoice, reason: optional(reasonSchema, 'Why it is corre
 
 export const ApproveRoundInvoice = roundCommand<RoundLookups, typeof approval>({
   type: 'ApproveRoundInvoice',
-  description: 'Another person approves the supplier’s invoice for a round. It is then owed, and members can be billed.',
+  description:
+    'Another person approves the supplier’s invoice for a round. It is then owed, and members can be billed.',
   fields: approval,
   lookups: withRound,
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
   rules: [isForAnotherToApprove],
-  decide: ({ data }, { invoices }) => accept({ type: 'RoundInvoiceApproved', data: { ...invoices.at(-1)!.owed, ...data } }),
+  decide: ({ data }, { invoices }) =>
+    accept({ type: 'RoundInvoiceApproved', data: { ...invoices.at(-1)!.owed, ...data } }),
 });
 
 const isTheLast: OnInvoice = (round, { data }) => {

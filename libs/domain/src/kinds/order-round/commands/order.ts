@@ -1,16 +1,7 @@
 // A coordinator turns the baskets into one order.
 import { Type } from '@sinclair/typebox';
 import { Map } from 'immutable';
-import {
-  accept,
-  described,
-  money,
-  named,
-  optional,
-  refuse,
-  type Instant,
-  type Refusal,
-} from '@jointly/kernel';
+import { accept, described, money, named, optional, refuse, type Instant, type Refusal } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { enterpriseIdSchema, nameSchema, objectSchema } from '../../../framework/schemas';
@@ -24,7 +15,14 @@ import { allotmentEvents } from '../rules/allotment';
 import { memberBillEvents } from '../rules/billing';
 import { orderOf, type OrderFigures } from '../rules/order';
 import { isBusy, withLeftOut, type Round } from '../state';
-import { isNotOrdered, membersRefusal, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
+import {
+  isNotOrdered,
+  membersRefusal,
+  roundCommand,
+  withRound,
+  type RoundLookups,
+  type RoundRule,
+} from './round-command';
 
 const leftOutSchema = named(
   'LeftOutBasket',
@@ -34,7 +32,9 @@ const leftOutSchema = named(
     reason: described(nameSchema, 'Why, such as a payment that is missing.'),
   }),
 );
-const ordering = { leftOut: optional(Type.Array(leftOutSchema, { maxItems: 300 }), 'Baskets to leave out, 300 at most.') };
+const ordering = {
+  leftOut: optional(Type.Array(leftOutSchema, { maxItems: 300 }), 'Baskets to leave out, 300 at most.'),
+};
 
 const basketsAreBinding: RoundRule = ({ status, words }) => {
   if (status === 'OPEN') return refusal('BASKETS_STILL_OPEN');
@@ -42,7 +42,12 @@ const basketsAreBinding: RoundRule = ({ status, words }) => {
 };
 
 /** The refusal for an order that the supplier would not take, or that nobody has approved. */
-export function orderRefusal({ terms }: Round, { goods, freight }: OrderFigures, agreement: Agreement, now: Instant): Refusal | undefined {
+export function orderRefusal(
+  { terms }: Round,
+  { goods, freight }: OrderFigures,
+  agreement: Agreement,
+  now: Instant,
+): Refusal | undefined {
   const { minimumOrder: minimum } = terms;
   if (!agreement.approved) return refusal('AGREEMENT_ENDED');
   if (goods.minor === 0) return refusal('NOTHING_TO_ORDER');
@@ -63,7 +68,10 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
   rules: [isNotOrdered, basketsAreBinding, (round, { data }) => membersRefusal(round, data.leftOut ?? [], 'leftOut')],
   // The figures are no rule, since leaving baskets out changes them, and so a form can't know them in advance.
   decide: ({ data: { roundId, leftOut = [] }, now }, all, known) => {
-    const round = withLeftOut(all, leftOut.map(({ enterpriseId }) => enterpriseId));
+    const round = withLeftOut(
+      all,
+      leftOut.map(({ enterpriseId }) => enterpriseId),
+    );
     const order = orderOf(round, articlesOf(known));
     const refused = orderRefusal(round, order, requireExisting(known.agreement.state), now);
     if (refused) return refuse(refused);

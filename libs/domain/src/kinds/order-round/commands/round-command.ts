@@ -10,7 +10,7 @@ import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles, PriceListLookups } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { isBusy, isCalledOff, isCounted, type Basket, type Round } from '../state';
+import { isBusy, isCalledOff, isInOrder, type Basket, type Round } from '../state';
 
 export type RoundLookups = AssociationLookups & PriceListLookups;
 export type RoundRule<Data = unknown, More = unknown> = ActionRule<Round, Data, RoundLookups & More>;
@@ -19,7 +19,10 @@ export type RoundRule<Data = unknown, More = unknown> = ActionRule<Round, Data, 
 type Lookups<Of extends (request: never) => unknown, Names extends PropertyKey> = (
   ...request: Parameters<Of>
 ) => Record<Names, StreamId>;
-export const withRound = withAssociation as Lookups<typeof withAssociation, keyof RoundLookups | 'agreement' | 'account'>;
+export const withRound = withAssociation as Lookups<
+  typeof withAssociation,
+  keyof RoundLookups | 'agreement' | 'account'
+>;
 export const withRoundMember = withEnterprise as Lookups<typeof withEnterprise, keyof (RoundLookups & MemberLookups)>;
 
 const notFound = noSuch('order round', 'roundId');
@@ -77,6 +80,6 @@ export function membersRefusal(
     const field = `${list}.${index}.enterpriseId`;
     if (seen.has(enterpriseId)) return refusal('MEMBER_REPEATED', { field });
     seen.add(enterpriseId);
-    return isCounted(baskets.get(enterpriseId)) ? undefined : refusal('NO_BASKET', { field });
+    return isInOrder(baskets.get(enterpriseId)) ? undefined : refusal('NO_BASKET', { field });
   });
 }

@@ -37,7 +37,10 @@ export const roundFields = {
 
 /** What a round takes over from its agreement and from the association's rules. It never changes. */
 export const frozenFields = {
-  reference: described(nameSchema, 'The agreement’s code and the round’s number, such as MILL-17. The order has it too.'),
+  reference: described(
+    nameSchema,
+    'The agreement’s code and the round’s number, such as MILL-17. The order has it too.',
+  ),
   supplierId: described(idSchema, 'The supplier.'),
   version: described(versionNumberSchema, 'The version of the agreement.'),
   priceListId: described(idSchema, 'The price list.'),

@@ -57,8 +57,13 @@ export const minorAt = ({ amount, currency }: UnitPrice, quantity: Decimal | str
 export const partRefusal = (minor: number, field: string): Refusal | undefined =>
   amountRefusal(new Decimal(minor).times(100), field);
 
-/** The refusal for an article that can't be ordered as it stands. `row` is its place in the whole list, from 1. */
-export function articleRefusal(article: Article, currency: Currency, row: number, field: string): Refusal | undefined {
+/** The refusal for an article that can't be ordered as it stands. `row` names its place in the list. */
+export function articleRefusal(
+  article: Article,
+  currency: Currency,
+  row: number | string,
+  field: string,
+): Refusal | undefined {
   const { code, tiers, priceAlone, caseSize, unit } = article;
   if (!hasWholeSteps(article)) return refusal('ARTICLE_SIZES_WRONG', { code, row, field: `${field}.caseSize` });
   if (!hasFallingTiers(article)) return refusal('ARTICLE_TIERS_WRONG', { code, row, field: `${field}.tiers` });

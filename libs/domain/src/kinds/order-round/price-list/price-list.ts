@@ -44,12 +44,12 @@ export type PriceListEvent = EventOf<typeof ArticlesListed>;
 /** The articles by their codes, in the order of the list. */
 export type Articles = OrderedMap<string, Article>;
 
-export interface PriceList {
+export interface SupplierPriceList {
   readonly status: 'IMPORTING' | 'COMPLETE';
   readonly supplierId: string;
   readonly articles: Articles;
 }
-export type PriceListState = PriceList | { readonly status: 'ABSENT' };
+export type PriceListState = SupplierPriceList | { readonly status: 'ABSENT' };
 export type PriceListLookups = { readonly priceList: StreamState<PriceListState> };
 
 export const articlesOf = ({ priceList }: PriceListLookups): Articles => requireExisting(priceList.state).articles;

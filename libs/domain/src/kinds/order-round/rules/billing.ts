@@ -7,7 +7,7 @@ import type { Sums } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
 import { basketsIn, type Round } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
-import { netAmountOf, standingInvoice } from './invoice';
+import { grossAmountOf, netAmountOf, standingInvoice, type Invoiced } from './invoice';
 import { billOf, goodsIn, minorIn, noSums } from './member-bill';
 import { sumOfMinor } from './order';
 
@@ -20,7 +20,9 @@ function freightWeights({ billing, terms }: Round, articles: Articles, goods: Go
   const weightOf = ({ code, quantity }: BilledLine) => new Decimal(quantity!).times(articles.get(code!)!.weight ?? 0);
   const measure = (lines: BilledLine[]): string =>
     terms.freightBy === 'VALUE' ? String(minorIn(lines)) : Decimal.sum(0, ...lines.map(weightOf)).toFixed();
-  return [...goods].flatMap(([enterpriseId, lines]) => (lines.length > 0 ? { enterpriseId, weight: measure(lines) } : []));
+  return [...goods].flatMap(([enterpriseId, lines]) =>
+    lines.length > 0 ? { enterpriseId, weight: measure(lines) } : [],
+  );
 }
 
 function freightShares(round: Round, weights: Billed['weights'], invoiced: number): Map<EnterpriseId, number> {
@@ -50,11 +52,16 @@ export function billsIn(round: Round, articles: Articles) {
   return { weights, bills, sums: bills.reduce((sum, { sums }) => added(sum, sums), noSums) };
 }
 
-/** What the supplier gets, and the part of it that members don't pay. Tax that is paid back is on neither side. */
-export function borneIn({ invoices, salesTax }: Round, { goods, freight, tax }: Sums) {
-  const supplierTotal = sumOfMinor(invoices, ({ owed }) => owed.total.minor);
-  const net = invoices.length > 0 ? netAmountOf(invoices.at(-1)!) : 0;
-  return { supplierTotal, borne: (salesTax === undefined ? supplierTotal - tax : net) - goods - freight };
+/**
+ * What the supplier gets, and the part of it that members don't pay. Tax that is paid back is on neither side.
+ * @param expected the invoice to assume while none is recorded
+ */
+export function borneIn(round: Round, { goods, freight, tax }: Sums, expected: Invoiced = { lines: [], freight: 0 }) {
+  const { invoices, salesTax } = round;
+  const supplierTotal =
+    invoices.length > 0 ? sumOfMinor(invoices, ({ owed }) => owed.total.minor) : grossAmountOf(round, expected);
+  const cost = salesTax === undefined ? supplierTotal - tax : netAmountOf(invoices.at(-1) ?? expected);
+  return { supplierTotal, borne: cost - goods - freight };
 }
 
 /**
@@ -91,7 +98,9 @@ export function memberBillEvents(round: Round, articles: Articles, taken = 0): R
   const { billingId, dueAt, members, done } = round.billing!;
   const goodsOf = goodsIn(round, articles);
   const mostLines = ({ enterpriseId: id }: Billed['members'][number]): number =>
-    round.baskets.get(id)!.lines.length + (round.handOuts.get(id)?.size ?? 0) + (round.bills.get(id)?.lines.length ?? 0);
+    round.baskets.get(id)!.lines.length +
+    (round.handOuts.get(id)?.size ?? 0) +
+    (round.bills.get(id)?.lines.length ?? 0);
   const next = firstThatFit(members.slice(done), mostLines, taken);
   const isFinished = done + next.length === members.length;
   const events = next.map(({ enterpriseId, freight }, index): RoundEvent => {

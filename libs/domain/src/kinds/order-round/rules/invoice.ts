@@ -41,7 +41,10 @@ export function restated(round: Round, articles: Articles, stated: readonly Rest
   const before = standingInvoice(round, articles);
   const lines = new Map(before.lines.map((line) => [line.article, line]));
   for (const line of stated)
-    lines.set(line.article, { ...(lines.get(line.article) ?? agreedLine(round, articles.get(line.article)!)), ...line });
+    lines.set(line.article, {
+      ...(lines.get(line.article) ?? agreedLine(round, articles.get(line.article)!)),
+      ...line,
+    });
   return { lines: [...lines.values()].filter(isInvoiced), freight: freight ?? before.freight };
 }
 
@@ -61,7 +64,10 @@ export const taxedLinesIn = (round: Round, invoice: Invoiced): number =>
   amountsOf(round, invoice).filter(({ minor, taxRate }) => minor > 0 && Number(taxRate) > 0).length;
 
 export const exceedsAgreed = (round: Round, articles: Articles, invoice: Invoiced, tolerance: string): boolean =>
-  new Decimal(tolerance).plus(1).times(netAmountOf(agreedInvoice(round, articles))).lt(netAmountOf(invoice));
+  new Decimal(tolerance)
+    .plus(1)
+    .times(netAmountOf(agreedInvoice(round, articles)))
+    .lt(netAmountOf(invoice));
 
 const isHigher = (one: UnitPrice, other: UnitPrice): boolean => new Decimal(one.amount).gt(other.amount);
 
@@ -79,7 +85,8 @@ export function approvalGrounds(
     SAME_RECORDER: round.receipt!.recordedBy === recorder,
     OTHER_TAX_RATE: invoice.lines.some((line) => !new Decimal(line.taxRate).eq(before(line).taxRate)),
     ABOVE_AGREED: credited
-      ? invoice.freight > credited.freight || invoice.lines.some((line) => isHigher(line.unitPrice, before(line).unitPrice))
+      ? invoice.freight > credited.freight ||
+        invoice.lines.some((line) => isHigher(line.unitPrice, before(line).unitPrice))
       : exceedsAgreed(round, articles, invoice, tolerance),
   };
   return (Object.keys(grounds) as ApprovalGround[]).filter((ground) => grounds[ground]);

@@ -5,7 +5,7 @@ import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
 import { minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import type { Basket, Bill, Round } from '../state';
+import type { Basket, MemberBill, Round } from '../state';
 import { takenBy } from './allotment';
 import { membersPrices } from './invoice';
 import { sumOfMinor } from './order';
@@ -28,7 +28,12 @@ export function goodsIn(round: Round, articles: Articles): (basket: Basket) => B
 }
 
 /** The member's whole invoice for these goods and its part of the freight. It is empty without goods. */
-export function billOf(round: Round, articles: Articles, goodsLines: BilledLine[], freight: number): Omit<Bill, 'billingId'> {
+export function billOf(
+  round: Round,
+  articles: Articles,
+  goodsLines: BilledLine[],
+  freight: number,
+): Omit<MemberBill, 'billingId'> {
   if (goodsLines.length === 0) return { lines: [], sums: noSums };
   const { terms, salesTax } = round;
   const goods = minorIn(goodsLines);
@@ -39,7 +44,14 @@ export function billOf(round: Round, articles: Articles, goodsLines: BilledLine[
   ];
   const lines = [...goodsLines, ...charges.filter(({ minor }) => minor > 0)];
   const tax = sumOfMinor(taxesOf(lines), (each) => each.tax);
-  const sums = { goods, freight, fee, tax, total: goods + freight + fee + tax, ...savingOn(goodsLines, articles, freight + fee) };
+  const sums = {
+    goods,
+    freight,
+    fee,
+    tax,
+    total: goods + freight + fee + tax,
+    ...savingOn(goodsLines, articles, freight + fee),
+  };
   return { lines: salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };
 }
 

@@ -13,13 +13,13 @@ export const sumOfMinor = <Item>(items: readonly Item[], minorOf: (item: Item) =
   items.reduce((sum, item) => sum + minorOf(item), 0);
 
 /** What all baskets want of an article, and the most that they accept. */
-export interface Demand {
+export interface ArticleDemand {
   readonly wanted: Decimal;
   readonly accepted: Decimal;
 }
 
-export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, Demand> {
-  const demands = new Map<string, Demand>();
+export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, ArticleDemand> {
+  const demands = new Map<string, ArticleDemand>();
   const none = { wanted: new Decimal(0), accepted: new Decimal(0) };
   for (const { lines } of basketsIn(round))
     for (const { article, quantity, most = quantity } of lines) {
@@ -30,7 +30,7 @@ export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, Demand> {
 }
 
 /** The full cases that members want, and one more if they want some of it and accept enough of it. */
-export function orderedQuantity({ caseSize }: Article, { wanted, accepted }: Demand, fillFrom: string): Decimal {
+export function orderedQuantity({ caseSize }: Article, { wanted, accepted }: ArticleDemand, fillFrom: string): Decimal {
   const full = wanted.divToInt(caseSize).times(caseSize);
   const isFilled = wanted.gt(full) && accepted.minus(full).gte(new Decimal(caseSize).times(fillFrom));
   return isFilled ? full.plus(caseSize) : full;
@@ -58,7 +58,12 @@ export function orderOf(round: Round, articles: Articles, demands = demandsIn(ro
     const quantity = demand && orderedQuantity(article, demand, terms.fillFrom);
     if (!quantity || quantity.isZero()) return [];
     const rest = Decimal.max(0, quantity.minus(demand.accepted)).toFixed();
-    return { article: article.code, quantity: quantity.toFixed(), unitPrice: unitPriceAt(article.tiers, quantity)!, rest };
+    return {
+      article: article.code,
+      quantity: quantity.toFixed(),
+      unitPrice: unitPriceAt(article.tiers, quantity)!,
+      rest,
+    };
   });
   const amounts = lines.map(({ article, unitPrice, quantity }) => ({
     minor: minorAt(unitPrice, quantity),

@@ -1,0 +1,65 @@
+// Checks order rounds against their price lists and baskets.
+import {
+  listPriceOf,
+  minorAt,
+  sumOfMinor,
+  takenBy,
+  type Articles,
+  type SupplierPriceList,
+  type Round,
+  type RoundData,
+  type RoundEvent,
+} from '@jointly/domain';
+import { Decimal, parseStreamId, type RecordedEvent } from '@jointly/kernel';
+import type { Invariant } from './check';
+
+/** Nobody is allotted more than it accepted, and no more is allotted than was ordered. */
+function allotmentFaults({ baskets, order }: Round, { article, shares }: RoundData<'ArticleAllotted'>): string[] {
+  const above = shares.filter(({ enterpriseId, quantity }) => {
+    const line = baskets.get(enterpriseId)?.lines.find((one) => one.article === article);
+    return new Decimal(quantity).gt(line?.most ?? line?.quantity ?? 0);
+  });
+  const isAboveOrder = Decimal.sum(0, ...shares.map(({ quantity }) => quantity)).gt(order?.lines.get(article)?.quantity ?? 0);
+  return [
+    ...above.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),
+    ...(isAboveOrder ? [`more of ${article} is allotted than was ordered`] : []),
+  ];
+}
+
+/** A member pays for what it takes, at no more than list prices. `articles` is absent if an export hides the list. */
+function billFaults(round: Round, articles: Articles | undefined, { enterpriseId, sums }: RoundData<'RoundMemberBilled'>): string[] {
+  const taken = takenBy(round, round.baskets.get(enterpriseId)!);
+  const goods = round.bills.get(enterpriseId)!.lines.filter(({ kind }) => kind === 'GOODS');
+  const wrong = goods.filter(({ code, quantity, minor }) => {
+    const article = articles?.get(code!);
+    return taken.get(code!) !== quantity || (article !== undefined && minor > minorAt(listPriceOf(article), quantity!));
+  });
+  return [
+    ...wrong.map(({ code }) => `${enterpriseId} is not billed for what it took of ${code}, at the list price or less`),
+    ...(sumOfMinor(goods, ({ minor }) => minor) === sums.goods ? [] : [`the lines of ${enterpriseId} differ from their sum`]),
+  ];
+}
+
+/** What members pay and the association bears is what the supplier gets, with the fee and the tax that is owed. */
+function balanceFaults({ billing, invoices, salesTax }: Round, billed: number): string[] {
+  const { sums, borne } = billing!;
+  const supplier = sumOfMinor(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor);
+  const difference = billed + borne.minor - supplier - sums.fee - (salesTax === undefined ? 0 : sums.tax);
+  return difference === 0 ? [] : [`the members’ invoices are off by ${difference}`];
+}
+
+export function billedAsOrdered(): Invariant {
+  const lists = new Map<string, Articles>();
+  /** The totals of all members' documents, by the stream of their round. */
+  const billed = new Map<string, number>();
+  return (recorded, after) => {
+    const [event, round] = [recorded as RecordedEvent<RoundEvent>, after as Round];
+    const { stream, association } = event;
+    if (recorded.type === 'ArticlesListed') lists.set(`${association} ${parseStreamId(stream).id}`, (after as SupplierPriceList).articles);
+    if (event.type === 'ArticleAllotted') return allotmentFaults(round, event.data);
+    if (event.type === 'RoundBillingFinished') return balanceFaults(round, billed.get(stream) ?? 0);
+    if (event.type !== 'RoundMemberBilled') return [];
+    billed.set(stream, (billed.get(stream) ?? 0) + event.data.memberInvoice.total.minor);
+    return billFaults(round, lists.get(`${association} ${round.priceListId}`), event.data);
+  };
+}
