@@ -1,4 +1,5 @@
 import { Client, proposals, verdict } from '../journeys/client';
+import { agreed, opened } from '../journeys/mill';
 import type { SpawnedServer } from '../journeys/spawned-server';
 import { statutes } from '../journeys/statutes';
 import { appoint, birr, evidence, found, kg, opening } from '../journeys/village';
@@ -34,6 +35,8 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
   await coordinator.does('openFunding', { ...funded, target: birr(9), closesAt: '2027-01-01T00:00:00Z' });
   const grant = { ...funded, grantor: 'Municipality', amount: birr(5), evidence };
   const { grantId } = await coordinator.does('recordGrant', grant, 'grantId');
+  const { agreementId, priceListId } = await agreed(village);
+  const roundId = await opened(village, agreementId, 1);
   const mandateId = await appoint(village, village.members[0]!, { enterpriseId, scopes: ['VOTE'] });
   const claim = { enterpriseId, lineId: bookingId, reason: 'NOT_AT_FAULT', statement: 'The road was flooded.' };
   const { disputeId } = await delegate.does('openDispute', claim, 'disputeId');
@@ -63,6 +66,9 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     grantId,
     purchaseId,
     saleId,
+    roundId,
+    agreementId,
+    priceListId,
     partyId: enterpriseId,
     memberId: enterpriseId,
     // Of a part that there is not, its whole stands for it: so much is known of where it would belong.
@@ -89,6 +95,10 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     network: networkId,
     consortium: consortiumId,
     jointSale: saleId,
+    orderRound: roundId,
+    supplyAgreement: agreementId,
+    priceList: priceListId,
+    voidRoundInvoice: roundId,
     enterprise: enterpriseId,
     person: personId,
     node: assetId,

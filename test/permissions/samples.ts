@@ -27,6 +27,7 @@ const byField: Readonly<Record<string, unknown>> = {
   'Decimal deliveryTolerance': '0.05',
   'Int startsAt': 2000,
   'LocalTime until': '18:00',
+  'String code': 'MILL',
   'String currency': 'ETB',
   'String sha256': 'a'.repeat(64),
   'String text': '18/01/27;80000.00;REOP',

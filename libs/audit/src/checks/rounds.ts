@@ -19,7 +19,9 @@ function allotmentFaults({ baskets, order }: Round, { article, shares }: RoundDa
     const line = baskets.get(enterpriseId)?.lines.find((one) => one.article === article);
     return new Decimal(quantity).gt(line?.most ?? line?.quantity ?? 0);
   });
-  const isAboveOrder = Decimal.sum(0, ...shares.map(({ quantity }) => quantity)).gt(order?.lines.get(article)?.quantity ?? 0);
+  const isAboveOrder = Decimal.sum(0, ...shares.map(({ quantity }) => quantity)).gt(
+    order?.lines.get(article)?.quantity ?? 0,
+  );
   return [
     ...above.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),
     ...(isAboveOrder ? [`more of ${article} is allotted than was ordered`] : []),
@@ -27,7 +29,11 @@ function allotmentFaults({ baskets, order }: Round, { article, shares }: RoundDa
 }
 
 /** A member pays for what it takes, at no more than list prices. `articles` is absent if an export hides the list. */
-function billFaults(round: Round, articles: Articles | undefined, { enterpriseId, sums }: RoundData<'RoundMemberBilled'>): string[] {
+function billFaults(
+  round: Round,
+  articles: Articles | undefined,
+  { enterpriseId, sums }: RoundData<'RoundMemberBilled'>,
+): string[] {
   const taken = takenBy(round, round.baskets.get(enterpriseId)!);
   const goods = round.bills.get(enterpriseId)!.lines.filter(({ kind }) => kind === 'GOODS');
   const wrong = goods.filter(({ code, quantity, minor }) => {
@@ -36,7 +42,9 @@ function billFaults(round: Round, articles: Articles | undefined, { enterpriseId
   });
   return [
     ...wrong.map(({ code }) => `${enterpriseId} is not billed for what it took of ${code}, at the list price or less`),
-    ...(sumOfMinor(goods, ({ minor }) => minor) === sums.goods ? [] : [`the lines of ${enterpriseId} differ from their sum`]),
+    ...(sumOfMinor(goods, ({ minor }) => minor) === sums.goods
+      ? []
+      : [`the lines of ${enterpriseId} differ from their sum`]),
   ];
 }
 
@@ -55,7 +63,8 @@ export function billedAsOrdered(): Invariant {
   return (recorded, after) => {
     const [event, round] = [recorded as RecordedEvent<RoundEvent>, after as Round];
     const { stream, association } = event;
-    if (recorded.type === 'ArticlesListed') lists.set(`${association} ${parseStreamId(stream).id}`, (after as SupplierPriceList).articles);
+    if (recorded.type === 'ArticlesListed')
+      lists.set(`${association} ${parseStreamId(stream).id}`, (after as SupplierPriceList).articles);
     if (event.type === 'ArticleAllotted') return allotmentFaults(round, event.data);
     if (event.type === 'RoundBillingFinished') return balanceFaults(round, billed.get(stream) ?? 0);
     if (event.type !== 'RoundMemberBilled') return [];

@@ -13,6 +13,9 @@ const figure = String.raw`\d+(?:[.,]\d+)?`;
 const multipack = new RegExp(String.raw`^(?:\p{L}+ (?:(?:of|de) )?)?(\d+) ?[x×*] ?(.+)$`, 'iu');
 const oneFigure = new RegExp(String.raw`^\D*?(${figure}) ?(\p{L}*)\D*$`, 'u');
 
+const isSameUnit = (one: string, unit: string): boolean =>
+  isMeasured(one) && isMeasured(unit) && namesMeasure(one, { unit });
+
 /**
  * The unit and the case from the cells of both. Undefined if the pack can't be read.
  * @param pricedBy the unit that the price names, such as "kg" in "4.00/kg"
@@ -22,10 +25,10 @@ export function packingOf(unit: string, pack: string, pricedBy = ''): Packing | 
   const packing = several
     ? { unit: several[2]!, caseSize: several[1]!, isMultipack: true as const }
     : singleOf(unit, pack);
-  if (!packing || !isMeasured(pricedBy) || namesMeasure(pricedBy, packing)) return packing;
+  if (!packing || !isMeasured(pricedBy) || isSameUnit(pricedBy, packing.unit)) return packing;
   // A sack of 25 kg with a price for each kilogram is sold by the kilogram, in cases of 25.
   const [, size, of = ''] = oneFigure.exec(packing.unit) ?? [];
-  if (size !== undefined && of !== '' && namesMeasure(of, { unit: pricedBy }) && packing.caseSize === undefined)
+  if (size !== undefined && isSameUnit(of, pricedBy) && packing.caseSize === undefined)
     return { unit: pricedBy, caseSize: size };
   return unit === '' && packing.unit === 'piece' ? { ...packing, unit: pricedBy } : undefined;
 }
@@ -35,14 +38,14 @@ function singleOf(unit: string, pack: string): Packing | undefined {
   const [, size, of = ''] = oneFigure.exec(pack) ?? [];
   if (size === undefined) return undefined;
   // "25 kg" beside "bag" says what one bag is. Beside "kg", it is the case.
-  if (isMeasured(of) && !namesMeasure(of, { unit })) return { unit: `${unit} ${pack}`.trim() };
+  if (isMeasured(of) && !isSameUnit(of, unit)) return { unit: `${unit} ${pack}`.trim() };
   return { unit: unit || 'piece', caseSize: size, ...(unit === '' && /\p{L}/u.test(pack) && { isMultipack: true }) };
 }
 
 /** The weight in a text such as "25 kg bag" or "500 g": its figure, and whether that is in grams. */
 export function weightIn(text: string): { readonly size: string; readonly inGrams: boolean } | undefined {
-  if (text !== '' && isMeasured(text) && namesMeasure(text, { unit: 'kg' })) return { size: '1', inGrams: false };
+  if (isSameUnit(text, 'kg')) return { size: '1', inGrams: false };
   const [, size, of = ''] = oneFigure.exec(text) ?? [];
-  const unit = of === '' ? undefined : ['kg', 'g'].find((each) => namesMeasure(of, { unit: each }));
+  const unit = ['kg', 'g'].find((each) => isSameUnit(of, each));
   return size === undefined || unit === undefined ? undefined : { size, inGrams: unit === 'g' };
 }

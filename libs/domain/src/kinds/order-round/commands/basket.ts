@@ -1,22 +1,17 @@
 // A member fills its basket. It binds from the deadline on.
 import { accept, Decimal, described, money, type EnterpriseId, type Refusal } from '@jointly/kernel';
 import { isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
-import { replacedWordEvents, type WordEvent } from '../../../authority/unconfirmed-commands';
-import { enterpriseIdSchema } from '../../../framework/schemas';
-import { systemOnly } from '../../../framework/system-only';
-import { isMember } from '../../../parties/enterprise/state';
 import { largeQuantityRefusal } from '../../../parts/item';
-import type { RoundEvent } from '../events';
 import { basketLinesSchema, type BasketLine } from '../events/ordering';
 import { minorAt, partRefusal, type Article } from '../price-list/article';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { basketValue } from '../rules/order';
-import { isInOrder, type Round } from '../state';
+import { isCalledOff, isInOrder, type Round } from '../state';
 import {
+  leavingCommand,
   linesRefusal,
   memberRoundCommand,
-  roundCommand,
   withRoundMember,
   type RoundLookups,
   type RoundRule,
@@ -95,21 +90,13 @@ export const SetBasket = memberRoundCommand<RoundLookups & MemberLookups, typeof
   },
 });
 
-const leaver = { enterpriseId: enterpriseIdSchema };
-
-/** It compares with the member's present state, so it records nothing when it is sent again. */
-export const DropBasket = roundCommand<RoundLookups & MemberLookups, typeof leaver>({
+export const DropBasket = leavingCommand({
   type: 'DropBasket',
   description: 'The system empties the basket of a member that left the association before the deadline.',
-  fields: leaver,
-  lookups: withRoundMember,
-  allowed: [systemOnly],
-  allowedWhenClosed: true,
-  decide: ({ data }, round, { enterprise: { state } }) => {
-    const leftAt = !isMember(state) && 'leftAt' in state ? state.leftAt : undefined;
-    const leftInTime = leftAt !== undefined && leftAt <= round.closesAt;
-    if (!leftInTime || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return accept();
-    const dropped = isInOrder(round.baskets.get(data.enterpriseId)) ? [{ type: 'BasketDropped' as const, data }] : [];
-    return accept<RoundEvent | WordEvent>(...dropped, ...replacedWordEvents(round, data.enterpriseId, undefined));
+  ends: (round, { enterpriseId, leftAt }) => {
+    const isUnbound = round.status === 'OPEN' || (round.status === 'CLOSED' && leftAt < round.closesAt);
+    if (!isUnbound || !isInOrder(round.baskets.get(enterpriseId))) return [];
+    return [{ type: 'BasketDropped', data: { roundId: round.roundId, enterpriseId } }];
   },
+  rejects: (_paper, round) => !isCalledOff(round),
 });

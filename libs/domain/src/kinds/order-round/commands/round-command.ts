@@ -27,7 +27,11 @@ export const withRoundMember = withEnterprise as Lookups<typeof withEnterprise, 
 
 const notFound = noSuch('order round', 'roundId');
 
-export const { command: roundCommand, memberCommand: memberRoundCommand } = commandsOn<Round, RoundEvent, 'roundId'>({
+export const {
+  command: roundCommand,
+  memberCommand: memberRoundCommand,
+  leavingCommand,
+} = commandsOn<Round, RoundEvent, 'roundId'>({
   id: 'roundId',
   idDescription: 'The order round.',
   stream: orderRoundStream,
