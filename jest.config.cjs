@@ -3,7 +3,7 @@
  * releases, and one visit in a browser. All other specs in test/ are in the project `thorough`.
  */
 const journeys = [
-  'journeys/{whole-purchase,shared-asset,consortium,campaign,guarantee,dispute,network,programme}',
+  'journeys/{whole-purchase,order-round,shared-asset,consortium,campaign,guarantee,dispute,network,programme}',
   'console/{whole-purchase,whole-sale,quality-mark}',
   'released/released',
 ].map((name) => `**/test/${name}.spec.ts`);

@@ -37,26 +37,27 @@ export async function found(
   association: string,
   memberCount: number,
   acting: readonly Officer[] = Object.keys(officers) as Officer[],
+  { currency, invoiceTolerance } = { currency: 'ETB', invoiceTolerance: '0.02' },
 ): Promise<Village> {
   const subject = (who: string): string => `${who}@${association}`;
   const operator = await Client.of(server, 'operator', association);
   await operator.does('createAssociation', {
     associationId: association,
     name: 'Village',
-    currency: 'ETB',
+    currency,
     timeZone: 'Africa/Addis_Ababa',
     coordinator: { name: 'Almaz', login: { subject: subject('coordinator') } },
     officers: acting
       .filter((who) => who !== 'coordinator')
       .map((who) => ({ role: officers[who], person: { name: who, login: { subject: subject(who) } } })),
     rules: {
-      directAwardLimit: { amount: '1000000', currency: 'ETB' },
+      directAwardLimit: { amount: '1000000', currency },
       awardApprovals: 1,
-      invoiceTolerance: '0.02',
+      invoiceTolerance,
       paymentDueDays: 30,
       graceDays: 30,
       disclosure: 'BANDED',
-      paymentReference: { amount: '1000', currency: 'ETB' },
+      paymentReference: { amount: '1000', currency },
       reliabilityHalfLifeDays: 365,
       reliabilityMinimumObservations: 1,
       minimumMembershipShare: '0.5',
