@@ -1,31 +1,15 @@
 // Asks the API for the figures of played rounds, as rows like those of the expected tables.
 import { Decimal } from '@jointly/kernel';
 import type { Client } from '../journeys/client';
+import { allOf, pageInfo, type Json } from './pages';
 import type { Played, Player } from './player';
 import type { Row } from './tables';
-
-// oxlint-disable-next-line typescript/no-explicit-any -- every value that is read is compared with an expected one
-type Json = any;
 
 const amounts = (names: string): string => names.replace(/\w+/g, '$& { amount }');
 const textOf = (money: Json): string => money?.amount ?? '';
 const sumOf = (rows: readonly Row[], column: string): Decimal => Decimal.sum(0, ...rows.map((row) => row[column] || 0));
 const share = (part: Decimal, whole: Decimal): string => (whole.isZero() ? '' : part.div(whole).toFixed(6));
 
-/** All nodes of a list. `query` has `$page` in place of the arguments of the page. */
-async function allOf(by: Client, query: string, listIn: (data: Json) => Json): Promise<Json[]> {
-  const nodes: Json[] = [];
-  for (let after = null, goesOn = true; goesOn;) {
-    const list = listIn(
-      await by.ask(`query ($after: String) { ${query.replace('$page', 'first: 100, after: $after')} }`, { after }),
-    );
-    nodes.push(...list.nodes);
-    ({ endCursor: after, hasNextPage: goesOn } = list.pageInfo);
-  }
-  return nodes;
-}
-
-const pageInfo = 'pageInfo { endCursor hasNextPage }';
 const roundFields = `invoices { grounds } billing { ${amounts('supplierTotal total fee borne saving')} coverage }
   order { ${amounts('goods freight tax total')} lines { article { code } cases quantity rest ${amounts('unitPrice amount')} } }`;
 const basketFields = `enterprise { id } bill { ${amounts('goods total covered alone saving')} }

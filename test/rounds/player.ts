@@ -4,6 +4,7 @@ import { caughtUp } from '../journeys/caught-up';
 import { eventually, moveClock, proposals, verdict, type Client, type Payload } from '../journeys/client';
 import type { SpawnedServer } from '../journeys/spawned-server';
 import { evidence, found, type Village } from '../journeys/village';
+import { allOf, pageInfo } from './pages';
 import type { Row, Tables } from './tables';
 
 /** What only the player knows about a round. */
@@ -155,12 +156,11 @@ export class Player {
     await whenFree(coordinator, 'recordRoundReceipt', { roundId, lines: quantities(of('receipts')) });
     const invoiceId = await this.bill(roundId, (name) => of(name, { billing: '1' }));
     await caughtUp(this.server);
-    const { memberInvoices } = await treasurer.ask(
-      `{ memberInvoices(first: 1, actionId: "${roundId}") { totalCount } }`,
-    );
+    const query = `memberInvoices($page, actionId: "${roundId}") { ${pageInfo} nodes { id } }`;
+    const invoices = await allOf(treasurer, query, (data) => data.memberInvoices);
     const corrections = (name: string) => of(name, { billing: '2' });
     if (['hand-outs', 'invoices'].flatMap(corrections).length > 0) await this.bill(roundId, corrections, invoiceId);
-    return memberInvoices.totalCount;
+    return invoices.length;
   }
 
   /** Records the hand-outs and the invoice of one billing, and bills. Resolves to the id of the invoice. */

@@ -74,10 +74,16 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
   proposal(articles: readonly Article[], terms: Partial<SupplyTerms> = {}) {
     const { supplierId, code, paper: evidence, currency, world } = this;
     const imported = this.does(ImportPriceList, { supplierId, articles: [...articles], isLast: true });
-    const usual = {
-      ...{ freight: money(0, currency), freightTaxRate: '0', freightBy: 'VALUE', fillFrom: '1', paidAhead: false },
-      ...{ ceiling: money(1e9, currency), payment: 'IN_30_DAYS', validUntil: later(world.now, days(365)) },
-    } as const;
+    const usual: SupplyTerms = {
+      freight: money(0, currency),
+      freightTaxRate: '0',
+      freightBy: 'VALUE',
+      fillFrom: '1',
+      paidAhead: false,
+      ceiling: money(1e9, currency),
+      payment: 'IN_30_DAYS',
+      validUntil: later(world.now, days(365)),
+    };
     const pricesAlone = { quotedAt: world.now, evidence };
     const priceListId = idIn(imported, 'priceListId');
     return { supplierId, code, priceListId, terms: { ...usual, ...terms }, evidence, pricesAlone };

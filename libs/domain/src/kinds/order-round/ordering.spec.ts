@@ -43,7 +43,7 @@ describe('a basket', () => {
   it('needs a mandate for the most that it accepts, with all the freight and the fee', () => {
     const story = open({ freight: etb(20) }, { purchaseFee: '0.1' });
     const leader = delegateOf(memberId(9));
-    const limited = delegateAppointed(leader, { enterpriseId: ama, mandateId: 'mandate_9', scopes: ['COMMIT'] });
+    const limited = delegateAppointed(leader, { enterpriseId: ama, scopes: ['COMMIT'] });
     story.world.tell(enterpriseStream(testAssociation, ama), { ...limited, data: { ...limited.data, most: etb(55) } });
     const fill = (most: number) =>
       story.tries(rounds.SetBasket, { enterpriseId: ama, lines: basketLines({ SOAP: [1, most] }) }, leader);
