@@ -32,7 +32,7 @@ export function requestsAbout(named: Named, idempotencyKey: string): readonly [R
     const part = named[name];
     const about = {
       ...named,
-      ...(part && (name.endsWith('LostPhone') ? { personId: part } : { itemId: part, costId: part })),
+      ...(part && (name.endsWith('LostPhone') ? { personId: part } : { itemId: part, costId: part, invoiceId: part })),
     };
     return {
       name,
@@ -44,9 +44,12 @@ export function requestsAbout(named: Named, idempotencyKey: string): readonly [R
   return [all.filter((one) => !erases(one)), all.filter(erases)];
 }
 
-/** All questions in one document: of one member, or of everything that each can be asked about. */
-export const questionsAbout = (named: Named, ofMember: boolean): string =>
-  `{ ${questions.map((question) => asked(question, named, ofMember)).join(' ')} }`;
+/** All questions: of one member, or of everything that each can be asked about. One document would cost too much. */
+export const questionsAbout = (named: Named, ofMember: boolean): string[] =>
+  [0, 1].map((half) => {
+    const some = questions.filter((_, index) => index % 2 === half);
+    return `{ ${some.map((question) => asked(question, named, ofMember)).join(' ')} }`;
+  });
 
 function asked({ name, args, type }: Operation, named: Named, ofMember: boolean): string {
   const about = { ...named, id: named[name] ?? 'none' };
