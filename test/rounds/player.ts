@@ -86,15 +86,15 @@ export class Player {
   }
 
   /** Proposes and approves a version when the first round needs it. */
-  private async agreed({ agreement: code = '', version = '' }: Row, validUntil: string): Promise<string> {
+  private async agreed({ agreement: code = '', version = '' }: Row, expiresAt: string): Promise<string> {
     const { coordinator, approver } = this.village.by;
     const known =
       this.suppliers.get(code) ?? (await coordinator.does('registerSupplier', { name: code }, 'supplierId'));
     if (known.version === version) return known.agreementId;
     const { supplierId } = known;
     const priceListId = await this.imported(supplierId, this.tables('articles', { agreement: code, version }));
-    const terms = { ...this.termsOf(this.tables('versions', { agreement: code, version })[0]!), validUntil };
-    const pricesAlone = { quotedAt: later(instant(validUntil), -days(365)), evidence };
+    const terms = { ...this.termsOf(this.tables('versions', { agreement: code, version })[0]!), expiresAt };
+    const pricesAlone = { quotedAt: later(instant(expiresAt), -days(365)), evidence };
     const proposal = { supplierId, code, priceListId, terms, evidence, pricesAlone };
     const { agreementId } = await this.approved(
       await coordinator.does('proposeSupplyTerms', proposal, `agreementId ${proposals}`),

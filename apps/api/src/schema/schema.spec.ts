@@ -72,7 +72,7 @@ describe('schema.graphql', () => {
     const decided = new Set(allCommands.map(({ type }) => type));
     const offered = Object.keys(buildSchema(actual).getMutationType()!.getFields());
     const capital = (name: string) => name.charAt(0).toUpperCase() + name.slice(1);
-    const ofMany = (name: string) => decided.has(capital(name).replace(/s$/, ''));
+    const ofMany = (name: string) => decided.has(capital(name).replace(/(s|File)$/, ''));
     expect(offered.filter((name) => name !== 'decide' && !decided.has(capital(name)) && !ofMany(name))).toEqual([]);
   });
 

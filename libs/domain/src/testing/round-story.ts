@@ -82,7 +82,7 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
       paidAhead: false,
       ceiling: money(1e9, currency),
       payment: 'IN_30_DAYS',
-      validUntil: later(world.now, days(365)),
+      expiresAt: later(world.now, days(365)),
     };
     const pricesAlone = { quotedAt: world.now, evidence };
     const priceListId = idIn(imported, 'priceListId');

@@ -63,7 +63,7 @@ async function paysAheadForRounds(association: AssociationId, enterprise: Enterp
   );
   const asksAhead = agreements.some(({ versions }) =>
     versions.some(
-      ({ status, terms }) => status === 'CURRENT' && terms.paidAhead && terms.validUntil > models.clock.now(),
+      ({ status, terms }) => status === 'CURRENT' && terms.paidAhead && terms.expiresAt > models.clock.now(),
     ),
   );
   return asksAhead && member?.membership === 'MEMBER';

@@ -34,7 +34,7 @@ export const roundRefusals = {
   MOST_BELOW_QUANTITY: 'The most that you accept of {code} is less than the quantity. Raise it, or leave it out.',
 
   AGREEMENT_CODE_FIXED: ['The agreement with this supplier has the code {code}. Use that code.', 'code'],
-  VALID_TOO_LONG: ['Prices can be agreed for one year at most. Choose an earlier end.', 'terms.validUntil'],
+  VALID_TOO_LONG: ['Prices can be agreed for one year at most. Choose an earlier end.', 'terms.expiresAt'],
   CEILING_NEEDS_REASON: [
     'Purchases above {limit} usually need sealed bids here. Say why this supplier is chosen without them.',
     'reason',

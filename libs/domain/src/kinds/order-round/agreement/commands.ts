@@ -33,7 +33,7 @@ const isProposedByAnother: VersionRule = ({ proposed }, { actor, data }) =>
 
 const canBeApproved: VersionRule = ({ proposed }, { actor, now }) => {
   if (proposed?.approvedBy.includes(actor)) return refusal('ALREADY_APPROVED');
-  return proposed && proposed.terms.validUntil <= now ? refusal('OFFER_EXPIRED', { field: 'version' }) : undefined;
+  return proposed && proposed.terms.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'version' }) : undefined;
 };
 
 const approvers = [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent];

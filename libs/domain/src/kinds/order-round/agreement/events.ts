@@ -36,7 +36,7 @@ export const supplyTermsSchema = named(
     ceiling: described(amountSchema, 'The most that the orders of any 365 days may cost, with freight.'),
     payment: { ...paymentTimeSchema, default: 'IN_30_DAYS' } as typeof paymentTimeSchema,
     paidAhead: described(Type.Boolean({ default: false }), 'Whether members are asked to pay before the order.'),
-    validUntil: described(instantSchema, 'Until when rounds can close under these terms: in one year at most.'),
+    expiresAt: described(instantSchema, 'Until when rounds can close under these terms: in one year at most.'),
   }),
 );
 export type SupplyTerms = Static<typeof supplyTermsSchema>;

@@ -70,8 +70,8 @@ const listIsComplete: Rule = ({ data }, _state, { priceList: { state } }) => {
 };
 
 const hasValidTerms: Rule = ({ data: { terms, pricesAlone }, now }, _state, { association }) => {
-  if (terms.validUntil <= now) return refusal('DEADLINE_PASSED', { field: 'terms.validUntil' });
-  if (terms.validUntil > later(now, days(366))) return refusal('VALID_TOO_LONG');
+  if (terms.expiresAt <= now) return refusal('DEADLINE_PASSED', { field: 'terms.expiresAt' });
+  if (terms.expiresAt > later(now, days(366))) return refusal('VALID_TOO_LONG');
   if (terms.ceiling.minor === 0) return refusal('AMOUNT_NOT_POSITIVE', { field: 'terms.ceiling' });
   if (pricesAlone && pricesAlone.quotedAt > now)
     return refusal('OCCURRED_IN_THE_FUTURE', { field: 'pricesAlone.quotedAt' });

@@ -38,7 +38,7 @@ type Rule = Policy<Opening, RoundState, Lookups>;
 
 function deadlineRefusal(terms: SupplyTerms, closesAt: Instant, now: Instant): Refusal | undefined {
   if (closesAt <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
-  return closesAt <= terms.validUntil ? undefined : refusal('NO_AGREED_PRICES');
+  return closesAt <= terms.expiresAt ? undefined : refusal('NO_AGREED_PRICES');
 }
 
 const hasAgreedPrices: Rule = ({ data, now }, _state, { agreement: { state } }) => {
