@@ -1,4 +1,5 @@
 import { Client } from '../journeys/client';
+import { jointly } from '../journeys/command-line';
 import { releasedServer } from './release';
 
 const tendering = 'purchase_25393a379bd45b928cb538aab965999c';
@@ -31,6 +32,8 @@ it('A member of the data of f4bd5063 commits below the price, leaves, and no lon
     bulkPurchase: { offerComparison: { quantity: { value: '1200' } } },
     own: { part: { commitment: { status: 'WITHDRAWN', counts: false } } },
   });
+  const { out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
+  expect(out).toContain('No fault was found');
   // This also starts the processes over, and fails if they record anything.
   await server.discard();
 });

@@ -199,6 +199,7 @@ describe('a slot that comes free for a member that has left', () => {
     const waiting = [waits(second), waits(memberId(3))];
     story.does(EndMembership, { enterpriseId: second, reason: 'Moved.' });
     story.tries(ReleaseBooking, { enterpriseId: first, bookingId: taken }, delegateOf(first));
-    expect(waiting.map((id) => story.booking(id)?.status)).toEqual(['LAPSED', 'HELD']);
+    // Its place in the queue ended with its membership.
+    expect(waiting.map((id) => story.booking(id)?.status)).toEqual([undefined, 'HELD']);
   });
 });
