@@ -68,6 +68,7 @@ describe('docs/auditing.md', () => {
   const run = (script: string): string =>
     execFileSync('bash', ['-euc', script.replaceAll('npx jointly', `node ${root}/dist/apps/cli/src/main.js`)], {
       cwd: directory,
+      stdio: 'pipe',
       encoding: 'utf8',
       env: {
         ...process.env,
