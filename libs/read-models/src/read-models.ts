@@ -28,7 +28,6 @@ import { BookingQueries, SharedAssetQueries, sharedAssets } from './shared-asset
 const queries = {
   directory: [directory, DirectoryQueries],
   bulkPurchases: [bulkPurchases, BulkPurchaseQueries],
-  orderRounds: [orderRounds, OrderRoundQueries],
   sharedAssets: [sharedAssets, SharedAssetQueries],
   bookings: [sharedAssets, BookingQueries],
   consortia: [consortia, ConsortiumQueries],
@@ -40,11 +39,13 @@ const queries = {
   distributions: [distributions, DistributionQueries],
   disputes: [disputes, DisputeQueries],
   accounts: [accounts, AccountQueries],
-  memberInvoices: [memberInvoices, InvoiceQueries],
   proposals: [proposals, ProposalQueries],
   indicators: [facts, IndicatorQueries],
   ties: [facts, TieQueries],
   history: [history, HistoryQueries],
+  // Later read models come last, so that the order in health checks stays the same.
+  memberInvoices: [memberInvoices, InvoiceQueries],
+  orderRounds: [orderRounds, OrderRoundQueries],
 } as const;
 
 /** All read models. */
