@@ -61,14 +61,19 @@ interface Decision {
   readonly reportId: string;
 }
 
-/** The input with which the viewer may decide, as an officer or for one of their members; undefined if they may not. */
+/** The input with which the viewer decides, as an officer or for one of their members, and whether they may. */
 export const inputToDecide = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, { command, personId, reportId }: Decision, models) => {
     const definition = command === 'confirm' ? ConfirmLostPhone : CancelLostPhone;
     const own = await viewer.ownEnterprises(models.directory);
     const inputs = [{ personId, reportId }, ...own.map((memberId) => ({ personId, reportId, memberId }))];
-    return (await filterAsync(inputs, async (input) => !(await refusalNow(definition, input, viewer, models))))[0];
+    const [allowed] = await filterAsync(
+      inputs,
+      async (input) => !(await refusalNow(definition, input, viewer, models)),
+    );
+    // A delegate who is refused hears the reason for a delegate, such as that the report was cancelled.
+    return { input: allowed ?? inputs.at(-1)!, isAllowed: allowed !== undefined };
   },
 });
 
@@ -87,7 +92,7 @@ export const lostPhones = defineQuery({
 async function shownTo(viewer: Viewer, report: Report, models: ReadModels) {
   const { reportId, personId, status, reportedBy, confirmed } = report;
   const may = async (command: Decision['command']): Promise<boolean> =>
-    (await inputToDecide.answer(viewer, { command, personId, reportId }, models)) !== undefined;
+    (await inputToDecide.answer(viewer, { command, personId, reportId }, models)).isAllowed;
   const halves = status === 'CODE_READY' ? models.signInCode(viewer.association, reportId, personId) : [];
   return {
     id: reportId,

@@ -61,7 +61,7 @@ const sending =
 const deciding =
   (command: 'confirm' | 'cancel', definition: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
   async ({ send, ask }, data) =>
-    send(definition, (await ask(inputToDecide, { command, ...data } as never)) ?? data);
+    send(definition, (await ask(inputToDecide, { command, ...data } as never)).input);
 
 const input = Type.Omit(ConfirmLostPhone.input, ['memberId']);
 const returns = [reports];
