@@ -1525,7 +1525,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'LoginInput': { kind: 'INPUT_OBJECT'; name: 'LoginInput'; isOneOf: false; inputFields: [{ name: 'issuer'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'subject'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
-    'LostPhone': { kind: 'OBJECT'; name: 'LostPhone'; fields: { 'codeValidFrom': { name: 'codeValidFrom'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+    'LostPhone': { kind: 'OBJECT'; name: 'LostPhone'; fields: { 'codeStartsAt': { name: 'codeStartsAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'confirmedBy': { name: 'confirmedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'half': { name: 'half'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };

@@ -34,7 +34,7 @@ export const lostPhoneShape = defineDocument('LostPhone', 'A report that a perso
   status: described(statusSchema, 'How far it has come.'),
   reportedById: described(personIdSchema, 'The officer who reported it.'),
   confirmedById: nullable(personIdSchema, 'The second person. Null until the report is confirmed.'),
-  codeValidFrom: nullable(
+  codeStartsAt: nullable(
     instantSchema,
     'From when the new code is valid, for three days. Null before the confirmation.',
   ),
@@ -100,7 +100,7 @@ async function shownTo(viewer: Viewer, report: Report, models: ReadModels) {
     status,
     reportedById: reportedBy,
     confirmedById: confirmed?.by ?? null,
-    codeValidFrom: confirmed ? codePeriodAfter(confirmed.at).start : null,
+    codeStartsAt: confirmed ? codePeriodAfter(confirmed.at).start : null,
     half: halves[[reportedBy, confirmed?.by].indexOf(viewer.person)] ?? null,
     mayConfirm: await may('confirm'),
     mayCancel: await may('cancel'),

@@ -10,7 +10,7 @@ export const lostPhoneFields = graphql(`
   fragment LostPhoneFields on LostPhone {
     id
     status
-    codeValidFrom
+    codeStartsAt
     half
     mayConfirm
     mayCancel
@@ -50,7 +50,7 @@ type Report = ResultOf<typeof lostPhoneFields>;
 
 /** What the report says, in one or two sentences. */
 export function reportInWords({ t, format }: Pick<MemberVisit, 't' | 'format'>, report: Report): string {
-  const { status, codeValidFrom: from } = report;
+  const { status, codeStartsAt: from } = report;
   const [name, reporter, confirmer] = [report.person, report.reportedBy, report.confirmedBy].map(
     (one) => one?.name ?? t('common.erasedName'),
   ) as [string, string, string];
