@@ -12,7 +12,7 @@
     const { errors } = (await response.json()) as { errors: { message: string }[] };
     document.getElementById('why')?.remove();
     const why = document.createElement('div');
-    Object.assign(why, { id: 'why', className: 'alert', role: 'alert', tabIndex: -1 });
+    Object.assign(why, { id: 'why', className: 'notice bad', role: 'alert', tabIndex: -1 });
     why.textContent = errors.map(({ message }) => message).join(' ');
     document.querySelector('main')!.prepend(why);
     why.focus();
@@ -23,20 +23,17 @@
     if (response.headers.get('content-type')?.includes('json')) return explain(response);
     const page = new DOMParser().parseFromString(await response.text(), 'text/html');
     const [before, after] = [document.querySelector('main'), page.querySelector('main')];
-    // Only the middle is replaced. If the tabs differ, as after signing out, the browser loads the whole page.
-    if (
-      !before ||
-      !after ||
-      page.querySelector('nav')?.childElementCount !== document.querySelector('nav')?.childElementCount
-    )
-      return location.assign(response.url);
+    const [shell, nextShell] = [document.querySelector('.shell'), page.querySelector('.shell')];
+    // If only one of the pages has a shell, as after signing out, the browser loads the whole page.
+    if (!before || !after || !shell !== !nextShell) return location.assign(response.url);
+    shell?.replaceWith(nextShell!);
     const focused = document.activeElement?.id;
     if (before.innerHTML !== after.innerHTML) before.replaceWith(after);
     document.title = page.title;
     if (response.url !== location.href) history.pushState(null, '', response.url);
-    const next = document.querySelector<HTMLElement>('[role=alert]') ?? (focused && document.getElementById(focused));
+    const next = document.querySelector<HTMLElement>('[role=alert], #done') ?? (focused && document.getElementById(focused));
     if (next) {
-      if (next.role === 'alert') next.tabIndex = -1;
+      if (next.role) next.tabIndex = -1;
       next.focus();
     }
   };

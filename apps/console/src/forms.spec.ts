@@ -1,6 +1,6 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { MutationForm, NumberField } from './forms';
+import { MutationForm, NumberField } from './components';
 import { VisitContext, type Visit } from './visit';
 
 it('What was refused is filled in again in its own form, and in no other', () => {

@@ -1,77 +1,27 @@
-// The frame around every page: tabs, messages, the page itself, and the footer.
-import { languageTags, translatorFor } from '@jointly/languages';
-import type { ComponentChildren, VNode } from 'preact';
+// The frame around every page: the shell, what became of a form, and the page itself.
+import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { formats, type Table } from './download';
-import { MutationForm, reasonsId } from './forms';
+import { Notice, reasonsId } from './components';
+import { Languages, RoleSwitch, Shell } from './components/shell/shell';
+import { Download } from './components/table/controls';
+import type { Table } from './download';
 import { assets } from './look/assets';
 import { style, styleHash } from './look/style';
-import { VisitContext, takesPart, withParameter, type MemberVisit, type Visit } from './visit';
-import { joinWithCommas } from './texts/join-with-commas';
+import { VisitContext, withParameter, type MemberVisit, type Visit } from './visit';
+
+export { PageHeader } from './components';
 
 /** The content of a page inside the frame. */
 export interface PageContent {
   readonly title: string;
   readonly body: ComponentChildren;
   readonly status?: number;
-  /** The same list for a spreadsheet. */
+  /** One column of a width that is easy to read, for a form or a member's page. */
+  readonly isNarrow?: boolean;
+  /** A list for a spreadsheet, for a page whose list is no `Table`. */
   readonly table?: Table | undefined;
   /** Shown on a large screen for a room: without the frame, and refreshed every ten seconds. */
   readonly isForWall?: boolean;
-}
-
-export const tabs = ['home', 'purchases', 'equipment', 'money'] as const;
-type Tab = (typeof tabs)[number];
-
-const icons: Readonly<Record<Tab, VNode>> = {
-  home: <path d="M4 21V11l8-7 8 7v10z" />,
-  purchases: (
-    <>
-      <path d="M5 3v18h14V3" />
-      <path class="full" d="M5 13h14v8H5z" />
-    </>
-  ),
-  equipment: (
-    <>
-      <circle cx="12" cy="12" r="9" />
-      <path d="M12 6.5V12l4 2.5" />
-    </>
-  ),
-  money: (
-    <>
-      <path d="M2 5h20v14H2z" />
-      <circle cx="12" cy="12" r="3" />
-    </>
-  ),
-};
-
-function Tabs({ visit }: { readonly visit: MemberVisit }) {
-  const { t, who, address } = visit;
-  // The path of a page is `/<association>/<page>/…`.
-  const currentPage = address.pathname.split('/')[2] ?? 'home';
-  const roles = who.me?.roles.map((role) => t(`role.${role}`)) ?? [];
-  return (
-    <nav aria-label={t('frame.mainNavigation')}>
-      <b>{who.association?.name}</b>
-      {tabs.map((tab) => (
-        <a
-          href={tab === 'home' ? visit.linkTo() : visit.linkTo(tab)}
-          aria-current={tab === currentPage ? 'page' : undefined}
-        >
-          <svg viewBox="0 0 24 24" aria-hidden="true">
-            {icons[tab]}
-          </svg>
-          {t(`frame.tabs.${tab}`)}
-        </a>
-      ))}
-      {roles.length > 0 && (
-        <a class="laptop" href={visit.linkTo('people')} aria-current={currentPage === 'people' ? 'page' : undefined}>
-          {t('people.title')}
-        </a>
-      )}
-      <span>{joinWithCommas(who.me?.person?.name, visit.firm?.name ?? roles[0])}</span>
-    </nav>
-  );
 }
 
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
@@ -79,99 +29,27 @@ const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
 const isOnlyAuditor = ({ who: { me } }: MemberVisit): boolean =>
   me?.roles.join() === 'AUDITOR' && me.enterprises.length === 0;
 
-/** Lets a person with several roles or firms choose one. The choice is part of the address. */
-function RoleSwitch({ visit: { who, firm, t, linkAs, address } }: { readonly visit: MemberVisit }) {
-  const { enterprises = [], roles = [] } = who.me ?? {};
-  const path = address.pathname.split('/').slice(2);
-  // `for` in the address names the chosen firm. The choice without an id stands for all roles of the person, which
-  // share their pages.
-  const chosenId = address.searchParams.has('for') || roles.length === 0 ? firm?.id : undefined;
-  const choices = [
-    ...roles.slice(0, 1).map((role) => [undefined, t(`role.${role}`)] as const),
-    ...enterprises.map(({ id, name }) => [id, name ?? t('common.erasedName')] as const),
-  ];
-  if (choices.length < 2) return null;
+/** What became of the form that was sent: why it was refused, or what happened. */
+function Outcome({ visit: { t, format, refused, done } }: { readonly visit: Visit }) {
+  if (!refused)
+    return done ? (
+      <Notice tone="good" role="status" id="done">
+        {done}
+      </Notice>
+    ) : null;
   return (
-    <p class="as small" role="group" aria-label={t('frame.actingAs')}>
-      {choices.map(([id, name]) => (
-        <a href={linkAs(id, ...path)} aria-current={id === chosenId ? 'true' : undefined}>
-          {name}
-        </a>
-      ))}
-    </p>
-  );
-}
-
-/** The person, the language, and the link to sign out. */
-function Footer({ visit }: { readonly visit: Visit }) {
-  const { t } = visit;
-  return (
-    <footer>
-      {isSignedIn(visit) && visit.who.me?.roles.length ? (
-        <>
-          <a class="phone" href={visit.linkTo('people')}>
-            {t('people.title')}
-          </a>
-          <a href={visit.linkTo('results')}>{t('results.title')}</a>
-          <a href="/my-day">{t('myDay.title')}</a>
-        </>
-      ) : null}
-      {takesPart(visit) && <a href={visit.linkTo('clusters')}>{t('programme.title')}</a>}
-      {takesPart(visit) && <a href={visit.linkTo('marks')}>{t('qualityMark.listTitle')}</a>}
-      {languageTags().map(
-        (tag) =>
-          tag !== t.language && (
-            <a href={withParameter(visit, 'language', tag)} lang={tag} hreflang={tag}>
-              {translatorFor(tag).languageName}
-            </a>
-          ),
-      )}
-      {isSignedIn(visit) && (
-        <>
-          <form method="post" action={visit.linkTo('leave')}>
-            <button class="link">{t('frame.signOut')}</button>
-          </form>
-          <MutationForm mutation="signOutEverywhere" values={{ personId: visit.who.me?.person?.id }} then="/enter">
-            <button class="link">{t('frame.signOutEverywhere')}</button>
-          </MutationForm>
-        </>
-      )}
-    </footer>
-  );
-}
-
-/** Links that save the page's list as a file. */
-function Downloads({ visit }: { readonly visit: Visit }) {
-  return (
-    <p class="small no-print">
-      {visit.t('frame.download')}{' '}
-      {Object.entries(formats).map(([format, name]) => (
-        <>
-          <a href={withParameter(visit, 'download', format)} download>
-            {name}
-          </a>{' '}
-        </>
-      ))}
-    </p>
-  );
-}
-
-/** Why the form that was sent was refused. */
-function RefusalReasons({ visit: { t, format, refused } }: { readonly visit: Visit }) {
-  if (!refused) return null;
-  return (
-    <div class="alert" role="alert" id={reasonsId}>
+    <Notice tone="bad" role="alert" id={reasonsId}>
       {refused.reasons.map((reason) => (
         <p>
           {reason.about && `${reason.about}: `}
           {format.withMoments(t.refusal(reason))}
         </p>
       ))}
-    </div>
+    </Notice>
   );
 }
 
-function Page({ visit, title, body, table, isForWall }: PageContent & { readonly visit: Visit }) {
+function Page({ visit, title, body, table, isForWall, isNarrow }: PageContent & { readonly visit: Visit }) {
   const { t, format } = visit;
   return (
     <html lang={t.language} dir={t.direction} class={isForWall ? 'wall' : undefined}>
@@ -187,23 +65,31 @@ function Page({ visit, title, body, table, isForWall }: PageContent & { readonly
         <a class="skip" href="#main">
           {t('frame.skipToContent')}
         </a>
-        <p class="stale-note" role="status">
-          {t('frame.offline', { day: format.day(format.now), time: format.time(format.now) })}
-        </p>
         {/* The hatching for what is not certain yet. The style sheet refers to it by its id. */}
         <svg class="hide" aria-hidden="true">
           <pattern id="maybe" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
             <path class="ours" d="M0 0h3v6H0z" />
           </pattern>
         </svg>
-        {takesPart(visit) && !isForWall && <Tabs visit={visit} />}
-        <main id="main">
+        {isSignedIn(visit) && !isForWall && <Shell visit={visit} />}
+        <main id="main" class={(isNarrow ?? !isSignedIn(visit)) ? 'narrow' : undefined}>
+          <p class="notice wait stale-note" role="status">
+            {t('frame.offline', { day: format.day(format.now), time: format.time(format.now) })}
+          </p>
           {isSignedIn(visit) && !isForWall && <RoleSwitch visit={visit} />}
-          {isSignedIn(visit) && isOnlyAuditor(visit) && <p class="small">{t('frame.underPermit')}</p>}
-          <RefusalReasons visit={visit} />
+          {isSignedIn(visit) && isOnlyAuditor(visit) && <Notice>{t('frame.underPermit')}</Notice>}
+          <Outcome visit={visit} />
           {body}
-          {table && <Downloads visit={visit} />}
-          {!isForWall && <Footer visit={visit} />}
+          {table && (
+            <div class="toolbar">
+              <Download link={(type) => withParameter(visit, 'download', type)} />
+            </div>
+          )}
+          {!isSignedIn(visit) && (
+            <p class="languages">
+              <Languages visit={visit} />
+            </p>
+          )}
         </main>
       </body>
     </html>
@@ -243,21 +129,3 @@ export function renderPage(visit: Visit, content: PageContent): Response {
   return new Response(`<!doctype html>${page}`, { status: content.status ?? 200, headers });
 }
 
-/** The way back and the title. */
-export const PageHeader = ({ back, title, children }: PageHeaderProps) => (
-  <header>
-    {back && (
-      <p class="top">
-        <a href={back[0]}>‹ {back[1]}</a>
-      </p>
-    )}
-    <h1>{title}</h1>
-    {children}
-  </header>
-);
-
-interface PageHeaderProps {
-  readonly back?: readonly [href: string, name: string];
-  readonly title: ComponentChildren;
-  readonly children?: ComponentChildren;
-}

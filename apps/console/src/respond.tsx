@@ -1,7 +1,7 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
 import { findLanguage, translatorFor } from '@jointly/languages';
-import { routeOf, type Refusal, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
-import { downloadResponse, formats, type Format } from './download';
+import { routeOf, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
+import { downloadResponse, formats, type Format, type Table } from './download';
 import { Withheld } from './api/withheld';
 import { brokenForm, textIn } from './form-text';
 import { renderPage, type PageContent } from './frame';
@@ -15,9 +15,10 @@ import { bidPage } from './pages/tender/bid';
 import { languageOf, localeOf } from './texts/language';
 import { Formatter } from './texts/formatter';
 import { sentTo } from './sent-to';
-import { mutations, type Mutation } from './api/mutations';
-import { questionAboutAmount } from './pages/account/owed';
-import { requestsIn } from './rows';
+import { mutationsFor, sendForm } from './send-form';
+import { withAllSelected } from './rows';
+import { sectionsFor } from './components/shell/sections';
+import { doneIn, forgettingDone, sayingDone } from './done';
 import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './mark';
 import { bidReminder, codeMessage, messageOf } from './message';
@@ -68,9 +69,10 @@ async function signingIn({ request, server, visit }: Call, [code]: readonly stri
 /** Undefined if no form was sent. */
 async function formOf(request: Request): Promise<FormData | undefined> {
   if (request.method !== 'POST') return undefined;
-  return request.formData().catch(() => {
+  const form = await request.formData().catch(() => {
     throw brokenForm();
   });
+  return withAllSelected(form);
 }
 
 async function pageOfAssociation(request: Request, server: Server, visit: Visit, association: string, path: string[]) {
@@ -83,85 +85,37 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   // The field `do` names the mutation, and `then` the next page. A form can also be sent with the button `ask`, which
   // only asks for a price. Then no mutation is sent.
   const mutation = form?.has('ask') ? undefined : mutationsFor(member).find((one) => one === form?.get('do'));
-  const reasons = form && mutation ? await sendForm(server, member, form, mutation) : undefined;
-  if (form && reasons?.length === 0) return sentTo(textIn(form, 'then') || member.linkTo(...path));
-  const refused = reasons && { form: form!, reasons };
-  return pageAt(path, { ...member, form, refused }, request).catch((error: unknown) => {
+  const sent = form && mutation ? await sendForm(server, member, form, mutation) : undefined;
+  if (form && sent?.reasons.length === 0)
+    return sentTo(textIn(form, 'then') || member.linkTo(...path), sayingDone(member, form, sent.awaitsApproval));
+  const refused = sent && { form: form!, reasons: sent.reasons };
+  const sections = takesPart(member) ? await sectionsFor(member, server, Object.keys(pages)) : [];
+  const shown = { ...member, form, refused, sections, done: doneIn(request) };
+  const page = await pageAt(path, shown, request).catch((error: unknown) => {
     if (!(error instanceof Withheld)) throw error;
     const title = member.t('frame.withheld');
-    return renderPage({ ...member, refused }, { title, body: <h1>{title}</h1>, status: 403 });
+    return renderPage(shown, { title, body: <h1>{title}</h1>, status: 403 });
   });
+  return forgettingDone(shown, page);
 }
 
 /** @throws Withheld */
 async function pageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const [name = 'home', ...rest] = path;
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
-  const content = await page?.(member, ...rest);
-  const format = member.address.searchParams.get('download');
-  if (content?.table && format && Object.hasOwn(formats, format))
-    return downloadResponse(content.table, format as Format, localeOf(request.headers, member.t.language));
-  return renderPage(member, { ...(content ?? nothingFor(member)), ...(member.refused && { status: 422 }) });
+  const content = (await page?.(member, ...rest)) ?? nothingFor(member);
+  let download = { table: content.table, format: member.address.searchParams.get('download') ?? '' };
+  const onDownload = (table: Table, format: string) => void (download = { table, format });
+  const shown = renderPage({ ...member, onDownload }, { ...content, ...(member.refused && { status: 422 }) });
+  const { table, format } = download;
+  if (!table || !Object.hasOwn(formats, format)) return shown;
+  return downloadResponse(table, format as Format, localeOf(request.headers, member.t.language));
 }
-
-/** People without a role can still sign out. */
-const mutationsFor = (member: MemberVisit): readonly Mutation[] =>
-  takesPart(member) ? mutations : ['signOutEverywhere'];
 
 function nothingFor(member: MemberVisit): PageContent {
   const { t } = member;
   const [title, status] = takesPart(member) ? [t('frame.notFound'), 404] : [t('frame.noRole'), 403];
   return { title, body: <h1>{title}</h1>, status };
-}
-
-/**
- * Sends a form to the API, or the rows that were chosen in it. Resolves to all refusals; empty if everything was done.
- * A next page with parameters also gets the numbers of members that a list added and changed.
- */
-async function sendForm(
-  server: Server,
-  member: MemberVisit,
-  form: FormData,
-  mutation: Mutation,
-): Promise<readonly Refusal[]> {
-  const { format } = member;
-  const refusal = changedQuantity(form, format) ?? questionAboutAmount(form, format);
-  if (refusal) return [refusal];
-  const reasons: Refusal[] = [];
-  for (const one of requestsIn(form)) {
-    // A row can have a mutation of its own, which stands before that of the form.
-    const ownMutation = mutationsFor(member).find((known) => known === one.get('do')) ?? mutation;
-    const { refused, listed } = await server.act(ownMutation, one, format.reading);
-    const then = form.get('then');
-    if (listed && typeof then === 'string' && then.includes('?'))
-      form.set('then', `${then}&${new URLSearchParams(listed as never)}`);
-    reasons.push(...refused.map((reason) => ({ ...reason, about: one === form ? undefined : rowOf(one, reason) })));
-  }
-  return reasons;
-}
-
-/**
- * A button can name a quantity, which is in "said.quantity.value". If the field contains another quantity by then, or
- * an unclear one, the form is refused.
- */
-function changedQuantity(form: FormData, format: Formatter): Refusal | undefined {
-  for (const name of form.keys()) {
-    const [, field] = /^said\.(.*)$/.exec(name) ?? [];
-    if (field === undefined) continue;
-    const asked = { unit: textIn(form, field.replace(/\w+$/, 'unit')) };
-    const [fieldQuantity, buttonQuantity] = [field, name].map((one) => format.read(textIn(form, one), asked));
-    if (typeof fieldQuantity === 'object') return fieldQuantity;
-    // The page has its own text for this code.
-    if (fieldQuantity !== buttonQuantity) return { code: 'CHANGED_SINCE', message: '' };
-  }
-  return undefined;
-}
-
-/** What a refused row is about: the field `about` if there is one, the bank's text, or the row's name. */
-function rowOf(form: FormData, { path }: Refusal): string | undefined {
-  const row = /^\w+\.\d+/.exec(path ?? '')?.[0] ?? '';
-  const about = form.get('about') ?? form.get(`${row}.reference`) ?? form.get(`${row}.name`);
-  return (about as string | null) ?? undefined;
 }
 
 const year = 31_536_000;

@@ -22,6 +22,16 @@ function unpacked(form: FormData): FormData {
   return whole;
 }
 
+/** "Select all" in a table is a field such as `all.personIds`, with all values of `personIds` as JSON. */
+export function withAllSelected(form: FormData): FormData {
+  for (const [name, values] of [...form].filter(([one]) => one.startsWith('all.'))) {
+    const field = name.slice('all.'.length);
+    form.delete(field);
+    for (const value of Object.values(parsedField(values))) form.append(field, String(value));
+  }
+  return form;
+}
+
 interface Row {
   readonly list: string;
   readonly fields: readonly Field[];

@@ -5,6 +5,8 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { ApiError, Refusal, Server } from '@jointly/console-contract';
 import type { frame } from './api/frame';
+import type { Section } from './components/shell/sections';
+import type { Table } from './download';
 import type { Formatter } from './texts/formatter';
 
 /** The API answered with an error instead of data. */
@@ -33,6 +35,10 @@ export interface Visit {
   readonly t: Translate;
   readonly format: Formatter;
   readonly refused?: Refused | undefined;
+  /** What the form that led to this page did. */
+  readonly done?: string | undefined;
+  /** A table calls it with its rows if the address asks for them as a file. */
+  readonly onDownload?: (table: Table, format: string) => void;
 }
 
 /** A request by a person who is signed in, for a page of an association. */
@@ -40,6 +46,8 @@ export interface MemberVisit extends Visit {
   /** The form that was sent to this page, such as a list to check or a quantity whose price is asked for. */
   readonly form?: FormData | undefined;
   readonly who: ResultOf<typeof frame>;
+  /** The entries of the navigation. */
+  readonly sections?: readonly Section[];
   /** The firm in the address. Without one, a person without a role acts for their first firm. */
   readonly firm: Firm | undefined;
   /** The path of a page in this association, with the same firm as this page. */

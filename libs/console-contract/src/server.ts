@@ -30,6 +30,8 @@ export interface Expected {
   /** The price of one unit, which may have more decimals than the currency. */
   readonly isPrice?: boolean;
   readonly isWhole?: boolean;
+  /** Typed as a percentage, and read as a fraction. */
+  readonly isPercent?: boolean;
 }
 
 /** Reads what people type. */
@@ -53,6 +55,8 @@ export interface Answer {
 export interface Sent {
   /** Empty if everything was done. */
   readonly refused: readonly Refusal[];
+  /** Whether a second person has to approve it. */
+  readonly awaitsApproval?: boolean;
   /** How many members a list added and changed. */
   readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;
 }

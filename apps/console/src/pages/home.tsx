@@ -7,7 +7,7 @@ import { Balance, balanceFields } from './balance';
 import { FirstSteps, firstSteps } from './parties/first-steps';
 import { lostPhoneFields, lostPhoneToDos } from './parties/lost-phone';
 import { isOtherGain, OtherAdvantages, savingsIn, provenSaving, stageFields } from './gain';
-import { stageRow } from './bulk-purchase/list';
+import { stageRow } from './bulk-purchase/stage-row';
 import { purchaseProgress } from './bulk-purchase/stage';
 import { cashierFields, PayTo } from './account/pay-to';
 import { ToDos, toDosOf, type ToDo } from './to-do';

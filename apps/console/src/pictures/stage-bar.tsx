@@ -1,3 +1,5 @@
+import { Steps } from '../components';
+
 export interface StageProgress {
   readonly stages: readonly string[];
   /** The index of the current stage. It is past the last one if all are complete, and -1 if the action failed. */
@@ -7,17 +9,5 @@ export interface StageProgress {
 
 /** The stages of a joint action, and the days left in the current one. */
 export const StageBar = ({ stages, current, timeLeft }: StageProgress) => (
-  <ol class="course">
-    {stages.map((stage, index) => (
-      <li class={index < current ? 'done' : undefined} aria-current={index === current ? 'step' : undefined}>
-        {stage}
-        {index === current && timeLeft && (
-          <>
-            <br />
-            {timeLeft}
-          </>
-        )}
-      </li>
-    ))}
-  </ol>
+  <Steps steps={stages} current={current} note={timeLeft} />
 );

@@ -1,7 +1,9 @@
+import { Decimal } from 'decimal.js';
 import { Temporal } from 'temporal-polyfill';
 import { intendedValue, writtenDay, writtenFigure } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
 import { figureIn, unclear } from './typed';
+import { unitFor } from './units';
 
 export interface Money {
   readonly amount: string;
@@ -74,14 +76,36 @@ export class Formatter {
     });
   }
 
+  /** "120 bags" */
   quantity({ value, unit }: Quantity): string {
-    return `${this.number(value)} ${unit}`;
+    return `${this.number(value)} ${unitFor(Number(value), unit, this.language)}`;
   }
 
   /** "9 February". The year is shown only if it is not the current one. */
   day(at: string): string {
     const isThisYear = this.part(at, 'year') === this.part(this.now, 'year');
     return this.date(at, { day: 'numeric', month: 'long', ...(!isThisYear && { year: 'numeric' }) });
+  }
+
+  /** "9 Feb", for tables and badges. The year is shown only if it is not the current one. */
+  shortDay(at: string): string {
+    const isThisYear = this.part(at, 'year') === this.part(this.now, 'year');
+    return this.date(at, { day: 'numeric', month: 'short', ...(!isThisYear && { year: 'numeric' }) });
+  }
+
+  /** "Feb", for charts. */
+  month(at: string): string {
+    return this.date(at, { month: 'short' });
+  }
+
+  /** A fraction as "12.5%". */
+  percent(share: string | number): string {
+    return this.number(share, { style: 'percent', maximumFractionDigits: 2 });
+  }
+
+  /** Writes a fraction into a field for a percentage. */
+  typedPercent(share: string): string {
+    return `${this.typed(new Decimal(share).times(100).toFixed())}%`;
   }
 
   /** "9 February 2026", for papers that are kept. */

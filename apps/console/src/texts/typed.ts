@@ -1,4 +1,5 @@
 // Reads numbers that people typed into forms.
+import { Decimal } from 'decimal.js';
 import { currencyDigits, isCurrency } from '@jointly/kernel';
 import { translatorFor, type NameIn } from '@jointly/languages';
 import { typedFigure, usualDecimals, type FigureField, type Language } from '@jointly/tables';
@@ -31,6 +32,10 @@ export function figureIn(
   language: Language,
   format: (value: string) => string,
 ): string | Unclear {
+  if (asked.isPercent) {
+    const percent = figureIn(typed.replace(/^\s*[%٪％]|[%٪％]\s*$/, '').trim(), {}, language, format);
+    return typeof percent === 'string' ? new Decimal(percent).div(100).toFixed() : percent;
+  }
   const field = fieldOf(asked, language);
   const read = typedFigure(typed, field);
   if ('value' in read) return read.value;

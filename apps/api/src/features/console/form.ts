@@ -155,10 +155,10 @@ function scalarOf(type: string, filled: string | Tree, reading: FormReading, pla
     reading.unclear.push({ ...read, path: place.path });
     return undefined;
   };
-  // A time is sent as a field such as "closesAt.end", with the day as its value.
+  // A time is sent as a field such as "closesAt.end", with the day as its value, and a share as "rate.percent".
   if (typeof filled !== 'string') {
     const [edge, day] = Object.entries(filled)[0] as [string, string];
-    return clear(reading.moment(day, edge));
+    return clear(edge === 'percent' ? reading.decimal(day, { isPercent: true }) : reading.moment(day, edge));
   }
   if (type === 'Boolean') return filled === 'true';
   if (type === 'Int') return Number(clear(reading.decimal(filled, { isWhole: true })));

@@ -157,7 +157,7 @@ const sendingForms =
     if (unclear.length > 0) return { refused: unclear };
     // Only this mutation reads a list of members, and returns how many it added and changed.
     const counts = mutation === 'registerEnterprises' ? 'listed{entered updated}' : '';
-    const document = `mutation($input:${type.name}!){done:${mutation}(input:$input){consistencyToken ${counts} userErrors{code message path values{name text}}}}`;
+    const document = `mutation($input:${type.name}!){done:${mutation}(input:$input){consistencyToken ${counts} proposals{status} userErrors{code message path values{name text}}}}`;
     const { data, errors } = (await ask(document, { input }).catch(incomplete)) as Written;
     if (!data)
       return {
@@ -166,7 +166,8 @@ const sendingForms =
     const { consistencyToken, userErrors, listed } = data.done;
     const refused = userErrors.map((one) => inForm(one, fieldOf));
     if (consistencyToken) cookies.noteWrite(consistencyToken);
-    return { refused, listed: counts ? { entered: 0, updated: 0, ...listed } : null };
+    const awaitsApproval = mutation !== 'decide' && data.done.proposals.some(({ status }) => status === 'OPEN');
+    return { refused, awaitsApproval, listed: counts ? { entered: 0, updated: 0, ...listed } : null };
   };
 
 /** Reads lists. The work counts against the budget of the person who sent them. */
@@ -235,6 +236,7 @@ function incomplete(error: unknown): Written {
 }
 
 interface Done {
+  readonly proposals: readonly { readonly status: string }[];
   readonly consistencyToken: string | null;
   readonly userErrors: readonly UserError[];
   /** How many members a list added and changed. */

@@ -1,4 +1,5 @@
 import { PageHeader } from '../../frame';
+import { jointActionList } from '../joint-actions/list';
 import type { Page } from '../../page';
 import { StageBar } from '../../pictures/stage-bar';
 import { isStaff } from '../../visit';
@@ -14,7 +15,7 @@ import { Steps } from './steps';
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign: Page = async (visit, id) => {
   const { t, format, linkTo } = visit;
-  if (id === undefined) return undefined;
+  if (id === undefined) return jointActionList(visit, 'campaigns');
   // The member whose own part the page shows. Officers see only the campaign as a whole.
   const firm = isStaff(visit) ? undefined : visit.firm;
   const data = await visit.query(campaignDocument, {
@@ -35,7 +36,7 @@ export const campaign: Page = async (visit, id) => {
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={title}>
+        <PageHeader back={[linkTo('campaigns'), t('navigation.to.campaigns')]} title={title}>
           <p class="small">{purpose}</p>
         </PageHeader>
         <StageBar {...campaignProgress({ ...found, dueAt: funding?.closesAt }, visit)} />

@@ -3,6 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { PageHeader } from '../../frame';
+import { jointActionList } from '../joint-actions/list';
 import type { Page } from '../../page';
 import type { MemberVisit } from '../../visit';
 import { books } from '../account/books';
@@ -71,7 +72,7 @@ type Data = ResultOf<typeof document>;
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium: Page = async (visit, id, part) => {
   const { t, linkTo, firm, who } = visit;
-  if (id === undefined) return undefined;
+  if (id === undefined) return jointActionList(visit, 'consortia');
   if (id === 'new') return who.me?.roles.includes('COORDINATOR') ? proposeConsortium(visit) : undefined;
   if (part === 'money') return books(visit, id);
   if (part !== undefined) return part === 'call' ? callMeeting(visit, id) : undefined;
@@ -84,7 +85,7 @@ export const consortium: Page = async (visit, id, part) => {
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={title}>
+        <PageHeader back={[linkTo('consortia'), t('navigation.to.consortia')]} title={title}>
           <p class="small">{t(`consortium.phases.${phase}`)}</p>
         </PageHeader>
         <ProposalsToDecide

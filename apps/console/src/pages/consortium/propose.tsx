@@ -52,7 +52,7 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
     title: t('consortium.propose.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={t('consortium.propose.title')} />
+        <PageHeader back={[linkTo('consortia'), t('navigation.to.consortia')]} title={t('consortium.propose.title')} />
         <section>
           <h2>{t('consortium.propose.law')}</h2>
           <LawLinks laws={rulePacks ?? []} chosen={law?.id ?? ''} />

@@ -1,5 +1,6 @@
 import { maySend } from '../../api/mutations';
 import { PageHeader } from '../../frame';
+import { jointActionList } from '../joint-actions/list';
 import type { Page } from '../../page';
 import { Bar } from '../../pictures/bar';
 import { StageBar } from '../../pictures/stage-bar';
@@ -15,7 +16,7 @@ import { BigAmount } from '../amount';
 
 /** `/sales/…`: a joint sale with its pool, its price, and the viewer's own part. */
 export const sale: Page = async (visit, id) => {
-  if (id === undefined) return undefined;
+  if (id === undefined) return jointActionList(visit, 'sales');
   if (id === 'new') return openSale(visit);
   const { t, format, linkTo, firm } = visit;
   if (isStaff(visit)) return staffSale(visit, id);
@@ -28,7 +29,7 @@ export const sale: Page = async (visit, id) => {
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={title}>
+        <PageHeader back={[linkTo('sales'), t('navigation.to.sales')]} title={title}>
           <p class="small">{item.name}</p>
         </PageHeader>
         <StageBar {...saleProgress(found, visit)} />

@@ -11,7 +11,7 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
     title: t('sale.open.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={t('sale.open.title')} />
+        <PageHeader back={[linkTo('sales'), t('navigation.to.sales')]} title={t('sale.open.title')} />
         <section>
           <MutationForm mutation="openJointSale" then={linkTo('purchases')} class="line">
             <Field name="title" label={t('purchase.open.name')} size={32} required />

@@ -31,7 +31,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('purchases'), t('frame.tabs.purchases')]} title={title}>
+        <PageHeader back={[linkTo('sales'), t('navigation.to.sales')]} title={title}>
           <p class="small">{item.name}</p>
         </PageHeader>
         <StageBar {...saleProgress(sale, visit)} />

@@ -1,0 +1,136 @@
+// The card on which a second person decides. It shows who asks, all that takes effect, and the papers.
+import type { ComponentChildren } from 'preact';
+import { useVisit } from '../visit';
+import { Field } from './fields';
+import { isRefused, MutationForm } from './form';
+import { Icon } from './icon';
+import { present, Stack, type Some, type WithChildren } from './layout';
+import { toneIcons, type Tone } from './status';
+
+/** The initials of a name. The name stands beside it. */
+export const Avatar = ({ name }: { readonly name: string | null | undefined }) => (
+  <span class="avatar" aria-hidden="true">
+    {name?.match(/(?<=^|\s)\p{L}/gu)?.slice(0, 2).join('')}
+  </span>
+);
+
+interface PaperLinkProps extends WithChildren {
+  readonly href: string;
+  readonly note?: ComponentChildren;
+}
+
+/** A link to a photo or document. Its text says which one: "Invoice 8812". */
+export const PaperLink = ({ href, note, children }: PaperLinkProps) => (
+  <a class="paper" href={href}>
+    <Icon name="paper" />
+    <span>
+      {children}
+      {note && <small>{note}</small>}
+    </span>
+  </a>
+);
+
+type Labelled = readonly [label: string, value: string];
+
+/** The one figure that a decision is about: as it was, and as it will be. */
+export const BeforeAndAfter = (props: { before: Labelled; after: Labelled; difference?: Labelled | undefined }) => (
+  <div class="change large">
+    <div>
+      <small>{props.before[0]}</small> <del>{props.before[1]}</del>
+    </div>
+    <Icon name="arrow" />
+    <div>
+      <small>{props.after[0]}</small> <ins>{props.after[1]}</ins>
+    </div>
+    {props.difference && (
+      <div class="difference">
+        <small>{props.difference[0]}</small>{' '}
+        <b>
+          <bdi>{props.difference[1]}</bdi>
+        </b>
+      </div>
+    )}
+  </div>
+);
+
+/** What was checked, or what follows: one sentence each. */
+export const Checks = ({ of }: { readonly of: Some<{ readonly tone?: Tone; readonly text: ComponentChildren }> }) => (
+  <ul class="checks">
+    {present(of).map(({ tone, text }) => (
+      <li>
+        <Icon name={tone ? toneIcons[tone] : 'info'} tone={tone ?? 'soft'} />
+        <span>{text}</span>
+      </li>
+    ))}
+  </ul>
+);
+
+interface ApprovalProps extends WithChildren {
+  readonly proposal: {
+    readonly id: string;
+    readonly proposedAt: string;
+    readonly proposedBy: { readonly name: string | null } | null;
+    readonly evidence: { readonly path: string | null } | null;
+  };
+  /** The question. The children are the proposal's `Changes`, and whatever else helps to answer it. */
+  readonly title: ComponentChildren;
+  readonly badge?: ComponentChildren;
+  /** The text of the button, if it says more than "Approve". */
+  readonly approve?: string;
+  /** The name of the paper, such as "Invoice 8812". */
+  readonly paper?: string;
+  /** Beside the changes, such as the record of the supplier. */
+  readonly aside?: ComponentChildren;
+  /** Something speaks against it, so the button is not highlighted. */
+  readonly isDoubtful?: boolean;
+  readonly then?: string;
+}
+
+export function Approval({ proposal, title, badge, paper, aside, children, ...decision }: ApprovalProps) {
+  const { t, format } = useVisit();
+  const { id, proposedBy, proposedAt, evidence } = proposal;
+  const name = proposedBy?.name ?? t('common.erasedName');
+  return (
+    <article class="card approval" id={id}>
+      <header>
+        <Avatar name={proposedBy?.name} />
+        <div>
+          <div>
+            <h2>{title}</h2>
+            <small>{t('decision.from', { name, day: format.shortDay(proposedAt) })}</small>
+          </div>
+          {badge}
+        </div>
+      </header>
+      <div class="body">
+        <Stack isTight>{children}</Stack>
+        <Stack isTight>
+          {evidence?.path && <PaperLink href={evidence.path}>{paper ?? t('decision.paper')}</PaperLink>}
+          {aside}
+        </Stack>
+      </div>
+      <Decision id={id} {...decision} />
+    </article>
+  );
+}
+
+function Decision({ id, approve, isDoubtful, then }: Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'then'> & { id: string }) {
+  const visit = useVisit();
+  const { t } = visit;
+  const formFor = (verdict: 'FOR' | 'AGAINST') =>
+    ({ mutation: 'decide', values: { 'decisions.0.proposalId': id, 'decisions.0.verdict': verdict }, then }) as const;
+  return (
+    <footer>
+      <MutationForm {...formFor('FOR')} done={t('decision.approved')}>
+        <button class={isDoubtful ? undefined : 'primary'}>{approve ?? t('decision.approve')}</button>
+      </MutationForm>
+      <details class="reject" open={isRefused(visit, formFor('AGAINST'))}>
+        <summary class="btn danger">{t('decision.reject')}</summary>
+        <MutationForm {...formFor('AGAINST')} class="inline" done={t('decision.rejected')}>
+          <Field name="decisions.0.reason" label={t('common.reason')} required />
+          <button class="danger">{t('decision.rejectRequest')}</button>
+        </MutationForm>
+      </details>
+    </footer>
+  );
+}

@@ -1,0 +1,102 @@
+// Single figures, with their labels and units.
+import type { ComponentChildren } from 'preact';
+import type { Money } from '../texts/formatter';
+import { useVisit } from '../visit';
+import { classes, Icon } from './icon';
+import { present, type Some, type WithChildren } from './layout';
+
+interface FigureProps {
+  /** Money shows its currency and all decimals. Round it with `format.whole` and give a `unit` where that is better. */
+  readonly value: Money | string | number;
+  /** After the figure, such as "of 60 members". */
+  readonly unit?: ComponentChildren;
+}
+
+/** A large figure. */
+export function Figure({ value, unit }: FigureProps) {
+  const { format } = useVisit();
+  const isMoney = typeof value === 'object';
+  return (
+    <p class="figure">
+      <b>{isMoney ? format.exact(value) : typeof value === 'number' ? format.number(value) : value}</b>{' '}
+      <span>{unit ?? (isMoney && value.currency)}</span>
+    </p>
+  );
+}
+
+interface StatProps extends FigureProps, WithChildren {
+  readonly label: string;
+  readonly href?: string | undefined;
+  readonly note?: ComponentChildren;
+  /** Gold, for what was saved. */
+  readonly isSaved?: boolean;
+}
+
+/** A figure with its label, for `Stats`. A child can be a small chart. */
+export const Stat = ({ label, href, note, isSaved, children, ...figure }: StatProps) => (
+  <div class={classes('stat', isSaved && 'saved')}>
+    <p>
+      {href ? (
+        <a href={href}>
+          {label}
+          <Icon name="next" />
+        </a>
+      ) : (
+        label
+      )}
+    </p>
+    <Figure {...figure} />
+    {note && <p class="trend">{note}</p>}
+    {children}
+  </div>
+);
+
+/** Several of `Stat`: small ones in one strip, or large ones in a card each. */
+export const Stats = ({ isLarge, children }: WithChildren & { readonly isLarge?: boolean }) => (
+  <div class={isLarge ? 'stats' : 'card strip'}>{children}</div>
+);
+
+type Fact = readonly [label: ComponentChildren, value: ComponentChildren];
+
+/** Labels with their values, and optionally a total. A fact without a value is left out. */
+export const Facts = ({ of, total }: { readonly of: Some<Fact>; readonly total?: Fact | undefined }) => (
+  <dl class="facts">
+    {present([...of, total])
+      .filter(([, value]) => value === 0 || Boolean(value))
+      .map((fact) => (
+        <div class={fact === total ? 'total' : undefined}>
+          <dt>{fact[0]}</dt>
+          <dd>{fact[1]}</dd>
+        </div>
+      ))}
+  </dl>
+);
+
+/** A place in a picture, as a share of its width. */
+export const percentOf = (share: number): string => `${Math.round(Math.min(Math.max(share || 0, 0), 1) * 1000) / 10}%`;
+
+interface MeterProps {
+  readonly value: number;
+  readonly of: number;
+  /** A mark at the value that is needed or allowed. */
+  readonly limit?: number | undefined;
+  readonly tone?: 'gold' | 'bad' | undefined;
+  readonly isThick?: boolean;
+}
+
+/** A bar beside a text that has the same figures. */
+export const Meter = ({ value, of, limit, tone, isThick }: MeterProps) => (
+  <svg class={classes('meter', tone, isThick && 'thick')} aria-hidden="true">
+    <rect width={percentOf(value / of)} height="100%" rx="3" />
+    {limit !== undefined && <line class="limit" x1={percentOf(limit / of)} x2={percentOf(limit / of)} y2="100%" />}
+  </svg>
+);
+
+/** A mark for each of the last commitments, beside a text such as "Kept 11 of 12". */
+export const Ticks = ({ kept, isLarge }: { readonly kept: readonly boolean[]; readonly isLarge?: boolean }) => (
+  <span class={classes('ticks', isLarge && 'large')} aria-hidden="true">
+    {kept.slice(-20).map((wasKept) => (
+      <i class={wasKept ? undefined : 'no'}>{isLarge && <Icon name={wasKept ? 'check' : 'cross'} />}</i>
+    ))}
+  </span>
+);

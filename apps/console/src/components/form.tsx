@@ -1,0 +1,105 @@
+// Forms that send a mutation.
+import { randomUUID } from 'node:crypto';
+import type { ComponentChildren } from 'preact';
+import type { Mutation } from '../api/mutations';
+import { VisitContext, useVisit, type Visit } from '../visit';
+import { ReasonField } from './fields';
+import { LinkButton, Row } from './layout';
+
+export interface MutationFormProps {
+  /** The mutation that it sends. */
+  readonly mutation: Mutation;
+  /** Values that the person does not fill in, by their paths in the mutation's input. */
+  readonly values?: Readonly<Record<string, string | number | undefined>>;
+  /** The page to show afterwards; absent for the same page. */
+  readonly then?: string | undefined;
+  /**
+   * What the next page says: what happened, and what comes next. Without it, it says the text `done.<mutation>`, or else
+   * "Saved." If a second person has to approve, it says so too.
+   */
+  readonly done?: string | undefined;
+  readonly id?: string;
+  /** `form` puts the fields below each other, and `inline` side by side. */
+  readonly class?: string;
+  readonly children?: ComponentChildren;
+}
+
+/**
+ * A form that sends one mutation, which is in the field `do`. The fields of the mutation's input are named by their
+ * paths, so that refusals can be shown beside them.
+ */
+export function MutationForm({ mutation, values = {}, then, done, children, ...props }: MutationFormProps) {
+  const visit = useVisit();
+  // Fields show what was typed if the visit has a refused form. Those of the other forms on the page must not.
+  const visitOfThisForm = isRefused(visit, { mutation, values }) ? visit : { ...visit, refused: undefined };
+  return (
+    <form method="post" encType="multipart/form-data" {...props}>
+      <Hidden values={{ do: mutation, idempotencyKey: randomUUID(), then, 'notice.done': done, ...values }} />
+      <VisitContext.Provider value={visitOfThisForm}>{children}</VisitContext.Provider>
+    </form>
+  );
+}
+
+export const Hidden = ({ values = {} }: Pick<MutationFormProps, 'values'>) =>
+  Object.entries(values).map(([name, value]) => value !== undefined && <input type="hidden" {...{ name, value }} />);
+
+/** Whether this form was refused. If a page has several forms for one mutation, their fixed values tell them apart. */
+export function isRefused(
+  { refused }: Visit,
+  { mutation, values = {} }: Pick<MutationFormProps, 'mutation' | 'values'>,
+): boolean {
+  const refusedForm = refused?.form;
+  return (
+    refusedForm?.get('do') === mutation &&
+    Object.entries(values).every(([name, value]) => value === undefined || refusedForm.get(name) === String(value))
+  );
+}
+
+interface FormProps extends MutationFormProps {
+  /** The text of the button, which names the action. */
+  readonly submit: string;
+  readonly look?: 'primary' | 'danger' | 'plain';
+  /** The page for "Cancel". */
+  readonly cancel?: string;
+}
+
+/** The usual form: its fields below each other, and its button. Without fields it is only a button. */
+export const Form = ({ submit, look = 'primary', cancel, children, ...form }: FormProps) => (
+  <MutationForm class="form" {...form}>
+    {children}
+    <Row>
+      <button class={look === 'plain' ? undefined : look}>{submit}</button>
+      {cancel && (
+        <LinkButton href={cancel} look="quiet">
+          {useVisit().t('common.cancel')}
+        </LinkButton>
+      )}
+    </Row>
+  </MutationForm>
+);
+
+interface FoldedFormProps extends Omit<FormProps, 'submit'> {
+  readonly title: string;
+  readonly isOpen?: boolean;
+  /** Without it, the children have a button of their own. */
+  readonly submit?: string;
+}
+
+/** A form of which only the title is shown until somebody needs it. A refused form is open. */
+export function FoldedForm({ title, isOpen = false, submit, ...form }: FoldedFormProps) {
+  const wasRefused = isRefused(useVisit(), form);
+  return (
+    <details open={isOpen || wasRefused}>
+      <summary>{title}</summary>
+      {submit ? <Form submit={submit} {...form} /> : <MutationForm {...form} />}
+    </details>
+  );
+}
+
+/** A folded form that only asks for a reason, for example to take something back. */
+export const FormWithReason = ({ title, ...form }: Omit<FoldedFormProps, 'children'>) => (
+  <FoldedForm title={title} class="inline" {...form}>
+    <ReasonField />
+    <button>{title}</button>
+  </FoldedForm>
+);

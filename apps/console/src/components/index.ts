@@ -1,0 +1,14 @@
+// What pages are composed of. See docs/writing-a-page.md.
+export * from './approval';
+export { BarChart, LineChart } from './chart';
+export * from './choices';
+export * from './fields';
+export * from './figures';
+export * from './form';
+export * from './icon';
+export * from './layout';
+export * from './print-sheet';
+export * from './status';
+export type { Column } from './table/columns';
+export { pageOf } from './table/state';
+export { Table } from './table/table';

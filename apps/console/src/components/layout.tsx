@@ -1,0 +1,135 @@
+// What gives a page its order: header, tabs, cards and columns.
+import type { ComponentChildren } from 'preact';
+import { useVisit } from '../visit';
+import { classes, Icon, type IconName } from './icon';
+
+export interface WithChildren {
+  readonly children?: ComponentChildren;
+}
+
+interface PageHeaderProps extends WithChildren {
+  readonly back?: readonly [href: string, name: string] | undefined;
+  readonly title: ComponentChildren;
+  /** One line below the title. */
+  readonly note?: ComponentChildren;
+  readonly badge?: ComponentChildren;
+  /** Buttons, of which at most one is `primary`. */
+  readonly actions?: ComponentChildren;
+}
+
+export const PageHeader = ({ back, title, note, badge, actions, children }: PageHeaderProps) => (
+  <header class="head">
+    <div>
+      {back && (
+        <a class="back" href={back[0]}>
+          <Icon name="back" />
+          {back[1]}
+        </a>
+      )}
+      <div class="row">
+        <h1>{title}</h1>
+        {badge}
+      </div>
+      {note && <p>{note}</p>}
+      {children}
+    </div>
+    {actions && <div class="actions">{actions}</div>}
+  </header>
+);
+
+interface LinkButtonProps extends WithChildren {
+  readonly href: string;
+  readonly look?: 'primary' | 'danger' | 'quiet' | undefined;
+  readonly icon?: IconName;
+}
+
+/** A link that looks like a button. A `<button>` takes the same looks as its `class`. */
+export const LinkButton = ({ href, look, icon, children }: LinkButtonProps) => (
+  <a class={classes('btn', look)} href={href}>
+    {icon && <Icon name={icon} />}
+    {children}
+  </a>
+);
+
+/** A button that unfolds a list of links or buttons. */
+export const Menu = ({ label, children }: WithChildren & { readonly label: string }) => (
+  <details class="menu">
+    <summary class="btn">
+      {label}
+      <Icon name="unfold" />
+    </summary>
+    <div class="sheet">{children}</div>
+  </details>
+);
+
+/** A list in which entries that do not apply can stand as `false`. */
+export type Some<Entry> = readonly (Entry | false | null | undefined | '')[];
+export const present = <Entry,>(entries: Some<Entry>): Entry[] => entries.filter(Boolean) as Entry[];
+
+export const Count = ({ of }: { readonly of: number }) => <span class="count">{useVisit().format.number(of)}</span>;
+
+interface Tab {
+  readonly href: string;
+  readonly label: string;
+  readonly count?: number | null | undefined;
+  /** Without it, the current tab is the one with the path of this page. */
+  readonly isCurrent?: boolean;
+}
+
+/** Links to the parts of one subject. Each part is a page of its own. */
+export function Tabs({ label, tabs }: { readonly label: string; readonly tabs: Some<Tab> }) {
+  const { address } = useVisit();
+  const isHere = ({ href, isCurrent }: Tab) => isCurrent ?? new URL(href, address).pathname === address.pathname;
+  return (
+    <nav class="tabs" aria-label={label}>
+      {present(tabs).map((tab) => (
+        <a href={tab.href} aria-current={isHere(tab) ? 'page' : undefined}>
+          {tab.label} {typeof tab.count === 'number' && <Count of={tab.count} />}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+export interface CardProps extends WithChildren {
+  readonly title?: ComponentChildren;
+  readonly note?: ComponentChildren;
+  readonly count?: number | undefined;
+  /** A link, button or badge beside the title. */
+  readonly action?: ComponentChildren;
+  readonly footer?: ComponentChildren;
+  /** The content reaches the edges, as rows of a list do. */
+  readonly isFlush?: boolean;
+  readonly id?: string | undefined;
+}
+
+export const Card = ({ title, note, count, action, footer, isFlush, id, children }: CardProps) => (
+  <section class="card" id={id}>
+    {title && (
+      <header>
+        <div>
+          <h2>
+            {title} {count !== undefined && <Count of={count} />}
+          </h2>
+          {note && <small>{note}</small>}
+        </div>
+        {action}
+      </header>
+    )}
+    {isFlush ? children : children && <div class="body stack">{children}</div>}
+    {footer && <footer>{footer}</footer>}
+  </section>
+);
+
+/** Two columns on a laptop, and one on a phone. With `hasAside`, the second is narrower. */
+export const Columns = ({ hasAside, children }: WithChildren & { readonly hasAside?: boolean }) => (
+  <div class={classes('cols', hasAside && 'aside')}>{children}</div>
+);
+
+/** One below the other, such as several cards in a column. */
+export const Stack = ({ isTight, children }: WithChildren & { readonly isTight?: boolean }) => (
+  <div class={classes('stack', isTight && 'tight')}>{children}</div>
+);
+
+/** Side by side, as far as there is room. */
+export const Row = ({ children }: WithChildren) => <div class="row">{children}</div>;

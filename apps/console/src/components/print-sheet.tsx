@@ -1,0 +1,41 @@
+import type { ComponentChildren } from 'preact';
+import type { WithChildren } from './layout';
+
+interface PrintSheetProps extends WithChildren {
+  /** Who issues it, such as the association. */
+  readonly from: ComponentChildren;
+  readonly title: string;
+  /** Opposite the title, such as the day and the number. */
+  readonly details?: ComponentChildren;
+  /** What stands below each line to sign on. */
+  readonly signatures?: readonly string[];
+  readonly footer?: ComponentChildren;
+  /** The page has no `PageHeader`, so the title of the sheet is its heading. */
+  readonly isWholePage?: boolean;
+}
+
+/** A paper, black on white. Each sheet begins a new printed page. Give what is only for the screen `class="no-print"`. */
+export const PrintSheet = ({ from, title, details, signatures, footer, isWholePage, children }: PrintSheetProps) => (
+  <article class="print stack">
+    <header>
+      <div>
+        <p>{from}</p>
+        {isWholePage ? <h1>{title}</h1> : <h2>{title}</h2>}
+      </div>
+      {details && <div>{details}</div>}
+    </header>
+    {children}
+    {(footer ?? signatures) && (
+      <footer>
+        {footer}
+        {signatures && (
+          <div class="signs">
+            {signatures.map((label) => (
+              <p>{label}</p>
+            ))}
+          </div>
+        )}
+      </footer>
+    )}
+  </article>
+);

@@ -1,0 +1,41 @@
+import type { MemberVisit } from '../../visit';
+import { Icon } from '../icon';
+import type { Section } from './sections';
+
+/** The most entries in the bar at the bottom of a phone, beside "More". */
+const mostInBar = 4;
+
+/** The sidebar of a laptop, which is also the bar at the bottom of a phone. */
+export function Navigation({ visit: { t, address, linkTo, sections = [] } }: { readonly visit: MemberVisit }) {
+  // The path of a page is `/<association>/<page>/…`.
+  const currentPage = address.pathname.split('/')[2] || 'home';
+  const isCurrent = ({ page, also = [] }: Section) => page === currentPage || also.includes(currentPage);
+  const used = sections.filter((one) => !one.isUnused || isCurrent(one));
+  const inGroup = (name: Section['group']) => used.filter(({ group }) => group === name);
+  const inBar = [...inGroup('start'), ...inGroup('actions').filter(({ isUnused }) => !isUnused)].slice(0, mostInBar);
+  const link = (section: Section) => (
+    <a href={section.page === 'home' ? linkTo() : linkTo(section.page)} aria-current={isCurrent(section) ? 'page' : undefined}>
+      <Icon name={section.icon} />
+      {t(`navigation.to.${section.page}`)}
+    </a>
+  );
+  const group = (entries: readonly Section[], name?: string) =>
+    entries.length > 0 && <div class={name}>{entries.map(link)}</div>;
+  return (
+    <nav aria-label={t('frame.mainNavigation')}>
+      {inBar.map(link)}
+      {/* The sheet stands after the fold and not in it, so that a laptop can show it while the fold is closed. */}
+      <details class="menu">
+        <summary class={sections.some(isCurrent) && !inBar.some(isCurrent) ? 'here' : undefined}>
+          <Icon name="menu" />
+          {t('navigation.more')}
+        </summary>
+      </details>
+      <div class="sheet">
+        {group(inGroup('actions').filter((one) => !inBar.includes(one)), 'further')}
+        {group(inGroup('association'))}
+        {group(sections.filter((one) => !used.includes(one)), 'unused')}
+      </div>
+    </nav>
+  );
+}

@@ -1,0 +1,58 @@
+// The entries of the navigation, and which of them an association uses.
+import type { Server } from '@jointly/console-contract';
+import type { NameIn } from '@jointly/languages';
+import { graphql } from '../../api/graphql';
+import { keepsBooks, type MemberVisit } from '../../visit';
+import type { IconName } from '../icon';
+
+/** An entry with a field here is folded away until the association has the first of its kind. */
+const document = graphql(`
+  query Sections {
+    purchases: bulkPurchases(first: 1) { nodes { id } }
+    equipment: sharedAssets(first: 1) { nodes { id } }
+    sales: jointSales(first: 1) { nodes { id } }
+    campaigns(first: 1) { nodes { id } }
+    consortia(first: 1) { nodes { id } }
+    marks: qualityMarks(first: 1) { nodes { id } }
+  }
+`);
+
+export interface Section {
+  /** The first part of its path. */
+  readonly page: NameIn<'navigation.to'>;
+  readonly icon: IconName;
+  readonly group: 'start' | 'actions' | 'association';
+  /** Other pages that belong to it. */
+  readonly also?: readonly string[];
+  readonly isFor?: (visit: MemberVisit) => boolean;
+  readonly isUnused?: boolean;
+}
+
+const hasRole = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.length);
+
+const all: readonly Section[] = [
+  { page: 'home', icon: 'home', group: 'start' },
+  { page: 'tasks', icon: 'tasks', group: 'start' },
+  { page: 'rounds', icon: 'basket', group: 'actions' },
+  { page: 'purchases', icon: 'truck', group: 'actions' },
+  { page: 'equipment', icon: 'equipment', group: 'actions' },
+  { page: 'sales', icon: 'tag', group: 'actions' },
+  { page: 'campaigns', icon: 'campaign', group: 'actions' },
+  { page: 'consortia', icon: 'building', group: 'actions', also: ['meetings'] },
+  { page: 'marks', icon: 'audit', group: 'actions' },
+  { page: 'money', icon: 'money', group: 'start' },
+  { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
+  { page: 'results', icon: 'chart', group: 'association', isFor: keepsBooks },
+  { page: 'clusters', icon: 'flag', group: 'association' },
+  { page: 'people', icon: 'settings', group: 'association', isFor: hasRole },
+];
+
+/** The entries that the viewer may use, of those that have one of these pages. */
+export async function sectionsFor(visit: MemberVisit, server: Server, pages: readonly string[]): Promise<Section[]> {
+  // A list that the viewer may not see is null, and must not keep the page from being shown.
+  const { data } = await server.ask(document as unknown as string);
+  const lists = (data ?? {}) as Readonly<Record<string, { readonly nodes: readonly unknown[] } | null>>;
+  return all
+    .filter(({ page, isFor }) => pages.includes(page) && lists[page] !== null && (isFor?.(visit) ?? true))
+    .map((section) => ({ ...section, isUnused: lists[section.page]?.nodes.length === 0 }));
+}

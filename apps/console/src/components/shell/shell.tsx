@@ -1,0 +1,91 @@
+// What surrounds the pages of an association: its name, the navigation, and the person's own menu.
+import { languageTags, translatorFor } from '@jointly/languages';
+import { takesPart, withParameter, type MemberVisit, type Visit } from '../../visit';
+import { Avatar } from '../approval';
+import { MutationForm } from '../form';
+import { Icon } from '../icon';
+import { Navigation } from './navigation';
+
+interface OfMember {
+  readonly visit: MemberVisit;
+}
+
+export const Shell = ({ visit }: OfMember) => (
+  <div class="shell">
+    <header>
+      <p class="brand">
+        <svg class="logo" viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M4 3v15a3 3 0 003 3h10a3 3 0 003-3V3" fill="none" stroke="#fff" stroke-width="2" stroke-linecap="round" />
+          <rect x="6.5" y="10.5" width="11" height="8" rx="1" fill="#f7b733" />
+        </svg>
+        <b>{visit.who.association?.name}</b>
+      </p>
+      <Account visit={visit} />
+    </header>
+    {takesPart(visit) && <Navigation visit={visit} />}
+  </div>
+);
+
+/** Links to this page in the other languages. */
+export const Languages = ({ visit }: { readonly visit: Visit }) =>
+  languageTags()
+    .filter((tag) => tag !== visit.t.language)
+    .map((tag) => (
+      <a href={withParameter(visit, 'language', tag)} lang={tag} hreflang={tag}>
+        {translatorFor(tag).languageName}
+      </a>
+    ));
+
+function Account({ visit }: OfMember) {
+  const { t, who, firm, linkTo } = visit;
+  const { person, roles = [] } = who.me ?? {};
+  return (
+    <details class="menu account">
+      <summary>
+        <Avatar name={person?.name} />
+        <span class="hide">{t('frame.account')}</span>
+        <span>
+          {person?.name}
+          <small>{firm?.name ?? (roles[0] && t(`role.${roles[0]}`))}</small>
+        </span>
+        <Icon name="switch" />
+      </summary>
+      <div class="sheet">
+        {roles.length > 0 && <a href="/my-day">{t('myDay.title')}</a>}
+        <Languages visit={visit} />
+        <hr />
+        <form method="post" action={linkTo('leave')}>
+          <button>{t('frame.signOut')}</button>
+        </form>
+        <MutationForm mutation="signOutEverywhere" values={{ personId: person?.id }} then="/enter">
+          <button>{t('frame.signOutEverywhere')}</button>
+        </MutationForm>
+      </div>
+    </details>
+  );
+}
+
+/** Lets a person with several roles or firms choose one. The choice is part of the address. */
+export function RoleSwitch({ visit: { who, firm, t, linkAs, address } }: OfMember) {
+  const { enterprises = [], roles = [] } = who.me ?? {};
+  const path = address.pathname.split('/').slice(2);
+  // `for` in the address names the chosen firm. The choice without an id stands for all roles of the person, which
+  // share their pages.
+  const chosenId = address.searchParams.has('for') || roles.length === 0 ? firm?.id : undefined;
+  const choices = [
+    ...roles.slice(0, 1).map((role) => [undefined, t(`role.${role}`)] as const),
+    ...enterprises.map(({ id, name }) => [id, name ?? t('common.erasedName')] as const),
+  ];
+  if (choices.length < 2) return null;
+  return (
+    <p class="as" role="group" aria-label={t('frame.actingAs')}>
+      {t('frame.actingAs')}
+      {choices.map(([id, name]) => (
+        <a href={linkAs(id, ...path)} aria-current={id === chosenId ? 'true' : undefined}>
+          {name}
+        </a>
+      ))}
+    </p>
+  );
+}
+

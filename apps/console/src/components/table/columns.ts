@@ -1,0 +1,72 @@
+// What the columns of a table say about their rows.
+import { Decimal } from 'decimal.js';
+import type { ComponentChildren } from 'preact';
+import type { Formatter, Money, Quantity } from '../../texts/formatter';
+
+/** `{ at }` is a day. */
+export type Value = string | number | Money | Quantity | { readonly at: string } | null | undefined;
+
+export interface Column<Row> {
+  readonly label: string;
+  /** What is sorted, searched, added up and downloaded. It is also shown, unless there is a `cell`. */
+  readonly value?: (row: Row) => Value;
+  readonly cell?: (row: Row) => ComponentChildren;
+  readonly href?: (row: Row) => string | undefined;
+  /** A small second line. */
+  readonly note?: (row: Row) => ComponentChildren;
+  /** `true` adds up the values of all matching rows. With pages from the API, give the total itself. */
+  readonly total?: true | Value;
+  /**
+   * Its place on a phone, where rows stack. `key` is beside the first column, `full` has a line of its own, `brief` has
+   * its label on the same line, and `wide-only` is left out. `end` is for buttons, and has no heading.
+   */
+  readonly place?: 'key' | 'full' | 'brief' | 'wide-only' | 'end';
+}
+
+/** By their names in the address. The first one names the row. */
+export type Columns<Row> = Readonly<Record<string, Column<Row> | false | undefined>>;
+
+/** The figure in a value, as decimal text. */
+export function figureOf(value: Value): string | undefined {
+  if (typeof value === 'number') return `${value}`;
+  if (!value || typeof value === 'string' || 'at' in value) return undefined;
+  return 'amount' in value ? value.amount : value.value;
+}
+
+export const currencyOf = (value: Value) => (typeof value === 'object' && value && 'currency' in value ? value.currency : '');
+const unitOf = (value: Value) => (typeof value === 'object' && value && 'unit' in value ? value.unit : '');
+
+/** @param currency that of the heading, which is not repeated */
+export function written(value: Value, format: Formatter, currency = ''): string {
+  if (typeof value === 'number') return format.number(value);
+  if (!value || typeof value === 'string') return value ?? '';
+  if ('at' in value) return format.shortDay(value.at);
+  if ('unit' in value) return format.quantity(value);
+  return value.currency === currency ? format.exact(value) : format.money(value);
+}
+
+/** Undefined if the values have different currencies or units. */
+export function sumOf(values: readonly Value[]): Value {
+  const figures = values.filter((value) => figureOf(value) !== undefined);
+  const [first] = figures;
+  if (new Set(figures.map((value) => currencyOf(value) + unitOf(value))).size !== 1) return undefined;
+  const sum = figures.reduce<Decimal>((total, value) => total.plus(figureOf(value)!), new Decimal(0));
+  if (typeof first === 'number') return sum.toNumber();
+  if (unitOf(first)) return { value: sum.toFixed(), unit: unitOf(first) };
+  const decimals = figures.reduce<number>((most, one) => Math.max(most, figureOf(one)!.split('.')[1]?.length ?? 0), 0);
+  return { amount: sum.toFixed(decimals), currency: currencyOf(first) };
+}
+
+/** What a value is ordered by; undefined for none. */
+export function sortKeyOf(value: Value): string | number | undefined {
+  if (value === null || value === undefined || value === '') return undefined;
+  if (typeof value === 'string') return value;
+  return typeof value === 'object' && 'at' in value ? Date.parse(value.at) : Number(figureOf(value));
+}
+
+/** A cell of a spreadsheet. Figures stay numbers, unless they need a unit that the heading does not have. */
+export function forSheet(value: Value, format: Formatter, currency: string): string | number {
+  if (typeof value === 'object' && value && 'at' in value) return format.field(value.at);
+  const isPlainFigure = figureOf(value) !== undefined && !unitOf(value) && currencyOf(value) === currency;
+  return isPlainFigure ? Number(figureOf(value)) : written(value, format);
+}

@@ -1,0 +1,103 @@
+// The search, filter, order and download above a table, and the pages below it.
+import { formats } from '../../download';
+import { useVisit } from '../../visit';
+import { Hidden } from '../form';
+import { Icon } from '../icon';
+import { LinkButton, Row as SideBySide } from '../layout';
+import type { List, TableProps } from './list';
+
+interface ChoiceProps {
+  readonly name: string;
+  readonly label: string;
+  readonly options: readonly (readonly [value: string, text: string])[];
+  readonly chosen: string | null;
+  readonly class?: string;
+}
+
+const Choice = ({ label, options, chosen, ...select }: ChoiceProps) => (
+  <select aria-label={label} {...select}>
+    {options.map(([value, text]) => (
+      <option value={value} selected={value === chosen}>
+        {text}
+      </option>
+    ))}
+  </select>
+);
+
+export function Toolbar<Row>({ list, name, hasSearch, hasDownload, filters }: TableProps<Row> & { list: List<Row> }) {
+  const { t } = useVisit();
+  const { state, columns, sort } = list;
+  // A phone has no headings to order by.
+  const orders = columns
+    .filter(({ isSortable }) => isSortable)
+    .flatMap(({ name: by, label }) => [[by, `${label} ↑`] as const, [`-${by}`, `${label} ↓`] as const]);
+  const hasFields = Boolean(hasSearch ?? filters);
+  if (!hasFields && !hasDownload) return null;
+  return (
+    <form class="toolbar" role={hasFields ? 'search' : undefined} aria-label={hasFields ? name : undefined}>
+      <Hidden values={Object.fromEntries(state.with({ q: null, show: null, sort: null }))} />
+      {hasSearch && (
+        <label class="search">
+          <Icon name="search" />
+          <input type="search" name={state.nameOf('q')} value={state.get('q') ?? ''} aria-label={t('table.search')} placeholder={t('table.search')} />
+        </label>
+      )}
+      {filters && (
+        <Choice
+          name={state.nameOf('show')}
+          label={t('table.filter')}
+          options={Object.entries(filters).map(([key, { label }]) => [key, label])}
+          chosen={state.get('show')}
+        />
+      )}
+      {hasFields && orders.length > 0 && (
+        <Choice name={state.nameOf('sort')} class="narrow-only" label={t('table.sort')} options={[['', t('table.sort')], ...orders]} chosen={sort} />
+      )}
+      {hasFields && <button>{t('table.apply')}</button>}
+      {hasDownload && <Download link={(format) => state.link({ download: format })} />}
+    </form>
+  );
+}
+
+/** Links to a list as a file. */
+export const Download = ({ link }: { readonly link: (format: string) => string }) => (
+  <details class="menu end">
+    <summary class="btn download">
+      <Icon name="download" />
+      <span>{useVisit().t('table.download')}</span>
+    </summary>
+    <div class="sheet">
+      {Object.entries(formats).map(([format, name]) => (
+        <a href={link(format)} download>
+          {name}
+        </a>
+      ))}
+    </div>
+  </details>
+);
+
+/** The API's pages only lead forward, so the way back is to the first. */
+export function Pages<Row>({ list }: { readonly list: List<Row> }) {
+  const { t } = useVisit();
+  const { state, connection, page, pages, start, shown, matching } = list;
+  const back = connection ? state.get('after') && state.link({}) : page > 1 && state.link({ page: `${page - 1}` });
+  const next = connection
+    ? connection.pageInfo.hasNextPage && state.link({ after: connection.pageInfo.endCursor })
+    : page < pages && state.link({ page: `${page + 1}` });
+  if (!back && !next) return null;
+  const total = connection ? connection.totalCount : matching.length;
+  return (
+    <footer class="no-print">
+      <small>
+        {typeof total === 'number' &&
+          (connection
+            ? t('table.someOf', { count: shown.length, total })
+            : t('table.range', { from: start + 1, to: start + shown.length, total }))}
+      </small>
+      <SideBySide>
+        {back && <LinkButton href={back}>{t(connection ? 'table.first' : 'table.previous')}</LinkButton>}
+        {next && <LinkButton href={next}>{t('table.next')}</LinkButton>}
+      </SideBySide>
+    </footer>
+  );
+}

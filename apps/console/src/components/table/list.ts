@@ -1,0 +1,109 @@
+// Works out which rows and columns a table shows.
+import type { ComponentChildren } from 'preact';
+import type { Table as Sheet } from '../../download';
+import type { Visit } from '../../visit';
+import type { MutationFormProps } from '../form';
+import type { CardProps } from '../layout';
+import { currencyOf, figureOf, forSheet, type Column, type Columns } from './columns';
+import { found, rowsPerPage, sorted, TableState, type Connection } from './state';
+
+export interface TableProps<Row> extends Pick<CardProps, 'title' | 'note' | 'action'> {
+  /** What the rows are. It names the table for screen readers, and the file. */
+  readonly name: string;
+  /** Needed if the page has several tables with a search, an order, pages or a download. */
+  readonly id?: string;
+  /** All rows, or one page of them from `pageOf`. */
+  readonly rows: readonly Row[] | Connection<Row>;
+  readonly columns: Columns<Row>;
+  readonly hasSearch?: boolean;
+  readonly hasDownload?: boolean;
+  /** The first one holds until another is chosen. `keeps` is for rows in memory; the API filters its pages itself. */
+  readonly filters?: Readonly<Record<string, { readonly label: string; readonly keeps?: (row: Row) => boolean }>>;
+  /** The column by which rows are ordered until another is chosen; with "-" before it, the largest comes first. */
+  readonly sort?: string;
+  /** The columns by which people can order. Without it: all with a value in a table with a search and rows in memory. */
+  readonly sortable?: readonly string[];
+  /** `Infinity` for a form or a paper, which need all their rows. */
+  readonly pageSize?: number;
+  /** Shown if there are no rows at all; usually an `EmptyState`. */
+  readonly empty?: ComponentChildren;
+  /** A tick box for each row. The field `name` gets the `value` of each ticked row, or of all that match. */
+  readonly select?: { readonly name: string; readonly value: (row: Row) => string; readonly isTicked?: boolean };
+  /** The form around the rows, for tick boxes and fields. Without it, ticked rows are sent to this page. */
+  readonly form?: Omit<MutationFormProps, 'children'>;
+  /** The buttons of that form. */
+  readonly buttons?: ComponentChildren;
+  /** Only the table, without a card: inside a `Card` that `isFlush`, or on a `PrintSheet`. */
+  readonly isBare?: boolean;
+}
+
+export interface ShownColumn<Row> extends Column<Row> {
+  readonly name: string;
+  /** With the currency, if all amounts have the same. */
+  readonly heading: string;
+  readonly currency: string;
+  readonly isFigure: boolean;
+  readonly isSortable: boolean;
+}
+
+export type List<Row> = ReturnType<typeof listOf<Row>>;
+
+export function listOf<Row>(props: TableProps<Row>, visit: Visit) {
+  const state = new TableState(visit.address, props.id);
+  const connection = 'nodes' in props.rows ? props.rows : undefined;
+  const all = 'nodes' in props.rows ? props.rows.nodes : props.rows;
+  const columns = columnsOf(props, all);
+  const asked = state.get('sort');
+  const isAllowed = columns.some(({ name, isSortable }) => isSortable && name === asked?.replace(/^-/, ''));
+  const sort = isAllowed ? asked! : (props.sort ?? '');
+  const matching = connection ? all : matchingRows(all, { ...props, sort }, columns, state, visit);
+  const size = Math.min(connection ? Infinity : (props.pageSize ?? rowsPerPage), matching.length || 1);
+  const pages = Math.ceil(matching.length / size) || 1;
+  const page = Math.min(Math.max(Math.trunc(Number(state.get('page'))) || 1, 1), pages);
+  const start = (page - 1) * size;
+  const isNarrowed = (['q', 'show', 'after'] as const).some((parameter) => state.get(parameter));
+  const isEmpty = all.length === 0 && !(connection && (isNarrowed || props.filters));
+  return { state, connection, columns, sort, matching, page, pages, start, isEmpty, shown: matching.slice(start, start + size) };
+}
+
+function columnsOf<Row>({ columns, rows, sortable, hasSearch }: TableProps<Row>, all: readonly Row[]): ShownColumn<Row>[] {
+  return Object.entries(columns).flatMap(([name, column]) => {
+    if (!column) return [];
+    const values = all.map((row) => column.value?.(row));
+    const currencies = new Set(values.map(currencyOf).filter(Boolean));
+    const currency = currencies.size === 1 ? [...currencies][0]! : '';
+    return {
+      ...column,
+      name,
+      currency,
+      heading: currency ? `${column.label} (${currency})` : column.label,
+      isFigure: values.some((value) => figureOf(value) !== undefined),
+      isSortable: sortable?.includes(name) ?? Boolean(hasSearch && column.value && !('nodes' in rows)),
+    };
+  });
+}
+
+function matchingRows<Row>(
+  all: readonly Row[],
+  { filters = {}, sort = '', hasSearch }: TableProps<Row>,
+  columns: readonly ShownColumn<Row>[],
+  state: TableState,
+  visit: Visit,
+): readonly Row[] {
+  const chosen = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1] ?? Object.values(filters)[0];
+  const kept = chosen?.keeps ? all.filter(chosen.keeps) : all;
+  const search = hasSearch && state.get('q');
+  const matching = search ? found(kept, columns, search, visit) : kept;
+  const by = columns.find(({ name }) => name === sort.replace(/^-/, ''));
+  return by ? sorted(matching, by, sort.startsWith('-'), visit) : matching;
+}
+
+/** All matching rows for a spreadsheet. */
+export function sheetOf<Row>(name: string, { columns, matching }: List<Row>, { format }: Visit): Sheet {
+  const filled = columns.filter(({ value }) => value);
+  return {
+    name,
+    head: filled.map(({ heading }) => heading),
+    rows: matching.map((row) => filled.map(({ value, currency }) => forSheet(value!(row), format, currency))),
+  };
+}

@@ -1,0 +1,96 @@
+// What the address says about a table: its search, filter, order and page.
+import { allOf } from '../../api/all';
+import { Withheld } from '../../api/withheld';
+import type { Visit } from '../../visit';
+import { sortKeyOf, written, type Column } from './columns';
+
+export const rowsPerPage = 50;
+
+type Parameter = 'q' | 'show' | 'sort' | 'page' | 'after' | 'download';
+
+/** If a page has several tables, each has an `id`, with which its parameters begin. */
+export class TableState {
+  constructor(
+    private readonly address: URL,
+    private readonly id?: string,
+  ) {}
+
+  nameOf(parameter: Parameter): string {
+    return this.id ? `${this.id}.${parameter}` : parameter;
+  }
+
+  get(parameter: Parameter): string | null {
+    return this.address.searchParams.get(this.nameOf(parameter))?.trim() || null;
+  }
+
+  /** The parameters of the address without the page, and with these changes. */
+  with(changes: Partial<Record<Parameter, string | null>>): URLSearchParams {
+    const query = new URLSearchParams(this.address.search);
+    for (const [parameter, value] of Object.entries({ page: null, after: null, ...changes }))
+      if (value === null) query.delete(this.nameOf(parameter as Parameter));
+      else query.set(this.nameOf(parameter as Parameter), value);
+    return query;
+  }
+
+  link(changes: Parameters<TableState['with']>[0]): string {
+    return `?${this.with(changes)}`;
+  }
+}
+
+/** One page of a list of the API. */
+export interface Connection<Row> {
+  readonly nodes: readonly Row[];
+  readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
+  readonly totalCount?: number | null;
+}
+
+interface Asked {
+  readonly first: number;
+  readonly after: string | null;
+  readonly search: string | null;
+}
+
+/**
+ * Loads the page of a list that the address names, or all pages for a download. The API searches and filters: `load`
+ * gets the variables for the query, and the names of the chosen filter and order.
+ * @throws Withheld if the viewer may not see the list
+ */
+export async function pageOf<Row>(
+  { address }: Visit,
+  load: (asked: Asked, chosen: Record<'show' | 'sort', string | null>) => Promise<Connection<Row> | null | undefined>,
+  id?: string,
+): Promise<Connection<Row>> {
+  const state = new TableState(address, id);
+  const loadPage = async (first: number, after: string | null) => {
+    const page = await load({ first, after, search: state.get('q') }, { show: state.get('show'), sort: state.get('sort') });
+    if (!page) throw new Withheld();
+    return page;
+  };
+  if (!state.get('download')) return loadPage(rowsPerPage, state.get('after'));
+  return { nodes: await allOf((after) => loadPage(100, after)), pageInfo: { hasNextPage: false, endCursor: null } };
+}
+
+const simplified = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+
+/** The rows that have every word of the search, whatever the case and the accents. */
+export function found<Row>(rows: readonly Row[], columns: readonly Column<Row>[], search: string, { format }: Visit) {
+  const words = simplified(search).split(/\s+/);
+  const textsOf = (row: Row) => columns.flatMap(({ value, note }) => [written(value?.(row), format), note?.(row)]);
+  return rows.filter((row) => {
+    const text = simplified(textsOf(row).filter((one) => typeof one === 'string').join(' '));
+    return words.every((word) => text.includes(word));
+  });
+}
+
+/** Rows without a value come last in both directions. */
+export function sorted<Row>(rows: readonly Row[], { value }: Column<Row>, isDescending: boolean, { format }: Visit) {
+  const collator = new Intl.Collator(format.language, { numeric: true });
+  return rows
+    .map((row) => ({ row, key: sortKeyOf(value?.(row)) }))
+    .sort(({ key: a }, { key: b }) => {
+      if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined);
+      const order = typeof a === 'number' && typeof b === 'number' ? a - b : collator.compare(`${a}`, `${b}`);
+      return isDescending ? -order : order;
+    })
+    .map(({ row }) => row);
+}

@@ -1,0 +1,162 @@
+import type { ComponentChildren } from 'preact';
+import { useVisit } from '../../visit';
+import { Checkbox } from '../choices';
+import { MutationForm } from '../form';
+import { classes, Icon } from '../icon';
+import { Card } from '../layout';
+import { EmptyState } from '../status';
+import { sumOf, written } from './columns';
+import { Pages, Toolbar } from './controls';
+import { listOf, sheetOf, type List, type ShownColumn, type TableProps } from './list';
+
+type Listed<Row> = TableProps<Row> & { readonly list: List<Row> };
+
+/** Rows that people can search, filter, order, tick and download. All of that is in the address, and needs no script. */
+export function Table<Row>(props: TableProps<Row>) {
+  const visit = useVisit();
+  const { name, id, title, note, action, empty, isBare, hasDownload } = props;
+  const list = listOf(props, visit);
+  const format = hasDownload && list.state.get('download');
+  if (format) visit.onDownload?.(sheetOf(name, list, visit), format);
+  const content = list.isEmpty ? (
+    (empty ?? <EmptyState title={visit.t('table.empty')} />)
+  ) : (
+    <>
+      <Toolbar {...props} list={list} />
+      {list.shown.length > 0 ? <InForm {...props} list={list} /> : <EmptyState icon="search" title={visit.t('table.noMatch')} />}
+      <Pages list={list} />
+    </>
+  );
+  return isBare ? content : <Card {...{ id, title, note, action }} isFlush>{content}</Card>;
+}
+
+function InForm<Row>(props: Listed<Row>) {
+  const { t } = useVisit();
+  const { form, select, buttons, list } = props;
+  if (!form && !select) return <Rows {...props} />;
+  const content = (
+    <>
+      <Rows {...props} />
+      <div class="bulk">
+        {select && (
+          <b>
+            <span class="some">{t('table.selected')}</span>{' '}
+            <span class="every">{t('table.allSelected', { count: list.matching.length })}</span>
+          </b>
+        )}
+        {buttons}
+      </div>
+    </>
+  );
+  const look = select ? { class: 'select' } : {};
+  return form ? <MutationForm {...form} {...look}>{content}</MutationForm> : <form method="post" {...look}>{content}</form>;
+}
+
+function Rows<Row>({ name, select, list }: Listed<Row>) {
+  const { t, format } = useVisit();
+  const { columns, shown, matching } = list;
+  const totalOf = ({ total, value }: ShownColumn<Row>) =>
+    total === true ? (list.connection ? undefined : sumOf(matching.map((row) => value?.(row)))) : total;
+  return (
+    <table class="table" aria-label={name}>
+      <thead>
+        <tr>
+          {select && <SelectAll name={select.name} values={matching.map(select.value)} />}
+          {columns.map((column) => (
+            <Heading column={column} list={list} />
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {shown.map((row) => (
+          <tr>
+            {select && (
+              <td class="pick">
+                <Checkbox name={select.name} value={select.value(row)} checked={select.isTicked ?? false}>
+                  <span class="hide">{t('table.select', { name: written(columns[0]!.value?.(row), format) })}</span>
+                </Checkbox>
+              </td>
+            )}
+            {columns.map((column, index) => (
+              <Cell column={column} isFirst={index === 0}>
+                <Content column={column} row={row} />
+              </Cell>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+      {columns.some(({ total }) => total !== undefined) && (
+        <tfoot>
+          <tr>
+            {select && <td class="pick" />}
+            {columns.map((column, index) => (
+              <Cell column={column} isFirst={index === 0}>
+                {written(totalOf(column), format, column.currency) || (index === 0 && t('table.total'))}
+              </Cell>
+            ))}
+          </tr>
+        </tfoot>
+      )}
+    </table>
+  );
+}
+
+/** The server turns the field `all.<name>` into one field `<name>` for each of its values. */
+function SelectAll({ name, values }: { readonly name: string; readonly values: readonly string[] }) {
+  const { t } = useVisit();
+  return (
+    <th scope="col" class="pick">
+      <label>
+        <input type="checkbox" class="all" name={`all.${name}`} value={JSON.stringify(values)} />
+        <span class="hide">{t('table.selectAll')}</span>
+        <span class="narrow-only" aria-hidden="true">
+          {t('table.selectAll')}
+        </span>
+      </label>
+    </th>
+  );
+}
+
+function Heading<Row>({ column, list: { sort, state } }: { column: ShownColumn<Row>; list: List<Row> }) {
+  const { name, heading, isFigure, isSortable, place } = column;
+  const order = sort === name ? 'ascending' : sort === `-${name}` ? 'descending' : undefined;
+  // The first click shows the largest figures first, and names from the start of the alphabet.
+  const nextSort = (order ? order === 'ascending' : isFigure) ? `-${name}` : name;
+  return (
+    <th scope="col" class={classes(isFigure && 'num')} aria-sort={order}>
+      {isSortable ? (
+        <a href={state.link({ sort: nextSort })}>
+          {heading}
+          {order && <Icon name={order === 'ascending' ? 'up' : 'down'} />}
+        </a>
+      ) : (
+        <span class={place === 'end' ? 'hide' : undefined}>{heading}</span>
+      )}
+    </th>
+  );
+}
+
+function Cell<Row>({ column, isFirst, children }: { column: ShownColumn<Row>; isFirst: boolean; children: ComponentChildren }) {
+  const { place, isFigure, label } = column;
+  return isFirst ? (
+    <th scope="row" class="lead">
+      {children}
+    </th>
+  ) : (
+    <td class={classes((isFigure || place === 'end') && 'num', place)} data-label={place === 'end' || (place === 'key' && !isFigure) ? undefined : label}>
+      {children}
+    </td>
+  );
+}
+
+function Content<Row>({ column: { cell, value, href, note, currency }, row }: { column: ShownColumn<Row>; row: Row }) {
+  const { format } = useVisit();
+  const shown = cell ? cell(row) : written(value?.(row), format, currency);
+  const [link, secondLine] = [href?.(row), note?.(row)];
+  return (
+    <>
+      {link ? <a href={link}>{shown}</a> : shown}
+      {secondLine && <small>{secondLine}</small>}
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+/** Buttons, fields, folded parts and the basket. */
+export const forms = `
+/* Buttons */
+:where(button, .btn) { display: inline-flex; justify-content: center; align-items: center; gap: .375rem; min-block-size: var(--control); padding: .25rem .875rem; border: 1px solid var(--rim); border-radius: .5rem; background: var(--card); color: var(--ink); box-shadow: var(--lift); font: inherit; font-size: .875rem; font-weight: 600; line-height: 1.25; text-align: center; text-decoration: none; cursor: pointer }
+:where(button, .btn):hover { background: var(--sunk) }
+:is(button, .btn).primary { border-color: var(--main); background: var(--main); color: var(--on-main) }
+:is(button, .btn).primary:hover { opacity: .92 }
+:is(button, .btn).danger { color: var(--bad) }
+:is(button, .btn).quiet { border-color: transparent; background: none; box-shadow: none; color: var(--link) }
+:is(button, .btn).full { inline-size: 100% }
+:is(button, .btn):disabled { color: var(--field); box-shadow: none; cursor: default }
+.disclose { display: inline-flex; align-items: center; gap: .25rem; min-block-size: 1.75rem; color: var(--link); font-size: var(--small); text-decoration: none }
+.disclose:hover { text-decoration: underline }
+[open] > .disclose .icon { rotate: 180deg }
+
+/* Form */
+.field { display: grid; grid-template-columns: minmax(0, 1fr); gap: .25rem; align-content: start; min-inline-size: 0 }
+fieldset { min-inline-size: 0; border: 0 }
+.field > label, legend { font-size: .875rem; font-weight: 600 }
+input, select, textarea { min-block-size: var(--control); min-inline-size: 0; max-inline-size: 100%; padding: .25rem .625rem; border: 1px solid var(--field); border-radius: .5rem; background: var(--card); color: inherit; font: inherit }
+select { appearance: none; padding-inline-end: 1.625rem; background: linear-gradient(45deg, #0000 50%, var(--soft) 0) right 14px center / 4px 4px no-repeat, linear-gradient(135deg, var(--soft) 50%, #0000 0) right 10px center / 4px 4px no-repeat var(--card); text-overflow: ellipsis }
+[dir=rtl] select { background-position: 10px center, 14px center }
+::placeholder { color: var(--soft) }
+.field > :is([inputmode], [type^=date], [type=time], [type=tel]) { inline-size: 13rem }
+textarea { inline-size: 100%; padding-block: .5rem }
+.qty { inline-size: 4.5rem; text-align: end }
+[type=file] { padding: .5rem; border-style: dashed; font-size: .875rem }
+::file-selector-button { margin-inline-end: .75rem; padding: .375rem .75rem; border: 0; border-radius: .375rem; background: var(--sunk); color: inherit; font: inherit; font-weight: 600 }
+[type=checkbox], [type=radio] { flex: none; inline-size: 1.125rem; block-size: 1.125rem; min-block-size: 0; accent-color: var(--main); vertical-align: middle }
+.choice { display: flex; align-items: center; gap: .625rem; min-block-size: var(--control) }
+.error { color: var(--bad); font-size: .875rem; font-weight: 600 }
+[aria-invalid=true] { border-color: var(--bad); box-shadow: 0 0 0 1px var(--bad) }
+.errors { padding: 1rem; border: 2px solid var(--bad); border-radius: .625rem }
+.errors a { display: inline-block; padding-block: .25rem; color: var(--bad) }
+.inline { display: flex; flex-wrap: wrap; align-items: end; gap: .5rem }
+.inline .field { flex: 1 1 10rem; max-inline-size: 22rem }
+.inline .field > :is(input, select) { inline-size: 100% }
+.form { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-inline-size: 36rem }
+.form > button { justify-self: start }
+.group { padding: .75rem; border: 1px solid var(--line); border-radius: .625rem }
+.group > legend { padding-inline: .25rem }
+/* In a form with many rows, the next row is hidden until this one is filled in. */
+fieldset:has(:placeholder-shown) + fieldset:has([placeholder=" "]) { display: none }
+
+/* A part that is folded until somebody needs it. */
+:where(details:not([class])) { min-inline-size: 0; border: 1px solid var(--line); border-radius: .625rem; padding-inline: .875rem; background: var(--card) }
+:where(details:not([class])) > summary { display: flex; align-items: center; justify-content: space-between; gap: 1rem; min-block-size: 2.75rem; padding-block: .25rem; font-weight: 600 }
+:where(details:not([class])) > summary::after { content: ""; flex: none; inline-size: .4375rem; block-size: .4375rem; border: solid var(--soft); border-width: 0 2px 2px 0; rotate: 45deg }
+:where(details:not([class]))[open] { padding-block-end: .875rem }
+:where(details:not([class]))[open] > summary::after { rotate: 225deg }
+
+/* Basket. The total stays in view, in place of the bottom bar. */
+.product { display: flex; align-items: center; gap: .5rem; padding: .75rem; padding-inline-start: var(--pad); border-block-start: 1px solid var(--line) }
+.product > :first-child { flex: 1; min-inline-size: 0 }
+.product label { font-weight: 600 }
+.product b { color: var(--ink) }
+.product > :last-child { display: grid; gap: .125rem; text-align: center }
+.stepper { display: flex; border: 1px solid var(--field); border-radius: .5rem }
+.stepper :is(button, .btn) { inline-size: 2.5rem; padding: 0; border: 0; background: none; box-shadow: none }
+.stepper input { inline-size: 2.25rem; padding: 0; border: 0; background: none; font-weight: 600; text-align: center }
+.chosen .stepper { border-color: var(--main); background: var(--good-bg) }
+.checkout { position: sticky; inset-block-end: 0; z-index: 2; display: grid; gap: .5rem; margin: 0 -1rem -2rem; padding: .625rem 1rem .75rem; border-block-start: 1px solid var(--line); background: var(--card); box-shadow: var(--float) }
+.checkout :is(button, .btn) { min-block-size: 3rem; font-size: 1rem }
+.checkout .figure { font-size: 1.5rem }
+.saving { padding: .375rem .75rem; border-radius: .5rem; background: var(--gold-bg); color: var(--gold-ink); font-size: .875rem }
+.saving b { color: var(--ink); font-size: 1.125rem }
+
+@media screen and (min-width: 64rem) { .checkout { margin: 0; border: 1px solid var(--line); border-radius: .75rem } }
+`;

@@ -1,0 +1,41 @@
+/** Sheets that are made to be printed, and all pages on paper. */
+export const print = `
+/* Print sheet: black on white in both themes. */
+.print { --ink: #000; --soft: #444; --line: #bbb; --link: #000; --tint: #fff; --card: #fff; --sunk: #eee; --bad: #a3301a; --good: #16643d; color-scheme: light; inline-size: 100%; max-inline-size: 52rem; padding: var(--pad); border-radius: .25rem; background: #fff; color: #000; box-shadow: 0 0 0 1px var(--rim); font-size: .8125rem }
+.print > header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: end; gap: .5rem 1rem; padding-block-end: .75rem; border-block-end: 2px solid }
+.print > header :is(h1, h2) { font-size: 1.25rem }
+.print table, .print small { font-size: .8125rem }
+.print .table thead { background: none }
+.print .table tr { break-inside: avoid }
+.print .goods { display: grid; grid-template-columns: repeat(auto-fill, minmax(9.75rem, 1fr)); gap: .125rem .5rem }
+.print td .goods li::before { content: ""; display: inline-block; inline-size: .75rem; block-size: .75rem; margin-inline-end: .375rem; border: 1px solid; vertical-align: -.125rem }
+.print > footer .goods { grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr)) }
+.print > footer { display: grid; gap: .5rem; padding-block-start: .625rem; border-block-start: 2px solid; break-inside: avoid }
+.signs { display: flex; gap: 1.5rem; margin-block-start: 2rem }
+.signs > * { flex: 1; padding-block-start: .25rem; border-block-start: 1px solid }
+
+@media screen and (max-width: 47.99rem) {
+  .print .sign { display: none }
+  .print .table tr { padding-inline: 0 }
+}
+@media print, (min-width: 48rem) {
+  .print { padding: 2.5rem }
+  .print .table tr > :is(th, td) { padding: .4375rem .5rem; padding-inline-start: 0 }
+  .print .table .lead { inline-size: 25% }
+  .print .table tr > .sign { inline-size: 24%; padding-inline-end: 0; padding-inline-start: .5rem; border-inline-start: 1px solid var(--line) }
+  .print .table tbody tr:hover { background: none }
+}
+@page { size: A4; margin: 12mm }
+@media print {
+  html { font-size: 15px }
+  body, main { display: block; min-block-size: 0; padding: 0; background: none }
+  main > * + * { margin-block-start: 1rem }
+  .shell, .as, .languages, .actions, .toolbar, .tabs, .back, .no-print { display: none !important }
+  .card { box-shadow: none }
+  .print { max-inline-size: none; margin: 0; padding: 0; box-shadow: none }
+  tr, .chart { break-inside: avoid }
+  .meter, .ticks, .steps { print-color-adjust: exact }
+}
+@media screen { .print-only { display: none } }
+@media print { .print + .print { break-before: page } }
+`;

@@ -1,0 +1,66 @@
+/** The frame around a page: the association, the navigation, the account and their menus. */
+export const shell = `
+.logo { flex: none; inline-size: 1.75rem; block-size: 1.75rem }
+.avatar { flex: none; display: grid; place-content: center; inline-size: 2rem; block-size: 2rem; border-radius: 50%; background: var(--sunk); color: var(--ink); font-size: .75rem; font-weight: 600 }
+.shell .avatar { background: #2d5a50; color: #fff }
+.count { min-inline-size: 1.25rem; padding-inline: .375rem; border-radius: 1rem; background: var(--line); color: var(--ink); font-size: .75rem; font-weight: 600; line-height: 1.25rem; text-align: center }
+h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: .0625rem }
+/* Menu: a details element. While it is open, a tap anywhere else closes it. */
+.menu { position: relative }
+.menu[open] > summary::before { content: ""; position: fixed; inset: 0; z-index: 4; cursor: default }
+.sheet { padding: .375rem; border: 1px solid var(--line); border-radius: .75rem; background: var(--card); color: var(--ink); box-shadow: var(--float) }
+.menu > .sheet { position: absolute; z-index: 5; inline-size: max-content; min-inline-size: 14rem; max-inline-size: calc(100vw - 2rem); max-block-size: 70vh; overflow: auto }
+main .sheet { inset-inline-end: 0; margin-block-start: .25rem }
+@media (max-width: 47.99rem) { .actions, .toolbar { position: relative } :is(.actions, .toolbar) .menu { position: static } }
+.sheet :is(a, button) { display: flex; align-items: center; gap: .625rem; inline-size: 100%; min-block-size: var(--control); padding: .25rem .625rem; border: 0; border-radius: .375rem; background: none; box-shadow: none; color: inherit; font: inherit; justify-content: start; text-align: start; text-decoration: none; cursor: pointer }
+.sheet :is(a, button):hover, .sheet [aria-current] { background: var(--sunk) }
+.sheet [aria-current] { font-weight: 600 }
+.sheet small { padding: .375rem .625rem }
+.sheet hr { margin-block: .375rem; border: 0; border-block-start: 1px solid var(--line) }
+
+
+/* On a phone, the header is a bar at the top. The first entries of the navigation are a bar at the bottom. */
+.shell { display: contents }
+.shell > header { position: relative; z-index: 4; display: flex; justify-content: space-between; gap: .5rem; padding: .25rem .5rem; background: var(--side); color: #fff }
+.shell > header .menu { position: static }
+.shell > header .sheet { inset-inline-end: .5rem }
+.brand, .account > summary { display: flex; align-items: center; gap: .625rem; min-inline-size: 0; min-block-size: 2.75rem; padding: .375rem .5rem; border-radius: .5rem; color: inherit; font-size: .875rem; line-height: 1.25; text-decoration: none }
+.brand b, .account > summary span { min-inline-size: 0; overflow-wrap: anywhere }
+.account > summary :is(small, .icon) { color: #b1c7bf }
+.account > summary:focus-visible { outline-color: #fff; outline-offset: -2px }
+.languages { display: flex; flex-wrap: wrap; gap: 0 1.25rem; font-size: .875rem }
+.languages a { padding-block: .75rem }
+.as { display: flex; flex-wrap: wrap; align-items: center; gap: .375rem; color: var(--soft); font-size: var(--small) }
+.as a { padding: .375rem .75rem; border: 1px solid var(--rim); border-radius: 1rem; color: inherit; text-decoration: none }
+.as [aria-current] { border-color: var(--main); background: var(--main); color: var(--on-main); font-weight: 600 }
+@media screen and (max-width: 63.99rem) {
+  .account > summary > :not(.avatar, .hide) { display: none }
+  .shell > nav { order: 1; position: sticky; inset-block-end: 0; z-index: 3; display: flex; border-block-start: 1px solid var(--line); background: var(--card) }
+  body:has(.checkout) .shell > nav { position: relative }
+  .shell > nav > :is(a, details) { flex: 1 1 auto; min-inline-size: 3.5rem }
+  .shell > nav > a, .shell > nav summary { display: grid; align-content: start; justify-items: center; gap: .125rem; min-block-size: 3.5rem; padding: .25rem .125rem; color: var(--soft); font-size: .75rem; line-height: 1.2; text-align: center; text-decoration: none }
+  .shell > nav > a .icon, .shell > nav summary .icon { box-sizing: content-box; inline-size: 1.375rem; block-size: 1.375rem; padding: .1875rem .875rem; border-radius: 1rem }
+  .shell > nav > [aria-current], .shell .here { color: var(--ink); font-weight: 600 }
+  .shell > nav > [aria-current] .icon, .shell .here .icon { background: var(--good-bg) }
+  .shell > nav .sheet { display: none; position: absolute; z-index: 5; inset: auto .5rem calc(100% + .5rem); max-block-size: 70vh; overflow: auto }
+  .shell > nav [open] + .sheet { display: block }
+}
+/* On a laptop, both are a sidebar. Only what the association does not use yet is folded under "More". */
+@media screen and (min-width: 64rem) {
+  body:has(.shell) { display: grid; grid-template-columns: 15rem minmax(0, 1fr) }
+  .shell { position: sticky; inset-block-start: 0; z-index: 4; display: flex; flex-direction: column; gap: .5rem; block-size: 100vh; padding: .75rem; background: var(--side); color: #fff }
+  .shell > header, .shell > nav .sheet { display: contents }
+  .shell > header .account { order: 2; position: relative }
+  .account > summary > .icon { margin-inline-start: auto }
+  .shell > header .sheet { inset: auto 0 100% }
+  .shell > nav { flex: 1; display: flex; flex-direction: column; overflow: auto }
+  .shell > nav :is(a, summary) { flex: none; display: flex; align-items: center; gap: .625rem; min-block-size: 2.125rem; padding: 0 .75rem; border-radius: .5rem; color: #c9dad4; text-decoration: none }
+  .shell > nav :is(a, summary):hover, .account > summary:hover { background: #ffffff12 }
+  .shell > nav a[aria-current] { background: #2a4c44; color: #fff; font-weight: 600 }
+  .shell > nav :focus-visible { outline-color: #fff; outline-offset: -2px }
+  .shell > nav :is(.sheet > :not(.further), details) { margin-block-start: 1rem }
+  .shell > nav details { order: 1 }
+  .shell > nav .sheet > div.unused { order: 2; margin: 0 }
+  .shell > nav details:not([open]) + .sheet > .unused, .shell > nav:not(:has(.unused)) details, .shell > nav .menu > summary::before { display: none }
+}
+`;

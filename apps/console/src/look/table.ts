@@ -1,0 +1,90 @@
+/** Tables. On a phone their rows stack. */
+export const table = `
+/* Data table. .lead names the row, .key is its main figure, and every other cell has a data-label for the phone. */
+main > .toolbar { padding: 0 }
+.toolbar { display: flex; flex-wrap: wrap; gap: .5rem; padding: .75rem var(--pad) }
+.toolbar select { flex: 1 1 6.5rem; font-size: .875rem }
+label.search { position: relative; flex: 1 1 calc(100% - 6.5rem) }
+label.search input { inline-size: 100%; padding-inline-start: 2.125rem }
+label.search .icon { position: absolute; inset-block: 0; inset-inline-start: .625rem; margin-block: auto; color: var(--soft) }
+table { inline-size: 100%; border-collapse: collapse; font-size: .875rem }
+th { font-weight: 400; text-align: start }
+.num { text-align: end; white-space: nowrap }
+.table tr { border-block-start: 1px solid var(--line) }
+.table thead { background: var(--tint); color: var(--soft); font-size: .8125rem }
+.table thead a { display: inline-flex; align-items: center; gap: .25rem; min-block-size: 1.5rem; color: inherit; text-decoration: none }
+.table thead .icon { inline-size: .875rem; block-size: .875rem }
+.table [aria-sort] { color: var(--ink); font-weight: 600 }
+.lead, .key { font-weight: 600 }
+.lead > a { color: inherit; text-decoration: none }
+.lead > a:hover { text-decoration: underline }
+.table tfoot tr { border-color: var(--rim); background: var(--tint) }
+.table tfoot :is(th, td) { font-weight: 600 }
+.card > .table:last-child tfoot tr { background: none }
+.table tbody tr:has(.pick :checked) { background: var(--sunk) }
+.end .quiet { margin-inline-end: -.875rem }
+.card > .table:first-child thead, .card > .table:first-child thead tr { border: 0; background: none }
+/* "Select all" is a field of its own, which holds every row that matches the filter. */
+.select { counter-reset: picked }
+.select tbody .pick :checked { counter-increment: picked }
+.select:has(.all:checked) tbody tr { background: var(--sunk) }
+.select:has(.all:checked) tbody .pick input { visibility: hidden }
+.select:has(.all:checked) tbody .pick label::before { content: "✓"; position: absolute; inline-size: 1.125rem; border-radius: 2px; background: var(--main); color: var(--on-main); line-height: 1.125rem; text-align: center }
+.table .pick label { display: flex; align-items: center; gap: .75rem; min-block-size: 1.5rem }
+.bulk { inset-block-end: 4rem; display: flex; flex-wrap: wrap; align-items: center; gap: .5rem; margin: .5rem; padding: .5rem .75rem; border: 1px solid var(--rim); border-radius: .625rem; background: var(--card) }
+.bulk b { flex: 1 0 auto; font-size: .875rem }
+.bulk :is(button, .btn) { padding-inline: .5rem }
+.bulk .some::before { content: counter(picked) " " }
+.select:has(.all:checked) .some, .select:not(:has(.all:checked)) .every { display: none }
+:where(table:not(.table)) :where(th, td) { padding: .375rem .25rem; border-block-end: 1px solid var(--line) }
+:where(table:not(.table)) thead { color: var(--soft) }
+
+.select:has(.pick :checked) .bulk { position: sticky; box-shadow: var(--float) }
+.table td.end > * { display: inline-block; text-align: start; white-space: normal }
+.table small { white-space: normal }
+.table .field > label { font-weight: 400 }
+@media screen and (max-width: 47.99rem) {
+  .table thead th:not(.pick), .table thead:not(:has(.pick)), .table td:empty { display: none }
+  label.search, label.search ~ button { order: -1 }
+  .download { inline-size: var(--control); padding: 0 }
+  .download span { position: absolute; clip-path: inset(50%); inline-size: 1px; overflow: hidden; white-space: nowrap }
+  .table, .table :is(thead, tbody, tfoot) { display: block }
+  .table tr { position: relative; display: flex; flex-wrap: wrap; gap: 0 .75rem; padding: .75rem var(--pad) }
+  .table tr::after { content: ""; order: 2; flex-basis: 100% }
+  .table td { order: 3; flex: 1 1 0; max-inline-size: 100%; margin-block-start: .375rem; text-align: start }
+  .table td[data-label]:not(.key)::before { content: attr(data-label); display: block; color: var(--soft); font-size: .75rem; font-weight: 400 }
+  .table .lead { flex: 1 1 8rem; min-inline-size: 0; font-size: .9375rem }
+  .table td.key { order: 1; flex: none; min-inline-size: 0; margin: 0; margin-inline-start: auto; font-size: .9375rem; text-align: end }
+  .table .key[data-label]::before { content: attr(data-label) " "; color: var(--soft); font-size: .75rem; font-weight: 400 }
+  .table td:not(.num) { min-inline-size: min(6rem, 100%) }
+  .table td.full { flex-basis: 100%; min-inline-size: 0; white-space: normal }
+  .table td.brief { color: var(--soft); margin-block-start: .125rem }
+  .table td.brief.num:last-child, .table td.brief.date ~ .brief, .table td.end { text-align: end }
+  .select .meter { display: none }
+  .table .ticks { max-inline-size: 6rem }
+  .card > .table:first-child tbody tr:first-child { border: 0 }
+  .end .quiet { margin-block: -.5rem }
+  .table .qty { margin-block-end: .125rem; margin-inline-start: .25rem }
+  .end .meter { margin-inline-start: auto }
+  td .menu { display: inline-block }
+  .table td.brief[data-label]::before { content: attr(data-label) " "; display: inline; font-size: inherit }
+  .select tr:not(thead *) { padding-inline-start: 2.875rem }
+  .table td.pick { min-inline-size: 0; position: absolute; inset-block-start: 0; inset-inline-start: 0; margin: 0 }
+  .table td.pick label { padding: .875rem .75rem .875rem 1rem }
+}
+@media print, (min-width: 48rem) {
+  .table :is(th, td) { padding: .625rem .625rem }
+  .table thead th { padding-block: .375rem }
+  .table tr > :first-child { padding-inline-start: var(--pad) }
+  .table tr > :last-child { padding-inline-end: var(--pad) }
+  .table .pick { inline-size: 1px; padding-inline-end: .125rem }
+  .table tbody tr:hover { background: var(--tint) }
+  .table .date { inline-size: 1px; color: var(--soft); white-space: nowrap }
+  .table .num :is(button, .btn) { min-block-size: 2rem; font-size: .8125rem; white-space: nowrap }
+  [dir=rtl] .table .num { text-align: start }
+  label.search { flex: 0 1 17rem }
+  .toolbar select { flex: none }
+  .toolbar .end { margin-inline-start: auto }
+}
+@media screen and (min-width: 64rem) { .bulk { inset-block-end: .75rem } }
+`;
