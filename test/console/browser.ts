@@ -91,7 +91,9 @@ export const isOnOnePage = (page: Page): Promise<void> =>
 
 /** Clicks a link to a file, and returns the file. */
 export async function download(page: Page, name: string): Promise<{ name: string; text: string }> {
-  const link = page.getByRole('link', { name });
+  const link = page.getByRole('link', { name, includeHidden: true });
+  const menu = page.locator('details:not([open])', { has: link }).locator('summary');
+  if ((await menu.count()) > 0) await menu.click();
   if (page instanceof HttpPage) {
     const answer = await page.fetch(new URL((await link.getAttribute('href'))!, page.url()));
     const disposition = decodeURIComponent(answer.headers.get('content-disposition') ?? '');

@@ -49,8 +49,8 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
   });
 
   it('proposes a consortium, whose statutes members find at home and sign, on a phone or on paper', async () => {
-    await coordinator.goto(`${server.url}/village/purchases`);
-    await coordinator.getByRole('link', { name: 'Found a consortium' }).click();
+    await coordinator.goto(`${server.url}/village/consortia`);
+    await coordinator.getByRole('link', { name: 'New consortium' }).click();
     await coordinator.getByRole('link', { name: 'Private limited company, Ethiopia' }).click();
     await send(coordinator, 'Propose it', { Name: 'Pressers plc', 'Price of a share': '20000' });
     await openTask(member, 'Sign the statutes');

@@ -42,7 +42,7 @@ describe('A meeting', () => {
     const [voter, second, third] = members as [Page, Page, Page];
     const expelled = { subject: 'EXCLUDE', enterpriseId: village.members[3]!.enterpriseId };
     await call({ agenda: [elect(), expelled] }, '2026-02-02');
-    await third.goto(`${server.url}/village/purchases`);
+    await third.goto(`${server.url}/village/consortia`);
     await third.getByRole('link', { name: 'REOP plc' }).click();
     await third.getByRole('link', { name: 'General meeting' }).click();
     await third.getByText('Let somebody vote for us').click();

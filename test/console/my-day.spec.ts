@@ -24,18 +24,21 @@ describe('An agent’s day', () => {
       links.push(...(await linksFor(server, village, [agent])));
     }
     const page = await enter(links[0]!);
+    await page.locator('.account summary').click();
     await page.getByRole('link', { name: 'My day' }).click();
     await page.getByText('Seed for north').waitFor();
     expect(await page.getByText('Seed for south').count()).toBe(0);
     await page.getByRole('link', { name: 'Sign in to another association' }).click();
     await page.goto(links[1]!);
     await page.getByRole('button').click();
+    await page.locator('.account summary').click();
     await page.getByRole('link', { name: 'My day' }).click();
     expect(await page.getByRole('link', { name: 'Almaz' }).first().getAttribute('href')).toBe('tel:+251911223344');
     const text = await page.getByRole('main').innerText();
     expect(text).toMatch(/Seed for north, Village, since[^]*Seed for south, Village, since/);
     expect(text).toMatch(/Totals of a quarter[^]*There are no totals/);
     await page.goBack();
+    await page.locator('.account summary').click();
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.goto(`${server.url}/my-day`);
     expect(await page.getByText('Seed for south').count()).toBe(0);

@@ -30,7 +30,7 @@ describe('A cluster’s plan', () => {
   const row = (page: Page, name: string, place = 0) => page.getByRole('group', { name }).nth(place);
 
   it('is written by the agent, who fills in only what it needs', async () => {
-    await agent.getByRole('link', { name: 'Plan and targets' }).click();
+    await agent.getByRole('link', { name: 'Plan', exact: true }).click();
     const page = await withScript(agent);
     await page.getByRole('heading', { name: 'There is no plan yet' }).waitFor();
     await page.getByLabel('What we want to be').fill(vision);
@@ -227,7 +227,7 @@ describe('A cluster’s plan', () => {
   });
 
   it('is read by members, without the figures of all and without forms', async () => {
-    await member.getByRole('link', { name: 'Plan and targets' }).click();
+    await member.getByRole('link', { name: 'Plan', exact: true }).click();
     const text = await member.getByRole('main').innerText();
     expect(text).toMatch(/Members taking part\s+target: 12/);
     expect(await member.getByText('Revise the plan').count()).toBe(0);

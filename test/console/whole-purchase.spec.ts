@@ -24,7 +24,7 @@ describe('A whole purchase from the console alone', () => {
   afterAll(() => server?.discard());
 
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${purchase}`);
-  const stage = (page: Page) => page.locator('.course [aria-current]').innerText();
+  const stage = (page: Page) => page.locator('.steps [aria-current]').innerText();
 
   it('is opened, and every member says how much', async () => {
     const { coordinator } = staff;

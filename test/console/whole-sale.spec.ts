@@ -139,6 +139,6 @@ describe('A whole joint sale from the console alone', () => {
     expect(await members[0]!.locator('.big b').first().innerText()).toBe('1,200.00');
     await at(verifier);
     await send(verifier, 'It is');
-    expect(await verifier.locator('.course .done').count()).toBe(4);
+    expect(await verifier.locator('.steps .done').count()).toBe(4);
   });
 });

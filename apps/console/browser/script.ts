@@ -31,7 +31,8 @@
     if (before.innerHTML !== after.innerHTML) before.replaceWith(after);
     document.title = page.title;
     if (response.url !== location.href) history.pushState(null, '', response.url);
-    const next = document.querySelector<HTMLElement>('[role=alert], #done') ?? (focused && document.getElementById(focused));
+    const next =
+      document.querySelector<HTMLElement>('[role=alert], #done') ?? (focused && document.getElementById(focused));
     if (next) {
       if (next.role) next.tabIndex = -1;
       next.focus();

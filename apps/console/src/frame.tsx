@@ -128,4 +128,3 @@ export function renderPage(visit: Visit, content: PageContent): Response {
   );
   return new Response(`<!doctype html>${page}`, { status: content.status ?? 200, headers });
 }
-

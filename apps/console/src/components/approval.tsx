@@ -10,7 +10,10 @@ import { toneIcons, type Tone } from './status';
 /** The initials of a name. The name stands beside it. */
 export const Avatar = ({ name }: { readonly name: string | null | undefined }) => (
   <span class="avatar" aria-hidden="true">
-    {name?.match(/(?<=^|\s)\p{L}/gu)?.slice(0, 2).join('')}
+    {name
+      ?.match(/(?<=^|\s)\p{L}/gu)
+      ?.slice(0, 2)
+      .join('')}
   </span>
 );
 
@@ -114,7 +117,12 @@ export function Approval({ proposal, title, badge, paper, aside, children, ...de
   );
 }
 
-function Decision({ id, approve, isDoubtful, then }: Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'then'> & { id: string }) {
+function Decision({
+  id,
+  approve,
+  isDoubtful,
+  then,
+}: Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'then'> & { id: string }) {
   const visit = useVisit();
   const { t } = visit;
   const formFor = (verdict: 'FOR' | 'AGAINST') =>

@@ -145,7 +145,10 @@ export function BarChart({ series, isUnfinished, ...chart }: ChartProps & { seri
 }
 
 /** One line, or two. The second is dashed. */
-export function LineChart({ series, ...chart }: ChartProps & { series: readonly [Series] | readonly [Series, Series] }) {
+export function LineChart({
+  series,
+  ...chart
+}: ChartProps & { series: readonly [Series] | readonly [Series, Series] }) {
   const draw = ({ x, y, height }: Scale) =>
     series.map(({ values }, place) => {
       const points = values.flatMap((value, index) => (value === null ? [] : [[x(index), y(value)] as const]));
@@ -156,7 +159,9 @@ export function LineChart({ series, ...chart }: ChartProps & { series: readonly 
           <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none">
             <polyline class={classes('line', place > 0 && 'second')} points={path} />
           </svg>
-          {last && <circle class={classes('dot', place > 0 && 'second')} cx={percentOf(last[0])} cy={last[1]} r="3.5" />}
+          {last && (
+            <circle class={classes('dot', place > 0 && 'second')} cx={percentOf(last[0])} cy={last[1]} r="3.5" />
+          )}
         </>
       );
     });

@@ -14,7 +14,10 @@ export function Navigation({ visit: { t, address, linkTo, sections = [] } }: { r
   const inGroup = (name: Section['group']) => used.filter(({ group }) => group === name);
   const inBar = [...inGroup('start'), ...inGroup('actions').filter(({ isUnused }) => !isUnused)].slice(0, mostInBar);
   const link = (section: Section) => (
-    <a href={section.page === 'home' ? linkTo() : linkTo(section.page)} aria-current={isCurrent(section) ? 'page' : undefined}>
+    <a
+      href={section.page === 'home' ? linkTo() : linkTo(section.page)}
+      aria-current={isCurrent(section) ? 'page' : undefined}
+    >
       <Icon name={section.icon} />
       {t(`navigation.to.${section.page}`)}
     </a>
@@ -32,9 +35,15 @@ export function Navigation({ visit: { t, address, linkTo, sections = [] } }: { r
         </summary>
       </details>
       <div class="sheet">
-        {group(inGroup('actions').filter((one) => !inBar.includes(one)), 'further')}
+        {group(
+          inGroup('actions').filter((one) => !inBar.includes(one)),
+          'further',
+        )}
         {group(inGroup('association'))}
-        {group(sections.filter((one) => !used.includes(one)), 'unused')}
+        {group(
+          sections.filter((one) => !used.includes(one)),
+          'unused',
+        )}
       </div>
     </nav>
   );

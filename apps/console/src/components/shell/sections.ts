@@ -8,12 +8,36 @@ import type { IconName } from '../icon';
 /** An entry with a field here is folded away until the association has the first of its kind. */
 const document = graphql(`
   query Sections {
-    purchases: bulkPurchases(first: 1) { nodes { id } }
-    equipment: sharedAssets(first: 1) { nodes { id } }
-    sales: jointSales(first: 1) { nodes { id } }
-    campaigns(first: 1) { nodes { id } }
-    consortia(first: 1) { nodes { id } }
-    marks: qualityMarks(first: 1) { nodes { id } }
+    purchases: bulkPurchases(first: 1) {
+      nodes {
+        id
+      }
+    }
+    equipment: sharedAssets(first: 1) {
+      nodes {
+        id
+      }
+    }
+    sales: jointSales(first: 1) {
+      nodes {
+        id
+      }
+    }
+    campaigns(first: 1) {
+      nodes {
+        id
+      }
+    }
+    consortia(first: 1) {
+      nodes {
+        id
+      }
+    }
+    marks: qualityMarks(first: 1) {
+      nodes {
+        id
+      }
+    }
   }
 `);
 

@@ -15,7 +15,13 @@ export const Shell = ({ visit }: OfMember) => (
     <header>
       <p class="brand">
         <svg class="logo" viewBox="0 0 24 24" aria-hidden="true">
-          <path d="M4 3v15a3 3 0 003 3h10a3 3 0 003-3V3" fill="none" stroke="#fff" stroke-width="2" stroke-linecap="round" />
+          <path
+            d="M4 3v15a3 3 0 003 3h10a3 3 0 003-3V3"
+            fill="none"
+            stroke="#fff"
+            stroke-width="2"
+            stroke-linecap="round"
+          />
           <rect x="6.5" y="10.5" width="11" height="8" rx="1" fill="#f7b733" />
         </svg>
         <b>{visit.who.association?.name}</b>
@@ -88,4 +94,3 @@ export function RoleSwitch({ visit: { who, firm, t, linkAs, address } }: OfMembe
     </p>
   );
 }
-

@@ -33,7 +33,8 @@ export function figureOf(value: Value): string | undefined {
   return 'amount' in value ? value.amount : value.value;
 }
 
-export const currencyOf = (value: Value) => (typeof value === 'object' && value && 'currency' in value ? value.currency : '');
+export const currencyOf = (value: Value) =>
+  typeof value === 'object' && value && 'currency' in value ? value.currency : '';
 const unitOf = (value: Value) => (typeof value === 'object' && value && 'unit' in value ? value.unit : '');
 
 /** @param currency that of the heading, which is not repeated */

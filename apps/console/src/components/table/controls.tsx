@@ -39,7 +39,13 @@ export function Toolbar<Row>({ list, name, hasSearch, hasDownload, filters }: Ta
       {hasSearch && (
         <label class="search">
           <Icon name="search" />
-          <input type="search" name={state.nameOf('q')} value={state.get('q') ?? ''} aria-label={t('table.search')} placeholder={t('table.search')} />
+          <input
+            type="search"
+            name={state.nameOf('q')}
+            value={state.get('q') ?? ''}
+            aria-label={t('table.search')}
+            placeholder={t('table.search')}
+          />
         </label>
       )}
       {filters && (
@@ -51,7 +57,13 @@ export function Toolbar<Row>({ list, name, hasSearch, hasDownload, filters }: Ta
         />
       )}
       {hasFields && orders.length > 0 && (
-        <Choice name={state.nameOf('sort')} class="narrow-only" label={t('table.sort')} options={[['', t('table.sort')], ...orders]} chosen={sort} />
+        <Choice
+          name={state.nameOf('sort')}
+          class="narrow-only"
+          label={t('table.sort')}
+          options={[['', t('table.sort')], ...orders]}
+          chosen={sort}
+        />
       )}
       {hasFields && <button>{t('table.apply')}</button>}
       {hasDownload && <Download link={(format) => state.link({ download: format })} />}

@@ -63,10 +63,24 @@ export function listOf<Row>(props: TableProps<Row>, visit: Visit) {
   const start = (page - 1) * size;
   const isNarrowed = (['q', 'show', 'after'] as const).some((parameter) => state.get(parameter));
   const isEmpty = all.length === 0 && !(connection && (isNarrowed || props.filters));
-  return { state, connection, columns, sort, matching, page, pages, start, isEmpty, shown: matching.slice(start, start + size) };
+  return {
+    state,
+    connection,
+    columns,
+    sort,
+    matching,
+    page,
+    pages,
+    start,
+    isEmpty,
+    shown: matching.slice(start, start + size),
+  };
 }
 
-function columnsOf<Row>({ columns, rows, sortable, hasSearch }: TableProps<Row>, all: readonly Row[]): ShownColumn<Row>[] {
+function columnsOf<Row>(
+  { columns, rows, sortable, hasSearch }: TableProps<Row>,
+  all: readonly Row[],
+): ShownColumn<Row>[] {
   return Object.entries(columns).flatMap(([name, column]) => {
     if (!column) return [];
     const values = all.map((row) => column.value?.(row));

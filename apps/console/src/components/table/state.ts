@@ -62,7 +62,10 @@ export async function pageOf<Row>(
 ): Promise<Connection<Row>> {
   const state = new TableState(address, id);
   const loadPage = async (first: number, after: string | null) => {
-    const page = await load({ first, after, search: state.get('q') }, { show: state.get('show'), sort: state.get('sort') });
+    const page = await load(
+      { first, after, search: state.get('q') },
+      { show: state.get('show'), sort: state.get('sort') },
+    );
     if (!page) throw new Withheld();
     return page;
   };
@@ -77,7 +80,11 @@ export function found<Row>(rows: readonly Row[], columns: readonly Column<Row>[]
   const words = simplified(search).split(/\s+/);
   const textsOf = (row: Row) => columns.flatMap(({ value, note }) => [written(value?.(row), format), note?.(row)]);
   return rows.filter((row) => {
-    const text = simplified(textsOf(row).filter((one) => typeof one === 'string').join(' '));
+    const text = simplified(
+      textsOf(row)
+        .filter((one) => typeof one === 'string')
+        .join(' '),
+    );
     return words.every((word) => text.includes(word));
   });
 }

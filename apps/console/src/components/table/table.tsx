@@ -23,11 +23,21 @@ export function Table<Row>(props: TableProps<Row>) {
   ) : (
     <>
       <Toolbar {...props} list={list} />
-      {list.shown.length > 0 ? <InForm {...props} list={list} /> : <EmptyState icon="search" title={visit.t('table.noMatch')} />}
+      {list.shown.length > 0 ? (
+        <InForm {...props} list={list} />
+      ) : (
+        <EmptyState icon="search" title={visit.t('table.noMatch')} />
+      )}
       <Pages list={list} />
     </>
   );
-  return isBare ? content : <Card {...{ id, title, note, action }} isFlush>{content}</Card>;
+  return isBare ? (
+    content
+  ) : (
+    <Card {...{ id, title, note, action }} isFlush>
+      {content}
+    </Card>
+  );
 }
 
 function InForm<Row>(props: Listed<Row>) {
@@ -49,7 +59,15 @@ function InForm<Row>(props: Listed<Row>) {
     </>
   );
   const look = select ? { class: 'select' } : {};
-  return form ? <MutationForm {...form} {...look}>{content}</MutationForm> : <form method="post" {...look}>{content}</form>;
+  return form ? (
+    <MutationForm {...form} {...look}>
+      {content}
+    </MutationForm>
+  ) : (
+    <form method="post" {...look}>
+      {content}
+    </form>
+  );
 }
 
 function Rows<Row>({ name, select, list }: Listed<Row>) {
@@ -136,14 +154,25 @@ function Heading<Row>({ column, list: { sort, state } }: { column: ShownColumn<R
   );
 }
 
-function Cell<Row>({ column, isFirst, children }: { column: ShownColumn<Row>; isFirst: boolean; children: ComponentChildren }) {
+function Cell<Row>({
+  column,
+  isFirst,
+  children,
+}: {
+  column: ShownColumn<Row>;
+  isFirst: boolean;
+  children: ComponentChildren;
+}) {
   const { place, isFigure, label } = column;
   return isFirst ? (
     <th scope="row" class="lead">
       {children}
     </th>
   ) : (
-    <td class={classes((isFigure || place === 'end') && 'num', place)} data-label={place === 'end' || (place === 'key' && !isFigure) ? undefined : label}>
+    <td
+      class={classes((isFigure || place === 'end') && 'num', place)}
+      data-label={place === 'end' || (place === 'key' && !isFigure) ? undefined : label}
+    >
       {children}
     </td>
   );

@@ -19,4 +19,3 @@ export const stageRow = (visit: MemberVisit, page: string, one: Listed, progress
     <b>{progress.timeLeft}</b>
   </li>
 );
-

@@ -18,9 +18,18 @@ interface Listed {
 }
 
 /** The name of the present stage or, if the action is over, how it ended. */
-function listed({ t }: MemberVisit, one: { id: string; title: string; phase: string }, progress: StageProgress): Listed {
+function listed(
+  { t }: MemberVisit,
+  one: { id: string; title: string; phase: string },
+  progress: StageProgress,
+): Listed {
   const stage = progress.stages[progress.current];
-  return { ...one, stage: stage ?? t(`purchase.ended.${one.phase as 'CLOSED'}`), isOver: !stage, timeLeft: progress.timeLeft };
+  return {
+    ...one,
+    stage: stage ?? t(`purchase.ended.${one.phase as 'CLOSED'}`),
+    isOver: !stage,
+    timeLeft: progress.timeLeft,
+  };
 }
 
 interface Kind {
@@ -54,7 +63,11 @@ const kinds = {
     icon: 'building',
     async load(visit) {
       const all = await allOf(async (after) => (await visit.query(consortiaDocument, { after })).consortia);
-      return all.map((one) => ({ ...one, stage: visit.t(`consortium.phases.${one.phase}`), isOver: ['CLOSED', 'CANCELLED', 'FAILED'].includes(one.stage) }));
+      return all.map((one) => ({
+        ...one,
+        stage: visit.t(`consortium.phases.${one.phase}`),
+        isOver: ['CLOSED', 'CANCELLED', 'FAILED'].includes(one.stage),
+      }));
     },
   },
 } as const satisfies Record<string, Kind>;
