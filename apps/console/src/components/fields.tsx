@@ -38,7 +38,7 @@ export function useField({ name, hint, value }: LabelProps) {
     </div>
   );
   const aria = { ...(notes && { 'aria-describedby': `${id}-notes` }), ...(reason && { 'aria-invalid': true }) };
-  return { notes, value: typeof typed === 'string' ? typed : value, attributes: { id, name, ...aria } };
+  return { notes, value: typeof typed === 'string' ? typed : value, attributes: { name, id, ...aria } };
 }
 
 type Control = (attributes: object, value: string | undefined) => ComponentChildren;
