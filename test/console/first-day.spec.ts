@@ -186,7 +186,7 @@ describe('The first day of an association, by two people with their list of memb
       .getByText('waits for a second person')
       .waitFor();
     await treasurer.goto(`${server.url}/adama/people`);
-    const mandate = treasurer.locator('section', { hasText: /Almaz\s*Late Press/ });
+    const mandate = treasurer.locator('section', { hasText: /Almaz\s*Member Late Press/ });
     await mandate.getByRole('button', { name: /^Confirm/ }).click();
     await mandate.waitFor({ state: 'detached' });
     await coordinator.goto(`${server.url}/adama`);
@@ -215,7 +215,7 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.getByText('treasurer, waits for a second person').waitFor();
     await treasurer.goto(`${server.url}/adama/people`);
     const roles = treasurer.locator('section', { hasText: '2 people are to have a role' });
-    await roles.getByText('treasurer, in place of Bekele').waitFor();
+    await roles.getByText('In place of Bekele').waitFor();
     await roles.getByText('First ask for a code for Sara').waitFor();
     await roles.getByRole('button', { name: 'Ask for their codes' }).click();
     await treasurer.getByText('1 code waits for a second person.').waitFor();

@@ -139,7 +139,7 @@ describe('A meeting', () => {
     expect(await coordinator.getByText('The count waits for a second person.').count()).toBe(2);
 
     await chair.goto(coordinator.url());
-    await chair.getByText('1 for, 2 against, 1 abstained').waitFor();
+    for (const count of ['For 1', 'Against 2', 'Abstained 1']) await chair.getByText(count).first().waitFor();
     await chair.getByRole('button', { name: 'It is' }).first().click();
     await chair.getByText('Passed', { exact: true }).waitFor();
     await chair.getByRole('button', { name: 'It is' }).click();

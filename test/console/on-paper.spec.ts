@@ -133,7 +133,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     await save();
     expect(await participants()).toContain('Presser 0: JOINED 300');
     await treasurer.goto(`${server.url}/village/purchases/${purchaseId}`);
-    await treasurer.getByText('Presser 0, takes its order back', { exact: true }).waitFor();
+    await treasurer.getByText('The member takes its order back').waitFor();
     await treasurer.getByRole('button', { name: 'It is' }).click();
     await member.goto(`${server.url}/village/purchases/${purchaseId}`);
     await member.getByText('Not this time').first().click();

@@ -1,4 +1,4 @@
-import { eventually, moveClock } from '../journeys/client';
+import { eventually, moveClock, proposals, verdict } from '../journeys/client';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, type Village } from '../journeys/village';
 import { download, lookAt } from './browser';
@@ -87,7 +87,11 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await send(treasurer, 'It is');
     await coordinator.reload();
     await send(coordinator, 'Take no more answers');
-    await village.by.coordinator.does('correctEntry', { id: village.supplierId, phone: '+251911000009' });
+    const phone = { id: village.supplierId, phone: '+251911000009' };
+    await village.by.treasurer.does(
+      'decide',
+      verdict(await village.by.coordinator.does('correctEntry', phone, proposals)),
+    );
     const others = Array.from({ length: 100 }, (_, place) => ({ name: `Trader ${place}` }));
     for (const one of [...others, { name: 'Late Grain' }]) await village.by.coordinator.does('registerSupplier', one);
     await coordinator.goto(`${server.url}/village/people/suppliers`);
@@ -136,7 +140,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     );
     expect(proposals).toEqual([{ evidence: { path: null } }]);
     await openTask(treasurer, 'Is this what the paper says?');
-    await treasurer.getByText(/at most 90 ETB a kg, 200 kg|200 kg, at most 90 ETB a kg/).waitFor();
+    for (const line of ['Quantity 200 kg', 'Highest price per unit 90 ETB']) await treasurer.getByText(line).waitFor();
     await send(treasurer, 'It is');
     await openTask(coordinator, 'Confirm that it goes ahead');
     await send(coordinator, 'It goes ahead');

@@ -12,9 +12,14 @@ declare module 'gql.tada' {
 /** Every GraphQL document of the console, for the test that checks them against the schema. */
 export const documents: string[] = [];
 
+const partsOf = new Map<string, readonly string[]>();
+
 /** A GraphQL document with types from the schema. At run time it is its text, with the text of its fragments. */
 export const graphql = ((text: string, fragments: readonly string[] = []) => {
-  const document = [text, ...new Set(fragments)].join('\n');
+  // Two fragments may both contain a third one.
+  const parts = [...new Set([text, ...fragments.flatMap((fragment) => partsOf.get(fragment)!)])];
+  const document = parts.join('\n');
+  partsOf.set(document, parts);
   documents.push(document);
   return document;
 }) as unknown as typeof typed;

@@ -663,6 +663,15 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'ChangeValue': { kind: 'OBJECT'; name: 'ChangeValue'; fields: { 'at': { name: 'at'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'label': { name: 'label'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'money': { name: 'money'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'quantity': { name: 'quantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
+      'subject': { name: 'subject'; type: { kind: 'INTERFACE'; name: 'Node'; ofType: null; } };
+      'text': { name: 'text'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'type': { name: 'type'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ValueType'; ofType: null; }; } };
+      'unitPrice': { name: 'unitPrice'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } }; }; };
     'Checkpoint': { kind: 'OBJECT'; name: 'Checkpoint'; fields: { 'key': { name: 'key'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'note': { name: 'note'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'onPaper': { name: 'onPaper'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -2260,6 +2269,7 @@ export type introspection_types = {
     'Proposal': { kind: 'OBJECT'; name: 'Proposal'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'asset': { name: 'asset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'campaign': { name: 'campaign'; type: { kind: 'OBJECT'; name: 'Campaign'; ofType: null; } };
+      'changes': { name: 'changes'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ProposalChange'; ofType: null; }; }; } };
       'consortium': { name: 'consortium'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'contact': { name: 'contact'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'correctedUse': { name: 'correctedUse'; type: { kind: 'OBJECT'; name: 'CorrectedUse'; ofType: null; } };
@@ -2283,7 +2293,11 @@ export type introspection_types = {
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } };
       'terms': { name: 'terms'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ProposalTerm'; ofType: null; }; }; }; } };
       'waitsFor': { name: 'waitsFor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } }; }; };
-    'ProposalKind': { name: 'ProposalKind'; enumValues: 'AWARD' | 'BASELINE' | 'BOOKING' | 'BUDGET' | 'CONTACT' | 'DISPUTE' | 'GAIN' | 'HAND_OUT' | 'INVOICE' | 'LOGIN' | 'MANDATE' | 'MARK' | 'NETWORK' | 'PAYMENT' | 'PAYMENT_ACCOUNT' | 'ROLE' | 'RULES' | 'SIGN_IN' | 'STAGE' | 'SURPLUS' | 'TENDER' | 'VOTE_COUNT' | 'WORD'; };
+    'ProposalChange': { kind: 'OBJECT'; name: 'ProposalChange'; fields: { 'after': { name: 'after'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ChangeValue'; ofType: null; }; }; }; } };
+      'before': { name: 'before'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ChangeValue'; ofType: null; }; }; }; } };
+      'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'label': { name: 'label'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
+    'ProposalKind': { name: 'ProposalKind'; enumValues: 'AWARD' | 'BASELINE' | 'BOOKING' | 'BUDGET' | 'CONTACT' | 'CORRECTION' | 'DISPUTE' | 'GAIN' | 'HAND_OUT' | 'INVOICE' | 'LOGIN' | 'MANDATE' | 'MARK' | 'NETWORK' | 'PAYMENT' | 'PAYMENT_ACCOUNT' | 'ROLE' | 'RULES' | 'SIGN_IN' | 'STAGE' | 'SURPLUS' | 'TENDER' | 'VOTE_COUNT' | 'WORD'; };
     'ProposalStatus': { name: 'ProposalStatus'; enumValues: 'ACCEPTED' | 'LAPSED' | 'OPEN' | 'REJECTED'; };
     'ProposalTerm': { kind: 'OBJECT'; name: 'ProposalTerm'; fields: { 'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'value': { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
@@ -3332,6 +3346,7 @@ export type introspection_types = {
       'usedByRuns': { name: 'usedByRuns'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'usedHours': { name: 'usedHours'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'utilisation': { name: 'utilisation'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
+    'ValueType': { name: 'ValueType'; enumValues: 'CODE' | 'FLAG' | 'MONEY' | 'NUMBER' | 'QUANTITY' | 'REFERENCE' | 'SHARE' | 'TEXT' | 'TIME' | 'UNIT_PRICE'; };
     'Verdict': { name: 'Verdict'; enumValues: 'AGAINST' | 'FOR'; };
     'ViewerAction': { kind: 'OBJECT'; name: 'ViewerAction'; fields: { 'command': { name: 'command'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };

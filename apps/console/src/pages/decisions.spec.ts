@@ -24,35 +24,75 @@ describe('A proposal that is decided on the page of what it is about', () => {
   });
 });
 
-it('Whoever confirms the election of a network reads which network elected whom, and for what', async () => {
-  const terms = Object.entries({ scopes: 'COMMIT, VOTE', most: '5000.00 ETB', end: '2027-01-01T00:00:00.000Z' });
-  const election = {
-    ...{ network: { name: 'Cocoa' }, person: { name: 'Rosario' }, proposedAt: '2026-02-01T08:00:00Z' },
-    terms: terms.map(([field, value]) => ({ field, value })),
-  };
-  const answer = () => ({ association: { roles: [] }, proposals: [proposal('NETWORK', election)] });
-  const text = (await shown(visitBy(['TREASURER'], answer), 'people')).replaceAll(/<[^>]*>/g, '|');
-  expect(text).toContain('Cocoa, orders, votes, at most 5000.00 ETB');
-  expect(text).toContain('Rosario speaks for its members until December 31.');
+type Value = NonNullable<Proposal['changes']>[number]['after'][number];
+const value = (type: Value['type'], content: object, field = '') => ({
+  field,
+  label: field,
+  type,
+  text: null,
+  ...content,
 });
+const birr = (amount: string, field?: string) => value('MONEY', { money: { amount, currency: 'ETB' } }, field);
+const change = (field: string, after: object[], before: object[] = []) => {
+  const named = (values: object[]) => values.map((one) => ({ ...one, field: (one as Value).field || field }));
+  return { field, label: 'A field of tomorrow', after: named(after), before: named(before) };
+};
+const waiting = (kind: Proposal['kind'], changes: object[] | null) =>
+  proposal(kind, { proposedAt: '2026-01-06T08:00:00Z', person: { name: 'Saba' }, changes });
+const textOf = (html: string): string => html.replaceAll('</div>', '|').replaceAll(/<[^>]*>/g, '');
 
-it.each([
-  ['400.00', 'Recorded now: January 5, 10:00 AM – 2:00 PM. The bill changes from 800.00 ETB to 400.00 ETB.'],
-  ['800.00', 'Recorded now: January 5, 10:00 AM – 2:00 PM.'],
-])('Whoever confirms other times of a use sees the recorded ones, and a changed bill: %s', (amount, text) => {
-  const terms = { command: 'CorrectUse', start: '2026-01-05T10:00:00Z', end: '2026-01-05T12:00:00Z' };
-  const correction = {
-    ...proposal('WORD', { asset: { id: 'press' }, proposedAt: '2026-01-06T08:00:00Z', enterprise: { name: 'Mill' } }),
-    terms: Object.entries(terms).map(([field, value]) => ({ field, value })),
-    correctedUse: {
-      ...{ start: '2026-01-05T10:00:00Z', end: '2026-01-05T14:00:00Z' },
-      ...{ amount: { amount: '800.00', currency: 'ETB' }, correctedAmount: { amount, currency: 'ETB' } },
-    },
-  };
+function page(...all: Proposal[]): string {
   const visit = visitBy([]);
-  const page = (...all: Proposal[]): string =>
-    renderToString(h(VisitContext.Provider, { value: visit, children: h(ProposalsToDecide, { visit, all }) }));
-  // Several answers from paper are a list.
-  for (const html of [page(correction), page(correction, { ...correction, id: 'another' })])
-    expect(html.replaceAll(/<[^>]*>/g, '|')).toContain(`|${text}|`);
+  return textOf(
+    renderToString(h(VisitContext.Provider, { value: visit, children: h(ProposalsToDecide, { visit, all }) })),
+  );
+}
+
+describe('Whoever decides on a proposal', () => {
+  it('reads every change in words, with the value that it replaces', () => {
+    const text = page(
+      waiting('RULES', [
+        change('costLimit', [birr('5000.00')], [birr('1000.00')]),
+        change('invoiceTolerance', [value('SHARE', { text: '0.025' })]),
+        change('scopes', [value('CODE', { text: 'COMMIT' }), value('CODE', { text: 'VOTE' })]),
+        change('lines', [value('CODE', { text: 'FREIGHT' }, 'kind'), birr('30.00', 'amount')]),
+        change('end', [], [value('TIME', { at: '2026-01-05T14:00:00Z' })]),
+        change('number', [value('TEXT', { text: '1000' })]),
+        change('name', [value('TEXT', {})]),
+        change('unknownToPages', [value('FLAG', { text: 'true' })]),
+      ]),
+    );
+    expect(text.replace('Change these rules?', '').split('|').slice(0, 8)).toEqual([
+      'Costs without a second person, up to 5,000.00 ETB (before: 1,000.00 ETB)',
+      'Invoices may exceed the agreed sum by 2.5%',
+      'May do this orders, votes',
+      'Line freight, Amount: 30.00 ETB',
+      'Until none (before: January 5, 2:00 PM)',
+      'Number 1000',
+      'Name (name erased)',
+      'A field of tomorrow yes',
+    ]);
+  });
+
+  it('reads them also in a list of answers from paper', () => {
+    const answer = waiting('WORD', [change('bill', [birr('400.00')], [birr('800.00')])]);
+    const [list] = page(answer, { ...answer, id: 'another' }).split('It is');
+    expect(list!.match(/Bill 400.00 ETB \(before: 800.00 ETB\)/g)).toHaveLength(2);
+  });
+
+  it('reads both contacts that are confirmed with a role', async () => {
+    const contacts = { phone: '+251911000001', email: 'almaz@example.org' };
+    const role = waiting(
+      'ROLE',
+      Object.entries(contacts).map(([field, text]) => change(field, [value('TEXT', { text })])),
+    );
+    const answer = () => ({ association: { roles: [] }, proposals: [role] });
+    expect(textOf(await shown(visitBy(['TREASURER'], answer), 'people'))).toContain(
+      'Phone number +251911000001|E-mail address almaz@example.org|',
+    );
+  });
+
+  it('is told if the changes are withheld', () => {
+    expect(page(waiting('RULES', null))).toContain('You can’t see the details.');
+  });
 });

@@ -4,74 +4,57 @@ import { graphql } from '../api/graphql';
 import { Field, MutationForm } from '../forms';
 import { useVisit, type MemberVisit } from '../visit';
 import { joinWithCommas } from '../texts/join-with-commas';
+import { changeFields, Changes } from './changes';
 
 /** What another person needs to know of a proposal to decide on it. */
-export const proposalFields = graphql(`
-  fragment ProposalFields on Proposal {
-    id
-    kind
-    subject {
+export const proposalFields = graphql(
+  `
+    fragment ProposalFields on Proposal {
       id
-    }
-    proposedAt
-    proposedBy {
-      name
-    }
-    enterprise {
-      name
-    }
-    supplier {
-      name
-    }
-    network {
-      name
-    }
-    person {
-      name
-    }
-    purchase {
-      id
-    }
-    sale {
-      id
-    }
-    consortium {
-      id
-    }
-    asset {
-      id
-    }
-    campaign {
-      id
-    }
-    mark {
-      id
-    }
-    amount {
-      amount
-      currency
-    }
-    evidence {
-      path
-    }
-    terms {
-      field
-      value
-    }
-    correctedUse {
-      start
-      end
-      amount {
-        amount
-        currency
+      kind
+      subject {
+        id
       }
-      correctedAmount {
-        amount
-        currency
+      proposedAt
+      proposedBy {
+        name
       }
+      enterprise {
+        name
+      }
+      supplier {
+        name
+      }
+      purchase {
+        id
+      }
+      sale {
+        id
+      }
+      consortium {
+        id
+      }
+      asset {
+        id
+      }
+      campaign {
+        id
+      }
+      mark {
+        id
+      }
+      evidence {
+        path
+      }
+      terms {
+        field
+        value
+      }
+      ...ChangeFields
     }
-  }
-`);
+  `,
+  [changeFields],
+);
 
 type Proposal = ResultOf<typeof proposalFields>;
 
@@ -153,22 +136,9 @@ function termInWords(
   return /^\d{4}-\d\d-\d\dT/.test(value) ? format.day(value) : value;
 }
 
-/** All terms of a proposal in words. */
+/** A proposal in a few words, for lists of what waits. Whoever decides sees `Changes` instead. */
 export const termsInWords = (visit: MemberVisit, terms: Proposal['terms']): string =>
   joinWithCommas(...terms.map((term) => termInWords(visit, term, terms)));
-
-/** For a correction of the times of a use: the times that it replaces, and how it changes the bill. */
-function replacedInWords({ t, format }: MemberVisit, { correctedUse }: Proposal): string | undefined {
-  if (!correctedUse) return undefined;
-  const { amount: before, correctedAmount: after, ...use } = correctedUse;
-  const times = t('approval.replaced.times', { times: `${format.day(use.start)}, ${format.span(use)}` });
-  if (!before || !after || before.amount === after.amount) return times;
-  return `${times} ${t('approval.replaced.bill', { before: format.money(before), after: format.money(after) })}`;
-}
-
-interface ElectionProps extends Pick<DecisionsProps, 'visit'> {
-  readonly election: Proposal;
-}
 
 /** Members' answers from one signed list. The viewer compares them with the list and confirms them together. */
 function AnswersFromPaper({ visit, all }: DecisionsProps) {
@@ -196,10 +166,7 @@ function AnswersFromPaper({ visit, all }: DecisionsProps) {
                 />{' '}
                 {(one.enterprise ?? one.supplier)?.name ?? t('common.erasedName')}
               </label>
-              <span>
-                {termsInWords(visit, one.terms)}
-                <small>{replacedInWords(visit, one)}</small>
-              </span>
+              <Changes of={one} />
             </li>
           ))}
         </ul>
@@ -207,14 +174,6 @@ function AnswersFromPaper({ visit, all }: DecisionsProps) {
       </MutationForm>
     </section>
   );
-}
-
-/** Whom a network elected, and until when. Nothing if only its members wait to be confirmed. */
-function NewLeader({ visit: { t, format }, election: { person, terms } }: ElectionProps) {
-  const end = terms.find(({ field }) => field === 'end')?.value;
-  return person && end ? (
-    <p>{t('people.networks.leader', { name: person.name ?? t('common.erasedName'), day: format.lastDay(end) })}</p>
-  ) : null;
 }
 
 /**
@@ -226,21 +185,11 @@ export function ProposalsToDecide({ visit, all }: DecisionsProps) {
   const answers = all.filter(({ kind }) => kind === 'WORD');
   const areMany = answers.length > 1;
   const section = (one: Proposal) => {
-    const { id, proposedBy, proposedAt, enterprise, supplier, network, amount, evidence } = one;
-    // The sentence about the leader says until when.
-    const terms = one.terms.filter(({ field }) => !(network && field === 'end'));
+    const { id, proposedBy, proposedAt, evidence } = one;
     return (
       <section>
         <h2>{t(`approval.question.${questionOf(one)}`)}</h2>
-        <p>
-          {joinWithCommas(
-            (enterprise ?? supplier ?? network)?.name,
-            amount && format.money(amount),
-            termsInWords(visit, terms),
-          )}
-        </p>
-        {one.correctedUse && <p class="small">{replacedInWords(visit, one)}</p>}
-        {network && <NewLeader visit={visit} election={one} />}
+        <Changes of={one} />
         <p class="small">
           {t('approval.enteredBy', { name: proposedBy?.name ?? t('common.erasedName'), day: format.day(proposedAt) })}
         </p>

@@ -69,18 +69,18 @@ describe('The pages for money', () => {
       proposedAt: '2026-02-01T08:00:00Z',
       enterprise: { id: 'enterprise_1', name: 'Mill' },
     };
+    const changes = [{ field: 'reason', before: [], after: [{ field: 'reason', type: 'TEXT', text: 'It was 10.' }] }];
     const proposals = [
       { ...proposal, id: 'proposal_item_1', amount, terms: [] },
-      { ...proposal, id: 'proposal_item_2', amount, terms: [{ field: 'kind', value: 'REVERSAL' }] },
+      { ...proposal, id: 'proposal_item_2', amount, terms: [{ field: 'kind', value: 'REVERSAL' }], changes },
     ];
     const bill = { id: 'item_0', party: { id: 'enterprise_1' }, inFavourOf: 'ASSOCIATION', open: { amount: '30.50' } };
-    const nodes = [bill, { id: 'item_2', reason: 'It was 10.' }];
     const html = await shown(
-      visitBy(['TREASURER'], () => ({ proposals, accountItems: { nodes, pageInfo: noMore } })),
+      visitBy(['TREASURER'], () => ({ proposals, accountItems: { nodes: [bill], pageInfo: noMore } })),
       'money',
       'confirm',
     );
-    expect(html).toContain('<b>Taken back</b> <small>');
+    expect(html).toContain('<b>Taken back</b> <div');
     expect(html.match(/owes 30\.50|69\.50 more|It was 10\./g)).toEqual(['owes 30.50', '69.50 more', 'It was 10.']);
   });
 

@@ -65,7 +65,7 @@ const isTakenBack = ({ subject }: Waiting): boolean =>
   subject?.__typename === 'Proposal' &&
   subject.terms.some(({ field, value }) => field === 'kind' && value === 'REVERSAL');
 
-const kindsAboutPeople = ['CONTACT', 'LOGIN', 'MANDATE', 'ROLE'];
+const kindsAboutPeople = ['CONTACT', 'CORRECTION', 'LOGIN', 'MANDATE', 'ROLE'];
 const isPerson = ({ subject }: Waiting): boolean =>
   subject?.__typename === 'Proposal' && kindsAboutPeople.includes(subject.kind);
 

@@ -25,6 +25,7 @@ import { messageEvents } from '../parties/messages/state';
 import { network } from '../parties/network/commands';
 import { networkMandatesProcess } from '../parties/network/mandates';
 import { networkEvents } from '../parties/network/state';
+import { correctionEvents } from '../parties/entry/corrections';
 import { entryEvents, TitleCorrected } from '../parties/entry/events';
 import { person } from '../parties/person/commands';
 import { personEvents } from '../parties/person/state';
@@ -51,6 +52,7 @@ export const allEvents: readonly EventDefinition[] = [
   ...personEvents,
   // Names and contacts that were corrected or erased.
   ...entryEvents,
+  ...correctionEvents,
   TitleCorrected,
   ...identityEvents,
   ...signInEvents,

@@ -9,7 +9,7 @@ import { allCommands, allEvents, allProposals } from './catalogue';
 const aboutRecording = ['awaitsApproval', 'awaitsConfirmation', 'consent', 'evidence', 'proposedBy'];
 
 /** These are listed by name, also if the proposal is about them. */
-const isNamed = (id: string): boolean => /^(person|enterprise|supplier|cluster|network)_/.test(id);
+const isNamed = (id: string): boolean => /^(person|enterprise|supplier|cluster|network|consortium)_/.test(id);
 
 /**
  * What the approval of the proposal that this event opened changes.

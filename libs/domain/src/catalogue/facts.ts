@@ -66,8 +66,11 @@ const networkFacts: FactTable<NetworkState, NetworkEvent> = {
   LeaderDismissed: noFacts,
 };
 
+const correctionFacts = { CorrectionProposed: noFacts, CorrectionConfirmed: noFacts, CorrectionRejected: noFacts };
+
 const personFacts: FactTable<PersonState, PersonEvent> = {
   PersonRegistered: noFacts,
+  ...correctionFacts,
   EntryCorrected: noFacts,
   EntryErased: noFacts,
   LoginConfirmed: noFacts,
@@ -107,6 +110,7 @@ const legalIdentityFacts: FactTable<LegalIdentityState, LegalIdentityEvent> = { 
 const supplierFacts: FactTable<SupplierState, SupplierEvent> = {
   SupplierRegistered: noFacts,
   SupplierDeactivated: noFacts,
+  ...correctionFacts,
   EntryCorrected: noFacts,
   EntryErased: noFacts,
 };

@@ -43,11 +43,11 @@ export const valueTypeSchema = enumSchema('ValueType', 'The type of a value, by 
   NUMBER: 'A decimal number, in `text`.',
   SHARE: 'A share from 0 to 1, in `text`: "0.02" is 2 %.',
   FLAG: '"true" or "false", in `text`.',
-  TIME: 'A point in time, in `time`.',
+  TIME: 'A point in time, in `at`.',
   MONEY: 'An amount, in `money`.',
   UNIT_PRICE: 'The price of one unit, in `unitPrice`.',
   QUANTITY: 'A quantity, in `quantity`.',
-  REFERENCE: 'A person, a party or another thing, in `id`. Its name is in `text`, if it has one.',
+  REFERENCE: 'A person, a party or another thing, in `subject`. Its name is in `text`, if it has one.',
 });
 export type ValueType = keyof (typeof valueTypeSchema)['words'];
 

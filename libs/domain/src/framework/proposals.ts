@@ -25,6 +25,7 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   BOOKING: 'An enterprise’s request for an asset.',
   BUDGET: 'A campaign’s budget.',
   CONTACT: 'A new telephone number or e-mail address of a person.',
+  CORRECTION: 'Another name of a person, or another telephone number or e-mail address of a supplier.',
   DISPUTE: 'The outcome of a dispute.',
   GAIN: 'The gain of a joint sale over selling alone, or what a member sold because of a campaign.',
   HAND_OUT: 'What members really took of the goods of a purchase.',

@@ -7,6 +7,7 @@ import { isInForce } from './association/roles';
 import { statedRulesOf } from './association/rules';
 import type { ActiveAssociation, AssociationEvent } from './association/state';
 import type { EnterpriseEvent } from './enterprise/state';
+import { fieldOfDetail } from './entry/corrections';
 import type { Network, NetworkEvent } from './network/state';
 import type { PersonEvent } from './person/state';
 
@@ -17,7 +18,7 @@ const replacedBy = (proposed: Values, present: Values): Values =>
 /** The same role of the same person, if it is in force. */
 function heldRole({ personId, role }: Values, { grants }: ActiveAssociation, now: Instant): Values {
   const held = grants.find((grant) => grant.personId === personId && grant.role === role && isInForce(grant, now));
-  // The purpose of an audit is sealed into its own event, and can't be opened here.
+  // The purpose of an audit is sealed into an earlier event, and can't be opened here.
   const { purpose: _, ...scope } = held?.scope ?? {};
   return { scope, end: held?.end, clusterIds: held?.clusterIds, actionIds: held?.actionIds };
 }
@@ -76,6 +77,11 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | WordEvent, unknow
       const detail = phone === undefined ? 'email' : 'phone';
       return { [detail]: new EntryDetail(personId, detail) };
     },
+  },
+  CorrectionProposed: {
+    leftOut: ['subjectId', 'detail'],
+    adds: ({ subjectId, detail }) => (detail === 'NAME' ? { personId: subjectId } : { supplierId: subjectId }),
+    before: ({ subjectId, detail }) => ({ [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) }),
   },
   DelegateAppointed: { adds: ({ personId }) => contactsOf(personId) },
   WordRecorded: {

@@ -12,6 +12,7 @@ import { partyChanges } from './changes';
 import type { AssociationEvent } from './association/state';
 import type { ClusterEvent } from '../programme/state';
 import { contactIn, type Contact } from './contact/state';
+import { correctedDetails } from './entry/corrections';
 import type { EnterpriseEvent } from './enterprise/state';
 import type { NetworkEvent } from './network/state';
 import type { PersonEvent } from './person/state';
@@ -25,6 +26,9 @@ const loginProposalId = (personId: string): string => `${personId}-login`;
 
 const contactProposalId = ({ personId, contact }: { readonly personId: string; readonly contact: Contact }): string =>
   `${personId}-${contact.toLowerCase()}`;
+
+const correctionProposalId = ({ subjectId, detail }: { readonly subjectId: string; readonly detail: string }): string =>
+  `${subjectId}-correct-${detail.toLowerCase()}`;
 
 // An association has at most one proposed account and one proposal of rules. A new one replaces the previous one.
 const accountProposalId = (): string => 'paymentAccount';
@@ -57,6 +61,15 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
         data: { personId, contact, contactId },
       };
     },
+    CorrectionProposed: ({ subjectId, detail, correctionId }) => ({
+      id: correctionProposalId({ subjectId, detail }),
+      kind: 'CORRECTION',
+      ...(detail === 'NAME' ? { personId: subjectId as PersonId } : { supplierId: subjectId }),
+      amount: null,
+      approve: 'ConfirmCorrection',
+      reject: 'RejectCorrection',
+      data: { subjectId, detail, correctionId },
+    }),
     RoleGranted: ({ awaitsConfirmation, personId, role, end, clusterIds, actionIds, predecessorId }) =>
       awaitsConfirmation && {
         id: roleProposalId({ personId, role }),
@@ -150,6 +163,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
   changes: partyChanges,
   approved: {
     RoleConfirmed: roleProposalId,
+    CorrectionConfirmed: correctionProposalId,
     RulesChanged: ({ confirmed }) => confirmed && rulesProposalId(),
     ClusterStageChanged: ({ clusterId, stageId }) => stageId && stageProposalId({ clusterId }),
     PaymentAccountConfirmed: accountProposalId,
@@ -176,9 +190,11 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     LeaderDismissed: 'electionId',
     MandateEnded: 'mandateId',
     WordTurnedDown: 'wordId',
+    CorrectionRejected: correctionProposalId,
     ContactRejected: contactProposalId,
     ContactRemoved: contactProposalId,
     EntryErased: ({ subjectId: personId }) => [
+      ...correctedDetails.map((detail) => correctionProposalId({ subjectId: personId, detail })),
       loginProposalId(personId),
       contactProposalId({ personId, contact: 'PHONE' }),
       contactProposalId({ personId, contact: 'EMAIL' }),

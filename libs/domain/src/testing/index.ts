@@ -12,3 +12,4 @@ export * from './sale-story';
 export * from './specification';
 export * from './story';
 export * from './world';
+export * from './approvals';

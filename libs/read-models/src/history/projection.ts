@@ -1,4 +1,4 @@
-import { allAggregates } from '@jointly/domain';
+import { allAggregates, associationStream } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { defineProjection, rows, type Recorded } from '@jointly/projections';
 import type { Mention } from './documents';
@@ -9,7 +9,7 @@ import type { Mention } from './documents';
  */
 export const history = defineProjection({
   name: 'history',
-  foldVersion: 2,
+  foldVersion: 3,
   categories: allAggregates.map(({ category }) => category),
   tables: {
     mentions: rows<Mention>({ columns: ['id', 'as'], indexes: [['association', 'id', 'as', 'sequence']] }),
@@ -27,12 +27,14 @@ export const history = defineProjection({
  * The ids of everything and everybody that an event is about: in its stream, its metadata, and every field whose name
  * ends in `Id` or `Ids`.
  */
-function subjectsOf({ stream, data, metadata: { actor, onBehalfOf } }: Recorded): string[] {
+function subjectsOf({ association, stream, data, metadata: { actor, onBehalfOf } }: Recorded): string[] {
   const { party, action } = data as { readonly party?: JsonObject; readonly action?: JsonObject };
   const listItems = Object.values(data).flatMap((value) => (Array.isArray(value) ? (value as JsonValue[]) : []));
   const named = [data, ...listItems.filter((one) => typeof one === 'object' && one !== null)]
     .flatMap((part) => Object.entries(part as JsonObject))
     .flatMap(([field, value]) => (/Ids?$/.test(field) ? [value].flat() : []));
   const all: (JsonValue | undefined)[] = [parseStreamId(stream).id, actor, onBehalfOf, party?.['id'], action?.['id']];
-  return [...all, ...named].filter((id) => typeof id === 'string');
+  return [...all, ...named, stream === associationStream(association) && association].filter(
+    (id) => typeof id === 'string',
+  );
 }

@@ -37,6 +37,7 @@ import {
   type SealedAt,
 } from '@jointly/kernel';
 import { evidence, sealedText, defineDocument, type DocumentOf } from '../shown';
+import type { WithCorrections } from './corrections';
 import { consentFields } from '../consent';
 
 const id = described(idSchema, 'Its id.');
@@ -247,7 +248,7 @@ export const supplierContactsShape = defineDocument('Supplier', 'How to reach a 
   email: nullable(sealedText, 'Its e-mail address. Null if it is unknown. For coordinators and treasurers.'),
 });
 
-export interface SupplierDocument extends DocumentOf<typeof supplierShape> {
+export interface SupplierDocument extends DocumentOf<typeof supplierShape>, WithCorrections {
   /** The number of the first event about it. */
   readonly since: number;
   /** Only for officers who invite it, since members could use them to buy without the others. */
@@ -290,7 +291,7 @@ export const personShape = defineDocument(
     erasedAt: nullable(instantSchema, 'When their name and contact details were erased.'),
   },
 );
-export type PersonDocument = DocumentOf<typeof personShape>;
+export type PersonDocument = DocumentOf<typeof personShape> & WithCorrections;
 
 /** A one-time code with which somebody has signed in. It is found by its sheet and the person. */
 export interface UsedCodeDocument {

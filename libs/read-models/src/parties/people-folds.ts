@@ -1,15 +1,28 @@
 // Keeps people and suppliers in the directory up to date.
-import type { ContactEvent, EntryEvent, IdentityEvent, PersonEvent, SupplierEvent } from '@jointly/domain';
+import {
+  fieldOfDetail,
+  type ContactEvent,
+  type CorrectionEvent,
+  type EntryEvent,
+  type IdentityEvent,
+  type PersonEvent,
+  type SupplierEvent,
+} from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { documentKey, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
+import type { WithCorrections } from './corrections';
 import type { PersonDocument } from './documents';
 import type { DirectoryTables } from './tables';
 
 /** Corrects the entry of a person, an enterprise or a supplier, depending on the category of the event's stream. */
-function updateEntry(event: Recorded<EntryEvent>, tables: DirectoryTables, change: object): void {
+function updateEntry(
+  event: Recorded<EntryEvent | CorrectionEvent>,
+  tables: DirectoryTables,
+  change: (known: WithCorrections) => object,
+): void {
   const key = documentKey(event.association, event.data.subjectId);
-  const update = <Document>(known: Document): Document => ({ ...known, ...change });
+  const update = <Document extends object>(known: Document): Document => ({ ...known, ...change(known) });
   const { category } = parseStreamId(event.stream);
   if (category === 'person') tables.persons.update(key, update);
   else if (category === 'enterprise') tables.enterprises.update(key, update);
@@ -55,6 +68,23 @@ const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = {
     })),
 };
 
+const endCorrection = (event: Recorded<CorrectionEvent>, tables: DirectoryTables): void =>
+  updateEntry(event, tables, (known) => {
+    const field = fieldOfDetail[event.data.detail];
+    const { [field]: value, ...corrections } = known.corrections ?? {};
+    return { corrections, ...(event.type === 'CorrectionConfirmed' && { [field]: value }) };
+  });
+
+const correctionFolds: FoldsInto<DirectoryTables, CorrectionEvent> = {
+  CorrectionProposed: (event, tables) => {
+    const field = fieldOfDetail[event.data.detail];
+    const value = withSealPlaces(event.data, event)[field];
+    updateEntry(event, tables, ({ corrections }) => ({ corrections: { ...corrections, [field]: value } }));
+  },
+  CorrectionConfirmed: endCorrection,
+  CorrectionRejected: endCorrection,
+};
+
 const identityFolds: FoldsInto<DirectoryTables, IdentityEvent> = {
   IdentityLinked: documentsUnchanged,
   IdentityReleased: documentsUnchanged,
@@ -66,14 +96,15 @@ const identityFolds: FoldsInto<DirectoryTables, IdentityEvent> = {
 export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent | IdentityEvent> = {
   ...identityFolds,
   ...contactFolds,
+  ...correctionFolds,
   EntryCorrected: (event, tables) => {
     const { subjectId: _, identity: __, ...entry } = withSealPlaces(event.data, event);
-    updateEntry(event, tables, entry);
+    updateEntry(event, tables, () => entry);
   },
   EntryErased: (event, tables) => {
     const isPerson = parseStreamId(event.stream).category === 'person';
     const known = isPerson ? { ...nothingKnown, erasedAt: event.occurredAt } : { village: null };
-    updateEntry(event, tables, { name: null, ...known });
+    updateEntry(event, tables, () => ({ name: null, corrections: undefined, ...known }));
   },
   PersonRegistered: (event, { persons }) => {
     const { personId: id, identity: _, ...entered } = withSealPlaces(event.data, event);

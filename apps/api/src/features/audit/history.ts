@@ -1,5 +1,13 @@
 import { isOfNamedActions, type VisibleScope } from '@jointly/audit';
-import { isWithin, describeEvent, type NameOf } from '@jointly/domain';
+import {
+  associationStream,
+  describeEvent,
+  describeRules,
+  isAboutRules,
+  isWithin,
+  type ActiveAssociation,
+  type NameOf,
+} from '@jointly/domain';
 import { systemActor, type AssociationId } from '@jointly/kernel';
 import type { HistoryEntry } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -29,6 +37,11 @@ export async function entriesAt(
     models,
   );
   const nameOf = await namesIn([...events, ...causes.values(), ...effects.values()].flat(), association, models);
+  const rules =
+    events.some(({ event }) => isAboutRules(event)) &&
+    (await models.load<ActiveAssociation>(associationStream(association)));
+  const details = ({ event }: NumberedEvent): string =>
+    rules && isAboutRules(event) ? ` ${describeRules(event, rules.state)}` : '';
   const describeLinked = ({ event }: NumberedEvent): string =>
     isWithin(visibleScope, event.recordedAt) && isOfNamedActions(event, visibleScope)
       ? describeEvent(event, nameOf)
@@ -46,7 +59,7 @@ export async function entriesAt(
       type,
       occurredAt,
       command,
-      says: describeEvent(event, nameOf),
+      says: describeEvent(event, nameOf) + details({ sequence, event }),
       actorId: actor === systemActor ? null : actor,
       reliedOn: authority.map(({ stream, revision }) => `${stream} up to ${revision}`),
       cause: cause ? describeLinked(cause) : null,

@@ -68,7 +68,7 @@ async function knownOf(
     isMember: entry.membership === 'MEMBER',
     delegates: persons.map((one) => ({
       id: one.id,
-      name: decrypted(one.name),
+      name: decrypted(one.corrections?.name ?? one.name),
       phone: decrypted(one.newPhone ?? one.phone),
       otherPhones: decrypted(one.otherPhones),
       email: decrypted(one.newEmail ?? one.email),

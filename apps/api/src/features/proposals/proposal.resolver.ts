@@ -12,6 +12,8 @@ import { fieldOf, queryField } from '../../core/queries/fields';
 import { Queries } from '../../core/queries/queries';
 import { entitiesByIds } from '../../core/queries/register-entities';
 import { correctedUse, correctedUseShape } from '../shared-asset/corrected-use';
+import { changeShape } from './change-shapes';
+import { changesShown } from './changes';
 import { Decide } from './decide';
 import {
   proposalsOf,
@@ -24,6 +26,7 @@ import { whoMayDecide } from './who-may-decide';
 
 const Action = entityType('JointAction');
 const Proposal = objectType(proposalShape);
+const ProposalChange = objectType(changeShape);
 const CorrectedUse = objectType(correctedUseShape);
 
 @Resolver(() => MutationPayload)
@@ -60,8 +63,24 @@ class CorrectedUseInProposal {
   }
 }
 
+@Resolver(() => Proposal)
+class ChangesOfProposal {
+  constructor(private readonly queries: Queries) {}
+
+  @ResolveField(() => [ProposalChange], {
+    nullable: true,
+    description:
+      'Every field that takes effect if it is approved, with its old and its new value. Show all of them to the person who decides. Null unless the viewer proposed it, can decide on it now, or is a coordinator or a treasurer.',
+  })
+  @Costs(200)
+  changes(@Parent() proposal: ProposalDocument, @Context() context: RequestContext): Promise<object[] | null> {
+    return this.queries.ask(context, changesShown, { proposal });
+  }
+}
+
 export const proposalResolvers = [
   Decide,
+  ChangesOfProposal,
   ProposalsInPayload,
   CorrectedUseInProposal,
   queryField('proposals', waitingForViewer, {

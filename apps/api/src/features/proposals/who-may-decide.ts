@@ -1,4 +1,4 @@
-import { bookOfCommand, ConfirmRole } from '@jointly/domain';
+import { bookOfCommand, ConfirmRole, ConfirmRules } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
 import { sharedAssets, type PersonDocument, type ProposalDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -33,7 +33,7 @@ export const whoMayDecide = defineQuery({
 });
 
 /**
- * Delegates who may be able to decide: those of any member on a role, and those of the enterprise on what is about it.
+ * Delegates who may be able to decide: those of any member on a role or on rules, and those of the enterprise on what is about it.
  * Only people who may see an enterprise's mandates learn who its delegates are. Others find at most themselves.
  */
 async function delegatesFor(
@@ -43,7 +43,10 @@ async function delegatesFor(
 ): Promise<PersonId[]> {
   const { association, person, seesMembers } = viewer;
   const ofEnterprise = enterpriseId === undefined ? [] : await mandates.answer(viewer, { id: enterpriseId }, models);
-  const ofMembers = approve === ConfirmRole.type && seesMembers ? await models.directory.mandatesIn(association) : [];
+  const ofMembers =
+    [ConfirmRole.type, ConfirmRules.type].includes(approve) && seesMembers
+      ? await models.directory.mandatesIn(association)
+      : [];
   const current = [...ofEnterprise, ...ofMembers].filter(({ endedAt }) => endedAt === null);
   return [...new Set([person, ...current.map(({ personId }) => personId)])].slice(0, maxDelegates);
 }

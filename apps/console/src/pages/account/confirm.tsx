@@ -4,41 +4,46 @@ import { graphql } from '../../api/graphql';
 import { MutationForm } from '../../forms';
 import { PageHeader, type PageContent } from '../../frame';
 import { keepsBooks, type MemberVisit } from '../../visit';
+import { changeFields, Changes } from '../changes';
 import { RejectForm } from '../decisions';
 import { AllOrNone } from '../parties/search';
 import { less, owedByParty, type Owed as OwedByParty } from './owed';
-import { entriesToConfirm, type Entry } from './entries-to-confirm';
+import { entriesToConfirm } from './entries-to-confirm';
 import { joinWithCommas } from '../../texts/join-with-commas';
 
-const document = graphql(`
-  query Payments {
-    proposals {
-      id
-      kind
-      proposedAt
-      paidAt
-      reference
-      proposedBy {
-        name
-      }
-      amount {
-        amount
-        currency
-      }
-      enterprise {
+const document = graphql(
+  `
+    query Payments {
+      proposals {
         id
-        name
-      }
-      supplier {
-        name
-      }
-      terms {
-        field
-        value
+        kind
+        proposedAt
+        paidAt
+        reference
+        proposedBy {
+          name
+        }
+        amount {
+          amount
+          currency
+        }
+        enterprise {
+          id
+          name
+        }
+        supplier {
+          name
+        }
+        terms {
+          field
+          value
+        }
+        ...ChangeFields
       }
     }
-  }
-`);
+  `,
+  [changeFields],
+);
 
 type Payment = NonNullable<ResultOf<typeof document>['proposals']>[number];
 
@@ -98,7 +103,7 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
             <table class="bank">
               <tbody>
                 {payments.map((one, place) => (
-                  <Row visit={visit} one={one} place={place} isTicked={isTicked} entry={entries?.get(one.id)}>
+                  <Row visit={visit} one={one} place={place} isTicked={isTicked}>
                     {owed && isFromMember(one) && !entries?.get(one.id)?.book && (
                       <Owed visit={visit} one={one} owed={owed} />
                     )}
@@ -141,8 +146,6 @@ interface RowProps {
   readonly one: Payment;
   readonly place: number;
   readonly isTicked: boolean;
-  /** The same in the account. Undefined if the viewer can't see the account. */
-  readonly entry: Entry | undefined;
   readonly children: ComponentChildren;
 }
 
@@ -172,9 +175,9 @@ function Owed({ visit: { t, format }, one: { enterprise, amount }, owed }: OwedP
 }
 
 /** A payment with a tick box. `requestsIn` adds the value of each ticked box to the list `decisions` of the mutation. */
-function Row({ visit, one, place, isTicked, entry, children }: RowProps) {
+function Row({ visit, one, place, isTicked, children }: RowProps) {
   const { t, format, who } = visit;
-  const { id, paidAt, proposedAt, proposedBy, reference, amount, enterprise, supplier } = one;
+  const { id, paidAt, proposedAt, proposedBy, amount, enterprise, supplier } = one;
   const kind = changeKindOf(one);
   const changes = changesOf(visit, one);
   const party = (enterprise ?? supplier ?? who.association)?.name;
@@ -194,12 +197,8 @@ function Row({ visit, one, place, isTicked, entry, children }: RowProps) {
         </label>
       </td>
       <td>
-        {kind ? <b>{t(`money.confirm.kinds.${kind}`)}</b> : reference} {changes && `${changes}. `}
-        {entry?.reason && (
-          <small>
-            {t('common.reason')}: {entry.reason}
-          </small>
-        )}
+        {kind && <b>{t(`money.confirm.kinds.${kind}`)}</b>} {changes && `${changes}. `}
+        <Changes of={one} />
         {!kind && enterprise && signedAmount(one) < 0 && <small>{t('money.confirm.paidToMember')}</small>}
       </td>
       <td class="r">

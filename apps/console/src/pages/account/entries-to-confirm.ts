@@ -12,7 +12,6 @@ const document = graphql(`
       }
       nodes {
         id
-        reason
         book {
           id
         }
@@ -22,7 +21,7 @@ const document = graphql(`
 `);
 
 /** A change of an account that waits for a second person. It has a book if it is in the accounts of a consortium. */
-export type Entry = NonNullable<ResultOf<typeof document>['accountItems']>['nodes'][number];
+type Entry = NonNullable<ResultOf<typeof document>['accountItems']>['nodes'][number];
 
 /** All such changes, by the ids of their proposals. */
 export async function entriesToConfirm({ query }: MemberVisit): Promise<ReadonlyMap<string, Entry>> {

@@ -3,44 +3,40 @@ import { groupBy } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { SelectField, MutationForm } from '../../forms';
 import { keepsBooks, type MemberVisit } from '../../visit';
+import { changeFields, Changes } from '../changes';
 import { RejectForm } from '../decisions';
 import type { Sheet } from './approve-codes';
-import type { Translate } from '@jointly/languages';
-import { joinWithCommas } from '../../texts/join-with-commas';
 import { AllOrNone } from './search';
 
 /** What one person entered about people, for the second person to check. */
-export const waitingFields = graphql(`
-  fragment WaitingFields on Proposal {
-    id
-    kind
-    proposedAt
-    proposedBy {
+export const waitingFields = graphql(
+  `
+    fragment WaitingFields on Proposal {
       id
-      name
+      kind
+      proposedAt
+      proposedBy {
+        id
+        name
+      }
+      supplier {
+        name
+      }
+      person {
+        id
+        name
+      }
+      evidence {
+        path
+      }
+      ...ChangeFields
     }
-    enterprise {
-      name
-    }
-    person {
-      id
-      name
-      phone
-      email
-    }
-    contact
-    terms {
-      field
-      value
-    }
-    evidence {
-      path
-    }
-  }
-`);
+  `,
+  [changeFields],
+);
 
 type Waiting = ResultOf<typeof waitingFields>;
-const kinds = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT'] as const;
+const kinds = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION'] as const;
 type Kind = (typeof kinds)[number];
 
 interface ConfirmProps {
@@ -48,12 +44,10 @@ interface ConfirmProps {
   readonly all: readonly Waiting[];
   /** The codes that people got or will get. */
   readonly sheets: readonly Sheet[];
-  /** The names of people with a role, by their ids. */
-  readonly officers: Readonly<Record<string, string>>;
 }
 
 /**
- * New delegates, roles, logins and phone numbers that wait for a second person. Those that were entered together are
+ * New delegates, roles, logins, names and contacts that wait for a second person. Those that were entered together are
  * confirmed together.
  */
 export function Confirm({ all, ...props }: ConfirmProps) {
@@ -74,11 +68,11 @@ interface GroupProps extends Omit<ConfirmProps, 'all'> {
 }
 
 /** People with a tick box each. `requestsIn` turns the fields `each.decisions.…` into a decision on each ticked one. */
-function Group({ visit, kind, group, sheets, officers }: GroupProps) {
+function Group({ visit, kind, group, sheets }: GroupProps) {
   const { t, format, address } = visit;
   const isTicked = address.searchParams.get('all') !== 'none';
   const [{ proposedBy, proposedAt, evidence }] = group as [Waiting];
-  const nameOf = (one: Waiting): string => one.person?.name ?? t('common.erasedName');
+  const nameOf = (one: Waiting): string => (one.person ?? one.supplier)?.name ?? t('common.erasedName');
   return (
     <section>
       <h2>{t(`people.confirm.kinds.${kind}`, { count: group.length })}</h2>
@@ -107,9 +101,8 @@ function Group({ visit, kind, group, sheets, officers }: GroupProps) {
                   checked={isTicked}
                 />
                 {nameOf(one)}
-                <small>{aboutWhom(one, t, officers)}</small>
               </label>
-              <span>{one.contact ?? one.person?.phone}</span>
+              <Changes of={one} />
             </li>
           ))}
         </ul>
@@ -134,7 +127,7 @@ function Group({ visit, kind, group, sheets, officers }: GroupProps) {
  * Asks for sign-in codes for new officers before their roles are confirmed. Two officers each send one half of a code.
  * An officer whose role passes to the new one can't do this any more after the confirmation.
  */
-function CodesFirst({ visit: { t, format, linkTo }, group, sheets }: Omit<GroupProps, 'kind' | 'officers'>) {
+function CodesFirst({ visit: { t, format, linkTo }, group, sheets }: Omit<GroupProps, 'kind'>) {
   const peopleWithCode = new Set(sheets.flatMap(({ persons }) => persons.map(({ id }) => id)));
   const people = group.flatMap(({ person }) => (person && !peopleWithCode.has(person.id) ? [person] : []));
   if (people.length === 0) return null;
@@ -150,19 +143,5 @@ function CodesFirst({ visit: { t, format, linkTo }, group, sheets }: Omit<GroupP
       </p>
       <button>{t('people.codes.submit')}</button>
     </MutationForm>
-  );
-}
-
-/**
- * The member that the person will represent, the person’s new role and whose role ends with it, or the phone number or
- * e-mail address that will be replaced.
- */
-function aboutWhom({ enterprise, terms, contact, person }: Waiting, t: Translate, officers: ConfirmProps['officers']) {
-  if (contact) return (contact.includes('@') ? person?.email : person?.phone) ?? null;
-  const term = (name: string) => terms.find(({ field }) => field === name)?.value;
-  const [role, predecessor] = [term('role'), term('predecessorId')];
-  return joinWithCommas(
-    enterprise?.name ?? (role && (t.optional(`role.${role}`) ?? role)),
-    predecessor && t('people.confirm.replaces', { name: officers[predecessor] ?? predecessor }),
   );
 }

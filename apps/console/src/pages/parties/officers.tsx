@@ -102,7 +102,7 @@ interface Parts {
 }
 
 /** The kinds of proposals that `Confirm` and `ApproveCodes` show. */
-const confirmedInGroups = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'SIGN_IN'];
+const confirmedInGroups = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION', 'SIGN_IN'];
 
 /** The officers, what a second person has to confirm about people, and links to the other pages about people. */
 export async function officers(visit: MemberVisit): Promise<PageContent> {
@@ -141,7 +141,7 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
               ))}
           </ul>
           <div>
-            <Confirm visit={visit} all={waiting} sheets={data.signInSheets ?? []} officers={officersIn(visit, data)} />
+            <Confirm visit={visit} all={waiting} sheets={data.signInSheets ?? []} />
             <ApproveCodes visit={visit} sheets={data.signInSheets ?? []} />
             <ProposalsToDecide visit={visit} all={waiting.filter(({ kind }) => !confirmedInGroups.includes(kind))} />
             <Roles visit={visit} data={data} former={former} />

@@ -102,7 +102,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   changes: {
     AwardProposed: {
       effects: ({ offerId }, { offers }) => {
-        const { offerId: _, termsVersion: _version, expired: _expired, ...terms } = offers.get(offerId)!;
+        const { offerId: _, termsVersion: _version, expired: _expired, ...terms } = { ...offers.get(offerId) };
         return terms;
       },
     },

@@ -1,4 +1,5 @@
 import { money } from '@jointly/kernel';
+import { advanceFor } from './commands/delivery';
 import type { JointSaleEvent } from './events';
 import type { Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
@@ -47,6 +48,15 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     SaleProceedsShared: {
       leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost'],
       effects: (_, sale) => gainIn(sale),
+    },
+  },
+  changesOfPapers: {
+    RecordSaleDelivery: {
+      effects: (delivery, sale) => ({ advance: advanceFor(sale, delivery as never) }),
+      before: ({ corrects }, { deliveries }) => {
+        const { grade, quantity, advance } = deliveries.get(corrects as string) ?? {};
+        return { grade, quantity, advance };
+      },
     },
   },
   approved: {

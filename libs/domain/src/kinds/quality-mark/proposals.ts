@@ -1,12 +1,12 @@
 import type { QualityMarkEvent } from './events';
-import { markDecisionId } from './state';
+import { holderIn, markDecisionId, type QualityMark } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
 /**
  * What a second person decides on in a quality mark. `opened` has the events that make a proposal. The other tables
  * have the events that end one, with its id or the field that contains it.
  */
-export const markProposals: ProposalsOf<QualityMarkEvent> = {
+export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
   opened: {
     MarkAudited: ({ markId, enterpriseId, subject, auditId, decision }) =>
       decision && {
@@ -20,6 +20,18 @@ export const markProposals: ProposalsOf<QualityMarkEvent> = {
         terms: [{ field: 'decision', value: decision }],
         data: { markId, enterpriseId, subject, auditId },
       },
+  },
+  changes: {
+    MarkAudited: {
+      effects: ({ enterpriseId, decision }, mark) => {
+        const { application, licences } = holderIn(mark, enterpriseId);
+        const { products, criteriaVersion } = (decision === 'GRANT' ? application : licences.at(-1)) ?? {};
+        if (!criteriaVersion) return {};
+        const term =
+          decision === 'GRANT' ? { years: mark.years[criteriaVersion - 1] } : { endsAt: licences.at(-1)!.endsAt };
+        return { products, criteriaVersion, ...term };
+      },
+    },
   },
   approved: {
     MarkLicenceDecided: markDecisionId,

@@ -83,19 +83,23 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     BookingPromoted: {
       leftOut: ['requestedBy'],
       effects: ({ bookingId }, { bookings }) => {
-        const { start, end, expectedCharge } = bookings.get(bookingId)!;
+        const { start, end, expectedCharge } = bookings.get(bookingId) ?? {};
         return { start, end, expectedCharge };
       },
     },
     AcquisitionRecorded: {
       before: (_, { acquisition }) => {
-        const { price, salvage, lifeYears } = acquisition ?? {};
-        return { price, salvage, lifeYears };
+        const { price, salvage, lifeYears, granted, supplierId } = acquisition ?? {};
+        return { price, salvage, lifeYears, granted, supplierId };
       },
     },
     RunCostStated: {
       leftOut: ['replaces'],
-      effects: ({ runId }, { runs }) => ({ estimatedCost: runs.get(runId)?.estimatedCost }),
+      effects: ({ runId }, { runs }) => {
+        const { estimatedCost, participants = [] } = runs.get(runId) ?? {};
+        const sharedAmong = [...participants].map(([enterpriseId, { quantity }]) => ({ enterpriseId, quantity }));
+        return { estimatedCost, sharedAmong };
+      },
       before: ({ replaces }) => ({ cost: replaces?.cost }),
     },
   },

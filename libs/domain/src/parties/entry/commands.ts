@@ -36,6 +36,7 @@ import type { IdentityState } from '../identity/state';
 import { personDetails } from '../person/details';
 import type { PersonState } from '../person/state';
 import type { SupplierState } from '../supplier/state';
+import { proposedCorrections, type CorrectionEvent } from './corrections';
 import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
 
 type Entry = PersonState | EnterpriseState | SupplierState;
@@ -64,7 +65,7 @@ export function titledStream({ association, data: { id } }: EntryCommand): Strea
 }
 
 /** The ids of enterprises and suppliers begin with the category of their stream. All others are people's. */
-const partyStream = ({ association, data: { id } }: EntryCommand): StreamId =>
+export const partyStream = ({ association, data: { id } }: EntryCommand): StreamId =>
   streamId(/^(enterprise|supplier)(?=_)/.exec(id)?.[0] ?? 'person', association, id);
 
 const notFound = noSuch('entry', 'id');
@@ -108,15 +109,39 @@ type IdentityLookups = { readonly identity: StreamState<IdentityState> };
 const loginIsFree: CorrectionRule<IdentityLookups> = ({ data: { id } }, _state, { identity: { state } }) =>
   (state.personId ?? id) === id ? undefined : refusal('IDENTITY_TAKEN');
 
+type CorrectionEvents = (EntryEvent | ContactEvent | CorrectionEvent)[];
+
+const correctedAtOnce = (subjectId: string, fields: Omit<Correction, 'id' | 'removes'>): CorrectionEvents =>
+  Object.keys(fields).length > 0 ? [{ type: 'EntryCorrected', data: { subjectId, ...fields } }] : [];
+
+/** An enterprise or a supplier. Only suppliers have contacts. */
+function ofFirm(command: Command<Correction>): CorrectionEvents {
+  const { id, phone, email, ...others } = command.data;
+  return [...correctedAtOnce(id, others), ...proposedCorrections(command, { phone, email })];
+}
+
+function ofPerson(command: Command<Correction>): CorrectionEvents {
+  const { id, name, phone, email, removes = [], ...others } = command.data;
+  const personId = id as PersonId;
+  const contacts = [phone !== undefined && { phone }, email !== undefined && { email }].filter((one) => one !== false);
+  const proposed = { personId, contactId: newContactId(command.id) };
+  return [
+    ...removes.map((contact) => ({ type: 'ContactRemoved' as const, data: { personId, contact } })),
+    ...correctedAtOnce(id, others),
+    ...proposedCorrections(command, { name }),
+    ...contacts.map((contact) => ({ type: 'ContactProposed' as const, data: { ...proposed, ...contact } })),
+  ];
+}
+
 export const CorrectEntry = defineCommand<
   Correction,
   HasStatus,
   AssociationLookups & IdentityLookups,
-  EntryEvent | TitleEvent | ContactEvent
+  EntryEvent | TitleEvent | ContactEvent | CorrectionEvent
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, telephone number, e-mail address or login. The old value stays on record. A new telephone number, e-mail address or login replaces the old one once another person has confirmed it.',
+    'A coordinator corrects a wrong name, title, telephone number, e-mail address or login. The old value stays on record. A person’s new name, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it.',
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
@@ -126,24 +151,10 @@ export const CorrectEntry = defineCommand<
   input: correction,
   policies: [requiresRole('COORDINATOR'), isThere, isNotErased, onlyPeopleHaveContacts, loginIsFree],
   decide: (command) => {
-    const { id: subjectId, phone, email, removes = [], ...corrected } = command.data;
-    if (titledStream(command)) {
-      const { name: title } = corrected;
-      return title === undefined ? accept() : accept({ type: 'TitleCorrected', data: { subjectId, title } });
-    }
-    const { id: _, ...allFields } = command.data;
-    // Nobody signs in by a supplier's contacts, so one person is enough.
-    if (subjectId.startsWith('supplier_')) return accept({ type: 'EntryCorrected', data: { subjectId, ...allFields } });
-    const personId = subjectId as PersonId;
-    const proposed = { personId, contactId: newContactId(command.id) };
-    const events: (EntryEvent | ContactEvent)[] = removes.map((contact) => ({
-      type: 'ContactRemoved',
-      data: { personId, contact },
-    }));
-    if (Object.keys(corrected).length > 0) events.push({ type: 'EntryCorrected', data: { subjectId, ...corrected } });
-    if (phone !== undefined) events.push({ type: 'ContactProposed', data: { ...proposed, phone } });
-    if (email !== undefined) events.push({ type: 'ContactProposed', data: { ...proposed, email } });
-    return accept(...events);
+    const { id: subjectId, name: title } = command.data;
+    if (!titledStream(command))
+      return accept(...(subjectId.startsWith('person_') ? ofPerson(command) : ofFirm(command)));
+    return title === undefined ? accept() : accept({ type: 'TitleCorrected', data: { subjectId, title } });
   },
 });
 

@@ -6,6 +6,7 @@ import {
   given,
   hawi,
   identityOf,
+  idIn,
   oilCluster,
   personRegistered,
   PurchaseStory,
@@ -21,15 +22,17 @@ import { identityStream } from '../../framework/streams';
 import type { IdentityState } from '../identity/state';
 import { ConfirmLogin } from '../person/commands';
 import { CorrectEntry, EraseEntry } from './commands';
+import { ConfirmCorrection, RejectCorrection } from './confirming';
 
 describe('what was entered wrong', () => {
   const known = { association: associationWith() };
   const correction = { id: hawi, name: 'Hawi Tolosa', phone: '+251911223344' };
+  const correctionId = expect.stringMatching(/^correction_/) as string;
   const erased = { type: 'EntryErased', data: { subjectId: hawi, reason: 'OBJECTION' } };
 
   it('is corrected by a coordinator, under the person’s own id', () => {
     const { id: subjectId, name, phone } = correction;
-    const corrected = { type: 'EntryCorrected', data: { subjectId, name } };
+    const corrected = { type: 'CorrectionProposed', data: { subjectId, detail: 'NAME', correctionId, name } };
     const contactId = expect.stringMatching(/^contact_/) as string;
     given(personRegistered(hawi))
       .known(known)
@@ -45,13 +48,35 @@ describe('what was entered wrong', () => {
     given(personRegistered(hawi), erased).known(known).when(CorrectEntry, correction).refuses('NOT_FOUND');
   });
 
-  it('is also a supplier’s telephone number, which nobody has to confirm since nobody signs in by it', () => {
+  it('is also a supplier’s name, and its telephone number, which waits because links to bid go there', () => {
     const supplier = given(supplierRegistered(supplierId)).known(known);
-    const { id: _, ...corrected } = correction;
+    const { name, phone } = correction;
     supplier
       .when(CorrectEntry, { ...correction, id: supplierId })
-      .then({ type: 'EntryCorrected', data: { subjectId: supplierId, ...corrected } });
+      .then(
+        { type: 'EntryCorrected', data: { subjectId: supplierId, name } },
+        { type: 'CorrectionProposed', data: { subjectId: supplierId, detail: 'PHONE', correctionId, phone } },
+      );
     supplier.when(CorrectEntry, { id: supplierId, yearOfBirth: '1980' }).refuses('NO_CONTACT');
+  });
+
+  it('is confirmed by another officer, exactly as they saw it, or rejected', () => {
+    const story = new AssetStory().knows(hawi);
+    const proposes = (name: string) => {
+      const id = idIn(story.does(CorrectEntry, { id: hawi, name }), 'correctionId');
+      return { subjectId: hawi, detail: 'NAME' as const, correctionId: id };
+    };
+    const [seen, latest] = [proposes('Hawi Tolosa'), proposes('Tola Bekele')];
+    const confirms = (which: typeof seen, by: typeof hawi) => story.tries(ConfirmCorrection, which, by).refusal?.code;
+    expect([confirms(latest, coordinator), confirms(latest, stranger), confirms(seen, treasurer)]).toEqual([
+      'SAME_PERSON',
+      'NOT_PERMITTED',
+      'NOT_FOUND',
+    ]);
+    expect([confirms(latest, treasurer), confirms(latest, treasurer)]).toEqual([undefined, 'NOT_FOUND']);
+    const rejected = proposes('Hawi');
+    story.does(RejectCorrection, rejected, treasurer);
+    expect(confirms(rejected, treasurer)).toBe('NOT_FOUND');
   });
 
   it('is also a title, which leaves everything else as it is, and can’t be erased', () => {

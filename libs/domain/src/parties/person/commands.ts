@@ -36,6 +36,7 @@ import { systemOnly } from '../../framework/system-only';
 import { ConfirmContact, ConfirmFirstContacts, RejectContact } from '../contact/commands';
 import { CorrectEntry, EraseEntry } from '../entry/commands';
 import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';
+import { ConfirmCorrection, RejectCorrection } from '../entry/confirming';
 import { personDetails } from './details';
 import { evolvePerson, noPerson, type PersonEvent, type PersonState } from './state';
 
@@ -145,6 +146,8 @@ export const person: Aggregate<PersonState, PersonEvent> = {
   commands: [
     RegisterPerson,
     CorrectEntry,
+    ConfirmCorrection,
+    RejectCorrection,
     ConfirmLogin,
     ConfirmContact,
     RejectContact,

@@ -26,6 +26,7 @@ import {
   type ContactEvent,
   type Contacts,
 } from '../contact/state';
+import { correctionFolds, type CorrectionEvent, type HasCorrections } from '../entry/corrections';
 import type { EntryEvent } from '../entry/events';
 import { lostPhoneEvents, type LostPhone } from '../lost-phone/state';
 import { sealedPersonDetails } from './details';
@@ -69,7 +70,7 @@ export const personEvents = [
   ...lostPhoneEvents,
 ];
 
-export type PersonEvent = EventOf<typeof personEvents> | EntryEvent;
+export type PersonEvent = EventOf<typeof personEvents> | EntryEvent | CorrectionEvent;
 
 /** A login as a keyed hash, and the person who recorded it. */
 export interface Login {
@@ -78,7 +79,7 @@ export interface Login {
 }
 
 /** Names, telephone numbers and e-mail addresses are in no state, so that no decision depends on them. */
-export interface PersonState {
+export interface PersonState extends HasCorrections {
   readonly status: 'ABSENT' | 'REGISTERED' | 'ERASED';
   /** Sessions that began by a code before this time have ended. */
   readonly signedOutAt?: Instant;
@@ -150,6 +151,7 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
   // A report that nobody confirmed does not lift what two people decided on an earlier one.
   LostPhoneCancelled: ({ lostPhone, contactsLostAt, ...person }) =>
     contactsLostAt && !lostPhone?.confirmed ? { ...person, contactsLostAt } : person,
+  ...correctionFolds,
   ContactProposed: withContacts,
   ContactConfirmed: withContacts,
   ContactRejected: withContacts,

@@ -3,6 +3,7 @@ import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { recordedEmailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } from '../../framework/schemas';
 import { stakeholderSchema } from '../../programme/body';
+import { correctionFolds, type CorrectionEvent, type HasCorrections } from '../entry/corrections';
 import type { EntryEvent } from '../entry/events';
 
 export const SupplierRegistered = defineEvent(
@@ -25,11 +26,11 @@ export const SupplierDeactivated = defineEvent(
 
 export const supplierEvents = [SupplierRegistered, SupplierDeactivated];
 
-export type SupplierEvent = EventOf<typeof supplierEvents> | EntryEvent;
+export type SupplierEvent = EventOf<typeof supplierEvents> | EntryEvent | CorrectionEvent;
 
 export type SupplierState =
   | { readonly status: 'ABSENT' }
-  | { readonly status: 'ACTIVE' | 'INACTIVE' | 'ERASED'; readonly supplierId: string };
+  | ({ readonly status: 'ACTIVE' | 'INACTIVE' | 'ERASED'; readonly supplierId: string } & HasCorrections);
 
 export const noSupplier: SupplierState = { status: 'ABSENT' };
 
@@ -37,5 +38,6 @@ export const evolveSupplier = evolveByType<SupplierState, SupplierEvent>({
   SupplierRegistered: { creates: ({ data: { supplierId } }) => ({ status: 'ACTIVE', supplierId }) },
   SupplierDeactivated: (supplier) => ({ ...supplier, status: 'INACTIVE' }),
   EntryCorrected: unchanged,
-  EntryErased: (supplier) => ({ ...supplier, status: 'ERASED' }),
+  ...correctionFolds,
+  EntryErased: ({ supplierId }) => ({ supplierId, status: 'ERASED' }),
 });

@@ -98,6 +98,15 @@ const canBeCorrected: SaleRule<Weighed> = (sale, { data: { corrects, enterpriseI
   return isSent(sale, corrects) ? refusal('IN_A_LOT', { field: 'corrects' }) : undefined;
 };
 
+/** What the member is credited once the delivery is confirmed. */
+export const advanceFor = (sale: Sale, { grade, quantity }: Pick<Weighed, 'grade' | 'quantity'>) =>
+  roundMoney(
+    priceIn(sale, grade)
+      .times(quantity.value)
+      .times(sale.terms.advance ?? 0),
+    sale.currency,
+  );
+
 export const RecordSaleDelivery = memberSaleCommand({
   type: 'RecordSaleDelivery',
   description:
@@ -115,10 +124,8 @@ export const RecordSaleDelivery = memberSaleCommand({
   witnesses: ['INSPECTOR', 'COORDINATOR'],
   rules: [isContracted, takesPart, hasRoomForMember, isPast('weighedAt'), isValidDelivery, canBeCorrected],
   decide: ({ id, data }, sale) => {
-    const { grade, quantity, corrects } = data;
-    const worth = priceIn(sale, grade).times(quantity.value);
-    const advance = roundMoney(worth.times(sale.terms.advance ?? 0), sale.currency);
-    const { advance: before = money(0, sale.currency), plots } = sale.deliveries.get(corrects ?? '') ?? {};
+    const advance = advanceFor(sale, data);
+    const { advance: before = money(0, sale.currency), plots } = sale.deliveries.get(data.corrects ?? '') ?? {};
     const credited = { amount: subtractMoney(advance, before), creditId: newId('credit', id) };
     // A corrected weight keeps the plots, unless the correction names others.
     const origin = plots && { plots: [...plots] };

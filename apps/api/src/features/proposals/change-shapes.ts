@@ -1,0 +1,43 @@
+// What the API shows of the changes of a proposal.
+import { Type, type Static } from '@sinclair/typebox';
+import { idSchema, instantSchema, unitPriceSchema, valueTypeSchema } from '@jointly/domain';
+import { described, moneySchema, optional, quantitySchema } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+
+const label = described(Type.String(), 'The field in English words, for clients that have no label of their own.');
+
+const valueShape = defineDocument('ChangeValue', 'An old or a new value. Its type says which field contains it.', {
+  field: described(Type.String(), 'Its name. It differs from the change’s if the value is one part of a row.'),
+  label,
+  type: described(valueTypeSchema, 'Its type.'),
+  text: optional(Type.String(), 'A text, a code, a number or a name. Null for a text that was erased.'),
+  at: optional(instantSchema, 'A point in time.'),
+  money: optional(moneySchema, 'An amount.'),
+  unitPrice: optional(unitPriceSchema, 'The price of one unit.'),
+  quantity: optional(quantitySchema, 'A quantity.'),
+  subjectId: optional(idSchema, 'A person, a party or another thing. Null if the viewer may not see it.'),
+});
+export type ChangeValue = Static<typeof valueShape>;
+
+export const changeShape = defineDocument('ProposalChange', 'A field that takes effect if a proposal is approved.', {
+  field: described(
+    Type.String(),
+    'Its name, such as "costLimit" or "scope.end". A list of rows, such as the lines of an invoice, has one change for each row.',
+  ),
+  label,
+  before: described(
+    Type.Array(valueShape),
+    'The value that it replaces. Empty if there is none, and once the proposal is decided.',
+  ),
+  after: described(
+    Type.Array(valueShape),
+    'The new value. Several for a list or a row. Empty if the old value is removed.',
+  ),
+});
+export type ProposalChange = Static<typeof changeShape>;
+
+/** "maximumLandedUnitPrice" → "Maximum landed unit price", "supplierId" → "Supplier". */
+export function labelOf(field: string): string {
+  const words = field.replace(/Id(s?)$/, '$1').replace(/[A-Z.]/g, (one) => ` ${one.replace('.', '').toLowerCase()}`);
+  return `${words[0]!.toUpperCase()}${words.slice(1)}`;
+}

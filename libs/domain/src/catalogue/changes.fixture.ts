@@ -1,0 +1,204 @@
+// Stories that together make every kind of proposal. A story need not approve its proposals: the spec does that.
+import { days, later } from '@jointly/kernel';
+import { EnterTransfer } from '../accounts';
+import { InviteSuppliers, ApproveInvitation, MakeCommitment, RecordHandOut, RecordOffer } from '../kinds/bulk-purchase';
+import { ReportVotes } from '../kinds/consortium';
+import * as assets from '../kinds/shared-asset';
+import { ProposeDistribution } from '../kinds/sharing-out';
+import { GrantRole } from '../parties/association/officers';
+import { ProposePaymentAccount } from '../parties/association/payment-account';
+import { ChangeRules } from '../parties/association/rule-changes';
+import { AppointDelegate } from '../parties/enterprise/mandates';
+import { CorrectEntry } from '../parties/entry/commands';
+import { ElectLeader, FormNetwork, JoinNetwork } from '../parties/network';
+import { PrepareSignInSheet } from '../parties/sign-in/commands';
+import { ChangeClusterStage } from '../programme';
+import {
+  article,
+  AssetStory,
+  CampaignStory,
+  committee,
+  ConsortiumStory,
+  custodian,
+  delegateOf,
+  Disputes,
+  etb,
+  hawi,
+  identityOf,
+  idIn,
+  kg,
+  MarkStory,
+  memberId,
+  monday,
+  morning,
+  oilCluster,
+  paper,
+  price,
+  PurchaseStory,
+  RoundStory,
+  SaleStory,
+  Story,
+  supplierId,
+  tomorrow,
+  treasurer,
+} from '../testing';
+
+const enterpriseId = memberId(1);
+const inAYear = later(morning, days(365));
+const withHawi = () => new AssetStory().knows(hawi);
+
+/** A story by its title. */
+export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
+  'a purchase with an invoice above the agreed sum'() {
+    const story = new PurchaseStory().order().deliver('600');
+    story.invoice([{ kind: 'GOODS', minor: 58_000_00 }]);
+    return story;
+  },
+  'an invoice for more than was accepted'() {
+    const story = new PurchaseStory().order();
+    story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
+    return story.deliver('600', '400');
+  },
+  'a hand-out of other quantities than planned'() {
+    const story = new PurchaseStory().charge();
+    const members = [
+      { enterpriseId, quantity: kg(90) },
+      { enterpriseId: memberId(2), quantity: kg(210) },
+    ];
+    story.does(RecordHandOut, { members });
+    return story;
+  },
+  'a supply agreement, and an invoice of a round above the agreed price'() {
+    const story = new RoundStory().agreed([article('FLOUR', '100')]).opened();
+    story.closedWith({ FLOUR: 2 }, { FLOUR: 3 }).ordered().received();
+    story.invoice({ lines: [{ article: 'FLOUR', unitPrice: price('110') }], total: etb(550) });
+    return story;
+  },
+  'a commitment on paper'() {
+    const story = new PurchaseStory().commit();
+    const commitment = { quantity: kg(150), maximumLandedUnitPrice: price('99'), termsVersion: 1 };
+    story.does(MakeCommitment, { enterpriseId, ...commitment, evidence: paper });
+    return story;
+  },
+  'sealed bids, one of them on paper'() {
+    const story = new PurchaseStory().close().baseline();
+    story.does(InviteSuppliers, {
+      supplierIds: [supplierId],
+      closesAt: later(morning, days(7)),
+      delivery: 'Our store',
+    });
+    story.does(ApproveInvitation, {}, committee);
+    const bid = { tiers: [{ from: '1', unitPrice: price('80') }], charges: [], deliveryDays: 5, expiresAt: inAYear };
+    story.wait(7).does(RecordOffer, { supplierId, ...bid, evidence: paper });
+    return story;
+  },
+  'a sale whose proceeds are shared'() {
+    const story = new SaleStory().contracts(100);
+    story.judges(story.sends(story.delivers(1, 100)), 100);
+    story.buyerPays().ends().shares();
+    return story;
+  },
+  'a campaign'() {
+    const story = new CampaignStory().budgets(2_100).raises(1_000, 0);
+    for (const member of story.members) story.pay(member, story.owes(member));
+    story.spends(2_200);
+    story.sells(1, 5_000);
+    return story;
+  },
+  'votes that tellers counted'() {
+    const story = new ConsortiumStory().knows(hawi);
+    const [itemId] = story.begins(
+      story.calls([{ subject: 'ELECT', personId: hawi, office: 'CHAIR' }], { byTellers: true }),
+    );
+    story.does(ReportVotes, { itemId: itemId!, votesFor: 3, votesAgainst: 1, abstained: 0, evidence: paper });
+    story.grant(treasurer, 'COORDINATOR');
+    return story;
+  },
+  'a licence for a quality mark': () => new MarkStory().licenses(1),
+  'the use of an asset, its costs and its surplus'() {
+    const story = new AssetStory();
+    const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('350'), quotedAt: morning } as const;
+    story.does(assets.DeclareHireBaseline, { ...hire, source: 'Price list', evidence: paper });
+    story.uses(1, tomorrow(8), tomorrow(12));
+    story.pay(enterpriseId, 800_00, { through: 'CASH' });
+    story.does(assets.RecordAssetCost, { category: 'ENERGY', variable: true, amount: etb(5_000), supplierId });
+    return story;
+  },
+  'a surplus'() {
+    const story = new AssetStory({ until: 'REGISTERED' }).acquire({ price: etb(10), salvage: etb(10) }).commission();
+    story.uses(1, tomorrow(8), tomorrow(12));
+    story.pay(enterpriseId, 800_00);
+    story.does(ProposeDistribution, {}, treasurer);
+    return story;
+  },
+  'bookings that need approval'() {
+    const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
+    story.book(3, tomorrow(8), tomorrow(9), { purpose: 'Sesame' });
+    const declined = story.book(1, monday('12:00'), monday('13:00'));
+    story.waits(2, monday('12:00'), monday('13:00'));
+    story.does(assets.DeclineBooking, { ...story.naming(declined), reason: 'Not then.' }, custodian);
+    return story;
+  },
+  'a run that cost more than estimated'() {
+    const story = new AssetStory();
+    const when = { joiningEndsAt: monday('12:00'), start: monday('14:00'), end: monday('18:00') };
+    const terms = { title: 'Pressing day', capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(300) } as const;
+    const runId = idIn(story.does(assets.ScheduleRun, { ...when, ...terms }), 'runId');
+    story.does(assets.JoinRun, { runId, enterpriseId, quantity: kg(100) }, delegateOf(enterpriseId));
+    story.at(when.end).does(assets.CompleteRun, { runId, cost: etb(900) });
+    return story;
+  },
+  'a corrected use'() {
+    const story = new AssetStory();
+    const bookingId = story.uses(1, tomorrow(8), tomorrow(12));
+    story.does(assets.CorrectUse, { bookingId, enterpriseId, start: tomorrow(8), end: tomorrow(10), evidence: paper });
+    return story;
+  },
+  'a dispute'() {
+    const story = new AssetStory();
+    const action = { kind: 'sharedAsset', id: story.id, part: story.uses(1, tomorrow(8), tomorrow(12)) };
+    const disputes = new Disputes(story);
+    const opened = disputes.opens({ enterpriseId, lineId: Object.keys(story.openOn(enterpriseId))[0]!, action });
+    disputes.decides(opened, { amount: etb(150) });
+    return story;
+  },
+  'a transfer, a reversal and a write-off'() {
+    const story = new PurchaseStory().charge();
+    story.does(EnterTransfer, { from: 'RESERVE', to: 'CASH', amount: etb(50), reason: 'In the box.' }, treasurer);
+    story.reverse(enterpriseId, idIn(story.pay(enterpriseId, 100_00), 'itemId'));
+    story.wait(100).writeOff(memberId(2), Object.keys(story.openOn(memberId(2)))[0]!);
+    return story;
+  },
+  'a role, a mandate and codes'() {
+    const story = withHawi();
+    story.does(GrantRole, { personId: hawi, role: 'CDA', end: inAYear, clusterIds: [oilCluster] });
+    const mandate = { enterpriseId, personId: custodian, identity: identityOf(custodian), end: inAYear };
+    story.does(AppointDelegate, { ...mandate, scopes: ['COMMIT', 'VOTE'], evidence: paper });
+    story.does(PrepareSignInSheet, { personIds: [hawi, custodian] });
+    return story;
+  },
+  'corrected entries'() {
+    const story = withHawi();
+    story.does(CorrectEntry, { id: hawi, name: 'Hawi Tolosa', phone: '+251911223344', email: 'hawi@example.org' });
+    story.does(CorrectEntry, { id: custodian, identity: identityOf(custodian) });
+    story.does(CorrectEntry, { id: supplierId, phone: '+251911000009' });
+    return story;
+  },
+  'a network and its leader'() {
+    const story = withHawi();
+    const [networkId, otherId] = ['Bonanza', 'Alegría'].map((name) =>
+      idIn(story.does(FormNetwork, { name }), 'networkId'),
+    );
+    story.does(JoinNetwork, { networkId: networkId!, enterpriseId, evidence: paper });
+    const term = { scopes: ['COMMIT' as const], most: etb(1_000), end: inAYear };
+    story.does(ElectLeader, { networkId: otherId!, personId: hawi, ...term, evidence: paper });
+    return story;
+  },
+  'rules, an account to pay to and a stage'() {
+    const story = new Story();
+    story.does(ChangeRules, { costLimit: etb(5_000), invoiceTolerance: '0.1', reliabilityHalfLifeDays: 100 });
+    story.does(ProposePaymentAccount, { provider: 'Awash Bank', number: '1000', holder: 'REOP' });
+    story.does(ChangeClusterStage, { clusterId: oilCluster, stage: 'PERFORMING', evidence: paper });
+    return story;
+  },
+};

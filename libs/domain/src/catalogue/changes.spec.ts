@@ -1,0 +1,157 @@
+import type { RecordedEvent } from '@jointly/kernel';
+import { EntryDetail } from '../framework/changes';
+import { associationBook } from '../framework/streams';
+import { lookUp } from '../framework/proposals';
+import { approvalsIn, etb, hawi, kg, price, supplierId, tomorrow, type Approval } from '../testing';
+import { allProposals } from './catalogue';
+import { stories } from './changes.fixture';
+
+const approvals = Object.values(stories).flatMap((story) => approvalsIn(story().world));
+
+/** Fields of any event that say how something was recorded, and change nothing themselves. */
+const aboutRecording =
+  /^(consent|evidence|paper|awaits\w+|confirmed|\w+By|approvalsOutstanding)\b|termsVersion$|\.(kind|lineId)$/;
+
+/** Fields that no list needs, by the reason. A new field is listed, or gets a line here. */
+const notListed = Object.values({
+  'The person who approves gives it': ['InvoiceApproved.reason', 'BookingConfirmed.by'],
+  'It was in effect before, and the approval does not change it': [
+    ...['SaleProceedsShared.dueAt', 'SaleProceedsShared.isFinal', 'CommitmentMade.baselines'],
+    ...['RunCostShared.at', 'RunCostShared.attended'],
+    ...['member', 'basis', 'rate'].map((field) => `UsageBilled.${field}`),
+  ],
+  'The rules of the association or the asset set it alike for all': [
+    ...['SaleContracted.reference', 'RunCostShared.reference', 'RunCostShared.dueAt', 'UsageBilled.dueAt'],
+    ...['DisputeDecided.dueAt', 'SignInSheetApproved.expiresAt'],
+    ...[
+      'member',
+      'rulesVersion',
+      'cutOffAt',
+      'noShowAt',
+      'lateReleaseOutcome',
+      'returnGraceHours',
+      'paymentDueDays',
+      'reference',
+    ].map((field) => `BookingRequested.${field}`),
+  ],
+  'The statutes set it': [
+    'VotesCounted.electorate',
+    'VotesCounted.quorum',
+    'VotesCounted.majority',
+    'OfficerElected.most',
+  ],
+  'It repeats what was accepted, and the parts of members that the hand-out leaves as they are': [
+    'HandOutApproved.accepted',
+    'HandOutApproved.members',
+    'HandOutApproved.parts',
+    'MemberDeliveryShared',
+  ],
+  'It is calculated from listed values': [
+    ...[
+      'CommitmentMade.estimatedCost',
+      'CommitmentWithdrawn.reason',
+      'MarkLicenceDecided.endsAt',
+      'MarkLicenceDecided.code',
+    ],
+    ...['UseCorrected.usedMinutes', 'UseCorrected.lateMinutes', 'ContactConfirmed.contact'],
+    ...['VotesCounted.outcome', 'VotesCounted.present', 'DecisionTaken.by', 'OfficerElected.enterpriseId'],
+    ...['quantity', 'minimumApplied', 'replaces.ownersAmount'].map((field) => `UsageBilled.${field}`),
+    ...['matches', 'standing', 'lines', 'takings', 'datedAt'].map((field) => `ItemPosted.${field}`),
+  ],
+  'A reversal is listed as such, in place of the kind of what it reverses': ['ItemEntered.kind', 'ItemPosted.kind'],
+  'It repeats all rules, and only those of RulesProposed differ': ['RulesChanged.rules'],
+  'It says which of the listed fields waits': ['CorrectionProposed.detail', 'CorrectionConfirmed.detail'],
+}).flat();
+
+/** The single values of an event by their paths. An amount, a price and a quantity are one value each. */
+function valuesIn(value: unknown, path = ''): [string, unknown][] {
+  if (Array.isArray(value)) return value.flatMap((one) => valuesIn(one, path));
+  const isWhole = typeof value !== 'object' || value === null || 'currency' in value || 'unit' in value;
+  if (isWhole) return [[path, value]];
+  return Object.entries(value).flatMap(([field, one]) => valuesIn(one, path ? `${path}.${field}` : field));
+}
+
+/** Accounts give the direction of an amount by its sign, and name their places in lower case. */
+const comparable = (value: unknown): string => JSON.stringify(value).replace('"minor":-', '"minor":').toUpperCase();
+
+/** The ids of records, such as a cost's, say nothing to people. Those of people and parties do. */
+const isRecordId = (value: unknown): boolean =>
+  value === associationBook ||
+  (typeof value === 'string' && /^(?!person|enterprise|supplier|cluster)[a-zA-Z]+_\w+$/.test(value));
+
+function unlisted({ opening, changes, effects }: Approval): string[] {
+  const listed = new Set(
+    changes.flatMap(({ before, after }) => [...before, ...after]).map(({ value }) => comparable(value)),
+  );
+  const isMissing = ({ type }: RecordedEvent, [path, value]: [string, unknown]) =>
+    !listed.has(comparable(value)) &&
+    !isRecordId(value) &&
+    !aboutRecording.test(path) &&
+    !notListed.some((field) => `${type}.${path}.`.startsWith(`${field}.`));
+  return [opening, ...effects].flatMap((event) =>
+    valuesIn(event.data).flatMap((one) => (isMissing(event, one) ? `${event.type}.${one[0]}` : [])),
+  );
+}
+
+describe('The changes of a proposal', () => {
+  it('are checked for every event that opens one', () => {
+    const checked = new Set(approvals.map(({ opening }) => opening.type));
+    expect(Object.keys(allProposals.opened).filter((type) => !checked.has(type))).toEqual([]);
+  });
+
+  it('list every value that was proposed, and every value that the approval records', () => {
+    expect([...new Set(approvals.flatMap(unlisted))]).toEqual([]);
+  });
+});
+
+/** The old and the new values of the first proposal that this event opened, by field. */
+function listOf(type: string, command?: string) {
+  const { changes } = approvals.find(({ opening }) => opening.type === type && opening.data['command'] === command)!;
+  return Object.fromEntries(
+    changes.map(({ field, before, after }) => [field, [...before, ...after].map(({ value }) => value)]),
+  );
+}
+
+describe('Whoever approves sees', () => {
+  it('the agreed sum of an invoice, and the difference', () => {
+    const sums = { agreed: [etb(54_000)], invoiced: [etb(58_000)], difference: [etb(4_000)] };
+    expect(listOf('InvoiceRecorded')).toMatchObject(sums);
+  });
+
+  it('what members gained in a sale', () => {
+    expect(listOf('SaleProceedsShared')).toMatchObject({ earned: [etb(260)], atTheGate: [etb(160)], gain: [etb(100)] });
+  });
+
+  it('both contacts that are confirmed with a role or a mandate, and those to which links to bid go', () => {
+    const contacts = (id: string) => [new EntryDetail(id, 'phone'), new EntryDetail(id, 'email')];
+    const { phone, email } = listOf('RoleGranted');
+    expect([...phone!, ...email!]).toEqual(contacts(hawi));
+    expect(Object.keys(listOf('DelegateAppointed'))).toEqual(expect.arrayContaining(['phone', 'email']));
+    expect(listOf('SuppliersInvited')['suppliers']).toEqual([supplierId, ...contacts(supplierId)]);
+  });
+
+  it('old values before new ones', () => {
+    expect(listOf('RulesProposed')).toEqual({
+      costLimit: [etb(1_000), etb(5_000)],
+      invoiceTolerance: ['0.02', '0.1'],
+      reliabilityHalfLifeDays: [365, 100],
+    });
+    expect(listOf('WordRecorded', 'MakeCommitment')).toMatchObject({
+      quantity: [kg(100), kg(150)],
+      maximumLandedUnitPrice: [price('1000'), price('99')],
+    });
+    expect(listOf('WordRecorded', 'CorrectUse')).toMatchObject({
+      end: [tomorrow(12), tomorrow(10)],
+      bill: [etb(800), etb(400)],
+    });
+  });
+
+  it('the number of an account as text, and a tolerance as a share', () => {
+    const typeOf = (name: string) =>
+      approvals
+        .filter(({ opening }) => ['PAYMENT_ACCOUNT', 'RULES'].includes(lookUp(allProposals.opened, opening)!.kind))
+        .flatMap(({ changes }) => changes)
+        .find(({ field }) => field === name)!.after[0]!.type;
+    expect(['number', 'invoiceTolerance', 'costLimit'].map(typeOf)).toEqual(['TEXT', 'SHARE', 'MONEY']);
+  });
+});

@@ -1,0 +1,87 @@
+// Corrections that need a second person. With another name, a confirmed person's rights would pass to somebody else.
+// With another contact, a supplier's link to bid would.
+import type { Static } from '@sinclair/typebox';
+import {
+  defineEvent,
+  enumSchema,
+  newIdOf,
+  optional,
+  personal,
+  type Command,
+  type EventOf,
+  type PersonId,
+  type RecordedEvent,
+} from '@jointly/kernel';
+import { idSchema, nameSchema, phoneSchema, recordedEmailSchema } from '../../framework/schemas';
+
+const detailSchema = enumSchema('CorrectedDetail', 'What a correction changes.', {
+  NAME: 'The name of a person.',
+  PHONE: 'The telephone number of a supplier.',
+  EMAIL: 'The e-mail address of a supplier.',
+});
+export type CorrectedDetail = Static<typeof detailSchema>;
+
+/** The field of an entry that each detail is stored in. */
+export const fieldOfDetail = { NAME: 'name', PHONE: 'phone', EMAIL: 'email' } as const;
+export const correctedDetails = Object.keys(fieldOfDetail) as CorrectedDetail[];
+
+export const correctionFields = { subjectId: idSchema, detail: detailSchema, correctionId: idSchema };
+
+export const CorrectionProposed = defineEvent(
+  'CorrectionProposed',
+  'A coordinator entered another name for a person, or another contact for a supplier. It applies once another person has confirmed it.',
+  {
+    ...correctionFields,
+    name: optional(personal(nameSchema, 'subjectId')),
+    phone: optional(personal(phoneSchema, 'subjectId')),
+    email: optional(personal(recordedEmailSchema, 'subjectId')),
+  },
+);
+
+export const CorrectionConfirmed = defineEvent(
+  'CorrectionConfirmed',
+  'Another person confirmed a person’s name or a supplier’s contact. It replaces the previous one.',
+  correctionFields,
+);
+
+export const CorrectionRejected = defineEvent(
+  'CorrectionRejected',
+  'A proposed name or contact was rejected. The previous one stays.',
+  correctionFields,
+);
+
+export const correctionEvents = [CorrectionProposed, CorrectionConfirmed, CorrectionRejected];
+export type CorrectionEvent = EventOf<typeof correctionEvents>;
+
+/** One proposal for each of these values that is given. */
+export const proposedCorrections = (
+  { id, data }: Command<{ readonly id: string }>,
+  values: { readonly [Field in 'name' | 'phone' | 'email']?: string | undefined },
+): CorrectionEvent[] =>
+  correctedDetails.flatMap((detail) => {
+    const field = fieldOfDetail[detail];
+    const correction = { subjectId: data.id, detail, correctionId: newIdOf('correction')(id) };
+    return values[field] === undefined
+      ? []
+      : { type: 'CorrectionProposed', data: { ...correction, [field]: values[field] } };
+  });
+
+export interface HasCorrections {
+  /** What waits for another person. A later correction of the same detail replaces the earlier one. */
+  readonly corrections?: {
+    readonly [Detail in CorrectedDetail]?: { readonly correctionId: string; readonly by: PersonId };
+  };
+}
+
+function withCorrection<Entry extends HasCorrections>(entry: Entry, event: RecordedEvent<CorrectionEvent>): Entry {
+  const { detail, correctionId } = event.data;
+  const { [detail]: _, ...others } = entry.corrections ?? {};
+  const waiting = event.type === 'CorrectionProposed' && { [detail]: { correctionId, by: event.metadata.actor } };
+  return { ...entry, corrections: { ...others, ...waiting } };
+}
+
+export const correctionFolds = {
+  CorrectionProposed: withCorrection,
+  CorrectionConfirmed: withCorrection,
+  CorrectionRejected: withCorrection,
+};
