@@ -34,6 +34,7 @@ const mostTasks = 3;
 /** The first part of a page's address, by the beginning of the id that it shows. */
 const pages: Readonly<Record<string, string>> = {
   purchase: 'purchases',
+  round: 'rounds',
   sale: 'sales',
   asset: 'equipment',
   campaign: 'campaigns',

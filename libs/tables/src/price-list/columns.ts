@@ -6,8 +6,10 @@ const names = (text: string): string[] => text.split(', ');
 
 export const headings = {
   code: names(
-    'code, ref, reference, sku, no, nr, number, art no, article no, article number, article code, item no, item number, item code, product code, code article, code produit, código, codigo articulo, cod, referencia',
+    'code, ref, reference, sku, art no, article no, article number, article code, item no, item number, item code, product code, code article, code produit, código, codigo articulo, cod, referencia',
   ),
+  // This may only count the rows, so it is the code only if no other column is.
+  number: names('no, nr, number, n'),
   name: names(
     'name, description, designation, product name, item name, article name, nom, libellé, nombre, descripción, denominación',
   ),
@@ -26,7 +28,7 @@ export const headings = {
     'price, cost, net, excl vat, excl tax, ex vat, without tax, without vat, prix, tarif, ht, precio, coste, sin iva',
   ),
   unitPrice: names(
-    'unit price, price per unit, price each, prix unitaire, pu, pu ht, precio unitario, precio por unidad, precio unidad',
+    'unit price, unit cost, price per unit, price each, prix unitaire, pu, pu ht, precio unitario, precio por unidad, precio unidad',
   ),
   casePrice: names(
     'case price, price per case, pack price, price per pack, prix du colis, prix colis, prix par carton, precio por caja, precio caja',
@@ -86,6 +88,7 @@ export function layoutOf({
   if (withTax.test(wordsOf(text(price)))) return 'PRICES_WITH_TAX';
   const first = Object.fromEntries(Object.entries(columns).map(([column, [index]]) => [column, index])) as Layout['at'];
   const at = {
+    ...(first.number !== undefined && { code: first.number }),
     ...(first.article !== undefined && { [first.name === undefined ? 'name' : 'code']: first.article }),
     ...first,
   };

@@ -13,6 +13,9 @@ const figure = String.raw`\d+(?:[.,]\d+)?`;
 const multipack = new RegExp(String.raw`^(?:\p{L}+ (?:(?:of|de) )?)?(\d+) ?[x×*] ?(.+)$`, 'iu');
 const oneFigure = new RegExp(String.raw`^\D*?(${figure}) ?(\p{L}*)\D*$`, 'u');
 
+/** What a spreadsheet writes for a formula that failed. */
+const noFigure = /^(?:#|nan$|inf(?:inity)?$)/i;
+
 const isSameUnit = (one: string, unit: string): boolean =>
   isMeasured(one) && isMeasured(unit) && namesMeasure(one, { unit });
 
@@ -34,7 +37,8 @@ export function packingOf(unit: string, pack: string, pricedBy = ''): Packing | 
 }
 
 function singleOf(unit: string, pack: string): Packing | undefined {
-  if (!/\d/.test(pack)) return { unit: unit || pack || 'piece' };
+  if (noFigure.test(pack)) return undefined;
+  if (/^[\p{L} .]*$/u.test(pack)) return { unit: unit || pack || 'piece' };
   const [, size, of = ''] = oneFigure.exec(pack) ?? [];
   if (size === undefined) return undefined;
   // "25 kg" beside "bag" says what one bag is. Beside "kg", it is the case.

@@ -1,3 +1,4 @@
+import { workbook } from '../workbook.fixture';
 import { readPriceList, type PriceListOptions } from './read';
 
 const read = (rows: readonly string[], options: Partial<PriceListOptions> = {}) =>
@@ -67,6 +68,36 @@ describe('reading a price list', () => {
     expect(await articles([`Code\tName\t${headings}`, `O1\tOil\t${cells}`], { taxRate: '0' })).toMatchObject([article]);
   });
 
+  it('reads every sheet of a workbook that has prices, and takes its numbers exactly', async () => {
+    const cell = (value: string | number) =>
+      typeof value === 'number' ? `<c><v>${value}</v></c>` : `<c t="inlineStr"><is><t>${value}</t></is></c>`;
+    const sheet = (...rows: (string | number)[][]) =>
+      rows
+        .map(
+          (cells, at) =>
+            `<row r="${at + 1}">${cells.map((value, column) => cell(value).replace('<c', `<c r="${'ABCDE'[column]}${at + 1}"`)).join('')}</row>`,
+        )
+        .join('');
+    const headings = ['No.', 'Code', 'Name', 'Price (€)', 'VAT'];
+    const file = workbook([
+      sheet(['Our terms']),
+      sheet(headings, [1, 1007, 'Oil', 4.125, 0.06]),
+      sheet(headings, [1, 'S1', 'Salt', 0, 21]),
+    ]);
+    expect(await readPriceList(file, { currency: 'EUR' })).toMatchObject({
+      articles: [
+        { row: '2 (Sheet 2)', article: { code: '1007', section: 'Sheet 2', taxRate: '0.06', ...listPrice('4.125') } },
+      ],
+      problems: [{ row: '2 (Sheet 3)', reason: 'UNREADABLE', column: 'Price (€)' }],
+    });
+  });
+
+  it.each(['#DIV/0!', 'NaN', '１２', '6 or 12'])('does not take a case of "%s" for a single piece', async (pack) => {
+    expect(await problems(['Name;Unit;Case;Price', `Oil;bottle;${pack};4.00`], { taxRate: '0' })).toEqual([
+      ['2', 'UNREADABLE', pack],
+    ]);
+  });
+
   it('asks what a list does not say, and reads it with the answers', async () => {
     const list = ['Name;Unit;Price', 'Oil;6 x 1 l;1,200'];
     const answers = { taxRate: '0.16', decimalMark: '.', pricePer: 'CASE' } as const;
@@ -101,8 +132,10 @@ describe('reading a price list', () => {
   it.each([
     ['Name,Price incl. VAT', 'PRICES_WITH_TAX'],
     ['Name,Price 2026,Price 2027', 'SEVERAL_PRICES'],
+    ['Name,Price (USD)', 'OTHER_PRICES'],
+    ['Name,Price per 100 g', 'OTHER_PRICES'],
     ['Name,Village', 'NO_PRICES'],
   ])('reads nothing under the headings "%s"', async (headings, reason) => {
-    expect(await problems([headings, 'Oil,4,5'])).toEqual([['1', reason, '']]);
+    expect(await problems([headings, 'Oil,4,5'])).toEqual([['1', reason, expect.any(String)]]);
   });
 });

@@ -3,6 +3,7 @@ import type { Cell } from '../cell';
 import { writtenFigure } from '../figure';
 import { findTable, type Line, type Table } from '../headings';
 import { isPacked, limits, readTable, requireSize } from '../read-table';
+import { namesMeasure } from '../units';
 import { UnreadableTable } from '../unreadable';
 import { sheetsOf } from '../workbook';
 import { headings, layoutOf, type Column, type Layout } from './columns';
@@ -11,7 +12,7 @@ import { Row, textIn, WrongCell, type CellReason, type ListedArticle, type Price
 export type { ListedArticle, PriceListOptions };
 
 export interface PriceListProblem {
-  readonly reason: CellReason | Extract<ReturnType<typeof layoutOf>, string>;
+  readonly reason: CellReason | 'OTHER_PRICES' | Extract<ReturnType<typeof layoutOf>, string>;
   /** The row as a spreadsheet numbers it, with the sheet if there are several: "14" or "14 (Seed)". */
   readonly row: string;
   /** The heading of the column, and the content of the cell. */
@@ -44,6 +45,10 @@ function listIn(table: Table<Column>, given: PriceListOptions, sheet: string | u
   const layout = layoutOf(table);
   if (typeof layout === 'string')
     return { articles: [], problems: [{ reason: layout, row: placeOf(table.heading), column: '', text: '' }] };
+  if (isOtherPrice(layout.priceHeading, given.currency)) {
+    const text = layout.priceHeading;
+    return { articles: [], problems: [{ reason: 'OTHER_PRICES', row: placeOf(table.heading), column: text, text }] };
+  }
   const options = { ...given, decimalMark: given.decimalMark ?? decimalMarkIn(table, layout) };
   const [articles, problems]: [ReadPriceList['articles'][number][], PriceListProblem[]] = [[], []];
   let section = sheet;
@@ -60,6 +65,15 @@ function listIn(table: Table<Column>, given: PriceListOptions, sheet: string | u
     }
   }
   return { articles, problems };
+}
+
+/** Whether the heading names another currency, or prices several units at once, as "Price per 100 g" does. */
+function isOtherPrice(heading: string, currency: string): boolean {
+  const codes = Intl.supportedValuesOf('currency');
+  const named = (heading.match(/\p{Sc}|\b[A-Z]{3}\b/gu) ?? []).filter(
+    (word) => word.length < 3 || codes.includes(word),
+  );
+  return /(?:\/|\b(?:per|par|pour|por)) ?\d/i.test(heading) || named.some((word) => !namesMeasure(word, { currency }));
 }
 
 /** A row that begins with "Total" is an article if it says more, such as "Total 15W-40". */

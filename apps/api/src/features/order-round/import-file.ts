@@ -74,6 +74,7 @@ function refusalFor({ reason, row, column, text }: PriceListProblem, field: stri
     NO_PRICES: () => refusal('NO_PRICE_TABLE', { field }),
     PRICES_WITH_TAX: () => refusal('PRICES_WITH_TAX', { row, field }),
     SEVERAL_PRICES: () => refusal('SEVERAL_PRICE_COLUMNS', { row, field }),
+    OTHER_PRICES: () => refusal('PRICE_HEADING_UNFIT', { row, text, field }),
     EMPTY: () => refusal('CELL_EMPTY', { row, column, field }),
     UNREADABLE: () => refusal('CELL_UNREADABLE', { row, column, text, field }),
     TOO_LONG: () => refusal('CELL_TOO_LONG', { row, column, field }),

@@ -16,6 +16,8 @@ export const roundRefusals = {
   NO_PRICE_TABLE: 'No articles were found. The list needs a row of headings, with at least Name and Price.',
   PRICES_WITH_TAX: 'The heading in row {row} says that the prices include tax. Bring a list with prices without tax.',
   SEVERAL_PRICE_COLUMNS: 'Row {row} has several headings for prices. Remove the columns that don’t apply.',
+  PRICE_HEADING_UNFIT:
+    'The heading “{text}” in row {row} names another currency, or several units. Bring prices for one unit in the association’s currency.',
   CELL_EMPTY: 'In row {row}, the column “{column}” is empty. Fill it in, or remove the row.',
   CELL_UNREADABLE:
     'In row {row}, “{text}” is not a valid value for the column “{column}”. Correct it, or remove the row.',

@@ -36,6 +36,17 @@ describe('a price list', () => {
     expect(imported(story, [article('TEA', '2')], { priceListId }).refusal?.code).toBe('PRICE_LIST_COMPLETE');
   });
 
+  it('takes 5,000 articles, and names that limit when more follow', () => {
+    const story = new RoundStory();
+    const part = (number: number) => Array.from({ length: 500 }, (_, index) => article(`A${number}-${index}`, '1'));
+    const priceListId = idIn(imported(story, part(0), { isLast: false }), 'priceListId');
+    for (let number = 1; number < 10; number++) imported(story, part(number), { priceListId, isLast: false });
+    expect(imported(story, [salt], { priceListId }).refusal).toMatchObject({
+      code: 'PRICE_LIST_TOO_LONG',
+      values: { most: 5000 },
+    });
+  });
+
   const tier = (from: string, amount: string) => ({ from, unitPrice: price(amount) });
   it.each<[string, Partial<rounds.Article>, string]>([
     ['a case that is no whole number of steps', { step: '2', caseSize: '5' }, 'ARTICLE_SIZES_WRONG'],
