@@ -103,7 +103,7 @@ describe('an auditor', () => {
   });
 
   const purchase = `id invoices { id } deliveries { id } participants(first: 5) { nodes { demand { quantity { value } } } }
-    proposals { kind terms { field } }`;
+    proposals { kind changes { field } }`;
   const looksOf = async (personId: string): Promise<string[]> =>
     eventually(
       async () =>
@@ -134,7 +134,7 @@ describe('an auditor', () => {
     const query = `query ($id: ID!, $proposal: ID!) {
       bulkPurchase(id: $id) { ${purchase} }
       node(id: $id) { id }
-      proposal: node(id: $proposal) { id ... on Proposal { terms { field } } }
+      proposal: node(id: $proposal) { id ... on Proposal { changes { field } } }
       bulkPurchases(first: 5) { nodes { id } edges { node { id } } }
       jointActions(first: 5) { nodes { id } }
       balanceSheet { __typename }
