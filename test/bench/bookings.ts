@@ -35,7 +35,7 @@ export const ahead = 48;
 const usd = (minor: number) => ({ minor, currency: 'USD' });
 
 /** What a decision, or a deadline, left in a stream at a moment. */
-interface Told {
+interface BookingEvent {
   readonly at: Instant;
   /** Absent where it was a deadline. */
   readonly command?: string;
@@ -82,7 +82,7 @@ export async function share(store: EventStore, assetId: string, now: Instant, pa
   await write(store, sharedAssetStream(association, assetId), life(assetId, later(now, -past * hour), past));
 }
 
-function* life(assetId: string, from: Instant, past: number): Generator<Told> {
+function* life(assetId: string, from: Instant, past: number): Generator<BookingEvent> {
   yield { at: later(from, -ahead * hour), events: commissioned(assetId, later(from, -ahead * hour)) };
   const booking = (number: number) => booked(assetId, number, later(from, number * hour));
   for (let number = -ahead; number <= past; number++) {
@@ -173,15 +173,15 @@ function booked(assetId: string, number: number, start: Instant) {
 const perAppend = 400;
 
 /** Writes a stream from its beginning as the executor would have, many decisions to an append. */
-async function write(store: EventStore, stream: StreamId, history: Iterable<Told>): Promise<void> {
+async function write(store: EventStore, stream: StreamId, history: Iterable<BookingEvent>): Promise<void> {
   let events: StoredEvent[] = [];
   let next = 0;
   const append = async (): Promise<void> => {
     await store.append({ stream, expected: next - events.length - 1, events });
     events = [];
   };
-  for (const told of history) {
-    const more = stored(stream, next, told);
+  for (const entry of history) {
+    const more = stored(stream, next, entry);
     next += more.length;
     events.push(...more);
     if (events.length >= perAppend) await append();
@@ -191,7 +191,7 @@ async function write(store: EventStore, stream: StreamId, history: Iterable<Told
 
 const hash = (text: string): Buffer => createHash('sha256').update(text).digest();
 
-function stored(stream: StreamId, from: number, { at, command, events }: Told): StoredEvent[] {
+function stored(stream: StreamId, from: number, { at, command, events }: BookingEvent): StoredEvent[] {
   const id = command === undefined ? undefined : commandId(hash, association, delegate, stream, command);
   return events.map(({ type, data }, index) => {
     const own = id ? eventId(id, index) : deadlineEventId(stream, type, String(from));

@@ -41,10 +41,10 @@ const price = (amount: string) => ({ amount, currency: 'ETB' });
 const kg = (value: number) => ({ value: String(value), unit: 'kg' });
 const each = 100;
 
-export type Told = readonly [stream: StreamId, event: DomainEvent, at?: Instant];
+export type HistoryEntry = readonly [stream: StreamId, event: DomainEvent, at?: Instant];
 
 /** An association whose members settle one purchase after another: every member in every one. */
-export function* settledPurchases(memberCount: number, purchases: number): Generator<Told> {
+export function* settledPurchases(memberCount: number, purchases: number): Generator<HistoryEntry> {
   const members = Array.from({ length: memberCount }, (_, i) => `enterprise_${i}` as EnterpriseId);
   yield* parties(members);
   for (let n = 0; n < purchases; n++) {
@@ -55,7 +55,7 @@ export function* settledPurchases(memberCount: number, purchases: number): Gener
 
 export const start = instant('2026-03-01T08:00:00Z');
 
-function* parties(members: readonly EnterpriseId[]): Generator<Told> {
+function* parties(members: readonly EnterpriseId[]): Generator<HistoryEntry> {
   const rules = { ...defaultRules('ETB'), version: 1 };
   const books = { currency: 'ETB', currencyDigits: 2, timeZone: 'Africa/Addis_Ababa' };
   const founding = { name: 'REOP plc', ...books, rules };
@@ -70,7 +70,7 @@ function* parties(members: readonly EnterpriseId[]): Generator<Told> {
   }
 }
 
-function* settledPurchase(id: string, members: readonly EnterpriseId[], at: Instant): Generator<Told> {
+function* settledPurchase(id: string, members: readonly EnterpriseId[], at: Instant): Generator<HistoryEntry> {
   const stream = bulkPurchaseStream(association, id);
   for (const event of pooled(id, members, at)) yield [stream, event];
   for (const event of awarded(id, members, at)) yield [stream, event];
@@ -160,10 +160,10 @@ function* committed(purchaseId: string, members: readonly EnterpriseId[]): Gener
   const shares = members.map((enterpriseId) => ({ enterpriseId, quantity: kg(each), cost: estimatedCost }));
   const pool = { quantity: kg(each * members.length), members: members.length };
   const total = { unitPrice: price('40'), landedCost: etb(each * 4000 * members.length) };
-  const told = { released: 0, parts: Math.ceil(members.length / 375) };
+  const counts = { released: 0, parts: Math.ceil(members.length / 375) };
   yield {
     type: 'PurchaseConfirmed',
-    data: { purchaseId, offerId: 'offer', supplierId: 'supplier', ...pool, ...total, ...told },
+    data: { purchaseId, offerId: 'offer', supplierId: 'supplier', ...pool, ...total, ...counts },
   };
   for (const share of shares) yield { type: 'MemberShareConfirmed', data: { purchaseId, ...share } };
 }
@@ -175,8 +175,8 @@ function* delivered(purchaseId: string, members: readonly EnterpriseId[], at: In
   const inspected = { accepted: quantity, rejected: kg(0) };
   yield { type: 'DeliveryInspected', data: { ...delivery, ...inspected } };
   const shares = members.map((enterpriseId) => ({ enterpriseId, quantity: kg(each) }));
-  const told = { surplus: kg(0), members: members.length, parts: Math.ceil(members.length / 375) };
-  yield { type: 'DeliveryCompleted', data: { purchaseId, by: 'LAST_INSPECTION', accepted: quantity, ...told } };
+  const counts = { surplus: kg(0), members: members.length, parts: Math.ceil(members.length / 375) };
+  yield { type: 'DeliveryCompleted', data: { purchaseId, by: 'LAST_INSPECTION', accepted: quantity, ...counts } };
   for (const share of shares) yield { type: 'MemberDeliveryShared', data: { purchaseId, ...share } };
   const total = etb(each * 4000 * members.length);
   const lines = [{ lineId: 'line', kind: 'GOODS' as const, amount: total }];

@@ -10,10 +10,10 @@ import {
   type StoredEvent,
   type StreamId,
 } from '@jointly/kernel';
-import { association, coordinator, second, start, type Told } from './history';
+import { association, coordinator, second, start, type HistoryEntry } from './history';
 
 /** Writes a history as the executor would have, stream by stream as it comes. Returns the number of events. */
-export async function write(store: EventStore, history: Iterable<Told>): Promise<number> {
+export async function write(store: EventStore, history: Iterable<HistoryEntry>): Promise<number> {
   const revisions = new Map<StreamId, number>();
   let count = 0;
   const pending: Promise<unknown>[] = [];

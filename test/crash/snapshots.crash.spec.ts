@@ -19,13 +19,13 @@ interface Seen {
 }
 
 /** A granary in a process of its own that has said something. */
-async function granary<Said>(round: string): Promise<{ child: ChildProcess; said: Said }> {
+async function granary<Report>(round: string): Promise<{ child: ChildProcess; said: Report }> {
   const child = fork(resolve(__dirname, 'granary-process.cjs'), [directory, round]);
   const died = once(child, 'close').then(([code]) =>
     Promise.reject(new Error(`The granary ended by itself: ${code}.`)),
   );
   died.catch(() => undefined);
-  const [said] = (await Promise.race([once(child, 'message'), died])) as [Said];
+  const [said] = (await Promise.race([once(child, 'message'), died])) as [Report];
   return { child, said };
 }
 

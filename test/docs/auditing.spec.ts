@@ -149,8 +149,8 @@ describe('docs/auditing.md', () => {
 
   it('opens no name in an event that it hides', () => {
     const lines = run('cat reop.ndjson').trim().split('\n');
-    const told = lines.map((line) => JSON.parse(line) as { readonly type: string; readonly id: string });
-    const idsOf = (wanted: RegExp) => told.filter(({ type }) => wanted.test(type)).map(({ id }) => id);
+    const recorded = lines.map((line) => JSON.parse(line) as { readonly type: string; readonly id: string });
+    const idsOf = (wanted: RegExp) => recorded.filter(({ type }) => wanted.test(type)).map(({ id }) => id);
     expect(idsOf(/^jointly.hidden/)).toEqual([`${operator}/0`]);
     expect(idsOf(/^jointly.opened/).filter((id) => !idsOf(/^[A-Z]/).includes(id))).toEqual([]);
   });

@@ -107,10 +107,10 @@ describe('an event of another node that the feed has left out', () => {
     await other.append(exampleAppend(linseed));
     expect(await read(log)).toEqual([`${linseed}/0`]);
     await log.close();
-    const told: string[] = [];
-    const again = await open({ directory, onMended: (what) => told.push(what) });
+    const reports: string[] = [];
+    const again = await open({ directory, onMended: (what) => reports.push(what) });
     expect(await read(again)).toEqual(written());
-    expect(told).toEqual([expect.stringMatching(/is made again.*delete read/)]);
+    expect(reports).toEqual([expect.stringMatching(/is made again.*delete read/)]);
   });
 
   test('does not stop a copy whose connection failed many times before', async () => {

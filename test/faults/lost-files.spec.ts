@@ -33,12 +33,12 @@ describe('An installation that lost a file', () => {
 
   it('makes no new log in the place of a lost one, and no new read models of nothing', async () => {
     const directory = without('log');
-    const told = /^There is no log in .*, or restore a backup\.\n$/;
-    expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(told);
+    const message = /^There is no log in .*, or restore a backup\.\n$/;
+    expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(message);
     expect((await jointly(directory, ['projections', 'rebuild'])).code).toBe(1);
     expect(existsSync(join(directory, 'log', 'log.db'))).toBe(false);
     const empty = await startStandIn();
-    expect(await startFails({ JOINTLY_DATA_DIR: directory, JOINTLY_EVENT_STORE_URL: empty.url })).toMatch(told);
+    expect(await startFails({ JOINTLY_DATA_DIR: directory, JOINTLY_EVENT_STORE_URL: empty.url })).toMatch(message);
     empty.stop();
   });
 
@@ -47,9 +47,9 @@ describe('An installation that lost a file', () => {
     const log = new Database(join(directory, 'log', 'log.db'));
     log.exec('DROP TRIGGER events_stay; DELETE FROM events WHERE position > (SELECT max(position) - 3 FROM events)');
     log.close();
-    const told = /^(jointly: )?3 events at the end of the log are missing: .* Restore a backup/;
-    expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(told);
-    expect((await jointly(directory, ['projections', 'rebuild'])).err).toMatch(told);
+    const message = /^(jointly: )?3 events at the end of the log are missing: .* Restore a backup/;
+    expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(message);
+    expect((await jointly(directory, ['projections', 'rebuild'])).err).toMatch(message);
     expect((await jointly(directory, ['store', 'verify'])).err).toMatch(
       /log\.db is damaged \(.*\)\. .* restore a backup/,
     );
@@ -58,8 +58,8 @@ describe('An installation that lost a file', () => {
   it('says so where a page of the log is damaged, instead of a stack trace', async () => {
     const directory = without();
     damagePage(join(directory, 'log', 'log.db'), 'events');
-    const told = /^The log .*log\.db is damaged \(.*\)\. Move its directory away and restore a backup\.\n$/;
-    expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(told);
+    const message = /^The log .*log\.db is damaged \(.*\)\. Move its directory away and restore a backup\.\n$/;
+    expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(message);
   });
 
   it.each(['checkpoint', 'suppliers'])('answers although the table %s of a read model is damaged', async (table) => {

@@ -47,8 +47,17 @@ describe('a calendar that programs subscribe to', () => {
 
   it('shows when an asset is taken, and nothing of whose booking it is', async () => {
     const others = await feed(village.members[1]!.by, { assetId });
-    const told = await entries(others.path, 'SUMMARY', 'DTSTART', 'DTEND', 'STATUS', 'UID', 'DTSTAMP', 'X-WR-CALNAME');
-    expect(told).toEqual({
+    const exportEntries = await entries(
+      others.path,
+      'SUMMARY',
+      'DTSTART',
+      'DTEND',
+      'STATUS',
+      'UID',
+      'DTSTAMP',
+      'X-WR-CALNAME',
+    );
+    expect(exportEntries).toEqual({
       SUMMARY: ['Taken'],
       DTSTART: ['20260106T060000Z'],
       DTEND: ['20260106T080000Z'],

@@ -156,12 +156,12 @@ describe('Clusters that grew', () => {
     await proposes(villages[0]!, 'Seats');
     await moveClock(server, '2026-07-02T00:00:00Z');
     const query = `{ quarterTotals(at: "${day}") { members } consortia(first: 9) { nodes { phase } } }`;
-    const told = [];
+    const visible = [];
     for (const village of villages)
-      told.push(await (await giveRole(server, village, 'ministry', { role: 'PROGRAMME' })).ask(query));
+      visible.push(await (await giveRole(server, village, 'ministry', { role: 'PROGRAMME' })).ask(query));
     // Who joined in the last month of a quarter is no member of that quarter yet.
-    expect(told.map(({ quarterTotals }) => quarterTotals.members)).toEqual([17, 43 - 17]);
-    const phases = told.flatMap(({ consortia }) => consortia.nodes.map(({ phase }: { phase: string }) => phase));
+    expect(visible.map(({ quarterTotals }) => quarterTotals.members)).toEqual([17, 43 - 17]);
+    const phases = visible.flatMap(({ consortia }) => consortia.nodes.map(({ phase }: { phase: string }) => phase));
     expect(phases).toEqual(['REGISTERED', 'PROPOSED', 'REGISTERED']);
   });
 });

@@ -125,7 +125,7 @@ describe('a consortium', () => {
         agenda: [{ subject: 'DISSOLVE' }],
       });
     stranger!.by.token = village.by.coordinator.token;
-    const told = await look(stranger!.by, 'meetings(first: 4) { nodes { items { id } } }');
+    const visible = await look(stranger!.by, 'meetings(first: 4) { nodes { items { id } } }');
     await moveClock(server, '2026-06-10T08:00:00Z');
     const actions = `viewerActions(enterpriseId: "${voter!.enterpriseId}") { command refusal { code } }`;
     const { viewerActions } = await eventually(
@@ -133,7 +133,7 @@ describe('a consortium', () => {
       (found) => found.viewerActions.some(canVote),
     );
     expect([
-      told.meetings.nodes.flatMap(({ items }: { items: object[] }) => items),
+      visible.meetings.nodes.flatMap(({ items }: { items: object[] }) => items),
       viewerActions.some(canVote),
     ]).toEqual([[], true]);
   });

@@ -15,7 +15,9 @@ export function itCountsInItsCluster(story: () => Story): void {
     const query = '{ clusters(first: 1) { nodes { targets { name first reached } } } }';
     const seenBy = async (who: Client): Promise<Record<string, string>[] | null> =>
       (await who.ask(query, {}, village.by.cashier.token)).clusters.nodes[0].targets;
-    const told = (await seenBy(village.by.agent))!.map(({ name, first, reached }) => `${name}: ${first}, ${reached}`);
+    const visible = (await seenBy(village.by.agent))!.map(
+      ({ name, first, reached }) => `${name}: ${first}, ${reached}`,
+    );
     const figures = [
       'TAKING_PART: 0, 3',
       'JOINT_ACTIONS: 0, 1',
@@ -24,7 +26,7 @@ export function itCountsInItsCluster(story: () => Story): void {
       'TRAINED: 0, 0',
       'TRADED: 0, 0',
     ];
-    expect(told).toEqual(figures);
+    expect(visible).toEqual(figures);
     expect(await seenBy(village.members[0]!.by)).toBeNull();
   });
 

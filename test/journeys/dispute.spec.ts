@@ -141,8 +141,8 @@ describe('what a member and its association don’t agree on', () => {
     const given = await coordinator.does('grantRole', role, proposals);
     await treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: 'keeper' }));
     await moveClock(server, '2026-01-14T09:00:00.000Z');
-    const told = { runId, cost: birr('100.00'), absent: [member.enterpriseId] };
-    await keeper.does('completeRun', { ...told, occurredAt: '2026-01-14T09:00:00.000Z' });
+    const completion = { runId, cost: birr('100.00'), absent: [member.enterpriseId] };
+    await keeper.does('completeRun', { ...completion, occurredAt: '2026-01-14T09:00:00.000Z' });
     member.by.token = keeper.token;
     const { disputeId: about } = await claims(runId, { reason: 'NOT_AT_FAULT', statement: 'We were there.' });
     const excuse = { disputeId: about, excused: true, grounds: 'They were.' };

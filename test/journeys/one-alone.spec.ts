@@ -166,10 +166,10 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     const [member] = village.members;
     const query = '{ proposals { id kind enterprise { name } terms { field value } evidence { uri sha256 } } }';
     const waiting = await treasurer.ask(query, {}, village.by.coordinator.token);
-    const [word] = waiting.proposals.filter(({ kind }: { kind: string }) => kind === 'WORD');
-    expect(word).toMatchObject({ enterprise: { name: 'Presser 0' }, evidence: made });
-    expect(word.terms).toContainEqual({ field: 'quantity', value: '500 kg' });
-    await treasurer.does('decide', verdict({ proposals: [word] }));
+    const [signedPaper] = waiting.proposals.filter(({ kind }: { kind: string }) => kind === 'WORD');
+    expect(signedPaper).toMatchObject({ enterprise: { name: 'Presser 0' }, evidence: made });
+    expect(signedPaper.terms).toContainEqual({ field: 'quantity', value: '500 kg' });
+    await treasurer.does('decide', verdict({ proposals: [signedPaper] }));
     expect(await committed(member!.by)).toEqual({
       quantity: { value: '500' },
       given: 'CONFIRMED_ON_BEHALF',

@@ -60,8 +60,8 @@ describe('servers on one log', () => {
 
   it('do not start without the master key', async () => {
     const JOINTLY_DATA_DIR = freshDirectory();
-    const said = await startFails({ JOINTLY_EVENT_STORE_URL: standIn.url, JOINTLY_CLOCK: 'wall', JOINTLY_DATA_DIR });
-    expect(said).toMatch(/^This server has no master key\. Set JOINTLY_MASTER_KEY to /);
+    const printed = await startFails({ JOINTLY_EVENT_STORE_URL: standIn.url, JOINTLY_CLOCK: 'wall', JOINTLY_DATA_DIR });
+    expect(printed).toMatch(/^This server has no master key\. Set JOINTLY_MASTER_KEY to /);
     rmSync(JOINTLY_DATA_DIR, { recursive: true });
   });
 

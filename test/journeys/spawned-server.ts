@@ -45,9 +45,9 @@ export const freshDirectory = (): string => mkdtempSync(join(tmpdir(), 'jointly-
 export async function startFails(settings: Record<string, string>, under: readonly string[] = []): Promise<string> {
   const child = spawnServer(settings, 'pipe', under);
   child.stdout.on('data', (line) => void (String(line).includes('"listening"') && child.kill('SIGKILL')));
-  const [said, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
+  const [printed, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
   if (code !== 1) throw new Error('The server started.');
-  return said;
+  return printed;
 }
 
 /** A running server. */

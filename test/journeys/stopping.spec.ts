@@ -54,7 +54,7 @@ describe('A server that is the first process of a container', () => {
   itWith(['a namespace of processes'], 'can be stopped while it starts', async () => {
     const directory = freshDirectory();
     const container = spawnServer({ JOINTLY_DATA_DIR: directory }, 'inherit', ['unshare', '--pid', '--fork']);
-    const said = text(container.stdout);
+    const printed = text(container.stdout);
     const ended = once(container, 'exit');
     const children = `/proc/${container.pid}/task/${container.pid}/children`;
     while (container.exitCode === null) {
@@ -65,7 +65,7 @@ describe('A server that is the first process of a container', () => {
     await ended;
     rmSync(directory, { recursive: true });
     // The start may warn of old time zone data, which depends on the Node.js that is installed.
-    const errors = (await said).replace(/^.*time zone data.*\n/m, '');
+    const errors = (await printed).replace(/^.*time zone data.*\n/m, '');
     expect([container.exitCode, errors]).toEqual([0, '']);
   });
 });

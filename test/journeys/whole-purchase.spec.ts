@@ -110,8 +110,8 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     }`;
     const codes = async (who: Client, variables: object): Promise<Record<string, string | null>> => {
       const { viewerActions } = (await who.ask(query, { id: purchaseId, ...variables })).bulkPurchase;
-      const told = viewerActions as { command: string; refusal: { code: string } | null }[];
-      return Object.fromEntries(told.map(({ command, refusal }) => [command, refusal?.code ?? null]));
+      const actions = viewerActions as { command: string; refusal: { code: string } | null }[];
+      return Object.fromEntries(actions.map(({ command, refusal }) => [command, refusal?.code ?? null]));
     };
     const member = await codes(by, { enterpriseId });
     expect(member).toMatchObject({ makeCommitment: null, registerDemand: 'DEMAND_CLOSED' });
@@ -258,7 +258,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     const { cashier } = village.by;
     const { enterpriseId, by } = village.members[0]!;
     by.token = cashier.token;
-    const told = await by.ask(
+    const actions = await by.ask(
       `query ($enterpriseId: ID!) {
         savings(enterpriseId: $enterpriseId) {
           basis class realised { n baselineCost { amount } saving { amount currency } }
@@ -271,17 +271,17 @@ describe('a bulk purchase, from its opening to what it saved', () => {
       }`,
       { enterpriseId },
     );
-    const [saving] = told.savings;
+    const [saving] = actions.savings;
     expect(saving).toMatchObject({
       basis: 'STANDALONE',
       class: 'HARD',
       realised: { n: 1, baselineCost: { amount: '18000.00' } },
     });
     expect(Number(saving.realised.saving.amount)).toBeGreaterThan(2_000);
-    expect(told.participation.members).toEqual([{ invited: 1, committed: 1, fulfilled: 1 }]);
-    expect(told.reliability).toMatchObject({ status: 'PUBLISHED', n: 1 });
-    expect(told.memberStatement.nodes.map(({ kind }: { kind: string }) => kind)).toEqual(['CHARGE', 'PAYMENT_IN']);
-    expect(told.memberStatement.nodes[1].balance.amount).toBe('0.00');
+    expect(actions.participation.members).toEqual([{ invited: 1, committed: 1, fulfilled: 1 }]);
+    expect(actions.reliability).toMatchObject({ status: 'PUBLISHED', n: 1 });
+    expect(actions.memberStatement.nodes.map(({ kind }: { kind: string }) => kind)).toEqual(['CHARGE', 'PAYMENT_IN']);
+    expect(actions.memberStatement.nodes[1].balance.amount).toBe('0.00');
   });
 
   itCountsInItsCluster(() => ({ server, village, purchaseId }));

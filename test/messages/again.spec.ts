@@ -19,8 +19,8 @@ test('Nobody is told again after a restart, without processes.db, after a restor
   let server = await SpawnedServer.here(undefined, settings);
   const village = await found(server, 'village', 2);
   const { coordinator } = village.by;
-  const [told, probe] = village.members.map(({ personId }, n) => ({ personId, phone: phoneOf(n) }));
-  for (const { personId, phone } of [told!, probe!]) await isReachedBy(village, personId, { phone });
+  const [recipient, probe] = village.members.map(({ personId }, n) => ({ personId, phone: phoneOf(n) }));
+  for (const { personId, phone } of [recipient!, probe!]) await isReachedBy(village, personId, { phone });
   const backup = join(server.directory, 'backup');
 
   const invite = async (title: string, members: Village['members'], terms: object = {}): Promise<void> => {
@@ -38,7 +38,7 @@ test('Nobody is told again after a restart, without processes.db, after a restor
     await moveClock(server, new Date(morning).toISOString());
     await invite(`Day ${day}`, invited, { demandClosesAt: new Date(morning + 20 * 3_600_000).toISOString() });
     await receivers.told(probe!.phone, `Day ${day}`);
-    expect(receivers.posts.filter(({ to }) => to === told!.phone)).toHaveLength(1);
+    expect(receivers.posts.filter(({ to }) => to === recipient!.phone)).toHaveLength(1);
   };
   const startAgain = async (between: () => unknown): Promise<void> => {
     await server.stop();
@@ -49,7 +49,7 @@ test('Nobody is told again after a restart, without processes.db, after a restor
   await invite('Seed', village.members);
   expect((await jointly(server.directory, ['store', 'backup', backup])).code).toBe(0);
   await moveClock(server, '2026-01-06T05:00:00.000Z');
-  await receivers.told(told!.phone, 'Seed');
+  await receivers.told(recipient!.phone, 'Seed');
   await startAgain(() => undefined);
   await onlyTheOtherIsTold(7);
 
@@ -71,7 +71,7 @@ test('Nobody is told again after a restart, without processes.db, after a restor
   coordinator.token = null;
   await onlyTheOtherIsTold(9);
 
-  await coordinator.does('eraseEntry', { id: told!.personId, reason: 'CONSENT_WITHDRAWN' });
+  await coordinator.does('eraseEntry', { id: recipient!.personId, reason: 'CONSENT_WITHDRAWN' });
   await onlyTheOtherIsTold(10, village.members);
   await server.discard();
 });
@@ -101,8 +101,8 @@ test('Of two servers on one log, only one sends each message', async () => {
   await village.by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: enterpriseIds.slice(-1) });
   const isAboutSacks = ({ text }: { text: string }): boolean => text.includes('Sacks');
   await receivers.until(() => receivers.posts.some(isAboutSacks), 'message about sacks');
-  const told = receivers.posts.filter((post) => !isAboutSacks(post)).map(({ to }) => to);
-  expect(told.sort()).toEqual(Array.from({ length: people }, (_, n) => phoneOf(n)));
+  const recipient = receivers.posts.filter((post) => !isAboutSacks(post)).map(({ to }) => to);
+  expect(recipient.sort()).toEqual(Array.from({ length: people }, (_, n) => phoneOf(n)));
   await first.discard();
   await second.discard();
   standIn.stop();

@@ -24,8 +24,8 @@ it('A person whose telephone number changes while others are told gets the messa
     await inviteAll(village, { demandClosesAt: '2026-01-06T18:00:00Z' });
     await moveClock(server, '2026-01-06T05:00:00.000Z');
     await receivers.have(24);
-    const told = receivers.posts.map(({ to }) => to);
-    const waits = Array.from({ length: members }, (_, n) => phoneOf(n)).find((phone) => !told.includes(phone))!;
+    const recipients = receivers.posts.map(({ to }) => to);
+    const waits = Array.from({ length: members }, (_, n) => phoneOf(n)).find((phone) => !recipients.includes(phone))!;
     const { messages } = await village.by.coordinator.ask('{ messages { person { id phone } } }');
     const isTheirs = ({ person }: { person: { phone: string } }) => person.phone === waits;
     await isReachedBy(village, messages.find(isTheirs).person.id, { phone: '+251922000000' });

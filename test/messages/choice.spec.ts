@@ -42,16 +42,16 @@ describe('A person who gets messages', () => {
     expect(await page()).toContain('No more messages');
     expect(await page({ hour: '8', stopped: 'PHONE EMAIL' })).toContain('Messages: No more messages');
     const query = '{ messages { isReached obstacle writtenAt person { id } } }';
-    const told = async () =>
+    const visible = async () =>
       (await village.by.coordinator.ask(query)).messages.filter(
         ({ person }: { person: { id: string } }) => person.id === village.members[0]!.personId,
       );
-    expect(await told()).toMatchObject([
+    expect(await visible()).toMatchObject([
       { isReached: false, obstacle: 'STOPPED', writtenAt: '2026-01-06T05:00:00.000Z' },
     ]);
     expect(await page({ hour: '8', stopped: '' })).toContain('Messages: By telephone or e-mail');
     // The mail arrives a moment before the server records that.
-    const reached = await eventually(told, ([one]) => one.isReached);
+    const reached = await eventually(visible, ([one]) => one.isReached);
     expect(reached).toMatchObject([{ isReached: true, obstacle: null }]);
   });
 

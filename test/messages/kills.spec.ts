@@ -15,12 +15,12 @@ test('A server that is killed while it sends messages loses none, and repeats no
   // People find the server at the same address after each kill.
   const settings = { ...receivers.settings, JOINTLY_PORT: String(await freePort()) };
   let server = await SpawnedServer.start(undefined, settings);
-  const told = () => new Set(receivers.posts.map(({ to }) => to));
+  const recipients = () => new Set(receivers.posts.map(({ to }) => to));
   let now = Date.parse('2026-01-05T08:00:00Z');
 
   /** Lets the time pass until so many people were told, since what a kill interrupted is tried again later. */
   const haveTold = async (count: number): Promise<void> => {
-    for (; told().size < count; now += 120_000) {
+    for (; recipients().size < count; now += 120_000) {
       await moveClock(server, new Date(now).toISOString());
       await new Promise((wait) => setTimeout(wait, 500));
     }
@@ -40,7 +40,7 @@ test('A server that is killed while it sends messages loses none, and repeats no
         server = await SpawnedServer.start(server.directory, settings);
       }
       await haveTold(people);
-      expect([...told()].sort()).toEqual(Array.from({ length: people }, (_, n) => phoneOf(n)));
+      expect([...recipients()].sort()).toEqual(Array.from({ length: people }, (_, n) => phoneOf(n)));
       expect(new Set(receivers.posts.map(({ id }) => id)).size).toBe(people);
       now = tomorrow;
       await moveClock(server, new Date(now).toISOString());

@@ -35,9 +35,9 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
   const areTold = async (who: readonly string[], what: string, at: string): Promise<void> => {
     await moveClock(server, at);
     await Promise.all(who.map((phone) => receivers.told(phone, what, checked)));
-    const told = receivers.posts.slice(checked).filter(({ type }) => type === 'tasks.waiting');
+    const reminders = receivers.posts.slice(checked).filter(({ type }) => type === 'tasks.waiting');
     checked = receivers.posts.length;
-    const texts = told.map(({ to, parts }) => `${to} ${parts['tasks']!.split('. ')[1]}`);
+    const texts = reminders.map(({ to, parts }) => `${to} ${parts['tasks']!.split('. ')[1]}`);
     expect(texts.sort()).toEqual(who.map((phone) => expect.stringContaining(`${phone} ${what}`)));
   };
 

@@ -53,9 +53,9 @@ export const questionsAbout = (named: Named, ofMember: boolean): string[] =>
 
 function asked({ name, args, type }: Operation, named: Named, ofMember: boolean): string {
   const about = { ...named, id: named[name] ?? 'none' };
-  const told = args
+  const given = args
     .filter((arg) => isRequiredArgument(arg) || (ofMember && /^(enterprise|party)Id$/.test(arg.name)))
     .map((arg) => `${arg.name}: ${print(astFromValue(sample(arg.name, arg.type, about), arg.type)!)}`);
   const selection = isCompositeType(getNamedType(type)) ? '{ __typename }' : '';
-  return `${name}${told.length > 0 ? `(${told.join(', ')})` : ''} ${selection}`;
+  return `${name}${given.length > 0 ? `(${given.join(', ')})` : ''} ${selection}`;
 }

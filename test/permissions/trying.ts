@@ -33,8 +33,8 @@ export async function questionsOpenTo(client: Client, named: Named): Promise<str
 async function answers(client: Client, document: string): Promise<string[]> {
   const { body } = await client.inTurn(document);
   if (!body.data) throw new Error(`samples.ts has nothing that fits a question: ${JSON.stringify(body.errors[0])}`);
-  const told: { path: string[] }[] = [...(body.errors ?? []), ...(body.extensions?.withheld ?? [])];
-  return Object.keys(body.data).filter((name) => !told.some(({ path }) => path[0] === name));
+  const problems: { path: string[] }[] = [...(body.errors ?? []), ...(body.extensions?.withheld ?? [])];
+  return Object.keys(body.data).filter((name) => !problems.some(({ path }) => path[0] === name));
 }
 
 async function taken(client: Client, { name, query, variables }: Request): Promise<string[]> {

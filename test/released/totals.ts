@@ -53,13 +53,16 @@ async function byParts(database: Database, association: AssociationId, indicator
 const moments = 25;
 
 async function inThePast(indicators: IndicatorQueries, association: AssociationId) {
-  const told: (Fact & { readonly recordedAt: Instant })[] = [];
-  for await (const page of indicators.facts(association)) told.push(...page);
-  const times = Array.from({ length: moments }, (_, n) => told[Math.floor((told.length * n) / moments)]?.recordedAt);
+  const recordedFacts: (Fact & { readonly recordedAt: Instant })[] = [];
+  for await (const page of indicators.facts(association)) recordedFacts.push(...page);
+  const times = Array.from(
+    { length: moments },
+    (_, n) => recordedFacts[Math.floor((recordedFacts.length * n) / moments)]?.recordedAt,
+  );
   const asked = times.filter((time) => time !== undefined);
   const figures = await indicators.overTime(association, {}, asked);
   return figures.map(({ asOf, participation: taking, savings: saved }) => {
-    const known = told.filter(({ recordedAt }) => recordedAt <= asOf);
+    const known = recordedFacts.filter(({ recordedAt }) => recordedAt <= asOf);
     return {
       byTotals: [inOrderOfReasons(taking), saved],
       byFacts: [

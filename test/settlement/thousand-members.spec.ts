@@ -210,6 +210,6 @@ it('a thousand members and six cost lines are confirmed, supplied and charged to
   expect([charges.size, memberCosts.size, sharing]).toEqual([900, 900, undefined]);
   const charged = [...charges.values()].reduce((sum, { amount }) => sum + amount.minor, 0);
   expect(charged).toBe(lines.reduce((sum, { amount }) => sum + amount.minor, 0));
-  const told = (await village.log()).filter(({ type }) => type === 'MemberCostAllocated');
-  expect(new Set(told.map(({ data }) => data['enterpriseId'])).size).toBe(900);
+  const allocations = (await village.log()).filter(({ type }) => type === 'MemberCostAllocated');
+  expect(new Set(allocations.map(({ data }) => data['enterpriseId'])).size).toBe(900);
 });

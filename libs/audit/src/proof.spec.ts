@@ -93,11 +93,11 @@ it('a proof that a log only grew holds for whoever kept the earlier checkpoint, 
 });
 
 it('the key of a log is a word that can be written down', () => {
-  const word = formatNoteKey(key);
-  expect(formatNoteKey(parseNoteKey(` ${word}\n`))).toBe(word);
-  expect(() => parseNoteKey(word.replace('+', '-'))).toThrow(InvalidNoteKey);
-  const otherLetter = word.endsWith('x') ? 'y' : 'x';
-  expect(() => parseNoteKey(word.slice(0, -1) + otherLetter)).toThrow(InvalidNoteKey);
+  const keyText = formatNoteKey(key);
+  expect(formatNoteKey(parseNoteKey(` ${keyText}\n`))).toBe(keyText);
+  expect(() => parseNoteKey(keyText.replace('+', '-'))).toThrow(InvalidNoteKey);
+  const otherLetter = keyText.endsWith('x') ? 'y' : 'x';
+  expect(() => parseNoteKey(keyText.slice(0, -1) + otherLetter)).toThrow(InvalidNoteKey);
 });
 
 it('a note of the implementation that most use is read as it was meant', () => {

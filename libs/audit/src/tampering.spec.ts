@@ -155,10 +155,12 @@ describe('what was done to a log is found, and where:', () => {
   it('a revocation is passed off as something that is not for the reader', async () => {
     const { world } = purchase();
     const { stream, revision } = world.log.find(({ type }) => type === 'RoleGranted')!;
-    const told = entriesOf(world.log);
-    const last = told.findLastIndex(({ place }) => place.stream === stream && place.revision > revision);
+    const exportEntries = entriesOf(world.log);
+    const last = exportEntries.findLastIndex(({ place }) => place.stream === stream && place.revision > revision);
     const says = expect.stringContaining('it is about people or their rights, and is hidden') as string;
-    expect((await verified(exported(told.with(last, hideEntry(told[last]!))))).faults[0]).toMatchObject({ says });
+    expect(
+      (await verified(exported(exportEntries.with(last, hideEntry(exportEntries[last]!))))).faults[0],
+    ).toMatchObject({ says });
   });
 
   it('a bill does not add up', async () => {

@@ -120,13 +120,13 @@ describe('who acted on a role that was taken back', () => {
   story.world.tell(roles, roleRevoked);
   const { id: subjectId } = parseStreamId(story.stream);
   story.world.tell(story.stream, { type: 'TitleCorrected', data: { subjectId, title: 'Seed' } });
-  const told = entriesOf(story.world.log);
+  const exportEntries = entriesOf(story.world.log);
   const relyingOn = async (known: number) => {
-    const event = told.at(-1)!.event!;
+    const event = exportEntries.at(-1)!.event!;
     const commandId = '151c4dd9-ad89-8212-b21d-328f8a7c48b1' as CommandId;
     const by = { command: 'CorrectEntry', commandId, authority: [{ stream: roles, revision: known }] };
     const acted = { ...event, eventId: eventId(commandId, 0), metadata: { ...event.metadata, ...by } };
-    return verified(exported(told.with(-1, entryOf(told.length, leafBody(acted)))));
+    return verified(exported(exportEntries.with(-1, entryOf(exportEntries.length, leafBody(acted)))));
   };
 
   it('at the same moment is worth knowing, and not wrong', async () => {
@@ -155,17 +155,17 @@ describe('the story of a shared asset', () => {
   const story = new AssetStory();
   story.book(1, january(12, '08:00'), january(12, '10:00'));
   story.book(2, january(12, '10:00'), january(12, '12:00'));
-  const told = entriesOf(story.world.log);
+  const exportEntries = entriesOf(story.world.log);
 
   it('holds', async () => {
-    expect((await verified(exported(told))).faults).toEqual([]);
+    expect((await verified(exported(exportEntries))).faults).toEqual([]);
   });
 
   it('does not hold where two have it at once', async () => {
-    const second = told.findLastIndex(({ event }) => event?.type === 'BookingRequested');
-    const event = told[second]!.event!;
+    const second = exportEntries.findLastIndex(({ event }) => event?.type === 'BookingRequested');
+    const event = exportEntries[second]!.event!;
     const earlier = { ...event, data: { ...event.data, start: january(12, '09:00') } };
-    const { faults } = await verified(exported(told.with(second, entryOf(second + 1, leafBody(earlier)))));
+    const { faults } = await verified(exported(exportEntries.with(second, entryOf(second + 1, leafBody(earlier)))));
     expect(faults[0]).toMatchObject({ sequence: second + 1, says: expect.stringContaining('it overlaps with') });
   });
 });
@@ -177,20 +177,22 @@ describe('the story of a disputed bill', () => {
   const disputes = new Disputes(story);
   const opened = disputes.opens({ enterpriseId, lineId: lineId!, action: { kind: 'bulkPurchase', id: story.id } });
   for (const amount of [etb(1), etb(2)]) disputes.decides(opened, { amount });
-  const told = entriesOf(story.world.log);
+  const exportEntries = entriesOf(story.world.log);
 
   it('holds, decided anew or not', async () => {
-    expect((await verified(exported(told))).faults).toEqual([]);
+    expect((await verified(exported(exportEntries))).faults).toEqual([]);
   });
 
   it('does not hold where somebody decided who has a part in it', async () => {
-    const at = told.findIndex(({ event }) => event?.type === 'DisputeDecided');
-    const event = told[at]!.event!;
+    const at = exportEntries.findIndex(({ event }) => event?.type === 'DisputeDecided');
+    const event = exportEntries[at]!.event!;
     const partial = delegateOf(enterpriseId);
     const role = roleGranted(partial, 'MEDIATOR').data;
-    const granted = told.findIndex(({ event }) => event?.type === 'RoleGranted' && event.data['role'] === 'MEDIATOR');
-    const changed = told
-      .with(granted, entryOf(granted + 1, leafBody({ ...told[granted]!.event!, data: role })))
+    const granted = exportEntries.findIndex(
+      ({ event }) => event?.type === 'RoleGranted' && event.data['role'] === 'MEDIATOR',
+    );
+    const changed = exportEntries
+      .with(granted, entryOf(granted + 1, leafBody({ ...exportEntries[granted]!.event!, data: role })))
       .with(at, entryOf(at + 1, leafBody({ ...event, metadata: { ...event.metadata, actor: partial } })));
     const { faults } = await verified(exported(changed));
     expect(faults.map(({ says }) => says)).toContainEqual(expect.stringContaining('You have a part in this matter'));

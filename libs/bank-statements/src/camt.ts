@@ -55,10 +55,10 @@ const isIn = (entry: Element): boolean => textAt(entry, 'CdtDbtInd') === 'CRDT';
 function textOf(entry: Element, payments: readonly Element[]): string {
   // The standard's names for the debtor, who paid, and the creditor, who was paid.
   const otherParty = isIn(entry) ? 'Dbtr' : 'Cdtr';
-  const said = payments.flatMap((one) => [
+  const texts = payments.flatMap((one) => [
     textAt(one, `RltdPties/${otherParty}/Nm`, `RltdPties/${otherParty}/Pty/Nm`),
     ...elementsAt(one, 'RmtInf/Ustrd').map(String),
     ...elementsAt(one, 'RmtInf/Strd').map((structured) => textAt(structured, 'CdtrRefInf/Ref')),
   ]);
-  return [...said, textAt(entry, 'AddtlNtryInf')].filter(Boolean).join(' ').replace(/\s+/g, ' ');
+  return [...texts, textAt(entry, 'AddtlNtryInf')].filter(Boolean).join(' ').replace(/\s+/g, ' ');
 }

@@ -3,7 +3,7 @@ import { cameIn } from './balance';
 import { AmbiguousList, type Direction, type PlacedRow } from './list';
 
 /** A booking on the bank’s list, as its line has it. */
-export type Reading = Omit<PlacedRow, 'direction'> & {
+export type ParsedRow = Omit<PlacedRow, 'direction'> & {
   readonly direction?: Direction | undefined;
   /** Whether the amount has a minus. Then its direction is known. */
   readonly isNegative: boolean;
@@ -11,7 +11,7 @@ export type Reading = Omit<PlacedRow, 'direction'> & {
 };
 
 /** A booking, or only a balance. */
-export type Step = Reading | { readonly balance: number };
+export type Step = ParsedRow | { readonly balance: number };
 
 /**
  * If some amounts have a minus, all others came in. If none has, the running balances show the direction. Without
@@ -33,7 +33,7 @@ export function withDirections(steps: readonly Step[]): PlacedRow[] {
   });
 }
 
-function byBalances(steps: readonly Step[], bookings: readonly Reading[]): (index: number) => boolean | undefined {
+function byBalances(steps: readonly Step[], bookings: readonly ParsedRow[]): (index: number) => boolean | undefined {
   const isNewestFirst = bookings.length > 0 && bookings[0]!.day > bookings.at(-1)!.day;
   const pairs = steps.map((step) => ['day' in step ? Number(step.amount) : 0, step.balance] as const);
   const received = cameIn(pairs, isNewestFirst);

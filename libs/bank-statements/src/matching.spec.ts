@@ -35,7 +35,7 @@ const known: Known = {
   })),
 };
 
-const told = (rows: readonly BankRow[], over: Partial<Known> = {}) =>
+const matched = (rows: readonly BankRow[], over: Partial<Known> = {}) =>
   matchBankRows(rows, { ...known, ...over }).map(({ certainty, itemIds, partyId = '-' }) =>
     [certainty, partyId, ...itemIds].join(' '),
   );
@@ -43,23 +43,23 @@ const told = (rows: readonly BankRow[], over: Partial<Known> = {}) =>
 describe('A row of the bank', () => {
   it('is surely for the one item that name and amount fit, and for no item twice', () => {
     const paid = row('ABAY EDIBLE OIL PLC', '90661.23');
-    expect(told([paid, paid])).toEqual(['SURE abay bill1', 'UNKNOWN abay']);
+    expect(matched([paid, paid])).toEqual(['SURE abay bill1', 'UNKNOWN abay']);
   });
 
   it('is to be chosen where only the name or only the amount fits', () => {
     const rows = [row('GUNA OIL PRESS', '40000'), row('ABEBE KEBEDE', '64758.02'), row('CASH DEPOSIT', '5000')];
-    expect(told(rows)).toEqual(['CHOOSE guna bill2', 'CHOOSE - bill2 bill3', 'UNKNOWN -']);
+    expect(matched(rows)).toEqual(['CHOOSE guna bill2', 'CHOOSE - bill2 bill3', 'UNKNOWN -']);
   });
 
   it('is not sure for who owes as much and is called much like who paid', () => {
     const parties = [...known.parties, { id: 'mill', name: 'Gera Mill' }];
     const items = [{ id: 'open', partyId: 'mill', direction: 'IN', open: '100' }] as const;
-    expect(told([row('GERA PRESS', '100')], { parties, items })).toEqual(['UNKNOWN gera']);
+    expect(matched([row('GERA PRESS', '100')], { parties, items })).toEqual(['UNKNOWN gera']);
   });
 
   it('is found by the name of whoever represents a member, since people pay from accounts of their own', () => {
     const parties = [...known.parties, { id: 'guna', name: 'Hana Wolde' }, { id: 'abay', name: 'Hana Desta' }];
-    expect(told([row('HANA WOLDE', '64758.02'), row('HANA', '5')], { parties })).toEqual([
+    expect(matched([row('HANA WOLDE', '64758.02'), row('HANA', '5')], { parties })).toEqual([
       'SURE guna bill2',
       'UNKNOWN -',
     ]);
@@ -67,14 +67,14 @@ describe('A row of the bank', () => {
 
   it('names who is told apart by a number, and nobody by a number alone', () => {
     const parties = ['Atelier 1', 'Atelier 2'].map((name) => ({ id: name, name }));
-    expect(told([row('ATELIER 2', '5'), row('CHARGE 2', '5')], { parties })).toEqual([
+    expect(matched([row('ATELIER 2', '5'), row('CHARGE 2', '5')], { parties })).toEqual([
       'UNKNOWN Atelier 2',
       'UNKNOWN -',
     ]);
   });
 
   it('may have gone out, for what is owed', () => {
-    expect(told([row('SEED UNION', '500', { direction: 'OUT' }), row('SEED UNION', '500')])).toEqual([
+    expect(matched([row('SEED UNION', '500', { direction: 'OUT' }), row('SEED UNION', '500')])).toEqual([
       'SURE union invoice',
       'UNKNOWN union',
     ]);
@@ -84,7 +84,7 @@ describe('A row of the bank', () => {
     const once = row('MOBILE TRANSFER', '100.00', { reference: 'TX1' });
     const { day, amount, direction } = once;
     const payments = [{ partyId: 'abay', day, amount, direction, reference: referenceOf(once) }];
-    expect(told([once, once, { ...once, day: '2027-01-25' }], { payments })).toEqual([
+    expect(matched([once, once, { ...once, day: '2027-01-25' }], { payments })).toEqual([
       'ENTERED -',
       'UNKNOWN -',
       'UNKNOWN -',
@@ -95,7 +95,7 @@ describe('A row of the bank', () => {
     const payment = { partyId: 'abay', day: '2027-01-18', amount: '100', direction: 'IN' } as const;
     const payments = [{ ...payment, reference: 'Ref: PP270118.1012.A1. You have received 100 from ABAY' }];
     const listed = row('Pay Bill from ABAY', '100.00', { reference: 'PP270118.1012.A1' });
-    expect(told([listed, { ...listed, reference: 'PP270118.1012.A2' }], { payments })).toEqual([
+    expect(matched([listed, { ...listed, reference: 'PP270118.1012.A2' }], { payments })).toEqual([
       'ENTERED -',
       'CHOOSE abay bill1',
     ]);
@@ -109,30 +109,29 @@ describe('A row of the bank', () => {
       direction: 'IN',
       reference: 'CHALA D. 0911',
     } as const;
-    expect(told([row('CHALA D. 0912', '90661.23')], { payments: [before] })).toEqual(['SURE abay bill1']);
+    expect(matched([row('CHALA D. 0912', '90661.23')], { payments: [before] })).toEqual(['SURE abay bill1']);
   });
 
   describe('with a payment reference', () => {
-    const said = (id: string): string => `CASH ${paymentReferenceOf(id).replace(' ', '-')}`;
+    const bankText = (id: string): string => `CASH ${paymentReferenceOf(id).replace(' ', '-')}`;
 
     it('is surely for that bill, whoever pays, in parts too, and before rows that only fit it by name', () => {
       const rows = [
         row('ABAY EDIBLE OIL', '90661.23'),
-        row(`GUNA ${said('bill1')}`, '661.23'),
-        row(said('bill1'), '90000'),
+        row(`GUNA ${bankText('bill1')}`, '661.23'),
+        row(bankText('bill1'), '90000'),
       ];
-      expect(told(rows)).toEqual(['UNKNOWN abay', 'SURE abay bill1', 'SURE abay bill1']);
+      expect(matched(rows)).toEqual(['UNKNOWN abay', 'SURE abay bill1', 'SURE abay bill1']);
     });
 
     it('is not sure where more is paid than is open, or where it names two bills', () => {
-      expect(told([row(said('bill1'), '90661.24'), row(`${said('bill1')} ${said('bill2')}`, '5')])).toEqual([
-        'CHOOSE abay bill1',
-        'CHOOSE - bill1 bill2',
-      ]);
+      expect(
+        matched([row(bankText('bill1'), '90661.24'), row(`${bankText('bill1')} ${bankText('bill2')}`, '5')]),
+      ).toEqual(['CHOOSE abay bill1', 'CHOOSE - bill1 bill2']);
     });
 
     it('is not sure where that bill was paid or cancelled, though name and amount fit another one', () => {
-      expect(told([row(`ABAY ${said('paid')}`, '90661.23')])).toEqual(['CHOOSE abay bill1']);
+      expect(matched([row(`ABAY ${bankText('paid')}`, '90661.23')])).toEqual(['CHOOSE abay bill1']);
     });
   });
 });

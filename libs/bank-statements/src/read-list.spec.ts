@@ -232,8 +232,8 @@ it('Rows are read back as they were, however a bank spells days and amounts', as
   });
   await fc.assert(
     fc.asyncProperty(fc.array(booking, { minLength: 1, maxLength: 20 }), spelling, async (bookings, spelled) => {
-      const told = bookings.map(({ day, cents }) => ({ day: day.toISOString().slice(0, 10), cents }));
-      const rows = told.map(({ day, cents }) => {
+      const expected = bookings.map(({ day, cents }) => ({ day: day.toISOString().slice(0, 10), cents }));
+      const rows = expected.map(({ day, cents }) => {
         const [whole, fraction] = (Math.abs(cents) / 100).toFixed(2).split('.') as [string, string];
         const grouped = whole.replace(/\B(?=(\d{3})+$)/g, spelled.marks[0]!);
         return [spelled.day(day), 'X', `${cents < 0 ? '-' : ''}${grouped}${spelled.marks[1]}${fraction}`];
@@ -245,7 +245,7 @@ it('Rows are read back as they were, however a bank spells days and amounts', as
         day,
         cents: Math.round(Number(amount) * 100) * (direction === 'IN' ? 1 : -1),
       }));
-      expect(read).toEqual([...told, { day: '2029-12-31', cents: 100 }]);
+      expect(read).toEqual([...expected, { day: '2029-12-31', cents: 100 }]);
     }),
     { seed: 28, numRuns: 200 },
   );

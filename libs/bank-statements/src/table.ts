@@ -4,7 +4,7 @@ import { dayReader, figureReader, type Figure } from './cells';
 import { isBalance, isTotal, isNotCompleted, isIgnorable } from './beside-bookings';
 import { columnsOf, type Columns, type Line } from './columns';
 import { bankHeadings, languageOfHeadings } from './headings';
-import { withDirections, type Reading, type Step } from './directions';
+import { withDirections, type ParsedRow, type Step } from './directions';
 import { directionInSentence, directionInCell } from './sides';
 import type { Answers, Direction, UncheckedList, Unread } from './list';
 import { currencyIn } from './currency-in';
@@ -93,10 +93,10 @@ function balanceIn(cell: Cell, { figure }: Reader): number | undefined {
 }
 
 /** The content of a line without a booking: more text for the line above it, or only a balance. */
-type Aside = { readonly more: string } | { readonly balance: number };
+type OtherLine = { readonly more: string } | { readonly balance: number };
 
 /** The booking or the other content of a line, the reason why it can't be read, or undefined for a line to ignore. */
-function readingOf(line: Line, reader: Reader): Reading | Aside | Unread['reason'] | undefined {
+function readingOf(line: Line, reader: Reader): ParsedRow | OtherLine | Unread['reason'] | undefined {
   const { columns, books } = reader;
   const cell = (column: number | undefined): Cell => (column === undefined ? '' : (line.cells[column] ?? ''));
   const text = columns.text.map(cell).join(' ').replace(/\s+/g, ' ').trim();

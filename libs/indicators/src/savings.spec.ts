@@ -18,10 +18,10 @@ const journey = [
 describe('Savings', () => {
   test('are told stage by stage, each with its rate and its n', () => {
     const figure = only(journey);
-    const told = [figure.estimated, figure.contracted, figure.realised].map(
+    const stages = [figure.estimated, figure.contracted, figure.realised].map(
       (stage) => stage && [formatMoney(stage.saving), stage.rate, stage.n],
     );
-    expect(told).toEqual([
+    expect(stages).toEqual([
       ['13200.00', '0.110000', 1],
       ['12000.00', '0.100000', 1],
       ['9000.00', '0.090000', 1],
@@ -47,11 +47,11 @@ describe('Savings', () => {
         saves('CONTRACTED', 'abebe', 20_000, 32_000, 52_000, { basis: gatePrice }),
         saves('REALISED', 'abebe', 18_200, alone, 39_520, { basis: gatePrice }),
       ]);
-    const told = [sold(29_120), sold(30_940)].map(({ realised, leakage }) => {
+    const stages = [sold(29_120), sold(30_940)].map(({ realised, leakage }) => {
       const { contracted, volume, price, market } = leakage!;
       return [realised!.saving, contracted, volume, price, market].map(formatMoney);
     });
-    expect(told).toEqual([
+    expect(stages).toEqual([
       ['10400.00', '20000.00', '1800.00', '7800.00', '0.00'],
       ['8580.00', '20000.00', '1800.00', '7800.00', '1820.00'],
     ]);
@@ -62,10 +62,10 @@ describe('Savings', () => {
       saves('REALISED', 'abebe', 1, 900, 700, { subsidy: money(40_000, 'ETB') }),
       saves('REALISED', 'abebe', 1, 0, 5_000, { basis: campaignSales, class: 'SOFT' }),
     ]);
-    const told = figures.map(({ basis, class: kind, realised }) => {
+    const stages = figures.map(({ basis, class: kind, realised }) => {
       return [basis, kind, formatMoney(realised!.saving), formatMoney(realised!.subsidy)];
     });
-    expect(told).toEqual([
+    expect(stages).toEqual([
       ['CAMPAIGN_SALES', 'SOFT', '5000.00', '0.00'],
       ['STANDALONE', 'HARD', '200.00', '400.00'],
     ]);

@@ -19,7 +19,7 @@ const seed = [
   saves('REALISED', 'abebe', 10, 1_000, 900),
 ];
 
-const told = (...facts: readonly Fact[]) => {
+const figuresOf = (...facts: readonly Fact[]) => {
   const { TAKING_PART, JOINT_ACTIONS, SAVED, KEPT } = actedTogether(of(...facts), 'ETB');
   return [TAKING_PART, JOINT_ACTIONS, SAVED, KEPT].map((figure) => figure?.toFixed() ?? null);
 };
@@ -27,17 +27,17 @@ const told = (...facts: readonly Fact[]) => {
 describe('What members did together in several joint actions', () => {
   test('counts who met an obligation once, however often', () => {
     const again = [owes('abebe', 'oil'), shows('abebe', 'oil')].map((one) => ({ ...one, action: purchase('bp2') }));
-    expect(told(...seed, ...again)).toEqual(['1', '2', '100', '66.7']);
+    expect(figuresOf(...seed, ...again)).toEqual(['1', '2', '100', '66.7']);
   });
 
   test('adds up what was saved against hard baselines and in one currency', () => {
     const soft = { ...saves('REALISED', 'chala', 10, 1_000, 500), class: 'SOFT' } as Fact;
     const dollars = saves('REALISED', 'dita', 10, 1_000, 500);
     const abroad = { ...dollars, baselineCost: money(100, 'USD'), jointCost: money(50, 'USD') } as Fact;
-    expect(told(...seed, soft, abroad)[2]).toBe('100');
+    expect(figuresOf(...seed, soft, abroad)[2]).toBe('100');
   });
 
   test('has no share of obligations before one is due', () => {
-    expect(told()).toEqual(['0', '0', '0', null]);
+    expect(figuresOf()).toEqual(['0', '0', '0', null]);
   });
 });

@@ -11,12 +11,12 @@ describe('the port of health', () => {
     const read = (): Promise<Page> =>
       answers.length > 0 ? Promise.resolve(page(answers.shift()!)) : new Promise<never>(() => undefined);
     port = await openHealthPort({ host: '127.0.0.1', port: 0, patience: 5_000, givenUpAfter }, read);
-    const told = [];
+    const observed = [];
     for (const path of paths) {
       const answer = await fetch(`http://127.0.0.1:${port.port}${path}`);
-      told.push(answer.ok ? await answer.text() : answer.status);
+      observed.push(answer.ok ? await answer.text() : answer.status);
     }
-    return told;
+    return observed;
   }
 
   it('tells what the server says, and that again where it is too busy to say anything', async () => {

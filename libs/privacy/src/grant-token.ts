@@ -73,8 +73,15 @@ const grantTokens =
 const asShortText: Form<FeedGrant> = {
   write: ({ association, person, of, under, expiresAt }) => {
     const until = Date.parse(expiresAt).toString(36);
-    const words = [association, person, of.kind, of.id, until, ...(under ? [under.enterpriseId, under.mandateId] : [])];
-    const text = words.join(' ').replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
+    const fields = [
+      association,
+      person,
+      of.kind,
+      of.id,
+      until,
+      ...(under ? [under.enterpriseId, under.mandateId] : []),
+    ];
+    const text = fields.join(' ').replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
     return Buffer.from(text, 'latin1');
   },
   read: (bytes) => {

@@ -29,20 +29,20 @@ describe('a process manager that meets a fault', () => {
     const fair = market();
     await fair.sell('a', 'torn', 'b');
     const full = Object.assign(new Error('database or disk is full'), { code: 'SQLITE_FULL' });
-    const told: unknown[] = [];
+    const reports: unknown[] = [];
     const running = await start(fair, [toPurses(fair)], newPath(), (database) => {
       for (const name of ['saveCheckpoint', 'park'] as const) {
         const really = database[name].bind(database) as () => never;
         let tries = 0;
         database[name] = (...args: []) => {
-          told.push(running.status()[0]!.state);
+          reports.push(running.status()[0]!.state);
           if (tries++ === 0) throw full;
           return really(...args);
         };
       }
     });
     await running.settled();
-    expect(told).toContain('retrying');
+    expect(reports).toContain('retrying');
     expect(running.status()).toMatchObject([{ state: 'parked', position: await fair.store.head() }]);
   });
 

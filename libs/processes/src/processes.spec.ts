@@ -41,17 +41,17 @@ describe('a process manager', () => {
 
   it('does at once what follows from one decision, and what follows from the next one after that', async () => {
     const fair = market();
-    const told: string[] = [];
+    const reports: string[] = [];
     const telling = toPurses(fair, (dispatch) => async (request) => {
-      told.push(`${request.data['purse'] as string} is asked for`);
+      reports.push(`${request.data['purse'] as string} is asked for`);
       const outcome = await dispatch(request);
-      told.push('done');
+      reports.push('done');
       return outcome;
     });
     await fair.sell('a', 'b');
     await fair.sell('c');
     await (await start(fair, [telling])).settled();
-    expect(told).toEqual(['a is asked for', 'b is asked for', 'done', 'done', 'c is asked for', 'done']);
+    expect(reports).toEqual(['a is asked for', 'b is asked for', 'done', 'done', 'c is asked for', 'done']);
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7])(

@@ -63,8 +63,8 @@ describe('deadlines', () => {
     const { fair, ...room } = await running();
     await fair.open('a', { first: '2026-05-03', second: '2026-05-10' });
     await advance(fair.clock, instant('2026-05-25'), room);
-    const told = (await fair.log()).map(({ type, recordedAt }) => `${type} ${recordedAt.slice(5, 10)}`);
-    expect(told.slice(1)).toEqual(['StallEnded 05-03', 'Credited 05-03', 'StallEnded 05-10', 'Credited 05-10']);
+    const recorded = (await fair.log()).map(({ type, recordedAt }) => `${type} ${recordedAt.slice(5, 10)}`);
+    expect(recorded.slice(1)).toEqual(['StallEnded 05-03', 'Credited 05-03', 'StallEnded 05-10', 'Credited 05-10']);
   });
 
   it('stay known over a restart, and those that passed meanwhile are recorded at once', async () => {

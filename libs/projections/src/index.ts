@@ -4,7 +4,7 @@ export * from './projection';
 export { projectionPath } from './projection-file';
 export type { ProjectionProgress } from './projector';
 export type { Repairs } from './read-model-file';
-export * from './reading';
+export * from './open-read-model';
 export { rebuildProjections, type RebuildOptions, type RebuildProgress } from './rebuild';
 export { runProjections, type ProgressReport, type ProjectionOptions } from './run';
 export * from './file-status';

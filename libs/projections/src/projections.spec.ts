@@ -2,7 +2,7 @@ import Database from 'better-sqlite3';
 import { OwnershipLost } from './errors';
 import type { Recorded } from './projection';
 import { projectionPath, ProjectionFile } from './projection-file';
-import { openReadModel } from './reading';
+import { openReadModel } from './open-read-model';
 import type { ProgressReport } from './run';
 import { counter, FixtureLog, logOf, numbers } from './testing/fixture-log';
 import { derivations, derived, ledger, totals } from './testing/fixture-projections';

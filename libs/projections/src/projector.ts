@@ -132,7 +132,7 @@ export class Projector {
 }
 
 /** Added where the log has not been told of a restore. Only EventStoreDB can be restored without Jointly. */
-const afterUntoldRestore =
+const afterUnannouncedRestore =
   'If EventStoreDB was restored from a backup, first stop every server and run `jointly store restored` on one of them';
 
 async function whyLogIsBehind(
@@ -144,8 +144,9 @@ async function whyLogIsBehind(
   if (foldedFrom.logId !== logId) return `it belongs to the log ${foldedFrom.logId}, and this is ${logId}`;
   if (foldedFrom.restoreEpoch !== restoreEpoch) return 'the log was restored from a backup since';
   const head = await feed.head();
-  if (position > head) return `it has reached position ${position}, and the log ends at ${head}. ${afterUntoldRestore}`;
+  if (position > head)
+    return `it has reached position ${position}, and the log ends at ${head}. ${afterUnannouncedRestore}`;
   if (lastEvent && (await feed.eventAt(lastEvent.position)) !== lastEvent.id)
-    return `at position ${lastEvent.position} the log now holds another event. ${afterUntoldRestore}`;
+    return `at position ${lastEvent.position} the log now holds another event. ${afterUnannouncedRestore}`;
   return undefined;
 }

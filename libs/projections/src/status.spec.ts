@@ -1,5 +1,5 @@
 import { ProjectionBehind, ProjectionFaulted } from './errors';
-import { AnswerCache } from './reading';
+import { AnswerCache } from './open-read-model';
 import { ProjectionStatus } from './status';
 import type { Status } from '@jointly/event-store';
 

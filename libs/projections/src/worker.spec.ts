@@ -3,7 +3,7 @@ import { openSqliteEventStore, type EventStore } from '@jointly/event-store';
 import { ProjectionsFailed } from './errors';
 import { counted, counter } from './testing/fixture-log';
 import { ledger, totals } from './testing/fixture-projections';
-import { openReadModel } from './reading';
+import { openReadModel } from './open-read-model';
 import { contents, removeTemporaryDirectories, temporaryDirectory } from './testing/fixture-run';
 import { startProjections, type RunningProjections } from './worker';
 

@@ -6,7 +6,7 @@ import { assetLife } from './testing/asset-life';
 import { logOf, registry, temporaryDirectory } from './testing/look-at';
 
 /** A purchase that is paid, the life of an asset, and a purchase that is not paid yet. */
-function told(): World {
+function storyWorld(): World {
   const paid = new PurchaseStory().charge();
   for (const { enterpriseId, amount } of paid.purchase.charges.values()) paid.pay(enterpriseId, amount.minor);
   const { world } = assetLife(paid.world);
@@ -45,7 +45,7 @@ function contents(directory: string): unknown {
 
 describe('The read models', () => {
   it.each([1, 7, 1000])('are the same when folded along in batches of %i and when rebuilt', async (batchSize) => {
-    const feed = await logOf(told());
+    const feed = await logOf(storyWorld());
     const [along, rebuilt] = [temporaryDirectory(), temporaryDirectory()];
     await follow(feed, along, batchSize);
     await rebuildProjections({

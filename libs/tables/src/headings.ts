@@ -141,7 +141,7 @@ const sameAs = (heading: readonly Cell[]) => (cells: readonly Cell[]) =>
  */
 function isTotal(cells: readonly Cell[]): boolean {
   const words = cells.filter((cell) => typeof cell === 'string' && /\p{L}/u.test(cell));
-  const said = wordsOf(String(words[0]));
+  const firstText = wordsOf(String(words[0]));
   const isDated = cells.some((cell) => typeof cell === 'string' && writtenDay(cell) !== undefined);
-  return words.length === 1 && totalWords.test(said) && (!isDated || said.replace(totalWords, '') === '');
+  return words.length === 1 && totalWords.test(firstText) && (!isDated || firstText.replace(totalWords, '') === '');
 }

@@ -112,12 +112,12 @@ class Histories {
   /** What is open until when, what is matched, and what the indicators hold of it. */
   get standing(): object {
     const { items, matches } = this.account;
-    const told: Record<string, NewFact[]> = {};
+    const recordedFacts: Record<string, NewFact[]> = {};
     for (const { id: _, ...fact } of this.story.world.facts())
-      if (fact.fact === 'obligationDue') told[fact.obligation] = [fact];
-      else if (fact.fact === 'obligationDischarged') told[fact.obligation]!.push(fact);
+      if (fact.fact === 'obligationDue') recordedFacts[fact.obligation] = [fact];
+      else if (fact.fact === 'obligationDischarged') recordedFacts[fact.obligation]!.push(fact);
     return {
-      told,
+      told: recordedFacts,
       matched: matches.filter(({ minor }) => minor > 0).toObject(),
       open: items
         .filter(({ open }) => open > 0)

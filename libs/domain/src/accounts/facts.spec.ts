@@ -14,9 +14,9 @@ const chargeOf = (story: PurchaseStory): string => story.account(member).items.f
 
 /** What stands of an obligation of the first member: its value, and each part with its outcome. */
 function standing(story: PurchaseStory, obligation = chargeOf(story)) {
-  const told = story.world.facts().filter((fact) => 'obligation' in fact && fact.obligation === obligation);
-  const since = told.findLastIndex(({ fact }) => fact === 'obligationDue');
-  const [due, ...discharges] = told.slice(since) as [NewFact & { value: { minor: number } }, ...NewFact[]];
+  const recordedFacts = story.world.facts().filter((fact) => 'obligation' in fact && fact.obligation === obligation);
+  const since = recordedFacts.findLastIndex(({ fact }) => fact === 'obligationDue');
+  const [due, ...discharges] = recordedFacts.slice(since) as [NewFact & { value: { minor: number } }, ...NewFact[]];
   return [due.value.minor, ...discharges.map((fact) => 'outcome' in fact && `${fact.share} ${fact.outcome}`)];
 }
 

@@ -61,8 +61,8 @@ describe('A loan that a consortium took', () => {
     expect(story.types()).toContain('ObligationLapsed');
     story.confirm(story.entersWriteOff(shoemaker, `${loan}_1`, story.id));
     expect(items(story, shoemaker)).toEqual([]);
-    const told = story.world.facts().filter((fact) => fact.fact === 'obligationDischarged');
-    expect(told.at(-1)).toMatchObject({ enterprise: shoemaker, outcome: '0' });
+    const recordedFacts = story.world.facts().filter((fact) => fact.fact === 'obligationDischarged');
+    expect(recordedFacts.at(-1)).toMatchObject({ enterprise: shoemaker, outcome: '0' });
   });
 
   it('is not owed if the payment came back, and what was repaid of it is the member’s', () => {

@@ -51,7 +51,7 @@ export type WordEvent = EventOf<typeof wordEvents>;
 export const newWordId = newIdOf('word');
 
 /** Makes the event that records a command from a signed paper. `said` is the command's data, with the enterprise. */
-export const wordRecordedEvent = (
+export const paperRecordedEvent = (
   { id, type }: Pick<Command, 'id' | 'type'>,
   said: JsonObject,
   evidence: EventOf<typeof WordRecorded>['data']['evidence'],
@@ -75,30 +75,30 @@ export interface UnconfirmedCommand {
 export type UnconfirmedCommands = Map<string, UnconfirmedCommand>;
 
 interface HasUnconfirmedCommands {
-  readonly words: UnconfirmedCommands;
+  readonly unconfirmed: UnconfirmedCommands;
 }
 
 /**
  * Rejects what was recorded from the member's signed papers and is not confirmed yet, except the record that is being
  * confirmed now.
  */
-export const replacedWordEvents = (
+export const rejectReplacedPapers = (
   action: unknown,
   enterprise: EnterpriseId,
   confirmedNow: string | undefined,
 ): WordEvent[] =>
-  [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
+  [...((action as Partial<HasUnconfirmedCommands>).unconfirmed?.values() ?? [])]
     .filter(({ enterpriseId, wordId }) => enterpriseId === enterprise && wordId !== confirmedNow)
     .map(turnedDown('Replaced by a later answer.'));
 
 /** Rejects those of a former member's records that can't be confirmed any more. */
-export const leaverWordEvents = (
+export const rejectPapersOfLeaver = (
   action: unknown,
   enterprise: EnterpriseId,
-  isRejected: (word: UnconfirmedCommand) => boolean,
+  isRejected: (paper: UnconfirmedCommand) => boolean,
 ): WordEvent[] =>
-  [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
-    .filter((word) => word.enterpriseId === enterprise && isRejected(word))
+  [...((action as Partial<HasUnconfirmedCommands>).unconfirmed?.values() ?? [])]
+    .filter((paper) => paper.enterpriseId === enterprise && isRejected(paper))
     .map(turnedDown('The membership ended.'));
 
 const turnedDown =
@@ -109,8 +109,8 @@ const turnedDown =
   });
 
 /** Rejects all that is not confirmed yet, when it is too late to confirm it. */
-export const lapsedWordEvents = ({ words }: HasUnconfirmedCommands): WordEvent[] =>
-  [...words.values()].map(turnedDown('Nobody confirmed it in time.'));
+export const rejectLapsedPapers = ({ unconfirmed }: HasUnconfirmedCommands): WordEvent[] =>
+  [...unconfirmed.values()].map(turnedDown('Nobody confirmed it in time.'));
 
 /** Whether the member takes back what binds it, and does not commit itself. */
 export const isWithdrawal = ({ command }: UnconfirmedCommand): boolean => command.startsWith('Withdraw');
@@ -123,29 +123,30 @@ export const consentIn = ({ wordId, recordedBy }: Pick<UnconfirmedCommand, 'word
 });
 
 /** A member that withdrew in time must not stay bound because nobody has confirmed its signed paper yet. */
-export const noWithdrawalWaits = ({ words }: HasUnconfirmedCommands) =>
-  words.some(isWithdrawal) ? refusal('WITHDRAWAL_WAITS') : undefined;
+export const noWithdrawalWaits = ({ unconfirmed }: HasUnconfirmedCommands) =>
+  unconfirmed.some(isWithdrawal) ? refusal('WITHDRAWAL_WAITS') : undefined;
 
 /**
  * Whether a command only recorded something that waits for confirmation, so that what it would create does not exist
  * yet.
  */
 export const isOnlyUnconfirmed = (state: unknown, command: CommandId): boolean =>
-  (state as Partial<HasUnconfirmedCommands>).words?.has(newWordId(command)) ?? false;
+  (state as Partial<HasUnconfirmedCommands>).unconfirmed?.has(newWordId(command)) ?? false;
 
 type Folds = {
   readonly [Type in WordEvent['type']]: (
-    words: UnconfirmedCommands,
+    unconfirmed: UnconfirmedCommands,
     event: RecordedEvent<never>,
   ) => UnconfirmedCommands;
 };
 
 const folds: Folds = {
-  WordRecorded: (words, { data, metadata }: RecordedEvent<EventOf<typeof WordRecorded>>) => {
+  WordRecorded: (unconfirmed, { data, metadata }: RecordedEvent<EventOf<typeof WordRecorded>>) => {
     const { wordId, enterpriseId, command, said } = data;
-    return words.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor });
+    return unconfirmed.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor });
   },
-  WordTurnedDown: (words, { data }: RecordedEvent<EventOf<typeof WordTurnedDown>>) => words.delete(data.wordId),
+  WordTurnedDown: (unconfirmed, { data }: RecordedEvent<EventOf<typeof WordTurnedDown>>) =>
+    unconfirmed.delete(data.wordId),
 };
 
 /** Whether an event is only about confirmation, and changes nothing that people look at. */
@@ -159,12 +160,12 @@ export const withUnconfirmedCommands =
   (state: State, event: RecordedEvent<E>): Action => {
     const isConfirmationEvent = isAboutConfirmation(event);
     const action = isConfirmationEvent ? (state as unknown as Action) : fold(state, event);
-    const words = isConfirmationEvent
-      ? folds[event.type as WordEvent['type']](action.words, event as never)
-      : withoutConfirmed(action.words, event.data['consent'] as Consent | undefined);
-    return words === action.words ? action : { ...action, words };
+    const unconfirmed = isConfirmationEvent
+      ? folds[event.type as WordEvent['type']](action.unconfirmed, event as never)
+      : withoutConfirmed(action.unconfirmed, event.data['consent'] as Consent | undefined);
+    return unconfirmed === action.unconfirmed ? action : { ...action, unconfirmed };
   };
 
 /** Removes a command that was confirmed and has taken effect. */
-const withoutConfirmed = (words: UnconfirmedCommands, consent: Consent | undefined): UnconfirmedCommands =>
-  consent?.how === 'CONFIRMED_ON_BEHALF' ? words.delete(consent.wordId) : words;
+const withoutConfirmed = (unconfirmed: UnconfirmedCommands, consent: Consent | undefined): UnconfirmedCommands =>
+  consent?.how === 'CONFIRMED_ON_BEHALF' ? unconfirmed.delete(consent.wordId) : unconfirmed;

@@ -16,16 +16,16 @@ describe('facts', () => {
   it('tell who is a member from when on', () => {
     const membership = { fact: 'membership', enterprise: press, action: { kind: 'enterprise', id: press } };
     const ended = { type: 'MembershipEnded', data: { enterpriseId: press, reason: 'Moved away.' } };
-    const told = (kind: string, event: DomainEvent) => {
+    const factsFrom = (kind: string, event: DomainEvent) => {
       const { type, data } = enterpriseRegistered();
       const registered = happened(stream, 0, { type, data: { ...data, kind } }) as RecordedEvent<EnterpriseEvent>;
       const [before, next] = [evolveEnterprise(noEnterprise, registered), happened(stream, 1, event)];
       return factsOf(before, next, evolveEnterprise(before, next as RecordedEvent<EnterpriseEvent>));
     };
-    expect(told('FIRM', memberAdmitted())).toEqual([{ ...membership, active: true }]);
-    expect(told('FIRM', ended)).toEqual([{ ...membership, active: false }]);
+    expect(factsFrom('FIRM', memberAdmitted())).toEqual([{ ...membership, active: true }]);
+    expect(factsFrom('FIRM', ended)).toEqual([{ ...membership, active: false }]);
     // It counts through its own members.
-    expect(told('CONSORTIUM', memberAdmitted())).toEqual([]);
+    expect(factsFrom('CONSORTIUM', memberAdmitted())).toEqual([]);
     expect(factsOf(noEnterprise, happened(stream, 0, enterpriseRegistered()), undefined)).toEqual([]);
   });
 

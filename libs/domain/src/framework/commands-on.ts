@@ -24,8 +24,8 @@ import {
   isWithinMandate,
   requiresMandate,
   witnessedBy,
-  replacedWordEvents,
-  wordRecordedEvent,
+  rejectReplacedPapers,
+  paperRecordedEvent,
   type AssociationLookups,
   type MemberLookups,
   type OnBehalf,
@@ -235,10 +235,10 @@ const withConsent =
   (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | WordEvent> => {
     const { evidence: _, confirmed, ...input } = command.data as ByMember & OnBehalf;
     const consent = consentOf(command, known, mandate);
-    const replaced = replacesUnconfirmed ? replacedWordEvents(action, input.enterpriseId, confirmed?.wordId) : [];
+    const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, confirmed?.wordId) : [];
     const needsConfirmation = typeof binds === 'function' ? binds(action) : binds;
     if (needsConfirmation && consent.how === 'RECORDED_ON_BEHALF')
-      return accept(...replaced, wordRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));
+      return accept(...replaced, paperRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));
     const decision = decide({ ...command, data: { ...input, consent } as Data & MemberData }, action, known);
     return decision.refusal ? decision : { ...decision, events: [...replaced, ...decision.events] };
   };

@@ -46,10 +46,10 @@ describe('a commitment that a coordinator recorded from a signed paper', () => {
   const bound = ({ story }: { story: PurchaseStory }) => story.purchase.commitments.size;
 
   it('binds nobody, until somebody else with a role has confirmed it', () => {
-    const told = recorded();
-    expect(told.answer.events).toMatchObject([{ type: 'WordRecorded', data: { command: 'MakeCommitment' } }]);
-    expect(bound(told)).toBe(0);
-    const confirms = (actor: PersonId) => decides(told.story, 'ConfirmBulkPurchaseWord', told.answer, actor);
+    const withPaper = recorded();
+    expect(withPaper.answer.events).toMatchObject([{ type: 'WordRecorded', data: { command: 'MakeCommitment' } }]);
+    expect(bound(withPaper)).toBe(0);
+    const confirms = (actor: PersonId) => decides(withPaper.story, 'ConfirmBulkPurchaseWord', withPaper.answer, actor);
     expect([coordinator, stranger, delegateOf(second), cda].map((actor) => confirms(actor).refusal?.code)).toEqual([
       'SAME_PERSON',
       'NOT_PERMITTED',
@@ -59,13 +59,15 @@ describe('a commitment that a coordinator recorded from a signed paper', () => {
     const { events } = confirms(treasurer);
     const consent = { how: 'CONFIRMED_ON_BEHALF', recordedBy: coordinator };
     expect(events).toMatchObject([{ type: 'CommitmentMade', data: { quantity: kg(500), consent } }]);
-    expect([bound(told), confirms(treasurer).refusal?.code]).toEqual([1, 'NOT_FOUND']);
+    expect([bound(withPaper), confirms(treasurer).refusal?.code]).toEqual([1, 'NOT_FOUND']);
   });
 
   it('is confirmed by the member’s own delegate too', () => {
-    const told = recorded();
-    expect(decides(told.story, 'ConfirmBulkPurchaseWord', told.answer, delegateOf(first)).refusal).toBeUndefined();
-    expect(bound(told)).toBe(1);
+    const withPaper = recorded();
+    expect(
+      decides(withPaper.story, 'ConfirmBulkPurchaseWord', withPaper.answer, delegateOf(first)).refusal,
+    ).toBeUndefined();
+    expect(bound(withPaper)).toBe(1);
   });
 
   it('is decided on by the rules as they are when it is confirmed', () => {

@@ -25,14 +25,14 @@ type OfRecord = Static<TObject<typeof recordFields>>;
 
 interface HasUnconfirmedCommands {
   readonly status: string;
-  readonly words: UnconfirmedCommands;
+  readonly unconfirmed: UnconfirmedCommands;
 }
 
-const isWaiting: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ words }, { data }) =>
-  words.get(data.wordId)?.enterpriseId === data.enterpriseId ? undefined : noSuch('proposal');
+const isWaiting: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ unconfirmed }, { data }) =>
+  unconfirmed.get(data.wordId)?.enterpriseId === data.enterpriseId ? undefined : noSuch('proposal');
 
-const deciderIsNotProposer: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ words }, { actor, data }) =>
-  decisionRefusal(actor, { by: getOrThrow(words, data.wordId).recordedBy }, noSuch('proposal'));
+const deciderIsNotProposer: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ unconfirmed }, { actor, data }) =>
+  decisionRefusal(actor, { by: getOrThrow(unconfirmed, data.wordId).recordedBy }, noSuch('proposal'));
 
 /**
  * Makes the commands by which another person decides on a member's command that a coordinator recorded from a signed
@@ -49,8 +49,8 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
   ) => ReturnType<typeof withEnterprise> = withEnterprise,
 ): readonly AnyCommandDefinition[] {
   const byType = new Map(definitions.map((definition) => [definition.type, definition]));
-  const recordedCommand = ({ words }: Action, command: Command<OfRecord>): [AnyCommandDefinition, Command] => {
-    const confirmed = getOrThrow(words, command.data.wordId);
+  const recordedCommand = ({ unconfirmed }: Action, command: Command<OfRecord>): [AnyCommandDefinition, Command] => {
+    const confirmed = getOrThrow(unconfirmed, command.data.wordId);
     // Because of `confirmed`, the command's rules ask for neither a mandate of the actor nor the paper.
     const data = { ...confirmed.said, confirmed } as unknown as Command['data'];
     return [byType.get(confirmed.command)!, { ...command, data }];

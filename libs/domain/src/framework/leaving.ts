@@ -2,7 +2,7 @@
 // binding or owed stays.
 import type { CommandId, DomainEvent, EnterpriseId, Instant } from '@jointly/kernel';
 import type { MemberLookups } from '../authority';
-import { leaverWordEvents, type UnconfirmedCommand, type WordEvent } from '../authority/unconfirmed-commands';
+import { rejectPapersOfLeaver, type UnconfirmedCommand, type WordEvent } from '../authority/unconfirmed-commands';
 import { isMember } from '../parties/enterprise/state';
 
 /** A former member, and the command that ends its part. */
@@ -19,7 +19,7 @@ export interface Leaving<Action, E extends DomainEvent> {
   /** The events that end what is still open. None if nothing is, since the command is sent again and again. */
   readonly ends: (action: Action, leaver: Leaver) => readonly E[];
   /** Whether a record from the member's signed paper can't be confirmed any more, and is rejected. */
-  readonly rejects?: (word: UnconfirmedCommand, action: Action) => boolean;
+  readonly rejects?: (paper: UnconfirmedCommand, action: Action) => boolean;
 }
 
 /** Decides on the present state: a member that was admitted again keeps what it has. */
@@ -32,9 +32,9 @@ export function leavingEvents<Action, E extends DomainEvent>(
   if (state.status === 'ABSENT' || state.leftAt === undefined || isMember(state)) return [];
   const { enterpriseId, leftAt } = state;
   // A rejection is sealed with the enterprise's key, and an erased one has none.
-  const isRejected = (word: UnconfirmedCommand): boolean => state.status !== 'ERASED' && rejects(word, action);
+  const isRejected = (paper: UnconfirmedCommand): boolean => state.status !== 'ERASED' && rejects(paper, action);
   return [
     ...ends(action, { enterpriseId, leftAt, id: command.id, now: command.now }),
-    ...leaverWordEvents(action, enterpriseId, isRejected),
+    ...rejectPapersOfLeaver(action, enterpriseId, isRejected),
   ];
 }

@@ -1,7 +1,7 @@
 // Limits what the officers of a consortium can spend without a decision of its members.
 import { money, type Money } from '@jointly/kernel';
 import type { AssociationLookups } from '../authority';
-import type { Subject } from '../kinds/consortium/events/words';
+import type { Subject } from '../kinds/consortium/events/enums';
 import { amountIn, ruleOn } from '../kinds/consortium/state/statutes';
 import { requireExisting } from '../framework/existing';
 import { refusal } from '../framework/refusals';

@@ -51,8 +51,8 @@ export class Disputes {
 
   adds(opened: Answer, by: PersonId): Answer {
     const { disputeId, enterpriseId } = this.at(opened).of;
-    const said = { disputeId, enterpriseId, statement: 'I was there.' };
-    return this.story.world.ask(disputes.AddDisputeStatement, said, by);
+    const opening = { disputeId, enterpriseId, statement: 'I was there.' };
+    return this.story.world.ask(disputes.AddDisputeStatement, opening, by);
   }
 
   proposes(opened: Answer, outcome: object = {}, by = mediator): Answer {
@@ -69,8 +69,8 @@ export class Disputes {
   }
 
   turnsDown(proposed: Answer): Answer {
-    const said = { ...onOutcome(proposed), reason: 'The meter was right.' };
-    return this.story.world.ask(disputes.TurnDownDisputeOutcome, said, secondMediator);
+    const opening = { ...onOutcome(proposed), reason: 'The meter was right.' };
+    return this.story.world.ask(disputes.TurnDownDisputeOutcome, opening, secondMediator);
   }
 
   /** One mediator proposes an outcome, and another approves it. */

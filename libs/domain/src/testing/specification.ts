@@ -9,23 +9,23 @@ import {
   type Refusal,
   type StreamId,
 } from '@jointly/kernel';
-import { coordinator, morning, World, type Answer, type Circumstances, type Told } from './world';
+import { coordinator, morning, World, type Answer, type Circumstances, type GivenEvent } from './world';
 
 /** When commands come, unless a specification says otherwise: what is given happened in the morning. */
 export const anHourLater: Instant = later(morning, 3_600_000);
 
 /** What other streams hold, by the name under which the command looks them up. */
-export type KnownEvents = Readonly<Record<string, readonly Told[]>>;
+export type KnownEvents = Readonly<Record<string, readonly GivenEvent[]>>;
 
 /** Somebody else's event, or one of another time: `by(treasurer, noon, paymentEntered)`. */
-export const by = (actor: PersonId, at: Instant, event: DomainEvent): Told => ({ ...event, actor, at });
+export const by = (actor: PersonId, at: Instant, event: DomainEvent): GivenEvent => ({ ...event, actor, at });
 
 /** The stream that a specification is about, as its events tell it. */
-export const given = (...events: readonly Told[]): Specification => new Specification(events, {});
+export const given = (...events: readonly GivenEvent[]): Specification => new Specification(events, {});
 
 export class Specification {
   constructor(
-    private readonly history: readonly Told[],
+    private readonly history: readonly GivenEvent[],
     private readonly others: KnownEvents,
   ) {}
 
@@ -51,12 +51,12 @@ export class Specification {
 
 /** Two names may stand for one stream, which is told once. */
 function tell(world: World, streams: Readonly<Record<string, StreamId>>, events: KnownEvents): void {
-  const told = new Set<StreamId>();
+  const givenStreams = new Set<StreamId>();
   for (const [name, history] of Object.entries(events)) {
     const stream = streams[name];
     if (!stream) throw new Error(`The command does not look up ${name}.`);
-    if (!told.has(stream)) world.tell(stream, ...history.map((event) => ({ at: morning, ...event })));
-    told.add(stream);
+    if (!givenStreams.has(stream)) world.tell(stream, ...history.map((event) => ({ at: morning, ...event })));
+    givenStreams.add(stream);
   }
 }
 
@@ -97,9 +97,9 @@ export class Outcome {
   /** Goes on from here with the next command. */
   get next(): Specification {
     const history = this.world.log.filter(({ stream }) => stream === this.stream);
-    const told = history.map(({ type, data, metadata: { actor }, occurredAt }) =>
+    const givenStreams = history.map(({ type, data, metadata: { actor }, occurredAt }) =>
       by(actor, occurredAt, { type, data }),
     );
-    return new Specification(told, this.others);
+    return new Specification(givenStreams, this.others);
   }
 }

@@ -52,7 +52,7 @@ export interface Circumstances {
 }
 
 /** An event that a test adds. By default, the coordinator is its actor, and it happens now. */
-export interface Told extends DomainEvent {
+export interface GivenEvent extends DomainEvent {
   readonly actor?: PersonId;
   readonly at?: Instant;
 }
@@ -99,7 +99,7 @@ export class World {
   }
 
   /** Adds events to a stream without a decision. They name a command that anybody may give, so they pass an audit. */
-  tell(stream: StreamId, ...events: readonly Told[]): void {
+  tell(stream: StreamId, ...events: readonly GivenEvent[]): void {
     for (const { type, data, actor = coordinator, at = this.now } of events) {
       const revision = this.at(stream).revision + 1;
       const id = commandId(unkeyedHash, testAssociation, actor, stream, String(revision));

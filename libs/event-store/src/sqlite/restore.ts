@@ -118,9 +118,9 @@ function keepAside(directory: string, epoch: number): string {
   } catch (error) {
     throw isSqliteError(error, 'SQLITE_BUSY') ? new LogLocked(directory) : error;
   }
-  const aside = asidePath(directory, epoch);
-  linkSync(logPath(directory), aside);
-  return aside;
+  const replacedPath = asidePath(directory, epoch);
+  linkSync(logPath(directory), replacedPath);
+  return replacedPath;
 }
 
 /**

@@ -85,13 +85,13 @@ export class FixtureLog implements EventFeed {
   async *subscribe(options: { after: Position; signal: AbortSignal; batchSize?: number }): AsyncIterable<FeedBatch> {
     const { signal, batchSize = 100 } = options;
     let after = Number(options.after);
-    for (let told = false; !signal.aborted;) {
+    for (let hasReported = false; !signal.aborted;) {
       const events = this.events.slice(after, after + batchSize);
       after += events.length;
       // As a real feed does, it reports the end of the log once, even if there are no further events.
-      if (events.length > 0 || !told) {
-        told = after === this.events.length;
-        yield { events, through: BigInt(after), caughtUp: told };
+      if (events.length > 0 || !hasReported) {
+        hasReported = after === this.events.length;
+        yield { events, through: BigInt(after), caughtUp: hasReported };
       } else await this.more(signal);
     }
   }

@@ -11,8 +11,8 @@ const blocksIn = ({ calendar }: Asset): Block[] => [
 
 describe('A life of an asset in which everything happens', () => {
   it('has an event of each type', () => {
-    const told = assetLife().events.map(({ type }) => type);
-    expect([...new Set(told)].sort()).toEqual(sharedAssetEvents.map(({ type }) => type).sort());
+    const eventTypes = assetLife().events.map(({ type }) => type);
+    expect([...new Set(eventTypes)].sort()).toEqual(sharedAssetEvents.map(({ type }) => type).sort());
   });
 
   it('is shown, chapter by chapter, as decisions see it', async () => {

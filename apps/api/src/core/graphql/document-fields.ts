@@ -14,8 +14,8 @@ const linkResolver =
   ({ from, type, many }: Link, linked: Linked) =>
   async ({ [from]: ids }: Ids, _args: unknown, context: RequestContext): Promise<unknown> => {
     if (!many) return ids ? linked(context, type, ids as string) : null;
-    const things = await Promise.all(((ids ?? []) as readonly string[]).map((id) => linked(context, type, id)));
-    return things.filter((thing) => thing !== null);
+    const loaded = await Promise.all(((ids ?? []) as readonly string[]).map((id) => linked(context, type, id)));
+    return loaded.filter((entity) => entity !== null);
   };
 
 type Parent = Readonly<Record<string, SealedAt | string | null | undefined>>;
@@ -32,7 +32,7 @@ function sealedResolver({ name, resolve: find }: { name: string; resolve?: Resol
 }
 
 /** What the API needs to show a document. */
-export interface Reading {
+export interface DocumentReader {
   readonly open: Open;
   readonly linked: Linked;
 }
@@ -41,7 +41,7 @@ export interface Reading {
  * GraphQL gets documents as the read models store them. Amounts are formatted, sealed values opened and linked things
  * looked up only if a client asks for these fields.
  */
-export function documentFields(schema: GraphQLSchema, { open, linked }: Reading): GraphQLSchema {
+export function documentFields(schema: GraphQLSchema, { open, linked }: DocumentReader): GraphQLSchema {
   for (const type of Object.values(schema.getTypeMap())) {
     if (!isObjectType(type)) continue;
     for (const field of Object.values(type.getFields())) {

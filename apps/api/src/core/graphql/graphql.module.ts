@@ -3,7 +3,7 @@ import { GraphQLModule } from '@nestjs/graphql';
 import type { ReadModels } from '@jointly/installation';
 import { GraphiqlController } from '../http/graphiql.controller';
 import { READ_MODELS } from '../installation/tokens';
-import { LinkedThings } from '../queries/linked-things';
+import { EntityLoader } from '../queries/entity-loader';
 import type { Settings } from '../settings/settings';
 import { SchemaDriver } from './driver';
 import { graphqlOptions } from './options';
@@ -16,10 +16,10 @@ import { WorkBudget } from './work-budget';
   imports: [
     GraphQLModule.forRootAsync({
       driver: SchemaDriver,
-      inject: [READ_MODELS, LinkedThings, WorkBudget],
-      useFactory: (models: ReadModels, things: LinkedThings, budget: WorkBudget) =>
+      inject: [READ_MODELS, EntityLoader, WorkBudget],
+      useFactory: (models: ReadModels, loader: EntityLoader, budget: WorkBudget) =>
         // `name` returns the plain text of any sealed value, not only of names.
-        graphqlOptions({ open: models.name, linked: (context, type, id) => things.load(context, type, id) }, budget),
+        graphqlOptions({ open: models.name, linked: (context, type, id) => loader.load(context, type, id) }, budget),
     }),
   ],
 })

@@ -15,7 +15,7 @@ import {
 import { requestContext, type RequestContext } from './context';
 import { costOf, costOfList, costOfParsing, costRule } from './cost';
 import { limitKeptDocuments } from './kept-documents';
-import { documentFields, type Reading } from './document-fields';
+import { documentFields, type DocumentReader } from './document-fields';
 import { SchemaDriver } from './driver';
 import { leanFields } from './lean-fields';
 import { queryInPayloads } from './query-in-payloads';
@@ -35,7 +35,7 @@ interface Compiler {
  * The options of the GraphQL driver. Each document is parsed, checked and compiled once, and the result is kept.
  * @param reading opens sealed values and looks up linked things
  */
-export const graphqlOptions = (reading: Reading, budget: WorkBudget): MercuriusDriverConfig & Compiler => ({
+export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): MercuriusDriverConfig & Compiler => ({
   driver: SchemaDriver,
   transformSchema: (schema) => documentFields(leanFields(queryInPayloads(schema)), reading),
   path: graphqlPath,

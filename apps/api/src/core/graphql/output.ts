@@ -59,8 +59,11 @@ function interfacesOf({ title = '' }: TObject): Interface[] {
 
 /** A thing that does not exist, or that the viewer may not see, is null, or is left out of a list. */
 function linkField({ type, many }: Link, { says, description = '' }: TSchema) {
-  const thing = () => entityType(type);
-  return { type: many ? () => [thing()] : thing, options: { nullable: !many, description: says ?? description } };
+  const linkedType = () => entityType(type);
+  return {
+    type: many ? () => [linkedType()] : linkedType,
+    options: { nullable: !many, description: says ?? description },
+  };
 }
 
 /**

@@ -14,8 +14,8 @@ type Details = Readonly<Record<string, unknown>>;
  * Adds to a type of the API the fields that lists do not need. `query` reads all of them together, once for each thing
  * in a request, and only if a client asks for one of them.
  */
-export function detailsOf(thing: Type, shape: TObject, query: QueryDefinition<{ id: string }, object>): Type {
-  @Resolver(() => thing)
+export function detailsOf(parentType: Type, shape: TObject, query: QueryDefinition<{ id: string }, object>): Type {
+  @Resolver(() => parentType)
   class DetailsResolver {
     constructor(private readonly queries: Queries) {}
 

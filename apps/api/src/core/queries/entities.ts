@@ -20,8 +20,8 @@ export async function nodesShownTo(viewer: Viewer, ids: readonly string[], model
   const found = await Promise.all(
     [...new Set(ids.map(typeOfId))].map(async (__typename) => {
       const idsOfType = ids.filter((id) => typeOfId(id) === __typename);
-      const things = await entitiesByIds(__typename).answer(viewer, idsOfType, models);
-      return things.flatMap((thing) => (thing ? [{ __typename, ...thing }] : []));
+      const loaded = await entitiesByIds(__typename).answer(viewer, idsOfType, models);
+      return loaded.flatMap((entity) => (entity ? [{ __typename, ...entity }] : []));
     }),
   );
   return found.flat();

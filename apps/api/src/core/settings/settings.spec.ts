@@ -63,26 +63,26 @@ describe('settings', () => {
   });
 
   it('never show a secret, even a bad one', () => {
-    const [told] = problemsOf({ JOINTLY_MASTER_KEY: 'hunter2' });
-    expect(told).toContain('JOINTLY_MASTER_KEY');
-    expect(told).not.toContain('hunter2');
+    const [message] = problemsOf({ JOINTLY_MASTER_KEY: 'hunter2' });
+    expect(message).toContain('JOINTLY_MASTER_KEY');
+    expect(message).not.toContain('hunter2');
   });
 
   it('keep the log on EventStoreDB where its address says so, and never show the password in it', () => {
     const url = 'esdb://jointly:secret@eventstore:2113';
     expect(readSettings({ JOINTLY_EVENT_STORE_URL: url }).eventStoreUrl).toBe(url);
-    const [told] = problemsOf({ JOINTLY_EVENT_STORE_URL: 'kurrentdb://jointly:secret@eventstore:2113' });
-    expect(told).toContain('esdb://');
-    expect(told).not.toContain('secret');
+    const [message] = problemsOf({ JOINTLY_EVENT_STORE_URL: 'kurrentdb://jointly:secret@eventstore:2113' });
+    expect(message).toContain('esdb://');
+    expect(message).not.toContain('secret');
   });
 
   it('keep papers in a directory or a bucket, and never show the secret of the bucket', () => {
     for (const place of ['./papers', '/mnt/jointly', 'https://id:secret@s3.example.org/papers?region=here'])
       expect(readSettings({ JOINTLY_PAPERS_DIR: place }).papersDir).toBe(place);
     for (const place of ['s3://papers', 'https://s3.example.org/papers', 'http://id:secret@s3.example.org/papers']) {
-      const [told] = problemsOf({ JOINTLY_PAPERS_DIR: place });
-      expect(told).toMatch(/it must be a directory, or https:/);
-      expect(told).not.toContain('id:secret');
+      const [message] = problemsOf({ JOINTLY_PAPERS_DIR: place });
+      expect(message).toMatch(/it must be a directory, or https:/);
+      expect(message).not.toContain('id:secret');
     }
   });
 

@@ -40,7 +40,7 @@ it('What was said where only coarse steps are shown stays so when the associatio
 
 describe('A member who commits and withdraws to find out what a rival takes', () => {
   it('is told the same whatever that is', () => {
-    const told = spiedOn('100');
-    for (const quantity of ['1', '101', '250', '900']) expect(spiedOn(quantity)).toEqual(told);
+    const observed = spiedOn('100');
+    for (const quantity of ['1', '101', '250', '900']) expect(spiedOn(quantity)).toEqual(observed);
   });
 });

@@ -5,7 +5,7 @@ import type { ReadModels } from '@jointly/installation';
 import { Fault, notFound } from '../../core/http/fault';
 import { defineQuery } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
-import { mandateOf } from './grounds';
+import { mandateOf } from './feed-access';
 
 interface FeedAsked {
   readonly assetId?: string | null;

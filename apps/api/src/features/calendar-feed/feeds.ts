@@ -4,7 +4,7 @@ import type { Installation } from '@jointly/installation';
 import { INSTALLATION } from '../../core/installation/tokens';
 import { assetFeed } from './asset-feed';
 import { enterpriseFeed } from './enterprise-feed';
-import { viewerOf } from './grounds';
+import { viewerOf } from './feed-access';
 import { icsOf } from './ics';
 
 export const feedPath = '/calendar';

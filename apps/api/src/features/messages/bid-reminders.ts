@@ -86,9 +86,9 @@ async function tell(supplier: SupplierDocument, notice: Notice, place: Associati
   if (!reach || !isTimeForMessage(messages, now, hourIn(timeZone, now))) return;
   // Only the last message is known, so it also names the notices that were sent before it.
   const { last } = messages;
-  const told = last && isOpen(last, now) ? last.about.slice(1) : (last?.about ?? []);
-  if (!notice.onSent && told.includes(notice.key)) return;
-  const about = [...new Set([notice.key, ...told])].slice(0, mostInMessage);
+  const reminded = last && isOpen(last, now) ? last.about.slice(1) : (last?.about ?? []);
+  if (!notice.onSent && reminded.includes(notice.key)) return;
+  const about = [...new Set([notice.key, ...reminded])].slice(0, mostInMessage);
   const { events } = await record(parts, association, ClaimMessage.type, randomUUID(), { personId, about });
   if (events.length === 0) return;
   const messageId = events[0]!.data['messageId'] as string;

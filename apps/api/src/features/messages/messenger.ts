@@ -24,7 +24,7 @@ import { namesIn } from '../../core/queries/queries';
 import { toDo } from '../joint-actions/to-do';
 import { remindSuppliers } from './bid-reminders';
 import { Letters } from './letters';
-import { messagesOf, contactsFor, isSaidToHaveLostPhone } from './people';
+import { messagesOf, contactsFor, isPhoneReportedLost } from './people';
 import { hourIn, waitingFor } from './tasks';
 
 // Sends people messages about the tasks that wait for them.
@@ -136,7 +136,7 @@ export class Messenger implements OnModuleDestroy {
     const { id: person } = personDocument;
     const state = await messagesOf(association, person, models);
     const now = models.clock.now();
-    const isWarned = lostPhoneIds.includes(person) && (await isSaidToHaveLostPhone(association, person, models));
+    const isWarned = lostPhoneIds.includes(person) && (await isPhoneReportedLost(association, person, models));
     if (contactsFor(personDocument, isWarned ? [] : state.choice.stopped, models).length === 0) return;
     const retryAt = state.last && isOpen(state.last, now) ? nextTry(state.last) : now;
     if (now < retryAt) {

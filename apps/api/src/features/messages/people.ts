@@ -29,7 +29,7 @@ export const messagesOf = async (association: AssociationId, person: string, { l
   (await load<MessagesState>(messagesStream(association, person))).state;
 
 /** Whether two people say that the person has lost their phone, and the person can still object. */
-export async function isSaidToHaveLostPhone(association: AssociationId, person: PersonId, models: ReadModels) {
+export async function isPhoneReportedLost(association: AssociationId, person: PersonId, models: ReadModels) {
   const { lostPhone } = (await models.load<PersonState>(personStream(association, person))).state;
   return lostPhone !== undefined && lostPhoneStatus(lostPhone, models.clock.now()) === 'CONFIRMED';
 }

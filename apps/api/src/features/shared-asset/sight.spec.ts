@@ -86,13 +86,13 @@ describe('what is seen of others on a shared asset', () => {
 
   it('is a total where it tells no other’s part: of three, two of them not one’s own', async () => {
     const parts = (...enterprises: string[]) => enterprises.map((id) => ({ enterpriseId: id as EnterpriseId }));
-    const told = async (looks: Looks, ...enterprises: string[]) =>
+    const seenBy = async (looks: Looks, ...enterprises: string[]) =>
       seesTotalOf(parts(...enterprises), await visibility(looks));
-    expect(await told({}, own, other)).toBe(false);
-    expect(await told({}, other, 'enterprise_third')).toBe(false);
-    expect(await told({}, own, other, 'enterprise_third')).toBe(true);
-    expect(await told({}, own, own, other)).toBe(false);
-    expect(await told({ disclosure: 'OPEN' }, own, other)).toBe(true);
+    expect(await seenBy({}, own, other)).toBe(false);
+    expect(await seenBy({}, other, 'enterprise_third')).toBe(false);
+    expect(await seenBy({}, own, other, 'enterprise_third')).toBe(true);
+    expect(await seenBy({}, own, own, other)).toBe(false);
+    expect(await seenBy({ disclosure: 'OPEN' }, own, other)).toBe(true);
   });
 
   it('is no total while its parts can change: one before and one after would tell by how much', () => {

@@ -215,10 +215,10 @@ describe('whatever members, quantities, currencies and invoices there are', () =
       maxLength: 2,
     }),
   });
-  type Told = typeof stories extends fc.Arbitrary<infer T> ? T : never;
+  type Scenario = typeof stories extends fc.Arbitrary<infer T> ? T : never;
 
   /** Quantities in grams; what is accepted in thousandths of the order. */
-  function tell({ currency, wants, acceptedShare, maximum, lines, later }: Told) {
+  function tell({ currency, wants, acceptedShare, maximum, lines, later }: Scenario) {
     const minimum = { minimumQuantity: { value: '0.001', unit: 'kg' }, minimumMembers: 1 };
     const tiers = [{ from: '0', unitPrice: { amount: '90', currency } }];
     const story = new PurchaseStory({ members: wants.length, currency, tiers, terms: minimum });
@@ -241,8 +241,8 @@ describe('whatever members, quantities, currencies and invoices there are', () =
 
   it('allocations equal the invoices to the minor unit, what is shared out is what was accepted, nobody pays above the maximum', () => {
     fc.assert(
-      fc.property(stories, (told) => {
-        const result = tell(told);
+      fc.property(stories, (scenario) => {
+        const result = tell(scenario);
         if (!result) return;
         const { story, ordered, accepted, allocations } = result;
         for (const { header, members } of allocations) {
@@ -256,9 +256,9 @@ describe('whatever members, quantities, currencies and invoices there are', () =
         }
         for (const { enterpriseId, acceptedQuantity } of allocations[1]!.members) {
           const charged = story.purchase.memberCosts.get(enterpriseId)!.charged.minor;
-          const digits = { XOF: 0, ETB: 2, TND: 3 }[told.currency];
+          const digits = { XOF: 0, ETB: 2, TND: 3 }[scenario.currency];
           const most = quantityToDecimal(acceptedQuantity)
-            .times(told.maximum)
+            .times(scenario.maximum)
             .times(10 ** digits);
           expect(charged).toBeLessThanOrEqual(most.toNumber());
           expect(charged).toBeGreaterThanOrEqual(0);

@@ -99,14 +99,14 @@ describe('who may speak for a member', () => {
   const maximumLandedUnitPrice = price;
 
   /** With the phase in which each of them would be taken. */
-  const words: [AnyCommandDefinition, JsonObject, () => PurchaseStory][] = [
+  const memberCommands: [AnyCommandDefinition, JsonObject, () => PurchaseStory][] = [
     [commands.DeclineInvitation, { enterpriseId: first, reason: 'COST' }, () => new PurchaseStory().invite()],
     [commands.RegisterDemand, bid, () => new PurchaseStory().invite()],
     [commands.WithdrawFromPurchase, { enterpriseId: first, reason }, () => new PurchaseStory().demand()],
     [commands.MakeCommitment, { ...bid, maximumLandedUnitPrice }, () => new PurchaseStory().award()],
     [commands.WithdrawFromPurchase, { enterpriseId: first, reason }, () => new PurchaseStory().commit()],
   ];
-  const rows = words.map((row) => [row[0].type, ...row] as const);
+  const rows = memberCommands.map((row) => [row[0].type, ...row] as const);
 
   it.each(rows)('%s is for its own delegate, or a coordinator with evidence', (_type, definition, data, tell) => {
     expect(codeFor(tell(), definition, data, delegateOf(memberId(2)))).toBe('NO_MANDATE');

@@ -81,7 +81,7 @@ const quantities = fc.constantFrom('0.001', '1', '99999.999', '49999999', '50000
 const prices = fc.constantFrom('0.000001', '1', '9999.999999', '999999999', huge);
 const amounts = fc.constantFrom(1, 999, 1e9, 4e13, 1e14, Number.MAX_SAFE_INTEGER);
 
-const tolds = fc.record({
+const scenarios = fc.record({
   currency: fc.constantFrom('XOF', 'ETB', 'TND'),
   demanded: fc.tuple(quantities, quantities, quantities),
   committed: fc.tuple(quantities, quantities, quantities),
@@ -92,10 +92,10 @@ const tolds = fc.record({
   rejected: fc.constantFrom(0, 0.5, 1),
   invoiced: fc.tuple(amounts, amounts),
 });
-type Told = typeof tolds extends fc.Arbitrary<infer T> ? T : never;
+type Scenario = typeof scenarios extends fc.Arbitrary<infer T> ? T : never;
 
 /** Alone it costs more than can be kept: there was a price for it, and no answer. */
-const dearAlone: Told = {
+const dearAlone: Scenario = {
   currency: 'XOF',
   demanded: ['0.001', '0.001', '0.001'],
   committed: ['0.001', '0.001', '49999999'],
@@ -108,7 +108,7 @@ const dearAlone: Told = {
 };
 
 /** Comes to its end, so that the last steps are tried in every run. */
-const toTheEnd: Told = {
+const toTheEnd: Scenario = {
   currency: 'XOF',
   demanded: ['99999.999', '1', '1'],
   committed: ['99999.999', '1', '1'],
@@ -121,8 +121,8 @@ const toTheEnd: Told = {
 };
 
 /** Tries everything in order; what is refused is passed over, and what is accepted may never make later steps throw. */
-function tell(told: Told): PurchaseStory {
-  const { currency, demanded, committed, maxima, alone, tiers, freight, rejected, invoiced } = told;
+function play(scenario: Scenario): PurchaseStory {
+  const { currency, demanded, committed, maxima, alone, tiers, freight, rejected, invoiced } = scenario;
   const terms = { minimumQuantity: { value: '0.001', unit: 'kg' }, minimumMembers: 1, deliveryTolerance: '0.9999' };
   const story = new PurchaseStory({ currency, terms }).invite();
   const asks = (definition: AnyCommandDefinition, data: object, actor = coordinator): string | undefined => {
@@ -176,8 +176,8 @@ function tell(told: Told): PurchaseStory {
 it('whatever extreme input is accepted, no later decision, deadline or translation meets a number it can’t keep', () => {
   const reached = { confirmed: 0, allocated: 0 };
   fc.assert(
-    fc.property(tolds, (told) => {
-      const story = tell(told);
+    fc.property(scenarios, (scenario) => {
+      const story = play(scenario);
       expect(() => story.world.facts()).not.toThrow();
       if (story.purchase.confirmation) reached.confirmed++;
       if (!story.purchase.memberCosts.isEmpty()) reached.allocated++;

@@ -151,8 +151,8 @@ describe('a fee by the association’s rules', () => {
       tiers: [{ from: '1', unitPrice: price('85') }],
       rules: { purchaseFee: '0.01' },
     });
-    const told = quote(story.award().purchase, story.members[0]!, story.kg(200), { banded: false });
-    expect(told?.present).toEqual({ unitPrice: price('85.85'), total: etb(17_170) });
+    const observed = quote(story.award().purchase, story.members[0]!, story.kg(200), { banded: false });
+    expect(observed?.present).toEqual({ unitPrice: price('85.85'), total: etb(17_170) });
     story.order(undefined, ['85.85', '85.85', '85.85']).deliver('600');
     const invoiceId = story.invoice([{ kind: 'GOODS', minor: 51_000_00 }]);
     expect(owed(story)).toEqual([17_170, 17_170, 17_170, -510]);

@@ -45,7 +45,7 @@ describe('officers who buy too', () => {
   });
 
   it('judge together only where they speak for different enterprises', () => {
-    const story = granted((told) => told.demand(), 'COORDINATOR');
+    const story = granted((purchase) => purchase.demand(), 'COORDINATOR');
     const partner = 'person_partner' as PersonId;
     story.grant(partner, 'VERIFIER');
     story.world.tell(enterpriseStream(testAssociation, first), delegateAppointed(partner, { enterpriseId: first }));

@@ -15,9 +15,9 @@ const purchases = fc.record({
   fee: fc.integer({ min: 0, max: 100_00 }),
   withdrawn: fc.array(fc.boolean(), { minLength: 7, maxLength: 7 }),
 });
-type Told = typeof purchases extends fc.Arbitrary<infer T> ? T : never;
+type Scenario = typeof purchases extends fc.Arbitrary<infer T> ? T : never;
 
-function committed({ wants, maxima, freight, fee, withdrawn }: Told): PurchaseStory {
+function committed({ wants, maxima, freight, fee, withdrawn }: Scenario): PurchaseStory {
   const charges = [
     { kind: 'FREIGHT' as const, minor: freight },
     { kind: 'FEE' as const, minor: fee },
@@ -69,8 +69,8 @@ describe('The prices that members have to agree to', () => {
 describe('the outlook, whatever was committed and withdrawn', () => {
   it('binds nobody above the own maximum price', () => {
     fc.assert(
-      fc.property(purchases, (told) => {
-        const { purchase } = committed(told);
+      fc.property(purchases, (scenario) => {
+        const { purchase } = committed(scenario);
         const { bound, pool } = outlookOf(purchase);
         for (const { quantity, maximumLandedUnitPrice } of bound.values()) {
           const cost = poolCost(awardedOffer(purchase)!, purchase, pool.quantity);
@@ -84,8 +84,8 @@ describe('the outlook, whatever was committed and withdrawn', () => {
 
   it('has everybody either bound or released, and a threshold met by the bound alone', () => {
     fc.assert(
-      fc.property(purchases, (told) => {
-        const { purchase } = committed(told);
+      fc.property(purchases, (scenario) => {
+        const { purchase } = committed(scenario);
         const { bound, released, pool, failure } = outlookOf(purchase);
         expect([...bound.keys(), ...released.keys()].sort()).toEqual([...purchase.commitments.keys()].sort());
         const enough = bound.size >= 2 && pool.quantity.gte(300);
@@ -97,8 +97,8 @@ describe('the outlook, whatever was committed and withdrawn', () => {
 
   it('looks at a running sum of commitments that is always their sum', () => {
     fc.assert(
-      fc.property(purchases, (told) => {
-        const { purchase } = committed(told);
+      fc.property(purchases, (scenario) => {
+        const { purchase } = committed(scenario);
         const sum = sumQuantities([...purchase.commitments.values()].map(({ quantity }) => quantity));
         expect(committedPool(purchase).quantity.eq(sum)).toBe(true);
       }),

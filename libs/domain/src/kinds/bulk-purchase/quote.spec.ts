@@ -138,7 +138,7 @@ describe('what will I pay', () => {
   });
 
   it('is never what a maximum price at that pool is released for, however it rounds', () => {
-    const told = fc.record({
+    const scenarios = fc.record({
       currency: fc.constantFrom('XOF', 'ETB', 'TND'),
       wants: fc.array(fc.integer({ min: 1, max: 5_000_000 }), { minLength: 2, maxLength: 5 }),
       price: fc.integer({ min: 1, max: 999_999 }),
@@ -150,7 +150,7 @@ describe('what will I pay', () => {
       ),
     });
     fc.assert(
-      fc.property(told, ({ currency, wants, price, charges }) => {
+      fc.property(scenarios, ({ currency, wants, price, charges }) => {
         const quantities = wants.map((grams) => String(grams / 1000));
         const minimum = { minimumQuantity: { value: '0.001', unit: 'kg' }, minimumMembers: 1 };
         const story = new PurchaseStory({

@@ -103,9 +103,9 @@ describe('What statutes reserve to a meeting', () => {
     const since = asked.flatMap((definition) => {
       const before = company.story.world.log.length;
       for (const person of people) everyWay(company, definition, person);
-      const told = company.story.world.log.slice(before).map(({ type }) => type);
-      if (told.length > 0) company = actingCompany();
-      return told;
+      const eventTypes = company.story.world.log.slice(before).map(({ type }) => type);
+      if (eventTypes.length > 0) company = actingCompany();
+      return eventTypes;
     });
     expect(since).toEqual(
       expect.arrayContaining(['BallotCast', 'LeaveAnnounced', 'AssetCostRecorded', 'BulkPurchaseCancelled']),
@@ -125,13 +125,13 @@ describe('What statutes reserve to a meeting', () => {
         const { story } = company;
         const [before, spent] = [story.world.log.length, spentBy(story)];
         for (const person of officers) everyWay(company, definition, person);
-        const told = story.world.log.slice(before);
-        for (const { data } of told)
+        const eventTypes = story.world.log.slice(before);
+        for (const { data } of eventTypes)
           for (const second of seconds)
             for (const person of officers) story.world.ask(second, namedIn(second, data), person);
         const more = spentBy(story) - spent;
-        if (told.length > 0) company = busyCompany();
-        return told.map(({ type }) => [type, more] as const);
+        if (eventTypes.length > 0) company = busyCompany();
+        return eventTypes.map(({ type }) => [type, more] as const);
       });
     expect(since.filter(([, more]) => more > 0)).toEqual([]);
     const recorded = ['InvoiceRecorded', 'AssetCostRecorded', 'RunCostStated'];

@@ -1,7 +1,7 @@
 export { consortium } from './aggregate';
 export * from './commands';
 export * from './events';
-export * from './events/words';
+export * from './events/enums';
 // A rule pack says what a law requires of a consortium’s statutes.
 export * from './packs/packs';
 export * from './packs/schema';

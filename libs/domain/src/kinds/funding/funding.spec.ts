@@ -27,7 +27,7 @@ import { maxContributions } from './rules';
 
 const etb = (birr: number): Money => ({ minor: birr * 100, currency: 'ETB' });
 const closesAt = later(monday('12:00'), days(30));
-const told = (story: AssetStory, type: string) => story.world.log.filter((event) => event.type === type);
+const eventsOfType = (story: AssetStory, type: string) => story.world.log.filter((event) => event.type === type);
 
 /** 1000 birr are wanted within thirty days. */
 function opened(members = 3): AssetStory {
@@ -53,8 +53,8 @@ describe('a pledge', () => {
     const { events } = story.does(Pledge, onPaper, coordinator);
     const { wordId } = events[0]!.data as { wordId: string };
     story.at(closesAt);
-    expect(told(story, 'WordTurnedDown')).toMatchObject([{ data: { wordId, enterpriseId: memberId(1) } }]);
-    expect(told(story, 'ContributionCalled')).toEqual([]);
+    expect(eventsOfType(story, 'WordTurnedDown')).toMatchObject([{ data: { wordId, enterpriseId: memberId(1) } }]);
+    expect(eventsOfType(story, 'ContributionCalled')).toEqual([]);
   });
 
   it('is never given by a broker, nor without a mandate', () => {
@@ -141,13 +141,13 @@ describe('funding', () => {
     story.pledges(1, 300);
     story.grants(450);
     story.at(closesAt);
-    expect(told(story, 'FundingClosed')[0]!.data).toMatchObject({
+    expect(eventsOfType(story, 'FundingClosed')[0]!.data).toMatchObject({
       by: 'DEADLINE',
       reached: true,
       pledged: etb(550),
       granted: etb(450),
     });
-    const called = told(story, 'ContributionCalled').map(({ data }) => data);
+    const called = eventsOfType(story, 'ContributionCalled').map(({ data }) => data);
     expect(called).toEqual([
       expect.objectContaining({ enterpriseId: memberId(1), amount: etb(300), dueAt: later(closesAt, days(30)) }),
       expect.objectContaining({ enterpriseId: memberId(2), amount: etb(250) }),
@@ -160,7 +160,7 @@ describe('funding', () => {
       for (const member of [1, 2, 3]) story.pledges(member, 1000);
       if (granted > 0) story.grants(granted);
       story.does(CloseFunding, {});
-      return told(story, 'ContributionCalled').map(({ data }) => (data['amount'] as Money).minor);
+      return eventsOfType(story, 'ContributionCalled').map(({ data }) => (data['amount'] as Money).minor);
     };
     expect(calls(0).sort()).toEqual([333_33, 333_33, 333_34]);
     expect(calls(700)).toEqual([100_00, 100_00, 100_00]);
@@ -181,8 +181,8 @@ describe('funding', () => {
     story.pledges(1, 999);
     expect(story.tries(CloseFunding, {}).refusal?.code).toBe('TARGET_NOT_REACHED');
     story.at(closesAt);
-    expect(told(story, 'FundingClosed')[0]!.data).toMatchObject({ reached: false });
-    expect(told(story, 'ContributionCalled')).toEqual([]);
+    expect(eventsOfType(story, 'FundingClosed')[0]!.data).toMatchObject({ reached: false });
+    expect(eventsOfType(story, 'ContributionCalled')).toEqual([]);
   });
 
   it('is closed earlier by a coordinator once the target is reached', () => {
@@ -227,7 +227,7 @@ describe('a contribution', () => {
     const account = accountStream(testAssociation, memberId(1));
     expect(story.world.log.filter(({ stream }) => stream === account).map(({ type }) => type)).toEqual(['ItemPosted']);
     expect(story.pay(memberId(1), 1000_00).refusal).toBeUndefined();
-    expect(told(story, 'ContributionSettlementRecorded').map(({ data }) => data['settled'])).toEqual([true]);
+    expect(eventsOfType(story, 'ContributionSettlementRecorded').map(({ data }) => data['settled'])).toEqual([true]);
   });
 
   it('that is pledged or called and not paid gives no shares yet, neither new ones nor another’s', () => {
@@ -267,7 +267,8 @@ describe('a contribution', () => {
 
   it('is told by its account alone, once, and other charges are none', () => {
     const story = called();
-    const { fundingId, enterpriseId, chargeId } = told(story, 'ContributionCalled')[0]!.data as unknown as Called;
+    const { fundingId, enterpriseId, chargeId } = eventsOfType(story, 'ContributionCalled')[0]!
+      .data as unknown as Called;
     const standing = { fundingId, enterpriseId, settled: true };
     const tells = (chargeId: string, actor: PersonId = systemActor) =>
       story.tries(RecordContributionStanding, { ...standing, chargeId }, actor);
@@ -275,7 +276,7 @@ describe('a contribution', () => {
     expect([tells('charge_1').events, tells(chargeId).events]).toEqual([[], []]);
     story.pay(enterpriseId, 1000_00);
     expect(story.world.startOver()).toEqual([]);
-    expect(told(story, 'ContributionSettlementRecorded').map(({ data }) => data)).toMatchObject([
+    expect(eventsOfType(story, 'ContributionSettlementRecorded').map(({ data }) => data)).toMatchObject([
       { enterpriseId, settled: true },
     ]);
   });

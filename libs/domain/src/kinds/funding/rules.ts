@@ -14,7 +14,7 @@ import {
   type Money,
   type Refusal,
 } from '@jointly/kernel';
-import { consentIn, isWithdrawal, lapsedWordEvents, type WordEvent } from '../../authority/unconfirmed-commands';
+import { consentIn, isWithdrawal, rejectLapsedPapers, type WordEvent } from '../../authority/unconfirmed-commands';
 import type { FundingEvent } from './events';
 import { refusal } from './refusals';
 import type { FundingHistory, Funding, FundingState, Grant } from './state';
@@ -116,7 +116,7 @@ export function closingEvents(
   by: 'COORDINATOR' | 'DEADLINE',
   at: Instant,
 ): (FundingEvent | WordEvent)[] {
-  const withdrawals = [...history.words.filter(isWithdrawal).values()];
+  const withdrawals = [...history.unconfirmed.filter(isWithdrawal).values()];
   const funding = withoutContributions(currentFunding(history), withdrawals);
   const reached = isReached(funding);
   const dueAt = later(at, days(funding.paymentDueDays));
@@ -142,7 +142,7 @@ export function closingEvents(
     }),
     { type: 'FundingClosed', data },
     ...(reached ? called : returnEvents(history, funding, failed)),
-    ...lapsedWordEvents({ words: history.words.filterNot(isWithdrawal) }),
+    ...rejectLapsedPapers({ unconfirmed: history.unconfirmed.filterNot(isWithdrawal) }),
   ];
 }
 

@@ -123,7 +123,7 @@ describe('A lot', () => {
   it('is owed for by the buyer as far as it took it; recorded by another person, and anew where that was wrong', () => {
     const { story, deliveries } = two();
     const lotId = story.sends(...deliveries);
-    const judged = (...said: [number | null, object?]) => story.judges(lotId, ...said).refusal?.code;
+    const judged = (...judgement: [number | null, object?]) => story.judges(lotId, ...judgement).refusal?.code;
     expect(judged(201)).toBe('MORE_THAN_DELIVERED');
     expect(judged(100, { deduction: etb(261) })).toBe('ABOVE_WORTH');
     expect([judged(200, { deduction: etb(20) }), story.owes(exporter)]).toEqual([undefined, 500_00]);
@@ -156,8 +156,8 @@ describe('A harvest that was lost', () => {
       return story.does(ExcuseSalePromise, excuse, coordinator);
     };
     expect(outcome()).toBe('0');
-    const said = excuses(true);
-    const confirm = (actor = committee) => story.confirms(said, actor).refusal?.code;
+    const judgement = excuses(true);
+    const confirm = (actor = committee) => story.confirms(judgement, actor).refusal?.code;
     expect([confirm(coordinator), confirm(delegateOf(first)), outcome()]).toEqual(['SAME_PERSON', 'OWN_MATTER', '0']);
     expect([confirm(), outcome()]).toEqual([undefined, 'NEUTRAL']);
     story.confirms(excuses(false));

@@ -102,26 +102,26 @@ describe('what a use would have cost elsewhere', () => {
   }
 
   it('is told with the bill, for the time used and not the time booked, by every basis', () => {
-    const told = baselinesOf({}, (story) => {
+    const baselines = baselinesOf({}, (story) => {
       for (const data of [hire, own]) verifies(story, declared(story, data));
     });
-    expect(told).toEqual([
+    expect(baselines).toEqual([
       expect.objectContaining({ basis: 'HIRE_RATE', quantity: { value: '3', unit: 'h' }, cost: etb(1050) }),
       expect.objectContaining({ basis: 'OWN_OWNERSHIP', quantity: { value: '3', unit: 'h' }, cost: etb(90) }),
     ]);
   });
 
   it('goes by the meter where the rate does', () => {
-    const told = baselinesOf({ meterUnit: 'kg' }, (story) =>
+    const baselines = baselinesOf({ meterUnit: 'kg' }, (story) =>
       verifies(story, declared(story, { ...hire, per: 'METER' })),
     );
-    expect(told).toEqual([expect.objectContaining({ quantity: { value: '40', unit: 'kg' }, cost: etb(14_000) })]);
+    expect(baselines).toEqual([expect.objectContaining({ quantity: { value: '40', unit: 'kg' }, cost: etb(14_000) })]);
   });
 
   it('is by the latest of its basis that was verified before the hand-over, and by none that came later', () => {
     const later = (story: AssetStory) => verifies(story, declared(story, { ...hire, rate: price('999') }));
     expect(baselinesOf({}, (story) => declared(story, hire), later)).toEqual([]);
-    const told = baselinesOf(
+    const baselines = baselinesOf(
       {},
       (story) => {
         verifies(story, declared(story, hire));
@@ -130,6 +130,6 @@ describe('what a use would have cost elsewhere', () => {
       },
       later,
     );
-    expect(told).toEqual([expect.objectContaining({ cost: etb(900) })]);
+    expect(baselines).toEqual([expect.objectContaining({ cost: etb(900) })]);
   });
 });

@@ -54,9 +54,9 @@ describe('what time alone brings', () => {
     const bookingId = story.book(1, monday('10:00'), monday('11:00'));
     story.tell(handedOver(bookingId));
     expect(next(story)).toEqual({ name: `overdue:${bookingId}`, due: monday('15:00') });
-    const told = story.world.log.length;
+    const logLength = story.world.log.length;
     story.at(monday('22:00'));
-    expect(since(story, told)).toEqual(['ReturnOverdue']);
+    expect(since(story, logLength)).toEqual(['ReturnOverdue']);
     expect(next(story)).toMatchObject({ name: 'depreciation' });
     story.does(RecordReturn, { ...story.naming(bookingId), condition: 'GOOD' }, custodian);
     expect(story.booking(bookingId)?.status).toBe('BILLED');
@@ -66,9 +66,9 @@ describe('what time alone brings', () => {
     const story = new AssetStory({ rules: { cutOffHours: 1 } });
     story.book(1, monday('10:00'), monday('11:00'));
     story.book(2, monday('12:00'), monday('13:00'));
-    const told = story.world.log.length;
+    const logLength = story.world.log.length;
     story.at(monday('20:00'));
-    expect(since(story, told)).toEqual([
+    expect(since(story, logLength)).toEqual([
       'ReleaseCutOffPassed',
       'BookingMissed',
       'BookingFeeCharged',

@@ -9,7 +9,7 @@ const stream = sharedAssetStream(testAssociation, filterPressId);
 const hour = 3_600_000;
 
 /** Folds as time goes by, without keeping what was folded. */
-class Told {
+class AssetHistory {
   state: SharedAssetState = sharedAsset.initial;
   private revision = 0;
 
@@ -29,15 +29,15 @@ class Told {
 
 const template: RecordedEvent = happened(stream, 0, { type: 'AssetCommissioned', data: {} });
 
-function shared(reviewDays = 0): Told {
-  const told = new Told();
+function shared(reviewDays = 0): AssetHistory {
+  const history = new AssetHistory();
   const rules = { quota: { period: 'MONTH', minutes: 50_000 }, reviewDays } as const;
-  for (const event of new AssetStory({ meterUnit: 'h', rules }).events) told.tell(monday('08:00'), event);
-  return told;
+  for (const event of new AssetStory({ meterUnit: 'h', rules }).events) history.tell(monday('08:00'), event);
+  return history;
 }
 
 /** A use of an hour from `start`, booked a day before, billed at once; the meter shows an hour more. */
-function use(told: Told, index: number, start: Instant): void {
+function use(history: AssetHistory, index: number, start: Instant): void {
   const end = later(start, hour);
   const bookingId = `booking_${index}`;
   const of = { assetId: filterPressId, bookingId, enterpriseId: memberId(1 + (index % 3)) };
@@ -56,45 +56,45 @@ function use(told: Told, index: number, start: Instant): void {
   const reading = (count: number) => ({ readingId: `reading_${index}_${count}`, reading: String(100 + index + count) });
   const asked = { ...of, ...terms, ...weighed, ...quota, reference: amount, consent };
   const day = later(start, -days(1));
-  told.tell(day, { type: 'BookingRequested', data: asked });
-  told.tell(day, { type: 'BookingConfirmed', data: { ...of, by: 'RULE' } });
-  told.tell(later(start, -hour), { type: 'ReleaseCutOffPassed', data: of });
-  told.tell(start, { type: 'AssetHandedOver', data: { ...of, at: start, condition: 'GOOD', ...reading(0) } });
+  history.tell(day, { type: 'BookingRequested', data: asked });
+  history.tell(day, { type: 'BookingConfirmed', data: { ...of, by: 'RULE' } });
+  history.tell(later(start, -hour), { type: 'ReleaseCutOffPassed', data: of });
+  history.tell(start, { type: 'AssetHandedOver', data: { ...of, at: start, condition: 'GOOD', ...reading(0) } });
   const back = { at: end, condition: 'GOOD', usedMinutes: 60, lateMinutes: 0, reviewEndsAt: end, ...reading(1) };
-  told.tell(end, { type: 'AssetReturned', data: { ...of, ...back } });
+  history.tell(end, { type: 'AssetReturned', data: { ...of, ...back } });
   const bill = { chargeId: `charge_${index}`, dueAt: later(end, days(30)), quantity: { value: '1', unit: 'h' } };
-  told.tell(end, { type: 'UsageBilled', data: { ...of, ...bill, minimumApplied: false, amount, baselines: [] } });
+  history.tell(end, { type: 'UsageBilled', data: { ...of, ...bill, minimumApplied: false, amount, baselines: [] } });
 }
 
 const first = monday('12:00');
 
 describe('what is over for good', () => {
   it('is forgotten when a month has passed since, bookings, their time, their quota and their readings', () => {
-    const told = shared();
-    use(told, 0, first);
-    use(told, 1, later(first, days(20)));
-    expect(told.asset.bookings.size).toBe(2);
-    use(told, 2, later(first, days(34)));
-    expect([...told.asset.bookings.keys()].sort()).toEqual(['booking_1', 'booking_2']);
-    expect(told.asset.quotaUse.reduce((sum, minutes) => sum + minutes, 0)).toBe(120);
-    expect(told.asset.readings.map(({ readingId }) => readingId).toArray()).not.toContain('reading_0_0');
-    expect(told.asset.readings.map(({ readingId }) => readingId).toArray()).toContain('reading_1_0');
-    expect(Math.min(...told.asset.calendar.byDay.keys())).toBeGreaterThan(Date.parse(first) / 86_400_000);
+    const history = shared();
+    use(history, 0, first);
+    use(history, 1, later(first, days(20)));
+    expect(history.asset.bookings.size).toBe(2);
+    use(history, 2, later(first, days(34)));
+    expect([...history.asset.bookings.keys()].sort()).toEqual(['booking_1', 'booking_2']);
+    expect(history.asset.quotaUse.reduce((sum, minutes) => sum + minutes, 0)).toBe(120);
+    expect(history.asset.readings.map(({ readingId }) => readingId).toArray()).not.toContain('reading_0_0');
+    expect(history.asset.readings.map(({ readingId }) => readingId).toArray()).toContain('reading_1_0');
+    expect(Math.min(...history.asset.calendar.byDay.keys())).toBeGreaterThan(Date.parse(first) / 86_400_000);
   });
 
   it('is known for as long as its quota period may last', () => {
-    const told = shared();
-    use(told, 0, instant('2026-03-01T00:00Z'));
-    use(told, 1, instant('2026-03-31T22:00Z'));
-    expect(told.asset.quotaUse.get(`${memberId(1)}|2026-03`)).toBe(60);
-    expect(told.asset.bookings.has('booking_0')).toBe(true);
+    const history = shared();
+    use(history, 0, instant('2026-03-01T00:00Z'));
+    use(history, 1, instant('2026-03-31T22:00Z'));
+    expect(history.asset.quotaUse.get(`${memberId(1)}|2026-03`)).toBe(60);
+    expect(history.asset.bookings.has('booking_0')).toBe(true);
   });
 
   it('is not what waits for its return or its bill, however long that takes', () => {
-    const told = shared(100);
+    const history = shared(100);
     const bookingId = 'booking_0';
-    use(told, 0, first);
-    expect(told.asset.bookings.get(bookingId)?.status).toBe('BILLED');
+    use(history, 0, first);
+    expect(history.asset.bookings.get(bookingId)?.status).toBe('BILLED');
     const open = shared();
     const tell = open.tell.bind(open);
     open.tell = (at, event) =>
@@ -109,33 +109,33 @@ describe('what is over for good', () => {
   });
 
   it('leaves the last reading and the tariff in force', () => {
-    const told = shared();
-    use(told, 0, first);
+    const history = shared();
+    use(history, 0, first);
     const cheaper = { ...hourlyTariff, startsAt: later(first, days(1)), assetId: filterPressId, tariffId: 'tariff_2' };
-    told.tell(first, { type: 'TariffSet', data: cheaper });
-    told.tell(later(first, days(80)), {
+    history.tell(first, { type: 'TariffSet', data: cheaper });
+    history.tell(later(first, days(80)), {
       type: 'CustodiansNamed',
       data: { assetId: filterPressId, custodians: ['person_1'] },
     });
-    expect(told.asset.readings.map(({ readingId }) => readingId).toArray()).toEqual(['reading_0_1']);
-    expect(told.asset.tariffs.map(({ tariffId }) => tariffId).toArray()).toEqual(['tariff_2']);
+    expect(history.asset.readings.map(({ readingId }) => readingId).toArray()).toEqual(['reading_0_1']);
+    expect(history.asset.tariffs.map(({ tariffId }) => tariffId).toArray()).toEqual(['tariff_2']);
   });
 
   it('weighs nothing: after 5,000 bookings an asset is as big as after forty days of them', () => {
-    const told = shared();
+    const history = shared();
     const everyHour = (from: number, until: number): void => {
-      for (let index = from; index < until; index++) use(told, index, later(first, index * hour));
+      for (let index = from; index < until; index++) use(history, index, later(first, index * hour));
     };
     everyHour(0, 39 * 24);
-    const soon = told.size;
+    const soon = history.size;
     everyHour(39 * 24, 5_000);
-    expect(told.size).toBeLessThan(soon * 1.3);
-    expect(told.asset.bookings.size).toBeLessThan(41 * 24);
-    told.tell(later(first, (5_000 + 40 * 24) * hour), {
+    expect(history.size).toBeLessThan(soon * 1.3);
+    expect(history.asset.bookings.size).toBeLessThan(41 * 24);
+    history.tell(later(first, (5_000 + 40 * 24) * hour), {
       type: 'CustodiansNamed',
       data: { assetId: filterPressId, custodians: ['person_1'] },
     });
-    expect(told.asset.bookings.size).toBe(0);
-    expect(told.size).toBeLessThan(shared().size * 1.5);
+    expect(history.asset.bookings.size).toBe(0);
+    expect(history.size).toBeLessThan(shared().size * 1.5);
   });
 });

@@ -9,7 +9,7 @@ export * from './state/phase';
 export * from './events/schemas';
 export { freeSlots, freeSpans, nextFreeSlots, type Schedule } from './rules/slots';
 export * from './state/asset';
-export * from './events/words';
+export * from './events/enums';
 export { sharesIssued } from './rules/shares';
 export { depreciation, priceOf } from './rules/depreciation';
 export { expectedCharge } from './rules/tariffs';

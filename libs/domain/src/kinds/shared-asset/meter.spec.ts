@@ -21,7 +21,7 @@ function pressed(closing = '150', setting: AssetSetting = {}) {
   return { story, bookingId, opening: outReadingId!, closing: inReadingId! };
 }
 
-const told = (story: AssetStory, type: string) => story.world.log.filter((event) => event.type === type);
+const eventsOfType = (story: AssetStory, type: string) => story.world.log.filter((event) => event.type === type);
 
 const corrects = (story: AssetStory, readingId: string, reading: string, actor = custodian) =>
   story.tries(CorrectMeterReading, { readingId, reading, reason: 'Misread.' }, actor);
@@ -29,7 +29,7 @@ const corrects = (story: AssetStory, readingId: string, reading: string, actor =
 describe('a meter', () => {
   it('bills a use by its opening and closing reading', () => {
     const { story } = pressed('150.5');
-    expect(told(story, 'UsageBilled')[0]!.data).toMatchObject({
+    expect(eventsOfType(story, 'UsageBilled')[0]!.data).toMatchObject({
       interval: { from: '100', to: '150.5' },
       quantity: { value: '50.5', unit: 'kg' },
       amount: { minor: 101_00, currency: 'ETB' },
@@ -85,7 +85,7 @@ describe('a corrected reading', () => {
     expect(events[1]!.data).toMatchObject({ ...amount(120), replaces: amount(100) });
     expect(corrects(story, closing, '140').events[1]!.data).toMatchObject({ ...amount(80), replaces: amount(120) });
     expect([story.booking(bookingId)?.bill, story.owes(memberId(1))]).toMatchObject([amount(80), 80_00]);
-    expect(new Set(told(story, 'UsageBilled').map(({ data }) => data['chargeId'])).size).toBe(3);
+    expect(new Set(eventsOfType(story, 'UsageBilled').map(({ data }) => data['chargeId'])).size).toBe(3);
   });
 
   it('stays between the one before and the one after', () => {
@@ -109,7 +109,7 @@ describe('a corrected reading', () => {
     const { story, closing } = pressed('150', { rules: { reviewDays: 2 } });
     expect(corrects(story, closing, '160').events.map(({ type }) => type)).toEqual(['MeterReadingCorrected']);
     story.at(later(monday('12:00'), days(2)));
-    expect(told(story, 'UsageBilled')[0]!.data).toMatchObject({ amount: { minor: 120_00 } });
+    expect(eventsOfType(story, 'UsageBilled')[0]!.data).toMatchObject({ amount: { minor: 120_00 } });
   });
 
   it('is not for whoever gave the enterprise’s word', () => {
@@ -169,7 +169,7 @@ describe('whatever is read and corrected', () => {
 const hourOf = (hour: number) => later(monday('10:00'), hour * 3_600_000);
 
 const of = (story: AssetStory, type: string, bookingId: string) =>
-  told(story, type).filter(({ data }) => data['bookingId'] === bookingId);
+  eventsOfType(story, type).filter(({ data }) => data['bookingId'] === bookingId);
 
 /** The first bill is of all, and each later one of what differs. */
 function paidFor(story: AssetStory, bookingId: string): number {

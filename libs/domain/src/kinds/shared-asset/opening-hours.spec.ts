@@ -3,7 +3,7 @@ import { easyRules } from '../../testing';
 import { quotaParts, slotText } from './rules/local-time';
 import { isOpen, openings } from './rules/opening-hours';
 import type { Opening, Slot } from './events/schemas';
-import type { Weekday } from './events/words';
+import type { Weekday } from './events/enums';
 
 const slot = (start: string, end: string): Slot => ({ start: instant(start), end: instant(end) });
 

@@ -22,10 +22,10 @@ describe('what a member owes for its uses', () => {
     const payment = fc.record({ birr: fc.integer({ min: 1, max: 30_000 }) });
     const steps = fc.array(fc.oneof(correction, payment), { maxLength: 12 });
     fc.assert(
-      fc.property(steps, (told) => {
+      fc.property(steps, (scenario) => {
         const { story, readings } = used();
         let paid = 0;
-        for (const step of told)
+        for (const step of scenario)
           if ('birr' in step) {
             const entered = story.enter(member, step.birr * 100);
             if (!entered.refusal && !story.confirm(entered).refusal) paid += step.birr * 100;

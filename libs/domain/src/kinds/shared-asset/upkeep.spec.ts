@@ -15,7 +15,7 @@ import {
 } from './commands';
 
 const inDays = (count: number, time: string): Instant => later(monday(time), days(count));
-const told = (story: AssetStory, type: string) => story.world.log.filter((event) => event.type === type);
+const eventsOfType = (story: AssetStory, type: string) => story.world.log.filter((event) => event.type === type);
 
 /** An hour of member 1, so many hours after a day from now. */
 function booked(hour: number): DomainEvent[] {
@@ -113,7 +113,7 @@ describe('downtime', () => {
     const lasts = (expectedEndAt: Instant) => breaksDown(story, expectedEndAt).refusal?.code;
     expect(breaksDown(story, inDays(1, '00:10')).refusal).toBeUndefined();
     expect([lasts(inDays(30, '11:00')), lasts(inDays(9, '00:00'))]).toEqual([undefined, 'NOT_LONGER']);
-    expect(told(story, 'BookingDisplaced')).toHaveLength(201);
+    expect(eventsOfType(story, 'BookingDisplaced')).toHaveLength(201);
   });
 
   it('is recorded by whoever keeps the asset', () => {
@@ -234,9 +234,9 @@ describe('a maintenance plan', () => {
     const story = new AssetStory(metered);
     story.does(SetMaintenancePlan, { everyUnits: '50', everyDays: 30 });
     story.at(inDays(29, '08:00'));
-    expect(told(story, 'MaintenanceFellDue')).toEqual([]);
+    expect(eventsOfType(story, 'MaintenanceFellDue')).toEqual([]);
     story.at(inDays(40, '08:00'));
-    expect(told(story, 'MaintenanceFellDue').map(({ data }) => data['cause'])).toEqual(['DATE']);
+    expect(eventsOfType(story, 'MaintenanceFellDue').map(({ data }) => data['cause'])).toEqual(['DATE']);
   });
 
   it('is due after all when what was scheduled is over and nobody did it', () => {
@@ -258,7 +258,7 @@ describe('a maintenance plan', () => {
     const { events } = story.does(ScheduleMaintenance, { title: 'Oil', ...slot }, custodian);
     const { maintenanceId } = events[0]!.data as { maintenanceId: string };
     story.does(CancelMaintenance, { maintenanceId }, custodian);
-    expect(told(story, 'MaintenanceFellDue')).toHaveLength(2);
+    expect(eventsOfType(story, 'MaintenanceFellDue')).toHaveLength(2);
   });
 
   it('made for an asset that is overdue is due at once', () => {

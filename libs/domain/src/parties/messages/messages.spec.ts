@@ -61,7 +61,7 @@ describe('A person is told', () => {
     .known({ person: [personRegistered(hawi)] })
     .when(ChooseMessages, { stopped: [], hour: 17 }, { actor: hawi })
     .state<MessagesState>();
-  const told = (about: string, at = morning): MessagesState =>
+  const afterMessage = (about: string, at = morning): MessagesState =>
     given()
       .when(ClaimMessage, { personId: hawi, about: [about], isOld: true }, by(at))
       .state<MessagesState>();
@@ -81,14 +81,17 @@ describe('A person is told', () => {
 
   it('once, and again on the day before the deadline', () => {
     const due = later(noon, days(3));
-    expect(isMessageDue(told(due), [task(due)], noon, 8)).toBe(false);
-    expect(isMessageDue(told(due), [task(due)], later(due, 1 - days(1)), 12)).toBe(true);
-    expect(isMessageDue(told(due, later(due, 1 - days(1))), [task(due)], later(due, -1), 12)).toBe(false);
+    expect(isMessageDue(afterMessage(due), [task(due)], noon, 8)).toBe(false);
+    expect(isMessageDue(afterMessage(due), [task(due)], later(due, 1 - days(1)), 12)).toBe(true);
+    expect(isMessageDue(afterMessage(due, later(due, 1 - days(1))), [task(due)], later(due, -1), 12)).toBe(false);
   });
 
   it('not at night, and not more than once an hour', () => {
     const hours = Array.from({ length: 24 }, (_, hour) => hour);
     expect(hours.filter((hour) => isMessageDue(nothing, [task(null)], noon, hour))).toEqual(hours.slice(7, 21));
-    expect([59, 60].map((at) => isMessageDue(told('other'), [task(null)], minutes(at), 12))).toEqual([false, true]);
+    expect([59, 60].map((at) => isMessageDue(afterMessage('other'), [task(null)], minutes(at), 12))).toEqual([
+      false,
+      true,
+    ]);
   });
 });

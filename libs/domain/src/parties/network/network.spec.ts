@@ -279,9 +279,9 @@ describe('266 families in 18 networks under two levels of leaders', () => {
         else wants(family, index + 1, by);
     const { demands } = story.purchase;
     expect(demands.size).toBe(266);
-    const told = story.events.filter(({ type }) => type === 'DemandRegistered');
-    expect(Set(told.map(({ metadata }) => metadata.onBehalfOf)).size).toBe(266);
-    expect(Set(told.map(({ metadata }) => metadata.actor)).size).toBe(18);
+    const demandEvents = story.events.filter(({ type }) => type === 'DemandRegistered');
+    expect(Set(demandEvents.map(({ metadata }) => metadata.onBehalfOf)).size).toBe(266);
+    expect(Set(demandEvents.map(({ metadata }) => metadata.actor)).size).toBe(18);
     const families = networks.map((id) => story.world.state<Network>(networkStream(testAssociation, id)).enterprises);
     expect(Set.union(families).size).toBe(266);
   });

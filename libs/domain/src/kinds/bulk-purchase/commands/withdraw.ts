@@ -65,5 +65,5 @@ export const EndPurchasePartOfLeaver = leaverPurchaseCommand({
     const lapsed: BulkPurchaseEvent = { type: 'PurchasePartLapsed', data: { purchaseId, enterpriseId } };
     return [lapsed, ...prepaymentReturnEvents(purchase, id, [enterpriseId])];
   },
-  rejects: (word, purchase) => bindsNobody(purchase) || !isWithdrawal(word),
+  rejects: (paper, purchase) => bindsNobody(purchase) || !isWithdrawal(paper),
 });

@@ -50,11 +50,11 @@ function linesOf(purchase: Purchase, { lines, relief }: MemberAllocation, quanti
     const minor = lines.reduce((sum, line) => sum + (line.kind === kind ? line.amount.minor : 0), 0);
     return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
   });
-  const stated = [...all, { kind: 'RELIEF' as const, minor: 0 - relief.minor }].filter(
+  const invoiceLines = [...all, { kind: 'RELIEF' as const, minor: 0 - relief.minor }].filter(
     (line) => line.minor !== 0 || line.quantity !== undefined,
   );
   // A member's part of a small amount can be nothing.
-  return stated.length > 0 ? stated : [{ kind: lines[0]!.kind, minor: 0 }];
+  return invoiceLines.length > 0 ? invoiceLines : [{ kind: lines[0]!.kind, minor: 0 }];
 }
 
 /** Members share the supplier's amount, so the price of one unit follows from the amount and the quantity. */

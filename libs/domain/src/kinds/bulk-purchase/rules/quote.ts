@@ -139,10 +139,10 @@ export function quote(
  * price, even if the goods come in other packages since.
  */
 export function quoteRefusal(purchase: Purchase, quantity: Quantity, member?: EnterpriseId): Refusal | undefined {
-  const stated = member && (purchase.commitments.get(member) ?? purchase.demands.get(member))?.quantity;
+  const ownQuantity = member && (purchase.commitments.get(member) ?? purchase.demands.get(member))?.quantity;
   const quantityTaken = quantityToDecimal(quantity);
   return (
-    (stated?.value === quantity.value ? undefined : memberQuantityRefusal(purchase, quantity, 'quantity')) ??
+    (ownQuantity?.value === quantity.value ? undefined : memberQuantityRefusal(purchase, quantity, 'quantity')) ??
     amountRefusal(highestCostAlone(purchase, quantityTaken), 'quantity') ??
     firstRefusalIn(offersInForce(purchase), (offer) => {
       const dearest = highestTotal(offer, purchase, quantityTaken.plus(smallestStep(purchase)));

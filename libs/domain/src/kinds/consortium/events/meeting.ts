@@ -11,7 +11,7 @@ import {
   objectSchema,
 } from '../../../framework/schemas';
 import { statutesRulesSchema } from './statutes';
-import { choiceSchema, fractionSchema, officeSchema, outcomeSchema, subjectSchema } from './words';
+import { choiceSchema, fractionSchema, officeSchema, outcomeSchema, subjectSchema } from './enums';
 
 /** Each subject needs other fields. `rules/motions.ts` lists them. */
 export const motionSchema = named(

@@ -11,7 +11,7 @@ import {
   objectSchema,
 } from '../../../framework/schemas';
 import { motionSchema } from './meeting';
-import { officeSchema, outsidersSchema } from './words';
+import { officeSchema, outsidersSchema } from './enums';
 
 const ofMember = { consortiumId: idSchema, enterpriseId: enterpriseIdSchema };
 

@@ -12,7 +12,7 @@ import {
   objectSchema,
 } from '../../../framework/schemas';
 import { foreignCurrencySchema } from '../../../parts/exchange';
-import { fractionSchema, subjectSchema } from './words';
+import { fractionSchema, subjectSchema } from './enums';
 
 export const ruleNameSchema = enumSchema('StatutesRuleName', 'The subject of a rule of the statutes.', {
   FEWEST_MEMBERS: 'The minimum number of members at the founding.',

@@ -10,7 +10,7 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import type { ConsortiumEvent, RecordedConsortiumEvent } from '../events';
-import type { Subject } from '../events/words';
+import type { Subject } from '../events/enums';
 import { sharesWithValue, unpaidFounderCharges, type Consortium, type Officer } from '../state/consortium';
 import { accountsOf, sharedByShares, worthOf } from './members';
 import { amendedRules, amountIn, neededRule, numberIn, ruleOn, sharePrice, multiplyMoney } from '../state/statutes';

@@ -2,7 +2,7 @@
 import type { Instant, Refusal } from '@jointly/kernel';
 import { moneyRefusal } from '../../../parts/amounts';
 import type { Motion } from '../events/meeting';
-import type { Subject } from '../events/words';
+import type { Subject } from '../events/enums';
 import { refusal } from '../refusals';
 import type { Consortium } from '../state/consortium';
 import { guaranteedAmount, leverageRefusal } from './guarantees';

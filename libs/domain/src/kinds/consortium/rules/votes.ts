@@ -1,7 +1,7 @@
 // Counts votes by the rules that applied when the meeting began, and decides elections.
 import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { ConsortiumEvent, RecordedConsortiumEvent, Result, Rule } from '../events';
-import type { Choice, Office, Outcome } from '../events/words';
+import type { Choice, Office, Outcome } from '../events/enums';
 import type { Consortium, Item, Meeting } from '../state/consortium';
 import { decisionEvents, officerDismissedEvent } from './decisions';
 import { sum } from './members';

@@ -1,7 +1,7 @@
 import type { Map, OrderedMap } from 'immutable';
 import type { Currency, EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
-import type { Choice, ConsortiumPhase, Office, Outsiders } from '../events/words';
+import type { Choice, ConsortiumPhase, Office, Outsiders } from '../events/enums';
 import type { Motion, Result } from '../events/meeting';
 import type { ForeignCurrency } from '../../../parts/exchange';
 import type { Rule } from '../events/statutes';
@@ -157,7 +157,7 @@ export interface Consortium extends Statutes {
   readonly officers: Map<PersonId, Officer>;
   readonly meetings: OrderedMap<string, Meeting>;
   /** Commands from signed papers that another person still has to confirm. */
-  readonly words: UnconfirmedCommands;
+  readonly unconfirmed: UnconfirmedCommands;
 }
 
 export type ConsortiumState = { readonly status: 'ABSENT' } | Consortium;

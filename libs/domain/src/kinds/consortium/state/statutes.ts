@@ -2,7 +2,7 @@
 import { Decimal, money, roundMoney, type Money, type Refusal } from '@jointly/kernel';
 import { toBookCurrency } from '../../../parts/exchange';
 import type { Rule, RuleName } from '../events/statutes';
-import type { Subject } from '../events/words';
+import type { Subject } from '../events/enums';
 import { refusal } from '../refusals';
 import type { Consortium, Statutes } from './consortium';
 
@@ -101,10 +101,10 @@ const amounts: readonly RuleName[] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_
 
 function isLooser(rule: Rule, than: Rule, statutes: Priced): boolean {
   const [[numerator, denominator], [lawNumerator, lawDenominator]] = [parts(rule), parts(than)];
-  const [stated, bound] = amounts.includes(rule.rule)
+  const [inStatutes, bound] = amounts.includes(rule.rule)
     ? [inMajor(rule, statutes), inMajor(than, statutes)]
     : [numerator.times(lawDenominator), lawNumerator.times(denominator)];
-  return limitedByMaximum.includes(rule.rule) ? stated.gt(bound) : stated.lt(bound);
+  return limitedByMaximum.includes(rule.rule) ? inStatutes.gt(bound) : inStatutes.lt(bound);
 }
 
 /** The refusal if statutes are less strict than the law. */

@@ -36,9 +36,9 @@ const ordering = {
   leftOut: optional(Type.Array(leftOutSchema, { maxItems: 300 }), 'Baskets to leave out, 300 at most.'),
 };
 
-const basketsAreBinding: RoundRule = ({ status, words }) => {
+const basketsAreBinding: RoundRule = ({ status, unconfirmed }) => {
   if (status === 'OPEN') return refusal('BASKETS_STILL_OPEN');
-  return words.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
+  return unconfirmed.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
 };
 
 /** The refusal for an order that the supplier would not take, or that nobody has approved. */

@@ -14,7 +14,7 @@ import { isNoDelegate } from '../../../parts/another-person';
 import type { OwnershipCost } from '../events/schemas';
 import type { HireBaseline } from '../state/asset';
 import { assetCommand } from './asset-command';
-import type { HireBasis } from '../events/words';
+import type { HireBasis } from '../events/enums';
 import { moneyRefusal } from '../../../parts/amounts';
 import { isForAnotherToVerify, isQuotedAlready, newBaselineId } from '../../../parts/baseline';
 

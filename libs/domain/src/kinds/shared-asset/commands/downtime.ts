@@ -9,7 +9,7 @@ import { isCommissioned, isCustodianOrCoordinator, type AssetRule } from '../rul
 import type { Slot } from '../events/schemas';
 import type { Asset } from '../state/asset';
 import { displacementRefusal } from '../rules/upkeep';
-import { downtimeCauseSchema } from '../events/words';
+import { downtimeCauseSchema } from '../events/enums';
 import { assetCommand } from './asset-command';
 
 const longestDays = 366;

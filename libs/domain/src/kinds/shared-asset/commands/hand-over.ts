@@ -16,7 +16,7 @@ import { bookingIdFields, readingSchema } from '../events/schemas';
 import type { Asset, Booking } from '../state/asset';
 import { withDueMaintenance } from '../rules/upkeep';
 import { assetCommand } from './asset-command';
-import { conditionSchema } from '../events/words';
+import { conditionSchema } from '../events/enums';
 import { currentUse, firstHandOver } from '../state/bookings';
 
 /** The id of the meter reading that this command takes. */

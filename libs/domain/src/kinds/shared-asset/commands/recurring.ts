@@ -12,7 +12,7 @@ import { isCommissioned, type AssetRule } from '../rules/asset';
 import { occurrenceLimit, recurrenceFields, type Recurrence, type Slot } from '../events/schemas';
 import { basicSlotRefusal, horizonOf } from '../rules/slots';
 import type { Asset } from '../state/asset';
-import { onConflictSchema } from '../events/words';
+import { onConflictSchema } from '../events/enums';
 import { memberAssetCommand } from './asset-command';
 import { newBooking, newBookingId, slotOf, requestFields } from './booking';
 
@@ -117,11 +117,11 @@ const mostListed = 10;
 
 /** Lists the times that were left out, each with its reason. */
 function listOf({ skipped }: Series, timeZone: string): string {
-  const words = skipped
+  const firstTen = skipped
     .slice(0, mostListed)
     .map((slot) => `${slotText(slot, timeZone)} (${slot.code.toLowerCase().replaceAll('_', ' ')})`);
-  const more = skipped.length - words.length;
-  return `${words.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  const more = skipped.length - firstTen.length;
+  return `${firstTen.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
 const conflictsRefusal = (series: Series, all: number, timeZone: string) =>

@@ -175,13 +175,13 @@ export const CorrectRunCost = assetCommand({
   decide: ({ id, now, data: { runId, cost } }, asset, known) => {
     const run = getOrThrow(asset.runs, runId);
     // The supplier and the due date stay those of the cost that was shared or that still waits for approval.
-    const bill = { ...(run.bill ?? billStated(run)), costId: costIdOf(id), cost };
+    const bill = { ...(run.bill ?? statedBill(run)), costId: costIdOf(id), cost };
     return accept(...costStated(asset, run, { bill, known, now }));
   },
 });
 
 /** The cost that another person still has to approve. */
-const billStated = ({ stated }: Run): RunBill => {
+const statedBill = ({ stated }: Run): RunBill => {
   const { by: _, ...bill } = stated!;
   return bill;
 };
@@ -203,7 +203,7 @@ export const ApproveRunCost = assetCommand({
   allowedWhenClosed: true,
   decide: ({ now, data }, asset) => {
     const run = getOrThrow(asset.runs, data.runId);
-    const bill = billStated(run);
+    const bill = statedBill(run);
     const cost = { assetId: asset.assetId, runId: run.runId, ...bill, ...replacedCost(run) };
     return accept<SharedAssetEvent>(
       { type: 'RunCostApproved', data: cost },

@@ -81,9 +81,9 @@ export interface CorrectedUse extends Slot {
 
 /** The use that a correction changes. `wordId` names the correction; undefined if none with this id waits. */
 export function useToCorrect(asset: Asset, wordId: string, now: Instant): CorrectedUse | undefined {
-  const word = asset.words.get(wordId);
-  if (word?.command !== CorrectUse.type) return undefined;
-  const correction = word.said as unknown as Correction;
+  const paper = asset.unconfirmed.get(wordId);
+  if (paper?.command !== CorrectUse.type) return undefined;
+  const correction = paper.said as unknown as Correction;
   const booking = asset.bookings.get(correction.bookingId);
   if (!isKept(booking, now)) return undefined;
   const { handedOverAt: start, returnedAt: end } = booking.usage!;

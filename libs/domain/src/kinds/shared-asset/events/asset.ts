@@ -25,7 +25,7 @@ import {
   shareCapitalSchema,
   tariffTermsSchema,
 } from './schemas';
-import { assetKindSchema, hireBasisSchema, hireUnitSchema } from './words';
+import { assetKindSchema, hireBasisSchema, hireUnitSchema } from './enums';
 
 const custodians = described(
   Type.Array(personIdSchema, { minItems: 1, maxItems: 50, uniqueItems: true }),

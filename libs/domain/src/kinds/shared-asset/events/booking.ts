@@ -22,7 +22,7 @@ import {
   rulesVersionSchema,
   slotSchema,
 } from './schemas';
-import { confirmedBySchema, displacementCauseSchema } from './words';
+import { confirmedBySchema, displacementCauseSchema } from './enums';
 
 /** The fields that a booking has from the beginning, in its request and in the booking. */
 export const bookingFields = {

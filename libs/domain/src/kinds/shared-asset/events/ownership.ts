@@ -11,7 +11,7 @@ import {
   reasonSchema,
 } from '../../../framework/schemas';
 import { shareCountSchema } from './schemas';
-import { costCategorySchema } from './words';
+import { costCategorySchema } from './enums';
 
 const shares = described(shareCountSchema, 'The number of shares.');
 

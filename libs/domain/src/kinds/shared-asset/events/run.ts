@@ -11,7 +11,7 @@ import {
   objectSchema,
 } from '../../../framework/schemas';
 import { chargeFields, slotSchema } from './schemas';
-import { runCancellationSchema, runSharingSchema } from './words';
+import { runCancellationSchema, runSharingSchema } from './enums';
 
 const ofRun = { assetId: idSchema, runId: idSchema };
 const someMembers = Type.Array(enterpriseIdSchema, { maxItems: 300, uniqueItems: true });
@@ -90,7 +90,7 @@ export const runCostFields = {
   supplierId: optional(idSchema, 'The supplier who is owed it. Null if none was named.'),
 };
 
-const stated = {
+const costFields = {
   ...ofRun,
   costId: idSchema,
   ...runCostFields,
@@ -103,7 +103,7 @@ export const RunCostStated = defineEvent(
   'RunCostStated',
   'The cost of a run was recorded. A RunCostShared follows for each member, and they add up to the cost.',
   {
-    ...stated,
+    ...costFields,
     /** Set if the cost is far above the estimate. Nobody owes anything before another person has approved it. */
     awaitsApproval: optional(Type.Literal(true)),
   },
@@ -112,7 +112,7 @@ export const RunCostStated = defineEvent(
 export const RunCostApproved = defineEvent(
   'RunCostApproved',
   'Another person approved the cost of a run that is far above the estimate. A RunCostShared follows for each member.',
-  stated,
+  costFields,
 );
 
 export const RunCostShared = defineEvent(

@@ -10,7 +10,7 @@ import {
   nameSchema,
   objectSchema,
 } from '../../../framework/schemas';
-import { approvalRuleSchema, calendarPeriodSchema, ownerKindSchema, tariffBasisSchema, weekdaySchema } from './words';
+import { approvalRuleSchema, calendarPeriodSchema, ownerKindSchema, tariffBasisSchema, weekdaySchema } from './enums';
 
 /** An enterprise is named by its id, and an institution by its name. `RegisterAsset` checks this. */
 export const ownerSchema = named(

@@ -10,7 +10,7 @@ import {
   reasonSchema,
 } from '../../../framework/schemas';
 import { readingSchema, slotSchema } from './schemas';
-import { downtimeCauseSchema } from './words';
+import { downtimeCauseSchema } from './enums';
 
 /** The time during which an asset is out of service, as far as it is known. */
 export const downtimeFields = {

@@ -15,7 +15,7 @@ import {
   objectSchema,
 } from '../../../framework/schemas';
 import { chargeFields, bookingIdFields, readingSchema } from './schemas';
-import { conditionSchema, feeCauseSchema, hireBasisSchema, tariffBasisSchema } from './words';
+import { conditionSchema, feeCauseSchema, hireBasisSchema, tariffBasisSchema } from './enums';
 
 /** The meter reading and the remarks at a hand-over or return. */
 export const exchangeFields = {

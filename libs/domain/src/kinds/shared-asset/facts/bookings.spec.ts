@@ -159,8 +159,8 @@ describe('a booking tells the indicators', () => {
   it.each([
     ['', missed],
     [', excused or not', () => missed().excuses()],
-  ])('one that was handed over in time after all, as kept, and that it has to come back%s', (_what, told) => {
-    const story = told();
+  ])('one that was handed over in time after all, as kept, and that it has to come back%s', (_what, input) => {
+    const story = input();
     const before = story.facts('obligationDischarged').at(-1)!;
     story.fetched();
     const kept = { outcome: '1', supersedes: before.id, observedAt: monday('10:10') };
@@ -247,8 +247,8 @@ describe('a use tells the indicators', () => {
     declares(story, { basis: 'OWN_OWNERSHIP', ownership });
     const bookingId = story.uses(1, monday('10:00'), monday('12:00'), ['100', '102']);
     const realised = { stage: 'REALISED', jointCost: etb(400) };
-    const told = story.facts('saving');
-    expect(told).toMatchObject([
+    const input = story.facts('saving');
+    expect(input).toMatchObject([
       { ...realised, basis: 'HIRE_RATE', class: 'HARD', baselineCost: etb(700) },
       { ...realised, basis: 'OWN_OWNERSHIP', class: 'SOFT', baselineCost: etb(900) },
     ]);
@@ -257,7 +257,7 @@ describe('a use tells the indicators', () => {
     story.does(commands.CorrectMeterReading, correction, custodian);
     const action = { kind: 'sharedAsset', id: story.id, part: bookingId };
     expect(story.facts('saving').slice(2)).toMatchObject(
-      told.map(({ id, basis }) => ({ supersedes: id, basis, jointCost: etb(300), action })),
+      input.map(({ id, basis }) => ({ supersedes: id, basis, jointCost: etb(300), action })),
     );
   });
 

@@ -9,7 +9,7 @@ import type { RecordedSharedAssetEvent } from '../events';
 import type { Asset, Booking, SharedAssetState } from '../state/asset';
 import { assetFact } from './about';
 import { bookingIn, discharged, bookingResult, obligationOf } from './bookings';
-import type { HireBasis } from '../events/words';
+import type { HireBasis } from '../events/enums';
 
 /** A hire rate is supported by evidence of a real price. The cost of owning an asset is computed from estimates. */
 const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {

@@ -17,9 +17,9 @@ import { amountAt, exactAmount } from '../../../parts/price';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 
 import type { Asset, Booking, HireBaseline } from '../state/asset';
-import type { FeeCause } from '../events/words';
+import type { FeeCause } from '../events/enums';
 import { hours, minutesBetween, oneBooking, priceQuantity } from './tariffs';
-import type { HireBasis } from '../events/words';
+import type { HireBasis } from '../events/enums';
 import { amountRefusal } from '../../../parts/amounts';
 import { bookingIds } from '../state/bookings';
 import { minutesDown } from '../state/downtimes';

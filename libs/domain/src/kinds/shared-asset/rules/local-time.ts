@@ -2,7 +2,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { earliest, instant, type Instant } from '@jointly/kernel';
 import type { AccessRules, Slot } from '../events/schemas';
-import type { Weekday } from '../events/words';
+import type { Weekday } from '../events/enums';
 import { minutesOf } from '../state/bookings';
 
 /** The local date and time at the asset. */

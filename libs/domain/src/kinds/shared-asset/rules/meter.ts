@@ -3,7 +3,7 @@ import { Decimal, type Refusal } from '@jointly/kernel';
 import { isNotBefore } from '../../../parts/in-order';
 import { refusal } from '../refusals';
 import type { AssetRule } from './asset';
-import type { Asset, Reading } from '../state/asset';
+import type { Asset, MeterReading } from '../state/asset';
 
 type Metered = Pick<Asset, 'meterUnit' | 'readings'>;
 
@@ -22,7 +22,7 @@ export const fitsTheMeter: AssetRule<{ readonly reading?: string }> = (asset, co
 
 const isAfterLastReading = isNotBefore(({ readings }: Metered) => readings.last()?.at);
 
-const fallingRefusal = ({ value, at }: Reading): Refusal => refusal('READING_FALLS', { value, at });
+const fallingRefusal = ({ value, at }: MeterReading): Refusal => refusal('READING_FALLS', { value, at });
 
 /** The refusal if the corrected value is not between the previous reading and the next one. */
 export function correctionRefusal({ readings }: Metered, readingId: string, value: string): Refusal | undefined {

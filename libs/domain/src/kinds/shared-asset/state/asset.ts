@@ -7,7 +7,7 @@ import type { UnitPrice } from '../../../parts/price';
 import type { Calendar } from './calendar';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Slot, TariffTerms } from '../events/schemas';
-import type { BookingStatus, FeeCause, HireBasis } from '../events/words';
+import type { BookingStatus, FeeCause, HireBasis } from '../events/enums';
 
 /** The values that were fixed when the booking was requested. */
 export type BookingTerms = Omit<
@@ -75,7 +75,7 @@ export interface Tariff extends TariffTerms {
   readonly tariffId: string;
 }
 
-export interface Reading {
+export interface MeterReading {
   readonly readingId: string;
   readonly at: Instant;
   /** A canonical decimal in the unit of the asset's meter. */
@@ -188,7 +188,7 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   /** The minutes that an enterprise has used of its quota, by `<enterprise>|<period>`. */
   readonly quotaUse: Map<string, number>;
   /** In order of time. Readings that can no longer be corrected are removed. */
-  readonly readings: List<Reading>;
+  readonly readings: List<MeterReading>;
   readonly baselines: Map<string, HireBaseline>;
   readonly downtime?: Downtime;
   /** Downtimes that have ended, as far as a bill may need them. */
@@ -202,7 +202,7 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly runs: Map<string, Run>;
   readonly delegates: Delegates;
   /** Members' commands from signed papers that another person still has to confirm. */
-  readonly words: UnconfirmedCommands;
+  readonly unconfirmed: UnconfirmedCommands;
 }
 
 export type SharedAssetState = { readonly status: 'ABSENT' } | Asset;

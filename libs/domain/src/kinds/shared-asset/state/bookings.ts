@@ -5,7 +5,7 @@ import { getOrThrow } from '../../../framework/get-or-throw';
 import { dayOf, withoutBlock, withBlock, type Block } from './calendar';
 import type { Slot } from '../events/schemas';
 import type { Asset, Booking } from './asset';
-import type { BookingStatus } from '../events/words';
+import type { BookingStatus } from '../events/enums';
 
 /** Whether it can still be released or displaced, because the asset was not handed over yet. */
 export const isUpcoming = ({ status }: Booking): boolean =>

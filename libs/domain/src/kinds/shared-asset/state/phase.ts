@@ -1,5 +1,5 @@
 import type { Asset, Run } from './asset';
-import type { AssetPhase } from '../events/words';
+import type { AssetPhase } from '../events/enums';
 
 /** The phase of an asset. It follows from its state and from whether a funding was ever opened. */
 export function assetPhase({ status, acquisition, commissionedAt, downtime }: Asset, isFunded: boolean): AssetPhase {

@@ -1,7 +1,7 @@
 // Adds and corrects meter readings in the state of an asset.
-import type { Asset, Reading } from './asset';
+import type { Asset, MeterReading } from './asset';
 
-export const withReading = (asset: Asset, reading: Reading): Asset => ({
+export const withReading = (asset: Asset, reading: MeterReading): Asset => ({
   ...asset,
   readings: asset.readings.push(reading),
 });

@@ -1,6 +1,6 @@
 import type { Instant } from '@jointly/kernel';
 import type { TariffTerms } from '../events/schemas';
-import type { FeeCause } from '../events/words';
+import type { FeeCause } from '../events/enums';
 import type { Asset, Tariff } from './asset';
 
 /** The tariff that applies at this time. */

@@ -6,7 +6,7 @@ import type { FoldTable } from '../../../../framework/fold-table';
 import { priceItemOf } from '../../events/asset';
 import { dayOf, emptyCalendar } from '../calendar';
 import type { assetEvents, RecordedSharedAssetEvent } from '../../events';
-import type { Asset, Reading, SharedAssetState, Tariff } from '../asset';
+import type { Asset, MeterReading, SharedAssetState, Tariff } from '../asset';
 
 export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>> = {
   // `creates` marks the only event that needs no existing asset.
@@ -74,12 +74,12 @@ function registered({ data, recordedAt }: RecordedSharedAssetEvent<'AssetRegiste
     costs: Map(),
     runs: Map(),
     delegates: Map(),
-    words: Map(),
+    unconfirmed: Map(),
   };
 }
 
 /** The reading at the commissioning. The event contains no id for it, so the id is made from the event's. */
-const firstReading = ({ data, eventId, occurredAt }: RecordedSharedAssetEvent<'AssetCommissioned'>): Reading[] =>
+const firstReading = ({ data, eventId, occurredAt }: RecordedSharedAssetEvent<'AssetCommissioned'>): MeterReading[] =>
   data.reading === undefined ? [] : [{ readingId: `reading_${eventId}`, at: occurredAt, value: data.reading }];
 
 /** A tariff that begins at the same time as another replaces it. */

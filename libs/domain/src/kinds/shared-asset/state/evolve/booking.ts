@@ -5,7 +5,7 @@ import { unchanged, type FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking, withoutBooking } from '../bookings';
 import type { bookingEvents, RecordedSharedAssetEvent } from '../../events';
 import type { Asset, BookingTerms, SharedAssetState } from '../asset';
-import type { BookingStatus } from '../../events/words';
+import type { BookingStatus } from '../../events/enums';
 import { feesByCause, tariffAt } from '../tariffs';
 
 export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEvents>> = {

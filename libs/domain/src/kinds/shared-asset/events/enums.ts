@@ -1,4 +1,4 @@
-// The values of fields that allow only certain words, with their descriptions.
+// The enums of a shared asset, with their descriptions.
 import type { Static } from '@sinclair/typebox';
 import { enumSchema } from '@jointly/kernel';
 

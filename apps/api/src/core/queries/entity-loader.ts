@@ -5,9 +5,9 @@ import type { EntityType } from '../graphql/entity-types';
 import { Queries } from './queries';
 import { entitiesByIds } from './register-entities';
 
-/** Looks up things that documents refer to by id: together, once for each request, with the viewer's rights. */
+/** Loads the entities that documents refer to by id: together, once for each request, with the viewer's rights. */
 @Injectable()
-export class LinkedThings {
+export class EntityLoader {
   private readonly loaders = new WeakMap<RequestContext, Map<EntityType, DataLoader<string, object | null>>>();
 
   constructor(private readonly queries: Queries) {}
