@@ -44,8 +44,8 @@ export const WordTurnedDown = defineEvent(
   },
 );
 
-export const wordEvents = [WordRecorded, WordTurnedDown];
-export type WordEvent = EventOf<typeof wordEvents>;
+export const paperEvents = [WordRecorded, WordTurnedDown];
+export type PaperEvent = EventOf<typeof paperEvents>;
 
 /** The id of the record that this command creates. */
 export const newWordId = newIdOf('word');
@@ -86,7 +86,7 @@ export const rejectReplacedPapers = (
   action: unknown,
   enterprise: EnterpriseId,
   confirmedNow: string | undefined,
-): WordEvent[] =>
+): PaperEvent[] =>
   [...((action as Partial<HasUnconfirmedCommands>).unconfirmed?.values() ?? [])]
     .filter(({ enterpriseId, wordId }) => enterpriseId === enterprise && wordId !== confirmedNow)
     .map(turnedDown('Replaced by a later answer.'));
@@ -96,20 +96,20 @@ export const rejectPapersOfLeaver = (
   action: unknown,
   enterprise: EnterpriseId,
   isRejected: (paper: UnconfirmedCommand) => boolean,
-): WordEvent[] =>
+): PaperEvent[] =>
   [...((action as Partial<HasUnconfirmedCommands>).unconfirmed?.values() ?? [])]
     .filter((paper) => paper.enterpriseId === enterprise && isRejected(paper))
     .map(turnedDown('The membership ended.'));
 
 const turnedDown =
   (reason: string) =>
-  ({ enterpriseId, wordId }: UnconfirmedCommand): WordEvent => ({
+  ({ enterpriseId, wordId }: UnconfirmedCommand): PaperEvent => ({
     type: 'WordTurnedDown',
     data: { wordId, enterpriseId, reason },
   });
 
 /** Rejects all that is not confirmed yet, when it is too late to confirm it. */
-export const rejectLapsedPapers = ({ unconfirmed }: HasUnconfirmedCommands): WordEvent[] =>
+export const rejectLapsedPapers = ({ unconfirmed }: HasUnconfirmedCommands): PaperEvent[] =>
   [...unconfirmed.values()].map(turnedDown('Nobody confirmed it in time.'));
 
 /** Whether the member takes back what binds it, and does not commit itself. */
@@ -134,7 +134,7 @@ export const isOnlyUnconfirmed = (state: unknown, command: CommandId): boolean =
   (state as Partial<HasUnconfirmedCommands>).unconfirmed?.has(newWordId(command)) ?? false;
 
 type Folds = {
-  readonly [Type in WordEvent['type']]: (
+  readonly [Type in PaperEvent['type']]: (
     unconfirmed: UnconfirmedCommands,
     event: RecordedEvent<never>,
   ) => UnconfirmedCommands;
@@ -161,7 +161,7 @@ export const withUnconfirmedCommands =
     const isConfirmationEvent = isAboutConfirmation(event);
     const action = isConfirmationEvent ? (state as unknown as Action) : fold(state, event);
     const unconfirmed = isConfirmationEvent
-      ? folds[event.type as WordEvent['type']](action.unconfirmed, event as never)
+      ? folds[event.type as PaperEvent['type']](action.unconfirmed, event as never)
       : withoutConfirmed(action.unconfirmed, event.data['consent'] as Consent | undefined);
     return unconfirmed === action.unconfirmed ? action : { ...action, unconfirmed };
   };

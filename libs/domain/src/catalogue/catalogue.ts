@@ -7,7 +7,7 @@ import {
   type EventDefinition,
   type RefusalTable,
 } from '@jointly/kernel';
-import { wordEvents } from '../authority/unconfirmed-commands';
+import { paperEvents } from '../authority/unconfirmed-commands';
 import { association } from '../parties/association/commands';
 import { associationEvents } from '../parties/association/state';
 import { auditPermit } from '../parties/audit-permit/commands';
@@ -60,7 +60,7 @@ export const allEvents: readonly EventDefinition[] = [
   ...legalIdentityEvents,
   ...supplierEvents,
   // Members' commands that were recorded from signed papers.
-  ...wordEvents,
+  ...paperEvents,
   ...auditPermitEvents,
   PoolProgressTold,
   ...kinds.flatMap(({ events }) => events),

@@ -1,6 +1,6 @@
 // Translates events into facts, which the indicators are computed from. Most events in the folder `parties` have none.
 import { NamedError, type Fact, type RecordedEvent, type NewFact } from '@jointly/kernel';
-import type { WordEvent } from '../authority/unconfirmed-commands';
+import type { PaperEvent } from '../authority/unconfirmed-commands';
 import type { AssociationEvent, AssociationState } from '../parties/association/state';
 import type { AuditPermitEvent, AuditPermitState } from '../parties/audit-permit/state';
 import type { ClusterEvent, ClusterState } from '../programme/state';
@@ -123,7 +123,7 @@ type Translate = (stateBefore: never, event: never, stateAfter: never) => readon
  * A "word" is a member's commitment that was recorded from a signed paper. It has facts only once it is confirmed. The
  * event of the commitment has them.
  */
-const wordFacts: FactTable<unknown, WordEvent> = { WordRecorded: noFacts, WordTurnedDown: noFacts };
+const paperFacts: FactTable<unknown, PaperEvent> = { WordRecorded: noFacts, WordTurnedDown: noFacts };
 
 /** All event types with their translation into facts. */
 export const factTable: Readonly<Record<string, Translate>> = {
@@ -138,7 +138,7 @@ export const factTable: Readonly<Record<string, Translate>> = {
   ...messageFacts,
   ...legalIdentityFacts,
   ...supplierFacts,
-  ...wordFacts,
+  ...paperFacts,
   ...auditPermitFacts,
   ...(Object.assign({}, ...kinds.map(({ facts }) => facts)) as Kind['facts']),
   LogRestored: noFacts,

@@ -29,7 +29,7 @@ import {
   type AssociationLookups,
   type MemberLookups,
   type OnBehalf,
-  type WordEvent,
+  type PaperEvent,
 } from '../authority';
 import type { Role } from '../parties/association/roles';
 import type { MandateScope } from '../parties/enterprise/state';
@@ -75,7 +75,7 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   readonly mayBeRecordedLater?: true;
   /** For commands that are still possible after the joint action has ended, such as bills and payments. */
   readonly allowedWhenClosed?: true;
-  readonly decide: (command: Command<Decided>, action: Action, known: Lookups) => Decision<E | WordEvent>;
+  readonly decide: (command: Command<Decided>, action: Action, known: Lookups) => Decision<E | PaperEvent>;
 }
 
 /** The command's input beside the id of the joint action. */
@@ -136,7 +136,7 @@ export function commandsOn<Action extends { readonly status: string }, E extends
   const define = <Data extends ItsId, Lookups extends Record<string, StreamState>>(
     { type, description, mayBeRecordedLater, lookups, allowed = [], ...options }: Options<Action, E, Lookups, Data>,
     fields: TProperties | undefined,
-  ): CommandDefinition<Data, State, Lookups, E | WordEvent> =>
+  ): CommandDefinition<Data, State, Lookups, E | PaperEvent> =>
     defineCommand({
       type,
       description,
@@ -232,7 +232,7 @@ const withConsent =
   }: Pick<ByMandate<Action, Data>, 'binds' | 'replacesUnconfirmed' | 'mandate'> &
     WithFields<TProperties> &
     Pick<Options<Action, E, Lookups, Data, Data & MemberData>, 'decide'>) =>
-  (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | WordEvent> => {
+  (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | PaperEvent> => {
     const { evidence: _, confirmed, ...input } = command.data as ByMember & OnBehalf;
     const consent = consentOf(command, known, mandate);
     const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, confirmed?.wordId) : [];

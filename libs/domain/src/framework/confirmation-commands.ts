@@ -8,7 +8,7 @@ import {
   type Decision,
   type DomainEvent,
 } from '@jointly/kernel';
-import { mayConfirmRecorded, type MemberLookups, type WordEvent, type UnconfirmedCommands } from '../authority';
+import { mayConfirmRecorded, type MemberLookups, type PaperEvent, type UnconfirmedCommands } from '../authority';
 import type { commandsOn, ActionRule } from './commands-on';
 import { enterpriseOfCommand, withEnterprise } from './lookups';
 import { decisionRefusal } from '../parts/another-person';
@@ -71,7 +71,7 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
     allowedWhenClosed: true,
     decide: (confirmation, action, known: MemberLookups) => {
       const [definition, command] = recordedCommand(action, confirmation);
-      return definition.decide(command, action, known) as Decision<E | WordEvent>;
+      return definition.decide(command, action, known) as Decision<E | PaperEvent>;
     },
   });
   const turnDown = define({

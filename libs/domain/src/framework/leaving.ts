@@ -2,7 +2,7 @@
 // binding or owed stays.
 import type { CommandId, DomainEvent, EnterpriseId, Instant } from '@jointly/kernel';
 import type { MemberLookups } from '../authority';
-import { rejectPapersOfLeaver, type UnconfirmedCommand, type WordEvent } from '../authority/unconfirmed-commands';
+import { rejectPapersOfLeaver, type UnconfirmedCommand, type PaperEvent } from '../authority/unconfirmed-commands';
 import { isMember } from '../parties/enterprise/state';
 
 /** A former member, and the command that ends its part. */
@@ -28,7 +28,7 @@ export function leavingEvents<Action, E extends DomainEvent>(
   action: Action,
   command: Pick<Leaver, 'id' | 'now'>,
   { enterprise: { state } }: MemberLookups,
-): (E | WordEvent)[] {
+): (E | PaperEvent)[] {
   if (state.status === 'ABSENT' || state.leftAt === undefined || isMember(state)) return [];
   const { enterpriseId, leftAt } = state;
   // A rejection is sealed with the enterprise's key, and an erased one has none.

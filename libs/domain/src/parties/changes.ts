@@ -1,6 +1,6 @@
 // What the proposals about people, enterprises, networks, clusters and rules change.
 import type { Instant } from '@jointly/kernel';
-import type { WordEvent } from '../authority/unconfirmed-commands';
+import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { contactsOf, EntryDetail, type ChangesByEvent, type Values } from '../framework/changes';
 import type { Cluster, ClusterEvent } from '../programme/state';
 import { isInForce } from './association/roles';
@@ -66,7 +66,7 @@ const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
   },
 };
 
-const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | WordEvent, unknown> = {
+const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent, unknown> = {
   // Only the login waits. It is stored as a hash, and the person who confirms it enters it again.
   EntryCorrected: {
     leftOut: ['subjectId', 'name', 'phone', 'email', 'otherPhones', 'sex', 'yearOfBirth', 'village', 'identity'],

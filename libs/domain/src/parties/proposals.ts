@@ -6,7 +6,7 @@ import {
   type JsonValue,
   type PersonId,
 } from '@jointly/kernel';
-import type { WordEvent } from '../authority/unconfirmed-commands';
+import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { termsOf, type ProposalsOf } from '../framework/proposals';
 import { partyChanges } from './changes';
 import type { AssociationEvent } from './association/state';
@@ -17,7 +17,7 @@ import type { EnterpriseEvent } from './enterprise/state';
 import type { NetworkEvent } from './network/state';
 import type { PersonEvent } from './person/state';
 
-type PartyEvent = AssociationEvent | ClusterEvent | PersonEvent | EnterpriseEvent | NetworkEvent | WordEvent;
+type PartyEvent = AssociationEvent | ClusterEvent | PersonEvent | EnterpriseEvent | NetworkEvent | PaperEvent;
 
 const roleProposalId = ({ personId, role }: { readonly personId: string; readonly role: string }): string =>
   `${personId}-${role}`;

@@ -1,5 +1,5 @@
 import { days, later, type Instant, type PersonId, type Quantity, type StreamId } from '@jointly/kernel';
-import type { WordEvent } from '../authority';
+import type { PaperEvent } from '../authority';
 import { allCommands } from '../catalogue/catalogue';
 import * as sales from '../kinds/joint-sale';
 import type { Sale, SaleTerms } from '../kinds/joint-sale';
@@ -115,7 +115,7 @@ export class SaleStory extends Story<'saleId'> {
 
   /** Another person confirms what was recorded about a member from a paper. */
   confirms({ events }: Answer, actor = treasurer): Answer {
-    const { wordId, enterpriseId } = events.at(-1)!.data as WordEvent['data'];
+    const { wordId, enterpriseId } = events.at(-1)!.data as PaperEvent['data'];
     const definition = allCommands.find(({ type }) => type === 'ConfirmJointSaleWord')!;
     return this.world.ask(definition, { saleId: this.id, wordId, enterpriseId }, actor);
   }

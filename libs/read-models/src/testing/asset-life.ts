@@ -163,6 +163,8 @@ function ranJointly(story: AssetStory): void {
   for (const enterpriseId of [first, second])
     story.does(commands.JoinRun, { runId, enterpriseId, quantity: kg(100) }, delegateOf(enterpriseId));
   story.does(commands.LeaveRun, { runId, enterpriseId: second }, delegateOf(second));
+  story.does(commands.JoinRun, { runId, enterpriseId: second, quantity: kg(100) }, delegateOf(second));
+  story.tell({ type: 'RunPlaceLapsed', data: { assetId: story.id, runId, enterpriseId: second } });
   story.at(january(22, '12:00')).does(commands.CompleteRun, { runId, cost: etb(900) });
   story.does(commands.ApproveRunCost, { runId }, treasurer);
 }

@@ -5,13 +5,13 @@ import type { FundingEvent } from './events';
 import { BridgeGrant, EndPledgeOfLeaver, Pledge, RecordGrant, WithdrawGrant, WithdrawPledge } from './giving';
 import { CloseFunding, OpenFunding } from './opening';
 import { fundingCommand } from './funding-command';
-import type { WordEvent } from '../../authority/unconfirmed-commands';
+import type { PaperEvent } from '../../authority/unconfirmed-commands';
 import { confirmationCommands } from '../../framework/confirmation-commands';
 import { currentFunding, closingEvents } from './rules';
 import { evolveFund, noFund, type FundingHistory, type FundingState } from './state';
 
 /** The funding of a joint action of any kind: target, grants, pledges, calls, and money that is returned. */
-export const funding: Aggregate<FundingState, FundingEvent | WordEvent> = {
+export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
   category: 'funding',
   initial: noFund,
   evolve: evolveFund,

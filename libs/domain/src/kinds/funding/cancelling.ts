@@ -17,7 +17,7 @@ import {
 import { noSuch } from '../../framework/refusals';
 import { isStillTrue, withCausingAccount, type CausingAccountLookups } from '../../accounts/causing-account';
 import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
-import { rejectLapsedPapers, type WordEvent } from '../../authority/unconfirmed-commands';
+import { rejectLapsedPapers, type PaperEvent } from '../../authority/unconfirmed-commands';
 import { withAssociation } from '../../framework/lookups';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { amountSchema, enterpriseIdSchema, idSchema, reasonSchema } from '../../framework/schemas';
@@ -120,7 +120,7 @@ export const CancelFunding = fundingCommand<PoolLookups, { fundingId: typeof any
     const { reason, ...data } = command.data;
     const funding = namedFunding(fund, data)!;
     const lost = lostFor(fund, funding, known);
-    return accept<FundingEvent | WordEvent>(
+    return accept<FundingEvent | PaperEvent>(
       ...endingEvents(command, fund, funding, { lost, reason }, borneBy([funding], lost)),
       ...(funding.outcome ? [] : rejectLapsedPapers(fund)),
     );

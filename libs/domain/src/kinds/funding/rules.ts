@@ -14,7 +14,7 @@ import {
   type Money,
   type Refusal,
 } from '@jointly/kernel';
-import { consentIn, isWithdrawal, rejectLapsedPapers, type WordEvent } from '../../authority/unconfirmed-commands';
+import { consentIn, isWithdrawal, rejectLapsedPapers, type PaperEvent } from '../../authority/unconfirmed-commands';
 import type { FundingEvent } from './events';
 import { refusal } from './refusals';
 import type { FundingHistory, Funding, FundingState, Grant } from './state';
@@ -115,7 +115,7 @@ export function closingEvents(
   history: FundingHistory,
   by: 'COORDINATOR' | 'DEADLINE',
   at: Instant,
-): (FundingEvent | WordEvent)[] {
+): (FundingEvent | PaperEvent)[] {
   const withdrawals = [...history.unconfirmed.filter(isWithdrawal).values()];
   const funding = withoutContributions(currentFunding(history), withdrawals);
   const reached = isReached(funding);
