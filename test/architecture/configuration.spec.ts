@@ -13,7 +13,7 @@ const aliases = {
   ...Object.fromEntries(forSpecs.map((name) => [`@jointly/${name}/testing`, [`libs/${name}/src/testing/index.ts`]])),
 };
 
-describe('The tools agree on the rooms', () => {
+describe('The tools agree on the folders', () => {
   it('TypeScript and swc know each library by one name, which leads to its index', () => {
     const fromRoot = Object.entries(aliases).map(([name, [path]]) => [name, [`./${path}`]]);
     expect(json('tsconfig.json').compilerOptions.paths).toEqual(Object.fromEntries(fromRoot));

@@ -125,7 +125,7 @@ const rooms = Object.fromEntries(
   ]),
 );
 
-describe('Who may know whom', () => {
+describe('The import rules', () => {
   let tree: Tree;
   let violations: readonly Violation[];
 
@@ -154,7 +154,7 @@ describe('Who may know whom', () => {
     expect(rulesBrokenBy(file)).toEqual([]);
   });
 
-  it('has seen every rule broken', () => {
+  it('each have a case that breaks them', () => {
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- the tool's configuration is CommonJS
     const { forbidden: rules } = require('../../.dependency-cruiser.cjs') as { forbidden: { name: string }[] };
     expect([...new Set(forbidden.map(([rule]) => rule))].sort()).toEqual(rules.map(({ name }) => name).sort());

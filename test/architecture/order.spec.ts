@@ -19,7 +19,7 @@ function disorder(path: string): string[] {
   );
 }
 
-describe('Order in the rooms', () => {
+describe('The check of the folder layout', () => {
   let tree: Tree;
 
   beforeAll(async () => {
@@ -34,7 +34,7 @@ describe('Order in the rooms', () => {
 
   afterAll(() => tree.remove());
 
-  it('complains of drawers and of sources nobody reads to the end', () => {
+  it('reports catch-all folders and files that are too long', () => {
     expect(disorder(tree.path).sort()).toEqual([
       'apps/api/src/utils is a drawer: name it after what it holds.',
       'libs/kernel/src/common is a drawer: name it after what it holds.',
@@ -43,7 +43,7 @@ describe('Order in the rooms', () => {
     ]);
   });
 
-  it('finds none in the product', () => {
+  it('finds nothing in the product', () => {
     expect(disorder(root)).toEqual([]);
   });
 });

@@ -164,7 +164,7 @@ describe('A restored log', () => {
     expect((await read('elsewhere')).events.map(({ sequence }) => sequence)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
-  test('tells every association that it was restored, also one whose events are all there', async () => {
+  test('records the restore for every association, also for one that lost no events', async () => {
     await makeLog();
     const store = await openLog();
     const abroad = 'bulkPurchase-samara.1' as StreamId;
@@ -213,7 +213,7 @@ describe('A restored log', () => {
     expect((await read(log)).identity.restoreEpoch).toBe(future + 1);
   });
 
-  test('takes no log’s place unasked', async () => {
+  test('does not replace an existing log without being asked', async () => {
     await makeLog();
     await backUp();
     const before = await read(log);
@@ -277,7 +277,7 @@ describe('A restored log', () => {
     expect((await read(log)).events.slice(0, -1)).toEqual(before.events);
   });
 
-  test('comes from a backup: without one nothing is made', async () => {
+  test('needs a backup, and creates nothing without one', async () => {
     await expect(restore()).rejects.toThrow(LogMissing);
     expect(readdirSync(base)).toEqual([]);
   });

@@ -122,7 +122,7 @@ describe('what a log is', () => {
     await rm(other, { recursive: true });
   });
 
-  test('a log in a form of the future is refused by store and feed', async () => {
+  test('a log in a newer format is refused by store and feed', async () => {
     await (await openStore()).close();
     change('PRAGMA user_version = 2');
     await expect(openStore()).rejects.toThrow(UnknownLogFormat);
@@ -214,7 +214,7 @@ test('a log that was closed is in one file, also while somebody reads it', async
   await rm(cold, { recursive: true });
 });
 
-test('others have their turn while a long stream is read', async () => {
+test('reading a long stream yields to other work', async () => {
   const store = await openStore();
   await store.append(exampleAppend(sesame, noStream, 1_001));
   const order: string[] = [];

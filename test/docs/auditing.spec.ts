@@ -100,7 +100,7 @@ describe('docs/auditing.md', () => {
     ]);
   });
 
-  it('knows a paper from one that was changed', () => {
+  it('tells a paper from a changed one', () => {
     const verify = 'npx jointly audit verify data --evidence papers';
     const answer = run(
       `mkdir papers; printf '${quote}' > papers/quote.pdf; ${verify}; echo . >> papers/quote.pdf; ${verify} || true`,
@@ -128,13 +128,13 @@ describe('docs/auditing.md', () => {
     expect(run(more)).toContain('reop.ndjson may show more than this permit does');
   });
 
-  it('does not say of a file without events that it holds', () => {
+  it('does not call a file without events valid', () => {
     expect(run('npx jointly audit verify log.key 2>&1 || echo "ended with $?"')).toMatch(
       /no event in.*ended with 1\n$/s,
     );
   });
 
-  it('does not say of an export that it holds if only the log of the installation is there', () => {
+  it('does not call an export valid if it has only the installation’s own log', () => {
     run(`grep -v '/reop/' reop.ndjson > platform.ndjson`);
     const verify = 'npx jointly audit verify platform.ndjson';
     expect(run(`${verify} 2>&1 || echo "ended with $?"`)).toMatch(/was cut off.*ended with 1\n$/s);
@@ -142,7 +142,7 @@ describe('docs/auditing.md', () => {
     expect(run(`${verify} --checkpoint platform.txt`)).toContain('No fault was found');
   });
 
-  it('lists what always holds', () => {
+  it('lists the invariants', () => {
     const listed = [...page.matchAll(/^- (.*)[;.]$/gm)].map(([, says]) => says);
     expect(listed).toEqual(expect.arrayContaining(invariants().map(([says]) => says)));
   });
@@ -164,7 +164,7 @@ describe('docs/auditing.md', () => {
     );
   });
 
-  it('tells the truth about a log that was changed', () => {
+  it('reports a log that was changed', () => {
     const tampered = 'sed "s/\\"value\\":\\"300\\"/\\"value\\":\\"900\\"/" reop.ndjson > other.ndjson';
     const verify = 'npx jointly audit verify other.ndjson --key log.key --checkpoint kept.txt';
     expect(run(`${tampered}; ${verify} || echo "ended with $?"`)).toMatch(/Wrong: event \d+ of reop.*ended with 2\n$/s);

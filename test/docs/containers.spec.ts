@@ -111,7 +111,7 @@ describe('docker-compose.yml', () => {
 describe('Dockerfile', () => {
   const lines = read('Dockerfile').split('\n');
 
-  it('builds in one stage and ships another, which runs as nobody in particular', () => {
+  it('builds in one stage and ships another, which runs without privileges', () => {
     expect(lines.filter((line) => line.startsWith('FROM'))).toEqual([
       'FROM node:24-bookworm AS build',
       'FROM node:24-bookworm-slim',

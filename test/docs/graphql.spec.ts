@@ -21,11 +21,11 @@ const mistakes = (against: GraphQLSchema, document: string): string[] =>
   validate(against, parse(document)).map(({ message }) => message);
 
 describe('GraphQL in the documentation', () => {
-  it.each(documents)('%s, number %i, is what the schema takes', (_page, _at, document) => {
+  it.each(documents)('%s, number %i, is valid against the schema', (_page, _at, document) => {
     expect(mistakes(schema, document)).toEqual([]);
   });
 
-  it('is looked at: a field that does not exist would be found', () => {
+  it('would fail for a field that does not exist', () => {
     expect(mistakes(schema, '{ nothing }')).toHaveLength(1);
     expect(documents.length).toBeGreaterThan(20);
   });

@@ -23,7 +23,7 @@ describe('Links between pages and into the source', () => {
     expect(broken(page, linksOf(page))).toEqual([]);
   });
 
-  it('are looked at: a page that leads nowhere would be found', () => {
+  it('would fail for a page that does not exist', () => {
     expect(broken(join(root, 'README.md'), ['docs/nowhere.md', 'docs'])).toEqual(['docs/nowhere.md']);
     expect(linksOf(join(root, 'README.md')).length).toBeGreaterThan(10);
   });

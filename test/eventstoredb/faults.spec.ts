@@ -189,7 +189,7 @@ describe('the feed', () => {
   });
 });
 
-describe('what the client dies of', () => {
+describe('the client survives', () => {
   test('a leader that is not named', async () => {
     await write(() => standIn.faults.onAppend('not leader, unexplained', 3));
     await expectAllOnceInOrder();

@@ -78,7 +78,7 @@ test('a copy tells how far it is, in the positions of the log that is copied', a
   await from.close();
 });
 
-test('a log that holds other events is not copied to', async () => {
+test('a copy to a log with other events is refused', async () => {
   const from = await embeddedLog(nodes.newDirectory());
   const there = await nodes.open(standIn);
   await there.append(exampleAppend(purchase('other'), noStream, 3));

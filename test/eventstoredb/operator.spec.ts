@@ -8,7 +8,7 @@ import { jointly as run, type Ran } from '../journeys/command-line';
 import { Nodes } from './nodes';
 import { startStandIn, type StandIn } from './stand-in/stand-in';
 
-describe('Whoever moves a log, at the command line', () => {
+describe('An operator who moves a log at the command line', () => {
   let standIn: StandIn;
   let nodes: Nodes;
   let data: string;
@@ -114,7 +114,7 @@ describe('Whoever moves a log, at the command line', () => {
     expect((await jointly('sqlite:', 'scavenge')).err).toMatch(/an erasure is final at once/);
   });
 
-  test('is told which ends there are', async () => {
+  test('is told which sources and targets exist', async () => {
     await embeddedLog();
     for (const [url, ...args] of [['sqlite:', '--from', 'sqlite:'], ['', '--to', 'sqlite:'], [standIn.url]] as const)
       await refused(/One end has to be sqlite: and the other esdb/, url, ...args);

@@ -271,7 +271,7 @@ describe('subscriptions to $all', () => {
     expect(seen.error).toMatchObject({ type });
   });
 
-  test('can end without a word', async () => {
+  test('can end silently', async () => {
     const seen = subscribe();
     await until(() => seen.caughtUp === 1);
     standIn.cutSubscriptions('ended without a word');

@@ -25,7 +25,7 @@ const open = (options?: Partial<EventStoreDbOptions>): Promise<Log> =>
 
 const stateOf = (log: Log): LogStatus['state'] => log.status().state;
 
-describe('how a copy stands', () => {
+describe('the status of a copy', () => {
   test('it catches up, then follows', async () => {
     const seen: LogStatus['state'][] = [];
     const log = await open({ onStatus: ({ state }) => seen.push(state) });

@@ -49,7 +49,7 @@ const decidedElsewhere = ({ events, ...append }: Append): Append => ({
   events: events.map((event) => ({ ...event, metadata: { ...event.metadata, salt: 'BBBBBBBBBBBBBBBBBBBBBB' } })),
 });
 
-describe('what has happened, where the answer does not tell', () => {
+describe('an append with an unclear answer', () => {
   test('an append whose answer got lost is found by reading, and told as a repeat', async () => {
     const log = await open();
     standIn.faults.onAppend('drop the answer');
@@ -125,7 +125,7 @@ describe('a silent server', () => {
   });
 });
 
-describe('who may', () => {
+describe('credentials', () => {
   test('a server with TLS is asked with credentials, and says no to wrong ones for good', async () => {
     const directory = newDirectory();
     const [key, certificate] = [join(directory, 'key.pem'), join(directory, 'certificate.pem')];
@@ -197,7 +197,7 @@ describe('the identity of a log', () => {
   });
 });
 
-describe('strangers', () => {
+describe('foreign streams and events', () => {
   test("streams that can't be ours are passed over", async () => {
     const log = await open();
     const event = {

@@ -10,7 +10,7 @@ import { hostileRequests, type Hostile } from './requests';
 /** Twice what it has in use when it starts: with 10 kB more for each request it would end. */
 const smallHeap = ['sh', '-c', 'exec "$0" --max-old-space-size=200 dist/apps/api/src/main.js'];
 
-describe('a server that is asked what nobody should ask', () => {
+describe('a server that gets abusive requests', () => {
   let server: SpawnedServer;
   let cast: Awaited<ReturnType<typeof castFor>>;
   let signedIn: Readonly<Record<string, string>>;
@@ -67,7 +67,7 @@ describe('a server that is asked what nobody should ask', () => {
     expect(faults.slice(0, 3).map((fault) => JSON.stringify(fault))).toEqual([]);
   });
 
-  it('forgets who hangs up in the middle of a request', async () => {
+  it('releases a request whose client disconnects', async () => {
     const { port } = new URL(server.url);
     const head = `POST /graphql HTTP/1.1\r\nhost: x\r\ncontent-type: application/json\r\nauthorization: ${signedIn['authorization']}\r\n`;
     const started = Array.from({ length: 200 }, async (_, n) => {

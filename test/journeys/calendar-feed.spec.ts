@@ -121,7 +121,7 @@ describe('a calendar that programs subscribe to', () => {
     return [answer.status, errors[0]!.extensions.code, errors[0]!.message];
   };
 
-  it('gives the same answer wherever there is none, without saying why', async () => {
+  it('gives the same answer for every invalid address, without a reason', async () => {
     const { path } = await feed(village.members[0]!.by, { assetId });
     const expected = [404, 'NOT_FOUND', expect.any(String)];
     const none = await nothing('/calendar/guess.ics');
@@ -131,7 +131,7 @@ describe('a calendar that programs subscribe to', () => {
       expect(await nothing(other)).toEqual(none);
   });
 
-  it('can’t be had of an asset that there is not, or of others’ enterprises', async () => {
+  it('is refused for an unknown asset, and for other people’s enterprises', async () => {
     const [first, second] = village.members;
     const refused = async (by: Client, variables: object): Promise<string> => {
       const { body } = await by.send(feedQuery, variables);

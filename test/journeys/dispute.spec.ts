@@ -3,7 +3,7 @@ import { SpawnedServer } from './spawned-server';
 import { birr, found, kg, type Village } from './village';
 import { ofAsset, personOf, pressInService, slot, testingRun } from './workshop';
 
-describe('what a member and its association don’t agree on', () => {
+describe('a dispute between a member and its association', () => {
   let server: SpawnedServer;
   let village: Village;
   let assetId: string;
@@ -61,7 +61,7 @@ describe('what a member and its association don’t agree on', () => {
     return (await member.by.ask(query, { id: member.enterpriseId })).reliability.n;
   };
 
-  it('is told by the bill itself, which waits from then on, and to nobody who competes with it', async () => {
+  it('puts the bill on hold, and is hidden from competitors', async () => {
     const { inspector } = village.by;
     const use = { bookingId: await book(6), condition: 'GOOD' };
     await moveClock(server, '2026-01-06T06:00:00.000Z');
@@ -91,7 +91,7 @@ describe('what a member and its association don’t agree on', () => {
     expect(await Promise.all(refused)).toEqual(['NO_MANDATE', 'NOT_FOUND']);
   });
 
-  it('is halved once a mediator proposed it and another one agreed, neither of whom had a part in it', async () => {
+  it('halves the bill once two uninvolved mediators have proposed and approved that', async () => {
     const [first, second] = mediators;
     first!.token = member.by.token;
     const { toDo } = (await first!.ask('{ me { toDo { command subject { id } } } }')).me;
@@ -131,7 +131,7 @@ describe('what a member and its association don’t agree on', () => {
     expect(await reliability()).toBe(2);
   });
 
-  it('is decided by nobody who recorded it, however much was recorded before', async () => {
+  it('can’t be decided by the person who recorded the bill, however long the history is', async () => {
     const { coordinator, treasurer } = village.by;
     const { runId } = await coordinator.does('scheduleRun', testingRun(assetId), 'runId');
     for (let quantity = 1; quantity <= 20; quantity++)

@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => standIn.stop());
 
-test('all of it is in the log on the server', () => {
+test('the whole history is in the log on the server', () => {
   const types = standIn.log.records.map(({ type }) => type);
   expect(types).toEqual(expect.arrayContaining(['LogCreated', 'AssociationFounded', 'DemandRegistered']));
 });

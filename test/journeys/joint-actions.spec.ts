@@ -4,7 +4,7 @@ import { SpawnedServer } from './spawned-server';
 import { birr, evidence, found, kg, opening as purchaseOpening, type Village } from './village';
 import { ofAsset, pressInService, slot } from './workshop';
 
-describe('what an association does together, whatever its kind', () => {
+describe('the joint actions of an association, of all kinds,', () => {
   let server: SpawnedServer;
   let village: Village;
   let assetId: string;
@@ -21,7 +21,7 @@ describe('what an association does together, whatever its kind', () => {
   });
   afterAll(() => server.discard());
 
-  it('is one list, the newest first, by stage and by what is in a title', async () => {
+  it('are one list, newest first, that can be filtered by stage and title', async () => {
     const { by } = village.members[0]!;
     const list = async (only = '') =>
       (await by.ask(`{ jointActions(first: 10${only}) { nodes { __typename id title stage dueAt } } }`)).jointActions
@@ -39,7 +39,7 @@ describe('what an association does together, whatever its kind', () => {
     expect(await list(', search: "OILSÉED"')).toEqual([purchase]);
   });
 
-  it('says until when something can be done, by the rules of what it is', async () => {
+  it('show their deadlines, each by the rules of its kind', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = `query ($id: ID!, $enterpriseId: ID) {
       node(id: $id) { ... on JointAction { viewerActions(enterpriseId: $enterpriseId) { command dueAt refusal { code remedy } } } }
@@ -57,7 +57,7 @@ describe('what an association does together, whatever its kind', () => {
     });
   });
 
-  it('is to be done by whom it waits for, until it is done', async () => {
+  it('give tasks to the people that they wait for, until those are done', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = '{ me { associations { id } toDo { command dueAt enterprise { id } subject { id } } } }';
     const asked = { command: 'registerDemand', dueAt: '2026-01-20T00:00:00.000Z' };
@@ -69,7 +69,7 @@ describe('what an association does together, whatever its kind', () => {
     expect((await by.ask(query)).me.toDo).toEqual([]);
   });
 
-  it('has figures that grew with it, month by month', async () => {
+  it('have figures for each month', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = `query ($enterpriseId: ID) {
       figuresByMonth(enterpriseId: $enterpriseId, start: "2025-11-30T12:00:00Z", end: "2026-02-10T00:00:00Z") {
@@ -86,7 +86,7 @@ describe('what an association does together, whatever its kind', () => {
     ]);
   });
 
-  it('can be asked about before anybody is bound', async () => {
+  it('can be previewed before anybody is bound', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { start, end } = slot(7, '09:00', '11:00');
     const quote = `quote(enterpriseId: "${enterpriseId}", start: "${start}", end: "${end}") {
@@ -102,7 +102,7 @@ describe('what an association does together, whatever its kind', () => {
     expect(freeSpans).toEqual([{ start: '2026-01-07T08:00:00.000Z', end: '2026-01-07T15:00:00.000Z' }]);
   });
 
-  it('is found again by its id, as is whatever it refers to', async () => {
+  it('are found by id, as is everything that they refer to', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const wish = { assetId, enterpriseId, ...slot(8, '09:00', '11:00') };
     const asked = await by.does('requestBooking', wish, `bookingId ${proposals}`);
@@ -125,7 +125,7 @@ describe('what an association does together, whatever its kind', () => {
     expect((await by.ask('{ node(id: "nothing") { id } }')).node).toBeNull();
   });
 
-  it('is a sale: promised, contracted, weighed, judged, paid for and paid out, and open again where a payment bounced', async () => {
+  it('include a sale, from promise to payout, which reopens when a payment bounces', async () => {
     const { coordinator, cashier, treasurer, verifier, inspector } = village.by;
     const look = async (fields: string, who = coordinator) =>
       (await who.ask(`query ($id: ID!) { jointSale(id: $id) { ${fields} } }`, { id: saleId })).jointSale;
@@ -190,7 +190,7 @@ describe('what an association does together, whatever its kind', () => {
     await isAt('DELIVERED');
   });
 
-  it('is a quality mark, whose licences anybody can check: valid, suspended after 14 days, and restored', async () => {
+  it('include a quality mark, whose licences anybody can check: valid, suspended after 14 days, and restored', async () => {
     const { coordinator, inspector, verifier } = village.by;
     const [{ by, enterpriseId }, other] = village.members as [Village['members'][number], Village['members'][number]];
     const criteria = { title: 'Pressed cold', requirements: 'Never above 50 °C.', years: 3, evidence };

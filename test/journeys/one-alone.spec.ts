@@ -19,7 +19,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
   const ghost = (who: string): Promise<Client> => Client.of(server, who, 'village');
   const person = (who: string) => ({ name: who, login: { subject: who } });
 
-  it('makes nobody who approves what they propose', async () => {
+  it('can’t create a person who approves their proposals', async () => {
     const { coordinator } = village.by;
     const { personId } = await coordinator.does('registerPerson', { person: person('ghost') }, 'personId');
     const given = await coordinator.does('grantRole', { personId, role: 'AWARD_COMMITTEE' }, proposals);
@@ -29,7 +29,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     expect((await (await ghost('ghost')).ask('{ me { roles } }')).me.roles).toEqual([]);
   });
 
-  it('makes no member that speaks', async () => {
+  it('can’t create a member that they act for', async () => {
     const { coordinator } = village.by;
     const { clusterId } = village;
     const firm = { name: 'Ghosts', registrationNumber: '0', kind: 'FIRM', size: 'MICRO', clusterId, sector: 'Oil' };
@@ -45,7 +45,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     expect(await coordinator.isRefused('decide', approves)).toBe('SAME_PERSON');
   });
 
-  it('signs in for nobody by codes that they ask for or approve: each has half of one, and guesses no other', async () => {
+  it('can’t sign in as another person, since they have only half of each code', async () => {
     const people = village.members.slice(0, 2).map(({ personId }) => personId);
     const [[asked, approved], [another, its]] = (await codesFor(village, people)) as [Halves, Halves];
     const statusOf = async (code: string) => (await enterWith(server, code)).status;
@@ -56,7 +56,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     expect(await statusOf(`${another}${its}`)).toBe(422);
   });
 
-  it('signs in for no delegate whom somebody else confirmed', async () => {
+  it('can’t sign in as a delegate whom somebody else confirmed', async () => {
     const { coordinator, treasurer } = village.by;
     const [member] = village.members;
     const { personId } = await coordinator.does(
@@ -103,7 +103,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     expect(now).toEqual({ phone: '+251911000002', newPhone: null });
   });
 
-  it('binds no member', async () => {
+  it('can’t bind a member', async () => {
     const { coordinator, approver, verifier } = village.by;
     const [member, ...others] = village.members;
     const enterpriseIds = village.members.map((one) => one.enterpriseId);
@@ -161,7 +161,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     await recordsCommitment();
   });
 
-  it('is told to another person, who sees what the paper has to say, and only then it binds', async () => {
+  it('binds a member only after another person has seen the paper and confirmed it', async () => {
     const { treasurer } = village.by;
     const [member] = village.members;
     const query = '{ proposals { id kind enterprise { name } terms { field value } evidence { uri sha256 } } }';

@@ -9,7 +9,7 @@ import { SpawnedServer } from './spawned-server';
 import { eventually } from './client';
 import { enterWith } from './sign-in';
 
-describe('Whoever runs an installation, at the command line', () => {
+describe('An operator at the command line', () => {
   let server: SpawnedServer;
   let directory: string;
 
@@ -161,7 +161,7 @@ describe('Whoever runs an installation, at the command line', () => {
   it.each([
     [['audit', 'verify', 'log', '--evidence', 'nowhere'], 'There is no folder nowhere.'],
     [['audit', 'export', 'platform', '--to', 'nowhere/export'], 'no such file or directory'],
-  ])('hears of a folder that is not there in a sentence: jointly %j', async (args, says) => {
+  ])('gets a one-sentence error for a missing folder: jointly %j', async (args, says) => {
     const { code, err } = await jointly(...args.map((arg) => (arg === 'log' ? join(directory, 'log') : arg)));
     expect([code, err]).toEqual([1, expect.stringMatching(new RegExp(`^jointly: .*${says}.*\n$`))]);
   });

@@ -7,7 +7,7 @@ import { hireRate, pressInService, slot } from './workshop';
 
 const nothing = { consistencyToken: null, userErrors: [] };
 
-describe('what takes a second person', () => {
+describe('a proposal', () => {
   let server: SpawnedServer;
   let village: Village;
   let assetId: string;
@@ -75,7 +75,7 @@ describe('what takes a second person', () => {
     expect(proposals[0].waitsFor).toContainEqual({ name: 'Delegate of Presser 0' });
   });
 
-  it('is decided by its id alone, by the rules of what it is', async () => {
+  it('is decided by its id alone, under the rules of its kind', async () => {
     const { by } = village.members[0]!;
     const { inspector, treasurer } = village.by;
     const [booking] = await waiting(inspector, by);
@@ -112,7 +112,7 @@ describe('what takes a second person', () => {
     expect(answer.proposals).toEqual([{ status: 'ACCEPTED' }]);
   });
 
-  it('can be a payment, which waits for another treasurer than who entered it', async () => {
+  it('of a payment waits for a treasurer who did not enter it', async () => {
     const { treasurer, cashier } = village.by;
     const party = { kind: 'MEMBER', id: village.members[0]!.enterpriseId };
     const payment = {

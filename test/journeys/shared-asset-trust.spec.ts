@@ -23,7 +23,7 @@ describe('members who share an asset and compete', () => {
     return (await by.ask(ofAsset(selection), { id })).sharedAsset;
   };
 
-  it('are judged by no custodian of their own firm, whoever gave its word', async () => {
+  it('are never judged by a custodian from their own firm', async () => {
     const { coordinator, inspector } = village.by;
     const [first, second] = village.members;
     const assetId = await pressInService(village, { approval: 'REQUIRED' });
@@ -39,7 +39,7 @@ describe('members who share an asset and compete', () => {
     expect(await judge.isRefused('recordReturn', use)).toBe('OWN_MATTER');
   });
 
-  it('hear of a rival’s booking what they hear of none', async () => {
+  it('get the same answer for a rival’s booking as for an unknown one', async () => {
     const [first, , rival] = village.members;
     const { booking } = await book(await pressInService(village), first!, 6);
     const refusals = async (of: object) => (await rival!.by.say('releaseBooking', of)).userErrors;
@@ -104,7 +104,7 @@ describe('members who share an asset and compete', () => {
     });
   });
 
-  it('book no longer what is for members once they are none, and are handed nothing once they are erased', async () => {
+  it('can’t book as members once they have left, and get no hand-over once they are erased', async () => {
     const { coordinator, inspector } = village.by;
     const [, , third, fourth] = village.members;
     const approved = await pressInService(village, { approval: 'REQUIRED' });

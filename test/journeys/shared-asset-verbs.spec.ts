@@ -20,7 +20,7 @@ const statusOf = `query ($id: ID!) {
   }
 }`;
 
-describe('what else is done with shared assets', () => {
+describe('other commands on shared assets', () => {
   let server: SpawnedServer;
   let village: Village;
   beforeAll(async () => {
@@ -252,7 +252,7 @@ describe('what else is done with shared assets', () => {
     await inspector.does('endDowntime', { assetId });
   });
 
-  it('members run together, and share what that cost to the cent', async () => {
+  it('members join a run, and share its cost to the cent', async () => {
     const assetId = await pressInService(village);
     const { coordinator } = village.by;
     const run = testingRun(assetId);

@@ -11,7 +11,7 @@ import { itWith, SmallDisk } from '../faults/real-faults';
 import { jointly as run, type Ran } from './command-line';
 import { freshDirectory } from './spawned-server';
 
-describe('Whoever runs an installation, while no server runs,', () => {
+describe('An operator, while no server runs,', () => {
   let directory: string;
   beforeEach(async () => {
     directory = freshDirectory();

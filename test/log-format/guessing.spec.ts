@@ -29,7 +29,7 @@ const names = ['Abebe Kebede', 'Almaz Bekele', 'Hawi Tolosa'];
 const phones = Array.from({ length: 20 }, (_, index) => `+2519110000${String(index).padStart(2, '0')}`);
 const guesses = names.flatMap((name) => phones.map((phone) => ({ name, phone })));
 
-describe('by trying names and numbers, an erased person is not found', () => {
+describe('guessing names and numbers does not identify an erased person', () => {
   it('even by somebody who has the log, its secret and every key that is left', async () => {
     const { keys, store, sealer, register } = installation();
     const { commandId, stream } = await register('k', almaz);
@@ -46,7 +46,7 @@ describe('by trying names and numbers, an erased person is not found', () => {
     expect([...found([data]), ...found([])]).toEqual([]);
   });
 
-  it('and who registered them is still told so when they ask again', async () => {
+  it('and a repeated registration is still recognised', async () => {
     const { keys, register } = installation();
     const first = await register('k', almaz);
     expect(await register('k', almaz)).toMatchObject({ repeated: true, revision: first.revision });
@@ -58,7 +58,7 @@ describe('by trying names and numbers, an erased person is not found', () => {
   });
 });
 
-it('who has the log alone can’t tell from a list of words which idempotency key was used', async () => {
+it('the log alone does not reveal an idempotency key to a dictionary search', async () => {
   // Whatever follows from what stands in the log and a word is the same in every installation.
   const [one, other] = [installation(), installation(Buffer.alloc(32, 2))];
   const ids = await Promise.all([one, other].map(async ({ register }) => (await register('berhanu', almaz)).commandId));

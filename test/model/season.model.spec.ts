@@ -237,7 +237,7 @@ const detours = fc.array(fc.tuple(fc.nat(good.length), fc.tuple(fc.constantFrom(
   maxLength: 40,
 });
 
-it('whatever is bought, used, paid and corrected, in whatever order, the books are right, and all of it can be undone', () => {
+it('for any order of purchases, uses, payments and corrections, the books are right and everything can be undone', () => {
   const reached = { closed: 0, reopened: 0 };
   fc.assert(
     fc.property(detours, (extra) => {

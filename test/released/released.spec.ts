@@ -38,7 +38,7 @@ describe.each(releases)('The API of commit %s', (release) => {
     expect(broken(release, releasedSchema(release))).toEqual([]);
   });
 
-  it('is compared: a field that is missing would be found', () => {
+  it('check would fail for a missing field', () => {
     expect(broken(release, buildSchema('type Query { gone: Int }'))).toEqual(['Query.gone was removed.']);
   });
 });

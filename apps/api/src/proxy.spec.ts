@@ -37,7 +37,7 @@ it('A server waits for the largest paper from a phone that sends 35 kB a second'
   expect((requestTimeout / 1_000) * 35_000).toBeGreaterThanOrEqual(maxPaperBytes);
 });
 
-it('A server knows who asks from the proxy next to it, and from nobody else', async () => {
+it('A server takes the client’s address only from the nearest proxy', async () => {
   const forwarded = { 'x-forwarded-for': '198.51.100.7, 203.0.113.9' };
   const addressSeen = async (behindProxy: boolean) => {
     const one = await bareServer({ ...parts, behindProxy, providers: [Nothing], controllers: [WhoAsks] });

@@ -218,11 +218,11 @@ it.each([
   ['two joint sales', sales],
   ['a network', joined()],
   ['a network that a member left', left()],
-])('the story of %s breaks none of what always holds', async (_, story) => {
+])('the story of %s breaks no invariant', async (_, story) => {
   expect((await verified(exported(story))).faults).toEqual([]);
 });
 
-it.each(invariants().map(([says]) => says))('a log that was changed is found out, since %s', async (says) => {
+it.each(invariants().map(([says]) => says))('a changed log is detected, since %s', async (says) => {
   const [story, type, change] = tampered[says]!;
   const at = story.findLastIndex(({ event }) => event?.type === type);
   const event = story[at]!.event!;
@@ -237,7 +237,7 @@ it.each([
   ['MemberCostAllocated', invoiceWith({ total: etb(1) }), 'states 100, and adds up to'],
   ['MemberCostAllocated', invoiceWith({ total: etb(1), lines: [{ kind: 'FEE', minor: 100 }] }), 'are charged'],
   ['MemberCostAllocated', invoiceWith({ lastOf: 9 }), 'another number of invoices'],
-])('a changed invoice is found out in %s (%#)', async (type, change, says) => {
+])('a changed invoice is detected in %s (%#)', async (type, change, says) => {
   const at = bought.findLastIndex(({ event }) => event?.type === type);
   const event = bought[at]!.event!;
   const { faults } = await verified(
@@ -250,7 +250,7 @@ it.each([
   ['AwardProposed', 'AwardApproved', bought],
   ['DeliveryRecorded', 'DeliveryInspected', bought],
   ['AcquisitionRecorded', 'AssetAcquired', use],
-] as const)('%s and %s are of two people', async (first, second, story) => {
+] as const)('%s and %s must come from two different people', async (first, second, story) => {
   const at = story.findLastIndex(({ event }) => event?.type === second);
   const event = story[at]!.event!;
   const { actor } = story.slice(0, at).findLast((entry) => entry.event?.type === first)!.event!.metadata;

@@ -37,11 +37,11 @@ describe('a proof of one event', () => {
   const file = join(directory, 'proof');
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  it('holds for each of them', () => {
+  it('is valid for every event', () => {
     for (const { sequence, body } of entries) expect(checkEvent(proofOf(sequence), key).entry.body).toBe(body);
   });
 
-  it('convinces an implementation that others wrote', () => {
+  it('is accepted by an independent implementation', () => {
     const checkpoint = LogCheckpoint.fromString(textOfNote(note));
     const sha256 = (text: string): Buffer => createHash('sha256').update(text).digest();
     for (const { sequence, body } of entries) {
@@ -57,7 +57,7 @@ describe('a proof of one event', () => {
     }
   });
 
-  it('convinces the checker that a third party runs, and a changed one does not', () => {
+  it('is accepted by the standalone checker, which rejects a changed one', () => {
     for (const sequence of [1, 2, 37, entries.length]) {
       writeFileSync(file, proofOf(sequence));
       expect(String(execFileSync('node', [checker, file, formatNoteKey(key)]))).toContain(entries[sequence - 1]!.body);
@@ -66,14 +66,14 @@ describe('a proof of one event', () => {
     expect(spawnSync('node', [checker, file, formatNoteKey(key)]).status).toBe(2);
   });
 
-  it('ends where the way up is longer than the tree is high', () => {
+  it('is rejected if its path is longer than the tree is high', () => {
     const [head, ...rest] = proofOf(1).split('\n\n');
     const more = `\n${head!.split('\n').at(-1)}`.repeat(30);
     writeFileSync(file, [`${head}${more}`, ...rest].join('\n\n'));
     expect(spawnSync('node', [checker, file, formatNoteKey(key)]).status).toBe(2);
   });
 
-  it('does not hold for another event, another tree or another key', () => {
+  it('is invalid for another event, another tree or another key', () => {
     const proof = proofOf(37);
     expect(() => checkEvent(proof.replace('index 36', 'index 35'), key)).toThrow(InvalidProof);
     expect(() => checkEvent(proof.replace(`\n${entries.length}\n`, `\n${entries.length - 1}\n`), key)).toThrow(
@@ -83,7 +83,7 @@ describe('a proof of one event', () => {
   });
 });
 
-it('a proof that a log only grew holds for whoever kept the earlier checkpoint, and for no other past', () => {
+it('a consistency proof is valid for the earlier checkpoint, and for no other history', () => {
   const earlier = readCheckpoint(checkpointOf(entries.slice(0, 21)));
   const prover = new GrowthProver(21, note);
   for (const entry of entries) prover.add(entry);
@@ -92,7 +92,7 @@ it('a proof that a log only grew holds for whoever kept the earlier checkpoint, 
   expect(() => checkGrowth(prover.proof(), another, key)).toThrow('its past was changed');
 });
 
-it('the key of a log is a word that can be written down', () => {
+it('the key of a log can be written as one line of text', () => {
   const keyText = formatNoteKey(key);
   expect(formatNoteKey(parseNoteKey(` ${keyText}\n`))).toBe(keyText);
   expect(() => parseNoteKey(keyText.replace('+', '-'))).toThrow(InvalidNoteKey);
@@ -100,7 +100,7 @@ it('the key of a log is a word that can be written down', () => {
   expect(() => parseNoteKey(keyText.slice(0, -1) + otherLetter)).toThrow(InvalidNoteKey);
 });
 
-it('a note of the implementation that most use is read as it was meant', () => {
+it('a signed note of the reference implementation is read correctly', () => {
   const peter = parseNoteKey('PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW');
   const text = "If you think cryptography is the answer to your problem,\nthen you don't know what your problem is.\n";
   const signature = 'x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=';

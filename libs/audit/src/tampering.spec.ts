@@ -26,7 +26,7 @@ const withoutCommand =
 
 const placeOf = (type: string): number => entries.findIndex(({ event }) => event?.type === type);
 
-describe('what was done to a log is found, and where:', () => {
+describe('verification finds and locates tampering:', () => {
   const at = placeOf('CommitmentMade');
   const first = async (changed: readonly string[]) => {
     const { faults, unmet } = await verified(changed, kept);
@@ -63,7 +63,7 @@ describe('what was done to a log is found, and where:', () => {
     ]);
   });
 
-  it('an event stands there twice', async () => {
+  it('an event is there twice', async () => {
     const doubled = lines.toSpliced(at, 0, lines[at]!);
     expect(await first(doubled)).toEqual([at + 1, expect.stringContaining('is repeated'), 1]);
   });
@@ -152,7 +152,7 @@ describe('what was done to a log is found, and where:', () => {
     expect(faults[0]).toMatchObject({ sequence: place + 1, says: expect.stringContaining(says) as string });
   });
 
-  it('a revocation is passed off as something that is not for the reader', async () => {
+  it('a revocation is passed off as a hidden event', async () => {
     const { world } = purchase();
     const { stream, revision } = world.log.find(({ type }) => type === 'RoleGranted')!;
     const exportEntries = entriesOf(world.log);
@@ -170,7 +170,7 @@ describe('what was done to a log is found, and where:', () => {
     expect(await first(changed)).toEqual([posted + 1, expect.stringContaining('its lines come to'), 1]);
   });
 
-  it('anything at all', async () => {
+  it('any random change', async () => {
     const whole = lines.join('\n');
     await fc.assert(
       fc.asyncProperty(fc.nat(whole.length - 1), fc.constantFrom(...'0aZ"{'), async (place, character) => {

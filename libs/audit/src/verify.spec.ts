@@ -44,13 +44,13 @@ const placeOf = (type: string): number => entries.findIndex(({ event }) => event
 const roleRevoked = { type: 'RoleRevoked', data: { personId: coordinator, role: 'COORDINATOR' } };
 
 describe('an export of a whole purchase', () => {
-  it('holds, and is what the checkpoint is of that a member kept', async () => {
+  it('is valid, and matches the checkpoint that a member kept', async () => {
     const verdict = await verified(lines, kept);
     expect(verdict).toMatchObject({ faults: [], remarks: [], unmet: [] });
     expect(verdict.associations).toMatchObject([{ events: entries.length, hidden: 0, confirmed: entries.length }]);
   });
 
-  it('is known by what stands of a checkpoint on a receipt', async () => {
+  it('matches the short checkpoint on a receipt', async () => {
     const paper = shortCheckpoint(readCheckpoint(checkpointOf(entries.slice(0, 20))));
     const { associations, unmet } = await verified(lines, [readKept(paper)]);
     expect([associations[0]!.confirmed, unmet]).toEqual([20, []]);
@@ -63,7 +63,7 @@ describe('an export of a whole purchase', () => {
     expect(unmet).toEqual([expect.stringContaining(`Event 21 of ${testAssociation} says that the log was restored`)]);
   });
 
-  it('proves the names that it opens, and finds one that was put in the place of another', async () => {
+  it('proves the names that it opens, and detects a replaced name', async () => {
     const [at, other] = [placeOf('EnterpriseRegistered'), entries.findLastIndex(({ event }) => event?.data['name'])];
     const [named, elsewhere] = [nameLine(entries[at]!), nameLine(entries[other]!)];
     const keyIn = (line: string): string => /"\/name":"(.*?)"/.exec(line)![1]!;
@@ -87,7 +87,7 @@ describe('an export of a whole purchase', () => {
     expect(await by(0)).toMatchObject({ figures: 0, faults: [], remarks: [{ sequence, says }] });
   });
 
-  it('holds where a company buys, and its own officers see to it', async () => {
+  it('is valid if a company buys through its own officers', async () => {
     const company = new ConsortiumStory().seats();
     const story = new PurchaseStory({ members: 4, book: company.id }, company.world).open();
     company.decides({ subject: 'AWARD', purchaseId: story.id, amount: etb(84_000) });
@@ -95,14 +95,14 @@ describe('an export of a whole purchase', () => {
     expect((await verified(exported(entriesOf(story.world.log)))).faults).toEqual([]);
   });
 
-  it('holds where somebody registers a company’s machine who is an officer of the company alone', async () => {
+  it('is valid if a company’s machine is registered by an officer who has no role in the association', async () => {
     const company = new ConsortiumStory().seats();
     company.world.tell(associationStream(testAssociation), roleRevoked);
     const { world } = new AssetStory({ until: 'REGISTERED', book: company.id }, company.world);
     expect((await verified(exported(entriesOf(world.log)))).faults).toEqual([]);
   });
 
-  it('holds whatever the members wanted', async () => {
+  it('is valid for any demands', async () => {
     const quantities = fc.array(fc.integer({ min: 100, max: 5000 }).map(String), { minLength: 3, maxLength: 6 });
     await fc.assert(
       fc.asyncProperty(quantities, async (wants) => {
@@ -113,7 +113,7 @@ describe('an export of a whole purchase', () => {
   });
 });
 
-describe('who acted on a role that was taken back', () => {
+describe('an act under a revoked role', () => {
   const story = purchase();
   const roles = associationStream(testAssociation);
   const { revision } = story.world.log.findLast(({ stream }) => stream === roles)!;
@@ -129,13 +129,13 @@ describe('who acted on a role that was taken back', () => {
     return verified(exported(exportEntries.with(-1, entryOf(exportEntries.length, leafBody(acted)))));
   };
 
-  it('at the same moment is worth knowing, and not wrong', async () => {
+  it('is a note, not an error, if both happened at the same moment', async () => {
     const { faults, remarks } = await relyingOn(revision);
     const says = expect.stringContaining('a later one ended this right at the same time') as string;
     expect([faults, remarks]).toEqual([[], [expect.objectContaining({ says })]]);
   });
 
-  it('and known of that was not allowed to', async () => {
+  it('is an error if the revocation was known', async () => {
     const { faults } = await relyingOn(revision + 1);
     expect(faults[0]?.says).toContain(`${coordinator} was not allowed to`);
   });
@@ -157,11 +157,11 @@ describe('the story of a shared asset', () => {
   story.book(2, january(12, '10:00'), january(12, '12:00'));
   const exportEntries = entriesOf(story.world.log);
 
-  it('holds', async () => {
+  it('is valid', async () => {
     expect((await verified(exported(exportEntries))).faults).toEqual([]);
   });
 
-  it('does not hold where two have it at once', async () => {
+  it('is invalid if two enterprises have the asset at once', async () => {
     const second = exportEntries.findLastIndex(({ event }) => event?.type === 'BookingRequested');
     const event = exportEntries[second]!.event!;
     const earlier = { ...event, data: { ...event.data, start: january(12, '09:00') } };
@@ -179,11 +179,11 @@ describe('the story of a disputed bill', () => {
   for (const amount of [etb(1), etb(2)]) disputes.decides(opened, { amount });
   const exportEntries = entriesOf(story.world.log);
 
-  it('holds, decided anew or not', async () => {
+  it('is valid, also after a second decision', async () => {
     expect((await verified(exported(exportEntries))).faults).toEqual([]);
   });
 
-  it('does not hold where somebody decided who has a part in it', async () => {
+  it('is invalid if somebody involved decided the dispute', async () => {
     const at = exportEntries.findIndex(({ event }) => event?.type === 'DisputeDecided');
     const event = exportEntries[at]!.event!;
     const partial = delegateOf(enterpriseId);
@@ -219,7 +219,7 @@ describe('an export under a permit', () => {
     (await verified(exported(all), [], auditor)).faults.map(({ says }) => says);
   const other = { actions: ['purchase_other'] };
 
-  it('shows what the permit names, the parties, and of the rest only the place; and holds', async () => {
+  it('is valid, and shows what the permit names, the parties, and only the position of other events', async () => {
     expect(under(entries, { actions: [purchaseId] })).toEqual(entries);
     const all = logWith({ person_selam: other });
     const elsewhere = exported(under(all, other));
@@ -231,7 +231,7 @@ describe('an export under a permit', () => {
     expect(exported(under(entries, { end: '2020' })).join()).not.toContain('BulkPurchaseOpened');
   });
 
-  it('holds if it hides what was recorded before the period of the permit', async () => {
+  it('is valid if it hides what was recorded before the period of the permit', async () => {
     const period = { start: later(entries.at(-1)!.place.recordedAt, days(1)) };
     const some = under(logWith({ person_selam: period }), period);
     expect([some.some(({ event }) => !event), await faultsIn(some)]).toEqual([true, []]);

@@ -81,7 +81,7 @@ describe('Lists as banks and mobile money write them', () => {
     expect(await read(['Date;Libellé;Crédit', ...payers, ...others])).toEqual(['01-18 +5', '01-18 +5', '01-18 +5']);
   });
 
-  it('take money out back with a minus, unless all of it has one', async () => {
+  it('may mark a returned debit with a minus, unless all debits have one', async () => {
     const head = 'Date;Text;Paid in;Paid out';
     expect(await read([head, '18/01/2026;FEE;;5,00', '19/01/2026;REFUND;;-5,00'])).toEqual(['01-18 -5', '01-19 +5']);
     expect(await read([head, '18/01/2026;FEE;;-5,00', '19/01/2026;A;6,00;'])).toEqual(['01-18 -5', '01-19 +6']);

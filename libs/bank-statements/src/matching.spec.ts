@@ -41,17 +41,17 @@ const matched = (rows: readonly BankRow[], over: Partial<Known> = {}) =>
   );
 
 describe('A row of the bank', () => {
-  it('is surely for the one item that name and amount fit, and for no item twice', () => {
+  it('matches the one item whose name and amount fit, and no item is matched twice', () => {
     const paid = row('ABAY EDIBLE OIL PLC', '90661.23');
     expect(matched([paid, paid])).toEqual(['SURE abay bill1', 'UNKNOWN abay']);
   });
 
-  it('is to be chosen where only the name or only the amount fits', () => {
+  it('needs a choice if only the name or only the amount fits', () => {
     const rows = [row('GUNA OIL PRESS', '40000'), row('ABEBE KEBEDE', '64758.02'), row('CASH DEPOSIT', '5000')];
     expect(matched(rows)).toEqual(['CHOOSE guna bill2', 'CHOOSE - bill2 bill3', 'UNKNOWN -']);
   });
 
-  it('is not sure for who owes as much and is called much like who paid', () => {
+  it('is uncertain if a party with a similar name owes the same amount', () => {
     const parties = [...known.parties, { id: 'mill', name: 'Gera Mill' }];
     const items = [{ id: 'open', partyId: 'mill', direction: 'IN', open: '100' }] as const;
     expect(matched([row('GERA PRESS', '100')], { parties, items })).toEqual(['UNKNOWN gera']);
@@ -65,7 +65,7 @@ describe('A row of the bank', () => {
     ]);
   });
 
-  it('names who is told apart by a number, and nobody by a number alone', () => {
+  it('tells parties apart by a number in their name, but never matches by a number alone', () => {
     const parties = ['Atelier 1', 'Atelier 2'].map((name) => ({ id: name, name }));
     expect(matched([row('ATELIER 2', '5'), row('CHARGE 2', '5')], { parties })).toEqual([
       'UNKNOWN Atelier 2',
@@ -73,14 +73,14 @@ describe('A row of the bank', () => {
     ]);
   });
 
-  it('may have gone out, for what is owed', () => {
+  it('can be an outgoing payment of a debt', () => {
     expect(matched([row('SEED UNION', '500', { direction: 'OUT' }), row('SEED UNION', '500')])).toEqual([
       'SURE union invoice',
       'UNKNOWN union',
     ]);
   });
 
-  it('is entered already where day, amount, direction and text are those of a payment: each payment stands for one row', () => {
+  it('counts as entered if day, amount, direction and text match a payment, one row for each payment', () => {
     const once = row('MOBILE TRANSFER', '100.00', { reference: 'TX1' });
     const { day, amount, direction } = once;
     const payments = [{ partyId: 'abay', day, amount, direction, reference: referenceOf(once) }];
@@ -91,7 +91,7 @@ describe('A row of the bank', () => {
     ]);
   });
 
-  it('is entered already where a message with its transaction number was', () => {
+  it('counts as entered if a message with its transaction number was entered', () => {
     const payment = { partyId: 'abay', day: '2027-01-18', amount: '100', direction: 'IN' } as const;
     const payments = [{ ...payment, reference: 'Ref: PP270118.1012.A1. You have received 100 from ABAY' }];
     const listed = row('Pay Bill from ABAY', '100.00', { reference: 'PP270118.1012.A1' });
@@ -101,7 +101,7 @@ describe('A row of the bank', () => {
     ]);
   });
 
-  it('is of whom the last payment with this payer was, whoever that is', () => {
+  it('matches the party of the last payment from the same payer', () => {
     const before = {
       partyId: 'abay',
       day: '2026-12-18',
@@ -115,7 +115,7 @@ describe('A row of the bank', () => {
   describe('with a payment reference', () => {
     const bankText = (id: string): string => `CASH ${paymentReferenceOf(id).replace(' ', '-')}`;
 
-    it('is surely for that bill, whoever pays, in parts too, and before rows that only fit it by name', () => {
+    it('matches that bill for any payer and any part, ahead of rows that match only by name', () => {
       const rows = [
         row('ABAY EDIBLE OIL', '90661.23'),
         row(`GUNA ${bankText('bill1')}`, '661.23'),

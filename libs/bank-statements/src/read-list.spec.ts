@@ -15,7 +15,7 @@ const read = async (text: string, books = birr, answers: Answers = {}): Promise<
 };
 
 describe('A bank’s list', () => {
-  it('is read whichever column says what, below a title and above totals', async () => {
+  it('is read with its columns in any order, below a title and above totals', async () => {
     const list = [
       'Banco del Valle;;;;',
       'Movimientos del 01/03/2026 al 31/03/2026;;;;',

@@ -32,11 +32,11 @@ describe('A telephone number as people write it', () => {
     expect(phonesIn(text, country)).toEqual({ phones: [], fault });
   });
 
-  it('is kept where another beside it can’t be read, and that one is told of', () => {
+  it('is kept if another one beside it is unreadable, which is reported', () => {
     expect(phonesIn('77 000 01 01 / 76 000 01', 'SN')).toEqual({ phones: ['+221770000101'], fault: 'PHONE_TOO_SHORT' });
   });
 
-  it('needs its country’s code where nobody says which country it is', () => {
+  it('needs a country code if the country is unknown', () => {
     expect(phonesIn('+251911000101').phones).toEqual(['+251911000101']);
     expect(phonesIn('0911000101').fault).toBe('PHONE_UNKNOWN');
   });

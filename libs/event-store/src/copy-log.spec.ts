@@ -89,7 +89,7 @@ test('a copy that is stopped anywhere, any number of times, gives a reader the e
 
 const nothing: fc.Arbitrary<[StreamId, number][]> = fc.constant([]);
 
-test('a log is copied to nothing but its own beginning', async () => {
+test('a log is copied only to a target that holds its beginning', async () => {
   await fc.assert(
     fc.asyncProperty(histories, fc.nat({ max: 60 }), fc.oneof(nothing, histories), async (history, shared, more) => {
       const [from, target] = [await logOf(history), await logOf([...history.slice(0, shared), ...more])];
@@ -106,7 +106,7 @@ test('a log is copied to nothing but its own beginning', async () => {
 const [seed, oil] = streams as [StreamId, StreamId];
 const [elsewhere, farOff] = [streams[2]!, streams[4]!];
 
-describe('Two logs that are not one', () => {
+describe('A copy is refused if the two logs differ', () => {
   const whyNot = async (history: History, other: History): Promise<string> => {
     const [from, target] = [await logOf(history), await logOf(other)];
     const error = await copyLog({ from, target, to: target }).catch((fault: Error) => fault);

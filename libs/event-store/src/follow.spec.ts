@@ -29,7 +29,7 @@ const start = (log: Growing, more: Partial<Source> = {}) => {
 const through = async (batches: AsyncGenerator<FeedBatch>): Promise<Position | undefined> =>
   ((await batches.next()).value as FeedBatch | undefined)?.through;
 
-test('whoever waits at the head is woken by the bell, and by nothing else', async () => {
+test('a reader at the head is woken only by a notification', async () => {
   const log = new Growing();
   const { bell, batches, stop } = start(log);
   expect(await through(batches)).toBe(0n);
@@ -44,7 +44,7 @@ test('whoever waits at the head is woken by the bell, and by nothing else', asyn
   expect(await through(batches)).toBeUndefined();
 });
 
-test('a ring that got lost costs no more than the patience', async () => {
+test('a lost notification delays a reader only until its timeout', async () => {
   const log = new Growing();
   const { batches, stop } = start(log, { patience: 5 });
   expect(await through(batches)).toBe(0n);

@@ -45,11 +45,11 @@ describe('The funnel', () => {
     expect(view([commits('abebe'), commits('abebe', false)]).funnel.committed.k).toBe(0);
   });
 
-  test('who came uninvited counts as invited, so no step is larger than the one before', () => {
+  test('counts a member that came uninvited as invited, so no step is larger than the one before', () => {
     expect(view([invited('abebe'), commits('bekele')]).funnel).toMatchObject({ invited: 2, responded: { k: 1, n: 2 } });
   });
 
-  test('out of nobody there is no share', () => {
+  test('has no rate if nobody was invited', () => {
     expect(view([]).funnel).toEqual({
       invited: 0,
       responded: { k: 0, n: 0, value: null },
@@ -175,7 +175,7 @@ describe('The participation rate', () => {
   const rate = (state: MembershipState, facts: readonly Fact[], rules = half) =>
     participationRate(participantsIn(fold(participation, facts), period), state, period, rules);
 
-  test('is who fulfilled an obligation out of who was a member for half of the period', () => {
+  test('is the share that fulfilled an obligation among those who were members for half of the period', () => {
     const state = members(
       membership('abebe', -10),
       membership('bekele', 50),
@@ -205,7 +205,7 @@ describe('The participation rate', () => {
     expect(rate(state, [...half, shows('abebe', 'o', { share: '0.5', on: 5 })])).toMatchObject({ k: 1, n: 1 });
   });
 
-  test('does not fall when more are invited', () => {
+  test('does not fall when more members are invited', () => {
     const state = members(membership('abebe', 0));
     const facts = pays('abebe', 10);
     expect(rate(state, [...facts, invited('bekele'), invited('chala')])).toEqual(rate(state, facts));
@@ -215,7 +215,7 @@ describe('The participation rate', () => {
     expect(rate({}, pays('abebe', 10))).toEqual({ k: 0, n: 0, value: null });
   });
 
-  test('hearing twice that somebody is a member changes nothing', () => {
+  test('counts a repeated admission once', () => {
     const state = members(membership('abebe', 0));
     expect(noteMembership(state, membership('abebe', 10))).toBe(state);
     expect(noteMembership(state, membership('bekele', 10, false))).toBe(state);

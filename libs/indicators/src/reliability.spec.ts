@@ -98,7 +98,7 @@ describe('Reliability', () => {
     expect(of(facts, 20).n).toBe(1);
   });
 
-  test('measures age from the due date; what was paid ahead of it is not younger than new', () => {
+  test('measures age from the due date, and gives an early payment no extra weight', () => {
     const facts = [owes('abebe', 'o1', { due: 10 }), shows('abebe', 'o1', { on: 2 })];
     expect(of(facts, 5).kept).toBe('1.000000');
     expect(of(facts, 375).kept).toBe('0.500000');

@@ -16,7 +16,7 @@ const journey = [
 ];
 
 describe('Savings', () => {
-  test('are told stage by stage, each with its rate and its n', () => {
+  test('are given for each stage, with rate and n', () => {
     const figure = only(journey);
     const stages = [figure.estimated, figure.contracted, figure.realised].map(
       (stage) => stage && [formatMoney(stage.saving), stage.rate, stage.n],
@@ -109,7 +109,7 @@ describe('Savings', () => {
     ]);
   });
 
-  test('the latest word on a member, action, stage and basis counts', () => {
+  test('the latest fact for a member, action, stage and basis counts', () => {
     const figure = only([saves('REALISED', 'abebe', 500, 50_000, 45_500), ...journey]);
     expect(figure.realised).toMatchObject({ n: 1, saving: { minor: 900_000 } });
   });
@@ -120,7 +120,7 @@ describe('Savings', () => {
     expect(only([wrong, right]).realised).toMatchObject({ n: 1, saving: { minor: 5_000 } });
   });
 
-  test('a promise taken back is no part of the figure; one of which nothing came is, and leaks it all', () => {
+  test('a withdrawn promise is left out, and an unfulfilled one counts as leakage', () => {
     const takenBack = [
       ...journey.slice(0, 2),
       saves('ESTIMATED', 'abebe', 0, 0, 0),
@@ -150,7 +150,7 @@ describe('Savings', () => {
     expect(savings.view(merged, day(0))[0]?.realised).toMatchObject({ n: 3, saving: { minor: 920_000 } });
   });
 
-  test('a total is exact again after amounts that no number can hold', () => {
+  test('a total is exact again after amounts that overflow a number', () => {
     const sums = (baselineCost: number) =>
       sumsOf(Object.values(fold(savings, [saves('REALISED', 'abebe', 1, baselineCost, 0)])));
     const small = sums(7);
@@ -160,7 +160,7 @@ describe('Savings', () => {
     expect(large.reduce((total, one) => changedSums(total, one, {}), all)).toEqual(small);
   });
 
-  test('nothing saved is no figure', () => {
+  test('there is no figure without savings', () => {
     expect(view([])).toEqual([]);
   });
 

@@ -39,11 +39,11 @@ describe('Of a shared asset, the funnel', () => {
     expect(funnel(...books('abebe', 'a', 9), ...books('abebe', 'b', 9), letsGo('abebe', 'b'))).toEqual([1, 0]);
   });
 
-  test('has fulfilled who kept every booking so far, with one more ahead', () => {
+  test('counts as fulfilled a member that kept every booking so far and has one more ahead', () => {
     expect(funnel(...books('abebe', 'a'), ends('abebe', 'a', '1'), ...books('abebe', 'b', 9))).toEqual([1, 1]);
   });
 
-  test('has not fulfilled who missed one', () => {
+  test('does not count as fulfilled a member that missed a booking', () => {
     const facts = [...books('abebe', 'a'), ends('abebe', 'a', '1'), ...books('abebe', 'b'), ends('abebe', 'b', '0')];
     expect(funnel(...facts)).toEqual([1, 0]);
   });
@@ -56,7 +56,7 @@ describe('Of a shared asset, the funnel', () => {
     expect(view([...kept, ...displaced]).members[0]!.obligations).toMatchObject({ k: 1, n: 1 });
   });
 
-  test('takes releasing in time for no participation', () => {
+  test('does not count a timely release as participation', () => {
     const released = [...books('abebe', 'a'), ends('abebe', 'a', '1'), letsGo('abebe', 'a')];
     expect(funnel(...released)).toEqual([0, 0]);
     const period = { from: day(-1), until: day(1) };

@@ -8,18 +8,18 @@ const spans = (...hours: (readonly [number, number])[]): Period[] =>
   hours.map(([from, until]) => ({ from: at(from), until: at(until) }));
 const at = (hour: number) => instant(Date.UTC(2026, 0, 1, hour));
 
-test('time that is told twice is counted once', () => {
+test('overlapping time is counted once', () => {
   expect(mergePeriods(spans([9, 11], [8, 10], [11, 12], [14, 14]))).toEqual(spans([8, 12]));
 });
 
-test('what two have in common, and what one has alone, are stretches of time again', () => {
+test('the intersection and the difference of spans are spans', () => {
   const [open, down] = [mergePeriods(spans([8, 12], [14, 18])), mergePeriods(spans([7, 9], [11, 15], [18, 19]))];
   expect(intersection(open, down)).toEqual(spans([8, 9], [11, 12], [14, 15]));
   expect(difference(open, down)).toEqual(spans([9, 11], [15, 18]));
   expect(difference(open, [])).toEqual(open);
 });
 
-test('each hour of one is either common to both or its own', () => {
+test('each hour of a span is in either the intersection or the difference', () => {
   const some = fc
     .array(fc.tuple(fc.integer({ min: 0, max: 40 }), fc.integer({ min: 0, max: 40 })))
     .map((pairs) => mergePeriods(spans(...pairs)));

@@ -2,7 +2,7 @@ import { openHealthPort, type HealthPort, type Page } from './health-port';
 
 const page = (body: string): Page => ({ status: 200, type: 'text/plain', body });
 
-describe('the port of health', () => {
+describe('the health port', () => {
   let port: HealthPort;
   afterEach(() => port.close());
 
@@ -19,12 +19,12 @@ describe('the port of health', () => {
     return observed;
   }
 
-  it('tells what the server says, and that again where it is too busy to say anything', async () => {
+  it('gives the server’s answer, and repeats the last one while the server is busy', async () => {
     const paths = ['/health/live', '/health/live', '/health/live?again', '/metrics', '/graphql'];
     expect(await asked(['first', 'second'], paths)).toEqual(['first', 'second', 'second', 503, 404]);
   });
 
-  it('says no once the server has been silent for too long', async () => {
+  it('reports a failure once the server has been silent for too long', async () => {
     expect(await asked(['live'], ['/health/live', '/health/live'], 100)).toEqual(['live', 503]);
   });
 });

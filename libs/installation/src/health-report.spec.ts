@@ -11,14 +11,14 @@ const well: HealthReport = {
   heaps: {},
 };
 
-describe('the health of a server, in a word', () => {
+describe('the overall health of a server', () => {
   it('is ready, or not', () => {
     expect(statusOf(well)).toBe('ready');
     expect(statusOf({ ...well, ready: false })).toBe('not ready');
     expect(statusOf({ ...well, processes: [{ name: 'timers', state: 'catching-up', lag: 7 }] })).toBe('ready');
   });
 
-  it('is impaired where some part has something to tell', () => {
+  it('is impaired if a part reports a problem', () => {
     const error = 'The disk is full.';
     expect(statusOf({ ...well, processes: [{ name: 'timers', state: 'retrying', lag: 0, error }] })).toBe('impaired');
     expect(statusOf({ ...well, projections: [{ name: 'purchases', state: 'stopped', lag: 3, error }] })).toBe(

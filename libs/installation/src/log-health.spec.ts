@@ -18,7 +18,7 @@ describe('the health of the log', () => {
     expect(await probe.check()).toEqual({ ready: true, state: 'running', lag: 0 });
   });
 
-  it('survives a hiccup of the copy, but not one attempt after another that gets it nowhere', async () => {
+  it('stays good after one failure of the copy, but not after repeated failures without progress', async () => {
     const check = (fruitless: number) => new LogProbe({ head: answering, status: () => held(fruitless) }).check();
     expect(await check(4)).toEqual({ ready: true, state: 'retrying', lag: 60, error: 'The disk is full.' });
     expect(await check(5)).toMatchObject({ ready: false, lag: 60, error: 'The disk is full.' });
@@ -30,7 +30,7 @@ describe('the health of the log', () => {
     expect(await probe.check()).toMatchObject({ ready: false, state: 'stopped', error: 'The copy is damaged.' });
   });
 
-  it('is bad where the log gives no answer, after little patience, and says what the copy knows of it', async () => {
+  it('is bad if the log does not answer in time, and includes the status of the copy', async () => {
     const probe = new LogProbe({ head: silent, status: () => held(2) }, 20);
     expect(await probe.check()).toEqual({
       ready: false,
@@ -40,7 +40,7 @@ describe('the health of the log', () => {
     });
   });
 
-  it('is bad where the log says no', async () => {
+  it('is bad if the log refuses the request', async () => {
     const head = () => Promise.reject(new Error('The event log does not answer.'));
     expect(await new LogProbe({ head, status: () => running }).check()).toMatchObject({
       ready: false,

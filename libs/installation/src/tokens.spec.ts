@@ -47,7 +47,7 @@ describe('a token of this installation', () => {
       },
     ],
     ['of absurd length', async () => 'x'.repeat(10_000)],
-  ])('%s is none', async (_what, make) => {
+  ])('is refused: %s', async (_what, make) => {
     const verifier = tokenVerifier({ authAudience: 'jointly' }, await local());
     await expect(verifier.verify(await make())).rejects.toBeInstanceOf(BadToken);
   });
@@ -102,7 +102,7 @@ describe('a token of the association’s own identity provider', () => {
     await expect(verifier.verify(await sign({ sub: 'hawi' }))).rejects.toMatchObject({ name: 'ProviderUnreachable' });
   });
 
-  it('is not needed to find out that the provider is away, and is back', async () => {
+  it('is not needed to detect that the provider is down or back', async () => {
     const { port } = provider.address() as AddressInfo;
     const verifier = tokenVerifier(settings, await local());
     const whenAway = async (away: boolean): Promise<void> => {

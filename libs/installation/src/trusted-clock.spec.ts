@@ -17,7 +17,7 @@ function machine() {
 }
 
 describe('the clock that deadlines and decisions go by', () => {
-  it('is the machine’s, also where that is corrected a little, or much passes between two questions', () => {
+  it('follows the machine’s clock through small corrections and long pauses', () => {
     const on = machine();
     const clock = new TrustedClock([noon], undefined, on);
     on.passes(400 * day);
@@ -28,7 +28,7 @@ describe('the clock that deadlines and decisions go by', () => {
   });
 
   it.each([400 * day, -2 * hour])(
-    'says nothing while the machine’s was set by %i ms, and goes on once it is right',
+    'stops after the machine’s clock jumps by %i ms, and continues once that is corrected',
     (by) => {
       const on = machine();
       const clock = new TrustedClock([noon], undefined, on);
@@ -54,7 +54,7 @@ describe('the clock that deadlines and decisions go by', () => {
     expect(at().now()).toBe(noon);
   });
 
-  it('says nothing while it differs from the clock of the log’s server by some seconds', () => {
+  it('stops while it differs from the clock of the log’s server by some seconds', () => {
     let ahead = 900;
     const clock = new TrustedClock([noon], () => ahead, machine());
     expect(clock.now()).toBe(noon);

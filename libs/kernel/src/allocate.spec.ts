@@ -34,7 +34,7 @@ describe('Sharing an amount', () => {
     expect(minors(allocate(money(10, 'ETB'), by({ a: 1.4, b: 1.5, c: 7.1 }), tie))).toEqual([1, 2, 7]);
   });
 
-  test('who gets the odd unit is fixed by action, line and member for ever', () => {
+  test('action, line and member determine who gets the odd unit', () => {
     const winner = (action: string, line: string) =>
       [...allocate(money(1, 'ETB'), equal('a', 'b', 'c'), { action, line })].find(([, { minor }]) => minor === 1)![0];
     const lines = ['goods', 'freight', 'duty', 'fee', 'insurance', 'other'];
@@ -42,7 +42,7 @@ describe('Sharing an amount', () => {
     expect(lines.map((line) => winner('bp_2', line))).toEqual(['a', 'c', 'c', 'b', 'a', 'c']);
   });
 
-  test('a boundary moved between action and line is another tie-break', () => {
+  test('the tie-break keeps action and line apart', () => {
     const ids = Array.from({ length: 60 }, (_, n) => `m${n}`);
     const odd = (action: string, line: string) => minors(allocate(money(30, 'ETB'), equal(...ids), { action, line }));
     expect(odd('ab', 'c')).not.toEqual(odd('a', 'bc'));

@@ -33,17 +33,17 @@ const asks = (data: Partial<Wish>, actor = 'almaz', shut = false) =>
     Promise.resolve({ stream, revision: 0, state: 'almaz' }),
   ).then((refusal) => refusal?.code);
 
-describe('what would be refused whatever else is said', () => {
-  it('is told by the first rule that needs nothing more', async () => {
+describe('a refusal that is foreseen from incomplete input', () => {
+  it('comes from the first rule that needs no more input', async () => {
     expect(await asks({ jar: 'honey' }, 'almaz', true)).toBe('SHUT');
     expect(await asks({ jar: 'honey' }, 'berhanu')).toBe('NOT_THE_KEEPER');
   });
 
-  it('is nothing where only rules are left that ask for more', async () => {
+  it('is absent if all remaining rules need more input', async () => {
     expect(await asks({ jar: 'honey' })).toBeUndefined();
   });
 
-  it('includes what is said already', async () => {
+  it('uses the input that is already given', async () => {
     expect(await asks({ jar: 'honey', coins: 4 })).toBe('TOO_MANY');
   });
 
@@ -52,7 +52,7 @@ describe('what would be refused whatever else is said', () => {
     expect(await asks({}, 'berhanu', true)).toBe('SHUT');
   });
 
-  it('knows what does not hang on a list that is yet to be said', async () => {
+  it('comes from a rule that does not depend on a missing list', async () => {
     const input = Type.Object({ jar: Type.String(), others: Type.Array(Type.String()) });
     const lookups = ({ data }: Command<{ readonly others: readonly string[] }>) => ({
       keeper: 'keeper-village.honey' as StreamId,
@@ -66,7 +66,7 @@ describe('what would be refused whatever else is said', () => {
     expect(refusal?.code).toBe('NOT_THE_KEEPER');
   });
 
-  it('hides no fault of a rule', async () => {
+  it('does not hide an error in a rule', async () => {
     const broken = { ...TakeCoins, policies: [() => { throw new TypeError('broken'); }] }; // prettier-ignore
     const asked = { actor: 'almaz', data: {} } as Command<Partial<Wish>>;
     await expect(foreseenRefusal(broken, asked, { shut: false }, jest.fn())).rejects.toThrow('broken');

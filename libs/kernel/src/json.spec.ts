@@ -42,7 +42,7 @@ describe('Canonical JSON', () => {
     expect(canonicalJson(value).startsWith('{"\\r":"Carriage Return","1":"One",')).toBe(true);
   });
 
-  test('knows one zero', () => {
+  test('writes -0 as 0', () => {
     expect(canonicalJson([-0, 0])).toBe('[0,0]');
   });
 

@@ -83,7 +83,7 @@ describe('Money', () => {
     expect(() => money(minor, 'ETB')).toThrow(InvalidMoney);
   });
 
-  test('knows one zero', () => {
+  test('has no negative zero', () => {
     expect(Object.is(money(-0, 'ETB').minor, 0)).toBe(true);
     expect(Object.is(parseMoney('-0.00', 'ETB').minor, 0)).toBe(true);
   });

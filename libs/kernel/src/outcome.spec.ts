@@ -7,7 +7,7 @@ import { quantity } from './quantity';
 const due = instant('2025-03-01T00:00:00Z');
 const after = (count: number) => later(due, days(count));
 
-describe('What a payment says of who paid it', () => {
+describe('The outcome of a payment', () => {
   test.each([
     ['early', -5, '1'],
     ['on the dot', 0, '1'],
@@ -52,7 +52,7 @@ describe('What a payment says of who paid it', () => {
   });
 });
 
-describe('What taking a quantity says', () => {
+describe('The outcome of taking a quantity', () => {
   test.each([
     ['900', '1000', '0.9'],
     ['1000', '1000', '1'],

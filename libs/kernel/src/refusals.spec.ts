@@ -11,7 +11,7 @@ const table = {
 const refusal = refusals(table);
 
 describe('A table of refusals', () => {
-  it('says no with the sentence of the code', () => {
+  it('refuses with the sentence of the code', () => {
     expect(refusal('CLOSED')).toStrictEqual({ code: 'CLOSED', message: 'It is closed.', remedy: 'REFRESH' });
   });
 
@@ -26,7 +26,7 @@ describe('A table of refusals', () => {
     expect(refusal('TOO_MANY', { most, left: 3 }).values).toStrictEqual({ most, left: 3 });
   });
 
-  it('says what helps: another value in a field, else another look, unless the table says otherwise', () => {
+  it('gives a remedy: correcting the field, or else reloading, unless the table names another', () => {
     expect(refusal('TOO_MANY', { most: 1, left: 0 }).remedy).toBe('FIX_INPUT');
     expect(refusal('CLOSED').remedy).toBe('REFRESH');
     expect(refusal('NOT_YET')).toMatchObject({ remedy: 'WAIT' });

@@ -42,7 +42,7 @@ describe('The registry of events', () => {
     expect(registered.version).toBe(1);
   });
 
-  test('brings old events to the shape of today, step by step, and leaves the rest of them alone', () => {
+  test('upcasts old events step by step, and changes nothing else', () => {
     const old = stored('ClusterNamed', 1, { name: 'REOP' });
     expect(registry.upcast(old)).toEqual({ ...old, data: { name: 'REOP', sector: 'unknown', stage: 'after unknown' } });
     expect(registry.upcast(stored('ClusterNamed', 2, { sector: 'oil' })).data).toEqual({

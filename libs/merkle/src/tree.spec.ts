@@ -26,7 +26,7 @@ test('a tree that grew leaf by leaf has the root that RFC 6962 defines, at every
   }
 });
 
-test('a tree that was put away and taken up again goes on as if it had not been', () => {
+test('a saved and loaded tree continues like the original', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 70 }), fc.integer({ min: 1, max: 70 }), (before, after) => {
       const all = leaves(before + after);

@@ -48,11 +48,11 @@ describe('the token of a calendar feed', () => {
       'a consistency token',
       consistencyTokens(secrets.token, { logId: 'log', restoreEpoch: 0 }).encode(grant.association, 7n),
     ],
-  ])('stands for nothing: %s', (_, token) => {
+  ])('is invalid: %s', (_, token) => {
     expect(tokens.decode(token)).toBeUndefined();
   });
 
-  it('stands for nothing when any of its characters was changed', () => {
+  it('is invalid if any of its characters was changed', () => {
     const token = tokens.encode(grant);
     for (let index = 0; index < token.length - 1; index++) {
       const other = token[index] === 'A' ? 'B' : 'A';

@@ -71,7 +71,7 @@ describe.each([
 });
 
 describe('a key store on disk', () => {
-  it('meets the key again that was made just before a crash left no event', () => {
+  it('finds a key again that was created just before a crash', () => {
     const path = newPath();
     const crashed = new SqliteKeyStore(path, wrapping);
     const key = crashed.keyFor(reop, 'person_1');

@@ -92,7 +92,7 @@ describe('changing the master key', () => {
     return [secret, identityKey(reop, 'i', 's'), legalIdentityKey(reop, '1'), fingerprint('x'), String(hash('x'))];
   };
 
-  it('changes nothing that the log hangs on, and leaves the old one good for nothing', () => {
+  it('changes nothing that the log depends on, and makes the old key useless', () => {
     const marks = marksOf();
     const old = kept();
     rotateMasterKey(directory);

@@ -75,7 +75,7 @@ const personalPointers = [
 ];
 
 describe('sealing an event', () => {
-  it('leaves no personal word in what is written, wherever it stands, and every other word as it is', () => {
+  it('encrypts every personal field, wherever it is, and no other field', () => {
     const { sealer } = setup();
     const sealed = sealer.seal(personRegistered, full, place);
     for (const pointer of personalPointers) expect(isSealed(fieldAt(sealed, pointer))).toBe(true);

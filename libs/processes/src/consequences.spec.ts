@@ -13,7 +13,7 @@ const tithes: ProcessManager = {
     type === 'Credited' && data['purse'] !== 'mill' ? [{ type: 'Credit', association, data: { purse: 'mill' } }] : [],
 };
 
-describe('a command’s answer', () => {
+describe('the answer to a command', () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-consequences-'));
   const database = new ProcessDatabase(join(directory, 'processes.db'));
   const fair = market();
@@ -33,7 +33,7 @@ describe('a command’s answer', () => {
 
   const answered = async (asked: Promise<Outcome>): Promise<Outcome> => consequences.of(await asked, running);
 
-  it('comes when all that follows is done, also what follows from that', async () => {
+  it('comes when all direct and indirect consequences are done', async () => {
     const { position } = await answered(fair.sell('almaz', 'baraka'));
     expect([await fair.coins('almaz'), await fair.coins('baraka'), await fair.coins('mill')]).toEqual([1, 1, 2]);
     expect(position).toBe((await fair.log()).at(-1)!.position);
@@ -49,13 +49,13 @@ describe('a command’s answer', () => {
     expect(outcome.position).toBe((await fair.log()).at(-1)!.position);
   });
 
-  it('comes at once where nothing follows', async () => {
+  it('comes at once if there are no consequences', async () => {
     const stuck = { reached: () => Promise.reject(new Error('It waits.')) };
     const outcome = await fair.open('b', {});
     expect(await consequences.of(outcome, stuck)).toBe(outcome);
   });
 
-  it('comes although something that follows is refused', async () => {
+  it('comes even if a consequence is refused', async () => {
     await answered(fair.sell('torn'));
     expect(running.status().map(({ state }) => state)).toEqual(['parked', 'running']);
   });

@@ -18,7 +18,7 @@ describe('a process manager', () => {
     expect([await fair.coins('almaz'), await fair.coins('baraka')]).toEqual([2, 2]);
   });
 
-  it('acts as the installation itself, in the conversation of its cause', async () => {
+  it('acts as the system, with the correlation id of its cause', async () => {
     const fair = market();
     await fair.sell('almaz');
     await (await start(fair, [toPurses(fair)])).settled();
@@ -132,7 +132,7 @@ describe('a process manager', () => {
     expect(await fair.coins('almaz')).toBe(1);
   });
 
-  it('lets others have their turn while it reads a long log, and says how far it is', async () => {
+  it('yields to other work while it reads a long log, and reports its progress', async () => {
     const fair = market();
     for (let stalls = 0; stalls < 10; stalls++) await fair.sell(...'abcdefghijkl');
     let turns = 0;

@@ -92,7 +92,7 @@ describe('Waiting for a projection', () => {
   });
 });
 
-describe('The standing of the projections', () => {
+describe('The status of the projections', () => {
   it('tells how far each is behind the head of the log', () => {
     const known = status();
     report(known, 9n, 4n);
@@ -103,7 +103,7 @@ describe('The standing of the projections', () => {
   });
 });
 
-describe('A kept answer', () => {
+describe('A cached answer', () => {
   it('is given again until its projection moves on', async () => {
     const known = status();
     const cache = new AnswerCache(known);

@@ -46,7 +46,7 @@ describe('the conventions of the API', () => {
     expect(payloads.filter((type) => !isA(type, 'MutationPayload')).map(({ name }) => name)).toEqual([]);
   });
 
-  it('a client is left with a thing, not with its id', () => {
+  it('a field returns the entity, not only its id', () => {
     // Which line of an invoice, which reading of a meter, which sharing of costs, what took an asset away: names within one thing.
     const within =
       /\.(id|lineId|readingId|allocationId|causeId|invoiceId|offerId|reportId|creditsId|insteadOf|undoes|reserve)$/;
@@ -73,7 +73,7 @@ describe('the conventions of the API', () => {
     expect(wrong.map(({ name }) => name)).toEqual([]);
   });
 
-  it('whatever a document refers to is found again by its id, and so is every joint action', () => {
+  it('every linked entity and every joint action can be found by its id', () => {
     const nodes = schema.getPossibleTypes(schema.getType('Node') as never).map(({ name }) => name);
     const actions = schema.getPossibleTypes(schema.getType('JointAction') as never).map(({ name }) => name);
     expect(nodes).toEqual(expect.arrayContaining([...actions, 'Booking', 'Enterprise', 'Proposal']));
@@ -96,7 +96,7 @@ describe('the conventions of the API', () => {
     );
   });
 
-  it('whatever can be paged through is a connection, and takes first and after', () => {
+  it('every paged list is a connection, and takes first and after', () => {
     const asked = [...objects].flatMap((type) => Object.values(type.getFields()));
     for (const { name, args, type } of asked) {
       const isPaged = args.some((arg) => arg.name === 'after');
@@ -104,7 +104,7 @@ describe('the conventions of the API', () => {
     }
   });
 
-  it('no list has holes, and no field of an input is a number that could be inexact', () => {
+  it('no list has null items, and no input field is a floating-point number', () => {
     const holed = fieldsWhere(objects, ({ type }) => {
       const list = isNonNullType(type) ? type.ofType : type;
       return isListType(list) && !isNonNullType(list.ofType);
@@ -117,7 +117,7 @@ describe('the conventions of the API', () => {
     expect(new Set(figures.map(({ type }) => getNamedType(type).name))).not.toContain('String');
   });
 
-  it('what is common to several types is said by an interface that describes every field', () => {
+  it('shared fields are in an interface that describes each of them', () => {
     const interfaces = types.filter(isInterfaceType);
     expect(interfaces.map(({ name }) => name).sort()).toEqual(['JointAction', 'MutationPayload', 'Node', 'Party']);
     for (const type of interfaces)

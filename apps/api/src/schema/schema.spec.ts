@@ -68,7 +68,7 @@ describe('schema.graphql', () => {
     expect(actual).not.toMatch(/\bFloat\b/);
   });
 
-  it('offers no mutation whose command nobody would decide', () => {
+  it('has no mutation without a handler for its command', () => {
     const decided = new Set(allCommands.map(({ type }) => type));
     const offered = Object.keys(buildSchema(actual).getMutationType()!.getFields());
     const capital = (name: string) => name.charAt(0).toUpperCase() + name.slice(1);
@@ -89,7 +89,7 @@ describe('schema.graphql', () => {
     }
   });
 
-  it('lets nobody date back who was a member, or what a member said: past figures would change', () => {
+  it('lets nobody backdate a membership or a member’s answer, which would change past figures', () => {
     const datedBack = [...actual.matchAll(/^input (\w+)Input \{[^}]*\n {2}occurredAt:/gm)].map(([, name]) => name);
     const afterwards = allCommands.filter(({ mayBeRecordedLater }) => mayBeRecordedLater);
     expect(datedBack.sort()).toEqual(afterwards.map(({ type }) => type).sort());

@@ -16,7 +16,7 @@ describe('The event catalogue', () => {
     expect(readFileSync(join(root, 'docs/events.md'), 'utf8')).toBe(page);
   });
 
-  it('tells who may ask for it, and a field in words: choices, money, what may be absent, what is personal', () => {
+  it('says who may cause each event, and describes choices, money, optional and personal fields', () => {
     const Paid = defineEvent('Paid', 'Somebody paid.', {
       payer: Type.String(),
       name: described(personal(Type.String(), 'payer'), 'As on the slip.'),

@@ -26,7 +26,7 @@ describe('docs/event-schemas.json', () => {
     expect(Object.keys(published).sort()).toEqual(['SealedField', ...written].sort());
   });
 
-  it('is one schema, by which any validator takes every event and no other', () => {
+  it('is one schema that accepts every valid event and nothing else', () => {
     const fits = new Ajv({ strict: false, validateFormats: false }).compile(schema);
     const events = Object.keys(published).filter((name) => name !== 'SealedField');
     const read = (name: string) =>

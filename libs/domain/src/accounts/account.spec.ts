@@ -45,7 +45,7 @@ describe('what a member owes', () => {
     });
   });
 
-  it('is posted once, however often it is asked for, and by the system alone', () => {
+  it('is posted once however often it is requested, and only by the system', () => {
     const story = charged();
     const again = { party, itemId: chargeOf(story), action, amount: story.money(5) };
     expect(story.tries(PostObligation, again, systemActor)).toEqual({ refusal: undefined, events: [] });
@@ -62,7 +62,7 @@ describe('what a member owes', () => {
     expect(owed(story)).toBe(9_000_00);
   });
 
-  it('is corrected in part or whole, the oldest first, and what was paid for it goes to the next', () => {
+  it('is corrected in part or whole, oldest first, and its payments move to the next debt', () => {
     const story = charged();
     story.pay(member, 9_000_00);
     posts(story, 'later', 500_00);
@@ -85,7 +85,7 @@ describe('a payment', () => {
   });
 
   it.each([secondTreasurer, treasurer])(
-    'is rejected by %s, another person or who entered it, and then settles nothing',
+    'can be rejected by another person or by whoever entered it (%s), and then settles nothing',
     (actor) => {
       const story = charged();
       const itemId = idIn(story.enter(member, 9_000_00), 'itemId');
@@ -96,7 +96,7 @@ describe('a payment', () => {
     },
   );
 
-  it('in full is told to the purchase, and so is that it bounced', () => {
+  it('is reported to the purchase when it is complete, and again when it bounces', () => {
     const story = charged();
     const settled = () => story.purchase.charges.count((charge) => charge.settled);
     story.pay(member, 4_000_00);
@@ -115,7 +115,7 @@ describe('a payment', () => {
     expect(story.purchase.charges.count(({ settled }) => settled)).toBe(2);
   });
 
-  it('goes to what it is meant for, else to what is due first', () => {
+  it('settles the item that it names, or else the one that is due first', () => {
     const story = charged();
     posts(story, 'fee', 300_00, 60);
     story.pay(member, 100_00, { obligationId: 'fee' });
@@ -167,10 +167,10 @@ describe('a payment', () => {
   });
 });
 
-describe('money that goes back', () => {
+describe('a refund', () => {
   const out = { direction: 'OUT' as const };
 
-  it('is a member’s credit, paid out once, by one who orders and another who approves it', () => {
+  it('pays a member’s credit out once, ordered by one person and approved by another', () => {
     const story = charged();
     story.pay(member, 9_010_00);
     const ordered = story.enter(member, 10_00, out);
@@ -181,7 +181,7 @@ describe('money that goes back', () => {
     expect(story.openOn(member)).toEqual({ next: 50_00 });
   });
 
-  it('that was ordered and is not approved after all pays what came to be owed meanwhile', () => {
+  it('that is rejected leaves credit that pays newer debts', () => {
     const story = charged();
     story.pay(member, 9_010_00);
     const ordered = story.enter(member, 10_00, out);
@@ -198,7 +198,7 @@ describe('money that goes back', () => {
     expect(story.confirm(ordered).refusal?.code).toBe('ABOVE_CREDIT');
   });
 
-  it('was paid by a cheque that bounced: what it had settled is owed from its old due date, the refund from today', () => {
+  it('of a cheque that bounces reopens the old debt from its due date, and is owed back from today', () => {
     const story = charged();
     const paid = idIn(story.pay(member, 10_000_00), 'itemId');
     const refund = idIn(story.pay(member, 1_000_00, out), 'itemId');
@@ -214,7 +214,7 @@ describe('money that goes back', () => {
     );
   });
 
-  it('goes to a supplier in the same way, and never too much unless it is an advance', () => {
+  it('also pays a supplier, never more than is owed unless it is an advance', () => {
     const story = charged();
     expect(story.enter(supplierId, 54_000_01).refusal?.code).toBe('ABOVE_CREDIT');
     story.pay(supplierId, 54_000_00);
@@ -224,8 +224,8 @@ describe('money that goes back', () => {
   });
 });
 
-describe('what was confirmed wrongly', () => {
-  it('is taken back once, and the reversal too', () => {
+describe('a wrongly confirmed item', () => {
+  it('can be reversed once, and so can its reversal', () => {
     const story = charged();
     const paid = idIn(story.pay(member, 9_000_00), 'itemId');
     const reversal = idIn(story.reverse(member, paid), 'itemId');
@@ -235,7 +235,7 @@ describe('what was confirmed wrongly', () => {
     expect(story.entersReversal(member, 'item_none').refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is corrected in its joint action where it follows from one', () => {
+  it('must be corrected in its joint action if it comes from one', () => {
     const story = charged();
     expect(story.entersReversal(member, chargeOf(story)).refusal?.code).toBe('CORRECTED_ELSEWHERE');
   });
@@ -253,7 +253,7 @@ describe('what was confirmed wrongly', () => {
   });
 });
 
-describe('what will not be paid any more', () => {
+describe('a bad debt', () => {
   it('is written off once it is overdue, by two people, and is the association’s loss', () => {
     const story = charged();
     expect(story.entersWriteOff(member, chargeOf(story)).refusal?.code).toBe('NOT_OVERDUE');
@@ -264,7 +264,7 @@ describe('what will not be paid any more', () => {
     expect(story.purchase.charges.count(({ settled }) => settled)).toBe(1);
   });
 
-  it('revives by a late payment that names it, and falls with the debt', () => {
+  it('is revived by a late payment that names it, and its write-off ends if the debt is cancelled', () => {
     const story = charged();
     story.wait(40).writeOff(member, chargeOf(story));
     story.pay(member, 4_000_00, { obligationId: chargeOf(story) });

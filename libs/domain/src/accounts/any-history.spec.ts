@@ -215,8 +215,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   }),
 );
 
-describe('Whatever happens on an account', () => {
-  it('is what a slow ledger says that computes all of it anew, and every entry is zero', () => {
+describe('For any history of an account,', () => {
+  it('the balances match a simple reference ledger, and every entry adds up to zero', () => {
     fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 25 }), (steps) => {
         const history = new Histories();

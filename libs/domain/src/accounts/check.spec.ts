@@ -19,13 +19,13 @@ describe('a check of the books', () => {
     expect(faults()).toEqual([]);
   });
 
-  it('finds an entry that does not balance, and books that say otherwise than the items', () => {
+  it('finds an entry that does not balance, and books that disagree with the items', () => {
     const [party, bank] = paid.data.lines;
     expect(faults({ lines: [party!, { ...bank!, minor: 1 }] })).toEqual(['its lines come to -899999 instead of 0']);
     expect(faults({ lines: [] })).toEqual(['the books say 900000 and the items 0']);
   });
 
-  it('finds money that was matched twice, and a standing that is not so', () => {
+  it('finds money that was matched twice, and a wrong status', () => {
     const [match] = paid.data.matches;
     expect(faults({ matches: [match!, { ...match!, by: 'another' }] })).toHaveLength(2);
     const [standing] = paid.data.standing;

@@ -25,8 +25,8 @@ function corrects(story: PurchaseStory, minor: number, itemId = 'note'): void {
   story.does(PostObligation, { ...correction, corrects: true }, systemActor);
 }
 
-describe('what accounts tell the indicators', () => {
-  it('what a member owes is a payment that falls due, with what it is weighed by frozen in it', () => {
+describe('the facts of accounts', () => {
+  it('a member’s debt becomes an obligation with a fixed weight', () => {
     const facts = charged().world.facts();
     expect(facts.find((fact) => fact.fact === 'obligationDue' && fact.enterprise === member)).toMatchObject({
       of: 'PAYMENT',
@@ -56,7 +56,7 @@ describe('what accounts tell the indicators', () => {
     expect(standing(story)).toEqual([9_000_00, '1 0']);
   });
 
-  it('a payment made in time and recorded late takes back what its late recording had said', () => {
+  it('a payment made in time but recorded late removes the bad mark', () => {
     const story = charged();
     const paidAt = later(story.world.now, days(10));
     story.wait(70).world.tick(accountStream(testAssociation, member));
@@ -66,7 +66,7 @@ describe('what accounts tell the indicators', () => {
     expect(standing(story)).toEqual([9_000_00, '0.25 1', '0.75 1']);
   });
 
-  it('what a guarantor pays early counts at once as not kept, and not only when the grace period is over', () => {
+  it('an early payment by a guarantor counts as not kept at once', () => {
     const story = charged();
     story.pay(member, 9_000_00, { obligationId: chargeOf(story), payer: { kind: 'MEMBER', id: memberId(2) } });
     const seen = story.world.facts().findLast(({ fact }) => fact === 'obligationDischarged');
@@ -80,7 +80,7 @@ describe('what accounts tell the indicators', () => {
     expect(standing(story)).toEqual([9_000_00]);
   });
 
-  it('what was corrected was never owed: whoever pays the rest has paid all of it', () => {
+  it('a corrected amount counts as never owed, so paying the rest is paying in full', () => {
     const story = charged();
     story.pay(member, 2_250_00);
     corrects(story, 6_750_00);
@@ -97,7 +97,7 @@ describe('what accounts tell the indicators', () => {
     expect(standing(story)).toEqual([9_000_00, '1 NEUTRAL']);
   });
 
-  it('what credit paid by itself counts neither way, what was paid ahead counts as paid in time', () => {
+  it('automatic payment from credit is neutral, and payment in advance counts as on time', () => {
     const story = charged();
     const owes = { party, action: onBooking, amount: story.money(500_00) };
     const credit = { ...owes, itemId: 'surplus', amount: story.money(-9_000_00) };
@@ -108,7 +108,7 @@ describe('what accounts tell the indicators', () => {
     expect(standing(story, 'use')).toEqual([500_00, '1 1']);
   });
 
-  it('what is owed for a booking names it, from its posting to its payment', () => {
+  it('the facts of a booking’s bill name the booking, from posting to payment', () => {
     const story = charged();
     const use = { party, itemId: 'use', action: onBooking, amount: story.money(500_00) };
     story.does(PostObligation, use, systemActor);

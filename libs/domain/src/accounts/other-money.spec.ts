@@ -46,7 +46,7 @@ describe('a deposit', () => {
     expect([held(), owed(story)]).toEqual([2_000_00, 7_000_00]);
   });
 
-  it('is for a joint action that there is', () => {
+  it('needs an existing joint action', () => {
     const { story } = deposited();
     const pays = (kind: string, id: string) => story.enter(member, 100, { advanceFor: { kind, id } }).refusal;
     expect(pays('campaign', 'campaign_2')).toMatchObject({ code: 'NOT_FOUND', field: 'advanceFor' });
@@ -63,7 +63,7 @@ describe('a deposit', () => {
     expect([held(), story.balance('cost:campaign:campaign_1'), owed(story)]).toEqual([0, -4_000_00, 9_000_00]);
   });
 
-  it('is free for anything else once the member’s part of its joint action is settled', () => {
+  it('can pay other debts once the member’s part of its joint action is settled', () => {
     const { story, held } = deposited();
     story.does(FreeAdvances, { party, action }, systemActor);
     expect([held(), owed(story)]).toEqual([0, 4_000_00]);
@@ -78,7 +78,7 @@ describe('money within the books', () => {
       actor,
     );
 
-  it('is in the association’s own book where none is named: that has no name', () => {
+  it('is in the association’s own book if no book is named', () => {
     const story = new PurchaseStory();
     const named = [story.enter(member, 100, { book: 'association' }), transfers(story, { book: 'association' })];
     expect(named.map(({ refusal }) => refusal?.field)).toEqual(['book', 'book']);
@@ -97,7 +97,7 @@ describe('money within the books', () => {
     expect(transfers(story, {}, inspector).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('may be of a payer whom nobody knows yet, or spent by the association itself', () => {
+  it('can come from an unknown payer, or be spent by the association itself', () => {
     const story = new PurchaseStory();
     const own = (more: object) => {
       const payment = {
@@ -115,10 +115,10 @@ describe('money within the books', () => {
   });
 });
 
-describe('what somebody pays for a party', () => {
+describe('a payment by a third party', () => {
   const guarantor = { kind: 'SUPPLIER', id: supplierId } as const;
 
-  it('settles what it names, and is no word that the party kept', () => {
+  it('settles what it names, but does not count as a kept obligation', () => {
     const story = charged();
     const [charge] = Object.keys(story.openOn(member));
     const pays = (more: object) => story.enter(member, 6_000_00, { payer: guarantor, ...more });
@@ -131,7 +131,7 @@ describe('what somebody pays for a party', () => {
     expect(kept).toMatchObject([{ outcome: '0' }]);
   });
 
-  it('is the payer’s again where it is not needed, and nobody else’s', () => {
+  it('is owed back to the payer if it is not needed', () => {
     const story = charged();
     const [charge] = Object.keys(story.openOn(member));
     story.confirm(story.enter(member, 10_000_00, { payer: guarantor, obligationId: charge! }));

@@ -113,44 +113,44 @@ describe('a mandate to commit', () => {
     });
   });
 
-  it('is of no use to a cluster development agent', () => {
+  it('gives no right to a cluster development agent', () => {
     const known = { ...delegated, ...pick(parties({ association: associationWith(roleGranted(hawi, 'CDA')) })) };
     expect(answer(commit, asking(hawi), known)).toBe('CDA_IS_IMPARTIAL');
   });
 
-  it('is not made up for by a paper that a cluster development agent brings, coordinator or not', () => {
+  it('can’t be replaced by a paper from a cluster development agent, even one who is a coordinator', () => {
     const both = associationWith(roleGranted(hawi, 'COORDINATOR'), roleGranted(hawi, 'CDA'));
     const known = parties({ association: both, enterprise: memberPress() });
     expect(answer(commit, asking(hawi, { evidence: paper }), known)).toBe('CDA_IS_IMPARTIAL');
   });
 
-  it('that was taken back gives nothing', () => {
+  it('gives no right once it is revoked', () => {
     const ended = { type: 'MandateEnded', data: { enterpriseId: press, mandateId: `mandate_${hawi}` } };
     const known = parties({ association: associationWith(), enterprise: memberPress(delegateAppointed(hawi), ended) });
     expect(answer(commit, asking(hawi), known)).toBe('NO_MANDATE');
   });
 
-  it('needs the association and the enterprise to be there', () => {
+  it('needs the association and the enterprise to exist', () => {
     expect(answer(commit, asking(hawi), parties({}))).toBe('NOT_FOUND');
     expect(answer(commit, asking(hawi), parties({ association: associationWith() }))).toBe('NOT_FOUND');
   });
 
-  it('is of no use for an enterprise that was erased', () => {
+  it('gives no right for an erased enterprise', () => {
     const erased = { type: 'EntryErased', data: { subjectId: press, reason: 'OBJECTION' } };
     const known = parties({ association: associationWith(), enterprise: memberPress(delegateAppointed(hawi), erased) });
     expect(answer(commit, asking(hawi), known)).toBe('ENTERPRISE_ERASED');
     expect(answer(requiresMembership, asking(hawi), known)).toBe('ENTERPRISE_ERASED');
   });
 
-  it('or a paper has to be there before consent is recorded', () => {
+  it('or a signed paper is needed before consent is recorded', () => {
     expect(() => consentOf(asking(stranger), delegated, 'COMMIT')).toThrow(ConsentWithoutGround);
   });
 });
 
 const pick = ({ association }: Parties): AssociationLookups => ({ association });
 
-describe('what a decision may ask of the parties', () => {
-  it('a role among several, held by the actor', () => {
+describe('a policy can require', () => {
+  it('that the actor holds one of several roles', () => {
     const known = parties({ association: associationWith(roleGranted(hawi, 'INSPECTOR')) });
     const inspect = requiresRole('INSPECTOR', 'COORDINATOR');
     expect([hawi, coordinator, stranger].map((actor) => answer(inspect, asking(actor), known))).toEqual([

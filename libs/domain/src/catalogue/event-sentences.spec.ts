@@ -6,7 +6,7 @@ const fieldsOf = (type: string): string[] =>
   Object.keys((allEvents.find((event) => event.type === type)!.schema as { properties?: object }).properties ?? {});
 
 describe('an event as a sentence', () => {
-  it.each(Object.entries(eventSentences))('%s names only what the event has', (type, sentence) => {
+  it.each(Object.entries(eventSentences))('%s names only fields that the event has', (type, sentence) => {
     const named = [...sentence.matchAll(/\{(\w+)\}/g)].map(([, field]) => field!);
     expect(fieldsOf(type)).toEqual(expect.arrayContaining(named));
   });
@@ -41,7 +41,7 @@ describe('an event as a sentence', () => {
     expect(says('MarkLicenceDecided', { decision: 'GRANT' })).toBe('On the licence of Fana Oil it was decided: grant.');
   });
 
-  it('is the type’s own description where there is no other', () => {
+  it('falls back to the description of the event type', () => {
     const closed = { type: 'CommitmentsClosed', data: {}, metadata: { actor: 'system' } } as never;
     expect(describeEvent(closed, String)).toBe('The commitment deadline passed.');
   });

@@ -8,12 +8,12 @@ import { enterpriseRegistered, happened, memberAdmitted, press, testAssociation 
 const stream = enterpriseStream(testAssociation, press);
 
 describe('facts', () => {
-  it('are spoken of by every event type, if only to say that it carries none', () => {
+  it('are declared for every event type, even if there are none', () => {
     const types = [LogRestored, ...allEvents].map(({ type }) => type);
     expect(Object.keys(factTable).sort()).toEqual(types.sort());
   });
 
-  it('tell who is a member from when on', () => {
+  it('record when a membership begins', () => {
     const membership = { fact: 'membership', enterprise: press, action: { kind: 'enterprise', id: press } };
     const ended = { type: 'MembershipEnded', data: { enterpriseId: press, reason: 'Moved away.' } };
     const factsFrom = (kind: string, event: DomainEvent) => {
@@ -29,7 +29,7 @@ describe('facts', () => {
     expect(factsOf(noEnterprise, happened(stream, 0, enterpriseRegistered()), undefined)).toEqual([]);
   });
 
-  it('of an unknown event are a fault', () => {
+  it('of an unknown event type throw an error', () => {
     expect(() => factsOf(undefined, happened(stream, 0, { type: 'Rumour', data: {} }), undefined)).toThrow(
       UntranslatedEvent,
     );
@@ -43,7 +43,7 @@ describe('the catalogue', () => {
   });
 
   it.each(allCommands.map(({ type, input }) => [type, input] as const))(
-    '%s takes nothing that it does not name',
+    '%s accepts no undeclared field',
     (_type, input) => {
       expect(inputRefusals(input, { absurd: 'x'.repeat(100_000) })).toContainEqual(
         expect.objectContaining({ code: 'INVALID_INPUT', field: 'absurd' }),

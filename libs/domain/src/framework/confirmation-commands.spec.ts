@@ -134,7 +134,7 @@ describe('a withdrawal that a coordinator recorded from a signed paper', () => {
   });
 });
 
-it('What somebody wrote in their own words is not kept in the open with a word that waits', () => {
+it('The record of a signed paper keeps no free text unencrypted', () => {
   const story = new AssetStory();
   const wish = { enterpriseId: first, start: monday('10:00'), end: monday('11:00'), purpose: 'For Hawi’s wedding' };
   const { events } = story.does(RequestBooking, { ...wish, evidence: paper }, coordinator);

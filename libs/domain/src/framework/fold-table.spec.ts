@@ -15,18 +15,18 @@ const happened = (event: LampEvent) => event as RecordedEvent<LampEvent>;
 const absent: Lamp = { status: 'ABSENT' };
 
 describe('a table of folds', () => {
-  it('begins a state, changes it, and leaves it as it is', () => {
+  it('creates, changes and keeps a state', () => {
     const hung = evolve(absent, happened({ type: 'Hung', data: {} }));
     const on = evolve(hung, happened({ type: 'Switched', data: { to: 'ON' } }));
     expect([hung, on]).toEqual([{ status: 'OFF' }, { status: 'ON' }]);
     expect(evolve(on, happened({ type: 'Dusted', data: {} }))).toBe(on);
   });
 
-  it('tells nothing of what never began', () => {
+  it('ignores events of a stream that was never opened', () => {
     expect(() => evolve(absent, happened({ type: 'Dusted', data: {} }))).toThrow(ImpossibleHistory);
   });
 
-  it('does not compile with a type that is forgotten, or with one that there is none of', () => {
+  it('does not compile with a missing or unknown event type', () => {
     const { Dusted: _, ...rest } = table;
     // @ts-expect-error -- a forgotten type
     evolveByType<Lamp, LampEvent>(rest);

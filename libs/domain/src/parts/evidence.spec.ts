@@ -8,7 +8,7 @@ function documentsIn(schema: unknown, path = ''): [path: string, sealed: boolean
   );
 }
 
-it('no event says in the clear where a document is kept: that often names somebody, and leads to it', () => {
+it('no event has the location of a document unencrypted, since it often names a person', () => {
   const all = allEvents.flatMap(({ type, schema }) => documentsIn(schema, type));
   expect(all.length).toBeGreaterThan(10);
   expect(all.filter(([, sealed]) => !sealed)).toEqual([]);

@@ -85,7 +85,7 @@ describe('a cluster', () => {
     });
   });
 
-  it('that is not there does not move', () => {
+  it('that does not exist can’t move', () => {
     given().known(known).when(ChangeClusterStage, { clusterId: oilCluster, stage: 'PERFORMING' }).refuses('NOT_FOUND');
   });
 });

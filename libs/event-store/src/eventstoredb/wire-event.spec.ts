@@ -60,7 +60,7 @@ const { object } = fc.letrec((tie) => ({
   object: fc.dictionary(fc.string({ unit: 'grapheme' }), tie('value')),
 }));
 
-test('whatever an event holds, it comes back with the same leaf', () => {
+test('any event is read back with the same leaf', () => {
   fc.assert(
     fc.property(object, (data) => {
       const given = event(data as JsonObject);
@@ -100,7 +100,7 @@ test.each([
   ['no metadata', { metadata: undefined }],
   ['metadata that is not ours', { metadata: { $correlationId: 'x' } }],
   ['a format of later', { metadata: { ...(recorded(event({})).metadata as object), v: 2 } }],
-] as [string, Partial<Recorded>][])('an event with %s is not one of this log', (_, change) => {
+] as [string, Partial<Recorded>][])('an event with %s is rejected as foreign', (_, change) => {
   expect(() => fromWire(recorded(event({}), change))).toThrow(ForeignEvent);
 });
 

@@ -56,7 +56,7 @@ const storing = (sack: string) => {
 const sackOf = ({ data }: StoredEvent): unknown => (data as { sack: string }).sack;
 const once = (events: readonly StoredEvent[]) => expect(events.map(sackOf).sort()).toEqual([...sacks].sort());
 
-describe('what came due while nobody was there', () => {
+describe('a deadline that passed while no server ran', () => {
   it('is recorded in several appends where it is too much for one, before a command is decided', async () => {
     const { node, events } = await afterAnOutage();
     const appends: number[] = [];

@@ -41,7 +41,7 @@ describe('packed commands', () => {
     );
   });
 
-  it('tell of the last event of a command', () => {
+  it('know the last event of each command', () => {
     const once = PackedCommands.none.withLater(new Map(commands(3, () => 0)));
     const [[id, command]] = commands(1, () => 0) as [[CommandId, DatedCommand]];
     expect(once.withLater(new Map([[id, { ...command, revision: 9 }]])).get(id)?.revision).toBe(9);
@@ -68,7 +68,7 @@ describe('packed commands', () => {
     );
   });
 
-  it('take no fingerprint that would not come out as it went in', () => {
+  it('refuse a fingerprint that can’t be unpacked unchanged', () => {
     const [[id, command]] = commands(1, () => 0) as [[CommandId, DatedCommand]];
     expect(() => PackedCommands.none.withLater(new Map([[id, { ...command, fingerprint: 'amina' }]]))).toThrow(
       RangeError,

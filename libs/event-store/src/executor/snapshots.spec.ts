@@ -219,7 +219,7 @@ describe('a snapshot is ignored', () => {
     expect(await started(shorter, snapshots)).toBe(5);
   });
 
-  it('when its state can’t be taken up, which is reported', async () => {
+  it('when its state can’t be loaded, which is reported', async () => {
     const { open, foldedBy, snapshots, reports } = await withSnapshot();
     const known = await open().load(stream);
     const illegible: Snapshots = {
@@ -231,7 +231,7 @@ describe('a snapshot is ignored', () => {
   });
 });
 
-it('a state that can’t be put away is reported, and commands go on', async () => {
+it('a state that can’t be saved is reported, and commands go on', async () => {
   const { open } = hill();
   const { snapshots, reports, revision } = snapshotsInMemory();
   const toJson = (): never => {
@@ -245,7 +245,7 @@ it('a state that can’t be put away is reported, and commands go on', async () 
   expect(revision()).toBeUndefined();
 });
 
-it('of several who wake a stream at once, none takes it back behind what another has read', async () => {
+it('concurrent loads of a stream never move it back to an older state', async () => {
   const before = hill();
   const { snapshots } = snapshotsInMemory();
   await storeMany(before.open(snapshots), 10);

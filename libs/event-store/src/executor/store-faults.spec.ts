@@ -29,7 +29,7 @@ describe('when the store fails', () => {
     expect(await events()).toHaveLength(0);
   });
 
-  it('nothing but the store’s own answer ends a doubt: what may be there is never said not to be', async () => {
+  it('an unknown outcome is never reported as a failure until the store has answered', async () => {
     const { store, node } = openVillageLog();
     const faults = [new OutcomeUnknown(jarStream('a'), 'the disk'), new Overloaded(1), new LogStopped('it was closed')];
     const executor = node(flaky(store, () => Promise.reject(faults.shift()!)));

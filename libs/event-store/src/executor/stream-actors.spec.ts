@@ -20,13 +20,13 @@ describe('The actors of streams', () => {
     rested = new Map();
   });
 
-  it('stay while they are light, however many move in turn', () => {
+  it('stay in memory while they are small', () => {
     const all = actors(100_000);
     for (let turn = 0; turn < 3; turn++) for (let n = 0; n < 5_000; n++) all.get(stream(n));
     expect(made).toBe(5_000);
   });
 
-  it('leave when others have become heavier, the one first that was used least recently', () => {
+  it('are evicted when others grow, the least recently used first', () => {
     const all = actors(1_000);
     const [first, second] = [all.get(stream(1)), all.get(stream(2))];
     for (let n = 3; n <= 12; n++) {
@@ -40,7 +40,7 @@ describe('The actors of streams', () => {
     expect(all.get(stream(1))).not.toBe(first);
   });
 
-  it('stay with their work, and when they alone are heavier than all may be', () => {
+  it('stay in memory while they have work, or if one alone exceeds the limit', () => {
     const all = actors(1_000);
     const busy = all.actorWithWork(stream(1));
     for (let n = 2; n < 500; n++) all.get(stream(n));

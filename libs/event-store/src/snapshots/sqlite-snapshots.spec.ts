@@ -115,7 +115,7 @@ test.each([
   expect(faults).toEqual([expect.stringContaining('not as it was written')]);
 });
 
-test('where no file can be made there are no snapshots, and nobody is troubled', () => {
+test('commands work without snapshots if the file can’t be created', () => {
   mkdirSync(path);
   const snapshots = open();
   snapshots.write(hill, snapshot(3));
@@ -136,7 +136,7 @@ test('after it was closed nothing is kept and nothing fails', () => {
 describe('a reader beside the writer', () => {
   const reader = () => openSqliteSnapshotReader(path, (error) => faults.push((error as Error).message));
 
-  test('sees what was put away since it was opened', () => {
+  test('sees snapshots that were saved since it was opened', () => {
     const writer = open();
     const beside = reader();
     expect(beside.read(hill)).toBeUndefined();

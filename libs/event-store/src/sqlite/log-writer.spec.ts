@@ -49,7 +49,7 @@ function trees(): { kept: unknown; anew: unknown } {
   };
 }
 
-test('in one group, those who conflict take nobody with them and leave no gap in sequence or tree', () => {
+test('a conflict in a group fails only its own append, and leaves no gap in sequence or tree', () => {
   const outcomes = writer.write([
     append('a', -1, ['1', '2']),
     append('a', 0, ['late']),

@@ -138,7 +138,7 @@ describe('A member’s part of a purchase', () => {
     ]);
   });
 
-  it('says who gave the member’s word, and whether that was recorded for it', async () => {
+  it('says who answered for the member, and whether that was from a signed paper', async () => {
     const story = new PurchaseStory({ wants: ['100'] }).demand();
     const recorded = { enterpriseId: second, quantity: kg(500), termsVersion: 1, evidence: paper };
     story.does(RegisterDemand, recorded, coordinator);

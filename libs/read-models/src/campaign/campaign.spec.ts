@@ -11,7 +11,7 @@ describe('What waits for another person in a campaign', () => {
     expect(await open(story)).toMatchObject([{ kind: 'BUDGET', amount: etb(20) }]);
   });
 
-  it('is each figure that a member reports by itself: whoever saw one does not find another right', async () => {
+  it('is each reported figure separately, so that a verifier approves only the one they saw', async () => {
     const story = new CampaignStory();
     const reported = async (birr: number) => {
       story.sells(1, birr);

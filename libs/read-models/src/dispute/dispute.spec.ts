@@ -56,7 +56,7 @@ describe('A dispute', () => {
     });
   });
 
-  it('finds one thing of the member, never all whose ids begin alike', async () => {
+  it('matches an item by its whole id, not by a prefix', async () => {
     const { story, lineId } = disputed();
     await lookAt(story, async ({ indicators }) => {
       expect(await indicators.obligation(testAssociation, first, lineId)).toMatchObject({ obligation: lineId });

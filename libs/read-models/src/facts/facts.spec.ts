@@ -31,7 +31,7 @@ async function factsIn(indicators: IndicatorQueries, scope: Scope = {}) {
 }
 
 describe('The facts', () => {
-  it('say of every event type what it tells the indicators, or that it tells nothing', () => {
+  it('are declared for every event type, even if there are none', () => {
     expect(Object.keys(factTable).sort()).toEqual([...allEvents, LogRestored].map(({ type }) => type).sort());
   });
 
@@ -52,7 +52,7 @@ describe('The facts', () => {
 describe('The figures', () => {
   const story = settled();
 
-  it('tell who took part, and how far', async () => {
+  it('show who took part, and how far', async () => {
     await lookAt(story, async ({ indicators }) => {
       const { figure, sequence, asOf } = await indicators.participation(testAssociation);
       expect(figure.funnel).toMatchObject({
@@ -68,7 +68,7 @@ describe('The figures', () => {
     });
   });
 
-  it('tell what acting together saved, for all and for one', async () => {
+  it('show the savings of all members and of one', async () => {
     await lookAt(story, async ({ indicators }) => {
       const [all] = (await indicators.savings(testAssociation)).figure;
       const [own] = (await indicators.savings(testAssociation, { enterprise: first })).figure;
@@ -78,7 +78,7 @@ describe('The figures', () => {
     });
   });
 
-  it('tell what they told at any moment before', async () => {
+  it('can be read as of any earlier moment', async () => {
     const purchase = bought();
     const then = purchase.world.now;
     const kept = await lookAt(purchase, ({ indicators }) => indicators.participation(testAssociation));
@@ -94,7 +94,7 @@ describe('The figures', () => {
     });
   });
 
-  it('are told by these very events', async () => {
+  it('name the events that they come from', async () => {
     await lookAt(story, async ({ indicators }) => {
       const { entries, hasNextPage } = await indicators.sources(
         testAssociation,
@@ -107,7 +107,7 @@ describe('The figures', () => {
     });
   });
 
-  it('tell who keeps what it has bound itself to', async () => {
+  it('show how reliably members keep their commitments', async () => {
     await lookAt(story, async ({ indicators }) => {
       const [punctual, late, unknown] = [
         (await indicators.reliability(testAssociation, first)).figure,
@@ -127,7 +127,7 @@ describe('The figures', () => {
     expect(figure).toMatchObject({ k: 2, n: 3 });
   });
 
-  it('grow as they would have been told at the time', async () => {
+  it('have a time series that matches the figures of each moment', async () => {
     const moments = [10, 40, 60].map((count) => later(instant('2026-01-01'), days(count)));
     await lookAt(story, async ({ indicators }) => {
       const grown = await indicators.overTime(testAssociation, {}, moments);
@@ -161,8 +161,8 @@ describe('The figures of a shared asset', () => {
   });
 });
 
-describe('Figures kept along', () => {
-  it('are those that the facts themselves give, however they are grouped', async () => {
+describe('Running totals', () => {
+  it('equal the figures computed from the facts, in any grouping', async () => {
     const story = bought();
     for (const _ of [2, 3]) bought(story);
     settled(story);

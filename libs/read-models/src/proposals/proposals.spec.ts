@@ -59,7 +59,7 @@ it('What waits in a purchase lapses when that is called off, and hides nothing t
   });
 });
 
-it('What is said anew is another proposal: nobody approves a price that they have not seen', async () => {
+it('A changed proposal gets a new id, so that nobody approves a price that they have not seen', async () => {
   const story = new AssetStory({ until: 'REGISTERED' });
   const waiting = async (price: number) => {
     story.does(RecordAcquisition, { price: etb(price), salvage: etb(0), lifeYears: 5 });

@@ -30,7 +30,7 @@ function booked(setting: AssetSetting = {}, more: object = {}) {
 }
 
 describe('A booking', () => {
-  it('is told from its request to its bill', async () => {
+  it('shows each step from its request to its bill', async () => {
     const { story, id } = booked({ rules: { reviewDays: 1 } }, { purpose: 'Niger seed' });
     story.at(january(7, '06:00'));
     expect(await bookingIn(story, id)).toMatchObject({
@@ -178,7 +178,7 @@ describe('A booking', () => {
     expect(await bookingIn(story, id)).toMatchObject({ status: 'NO_SHOW', takenUntil: missedAt, fee });
   });
 
-  it('that is excused stays what it was, says why, and has its fee given back', async () => {
+  it('that is excused keeps its status, shows the reason, and has its fee refunded', async () => {
     const { story, id } = booked();
     const [at, reason] = [january(8, '06:00'), 'The road was flooded.'];
     story.at(at).does(commands.ExcuseBooking, { ...story.naming(id), reason }, custodian);
@@ -258,7 +258,7 @@ describe('Bookings', () => {
     });
   });
 
-  it('of a series that was given back all say what was said once for it', async () => {
+  it('of a released series all show its one reason', async () => {
     const story = new AssetStory();
     const asked = story.does(commands.RequestRecurringBooking, everyWeek, delegateOf(first));
     const [seriesId, bookingId] = [idIn(asked, 'seriesId'), [...story.asset.bookings.keys()][0]!];

@@ -38,7 +38,7 @@ function booked() {
 }
 
 describe('A calendar', () => {
-  it('has all that takes time in the period, in the order of its start, and nothing that only touches it', async () => {
+  it('has every entry that overlaps the period, in order of start, and no adjacent ones', async () => {
     const { story, id: into } = booked();
     const books = (from: string, until: string) => story.book(1, wednesday(from), wednesday(until));
     books('05:00', '07:00');
@@ -94,7 +94,7 @@ describe('A calendar', () => {
     ]);
   });
 
-  it('is nobody else’s', async () => {
+  it('has no entries of another asset', async () => {
     const { story } = booked();
     const [from, until] = week;
     await lookAt(story, async ({ sharedAssets }) => {

@@ -124,7 +124,7 @@ describe('The statement of an asset', () => {
     expect(costs[0]! + costs[1]!).toBe(costs[2]);
   });
 
-  it('is of the asset’s last event where that is the association’s last one known', async () => {
+  it('includes the asset’s last event if that is the association’s last one', async () => {
     const { story } = weekOfUse();
     await lookAt(story, async ({ sharedAssets }) => {
       const { sequence, asOf } = (await sharedAssets.asset(testAssociation, story.id))!;

@@ -9,13 +9,13 @@ const blocksIn = ({ calendar }: Asset): Block[] => [
   ...new Map([...calendar.byDay.values()].flatMap((day) => [...day]).map((block) => [block.id, block])).values(),
 ];
 
-describe('A life of an asset in which everything happens', () => {
+describe('A history of an asset with every event type', () => {
   it('has an event of each type', () => {
     const eventTypes = assetLife().events.map(({ type }) => type);
     expect([...new Set(eventTypes)].sort()).toEqual(sharedAssetEvents.map(({ type }) => type).sort());
   });
 
-  it('is shown, chapter by chapter, as decisions see it', async () => {
+  it('is shown at each stage as the aggregate’s state has it', async () => {
     const story = newPress();
     let compared = { bookings: 0, blocks: 0 };
     for (const chapter of chapters) {

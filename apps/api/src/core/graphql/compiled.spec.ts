@@ -25,7 +25,7 @@ class EchoResolver {
   }
 }
 
-describe('A query that was asked before, and is compiled by now', () => {
+describe('A compiled query', () => {
   let server: NestFastifyApplication;
 
   beforeAll(async () => {
@@ -75,7 +75,7 @@ describe('A query that was asked before, and is compiled by now', () => {
     ['has a field of the wrong type', { input: { size: 'large' } }],
     ['has a day that no month has', { input: { size: 1, since: '2026-02-30T10:00:00Z' } }],
     ['has a field too many', { input: { size: 1, colour: 'red' } }],
-  ])('still says 400 and what to mend when its variable %s', async (_what, variables) => {
+  ])('is answered with 400 and a reason when its variable %s', async (_what, variables) => {
     for (let round = 0; round < 12; round++) {
       const answer = await ask(variables);
       expect([answer.statusCode, answer.json().errors[0].extensions.code]).toEqual([400, 'GRAPHQL_VALIDATION_FAILED']);

@@ -15,20 +15,20 @@ describe('the cost of a document', () => {
     ['query ($n: Int) { things(first: $n) { name } }', 101],
     ['{ things(first: 2) { ...parts } } fragment parts on Thing { name ... on Thing { things { name } } }', 7],
     ['{ a: things { name } b: things { name } }', 4],
-  ])('%s is %i fields at most', (query, cost) => {
+  ])('%s counts as %i fields', (query, cost) => {
     expect([refused(query, cost - 1), refused(query, cost)]).toEqual([true, false]);
   });
 
-  it('of nested fragments does not make the counting itself expensive', () => {
+  it('is quick to compute for nested fragments', () => {
     const layers = Array.from({ length: 60 }, (_, n) => `fragment f${n} on Thing { ...f${n + 1} ...f${n + 1} }`);
     expect(refused(`{ things { ...f0 } } ${layers.join(' ')} fragment f60 on Thing { name }`, 10_000)).toBe(true);
   });
 
-  it('of fragments in a circle ends', () => {
+  it('is finite for fragments that refer to each other', () => {
     expect(refused('{ things { ...a } } fragment a on Thing { things { ...a } }', 10)).toBe(false);
   });
 
-  it('is kept with it, and includes what a field declares, wherever it is asked for', () => {
+  it('is cached, and includes the cost that a field declares wherever it is used', () => {
     const document = parse('{ things(first: 10) { ...a } } fragment a on Thing { ... { things { name } } }');
     schema.getQueryType()!.getFields()['things']!.extensions = { cost: 100 };
     (schema.getType('Thing') as GraphQLObjectType).getFields()['things']!.extensions = { cost: 30 };

@@ -21,8 +21,8 @@ const invoice = (...amounts: object[]) => ({
 const wrongIn = ({ input }: Pick<AnyCommandDefinition, 'input'>, written: object) =>
   Object.fromEntries(inputRefusals(input, domainData(input, written)).map(({ field, message }) => [field, message]));
 
-describe('an input as its command takes it', () => {
-  it('leaves out who sent it and what is null, and has the values of the domain, in lists too', () => {
+describe('the input of a mutation', () => {
+  it('loses the sender and null fields, and gets the domain’s values, also in lists', () => {
     expect(domainData(RecordInvoice.input, invoice(birr('1250.50'), birr('3')))).toEqual({
       purchaseId: 'purchase_1',
       supplierId: 'supplier_1',
@@ -50,12 +50,12 @@ describe('an input as its command takes it', () => {
   });
 });
 
-describe('the check of a command', () => {
-  it('passes what is right', () => {
+describe('the validation of a command', () => {
+  it('accepts valid input', () => {
     expect(wrongIn(RecordInvoice, invoice(birr('1250.50')))).toEqual({});
   });
 
-  it('names every value that is none, in lists too', () => {
+  it('names every invalid value, also in lists', () => {
     const amounts = [birr('1'), birr('1.234'), birr('-5'), birr('a lot'), { amount: '5', currency: 'XQZ' }];
     const why = expect.stringMatching(/^lines\.\d\.amount must be an amount .*\.$/);
     expect(wrongIn(RecordInvoice, invoice(...amounts))).toEqual({
@@ -103,7 +103,7 @@ describe('the check of a command', () => {
   });
 });
 
-it('A part without a name stops the build, and says where it stands', () => {
+it('A part without a name fails the build with its location', () => {
   const { title: _, ...nameless } = moneySchema;
   const input = Type.Object({ prices: Type.Array(nameless) });
   expect(() => inputType(class {}, 'PayInput', input)).toThrow('PayInput.prices has no name');

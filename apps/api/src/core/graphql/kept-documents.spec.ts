@@ -17,15 +17,15 @@ async function readings(documents: readonly string[], most: number): Promise<Rec
   return read;
 }
 
-describe('documents that were read', () => {
-  it('are kept for the next time', async () => {
+describe('parsed documents', () => {
+  it('are cached', async () => {
     expect(await readings(['{ seed }', '{ oil }', '{ seed }', '{ seed }'], 20)).toEqual({
       '{ seed }': 1,
       '{ oil }': 1,
     });
   });
 
-  it('are forgotten once they are too much together, be they valid or not', async () => {
+  it('are evicted when the cache is too large, whether they are valid or not', async () => {
     const wrong = '{ neitherOfThem }';
     expect(await readings(['{ seed }', wrong, '{ seed }', wrong], 20)).toEqual({ '{ seed }': 2, [wrong]: 2 });
   });

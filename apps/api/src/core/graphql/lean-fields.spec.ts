@@ -41,7 +41,7 @@ describe('fields without code of their own', () => {
     await builder.close();
   });
 
-  it('are left alone where their resolver is ours', () => {
+  it('keep a resolver that we wrote', () => {
     const ours = () => 'ours';
     const query = new GraphQLObjectType({ name: 'Query', fields: { field: { type: GraphQLString, resolve: ours } } });
     leanFields(new GraphQLSchema({ query }));

@@ -19,7 +19,7 @@ describe('a document', () => {
     ]);
   });
 
-  it('asks as many questions as it wants, and one mutation', () => {
+  it('may have many queries, but only one mutation', () => {
     expect(complaints('mutation { __typename make { name } }')).toEqual([]);
     expect(complaints('{ thing { name } other: thing { name } }')).toEqual([]);
   });

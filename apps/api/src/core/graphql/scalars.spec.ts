@@ -2,12 +2,12 @@ import { GraphQLError } from 'graphql';
 import { DateTime } from './scalars';
 
 describe('a DateTime', () => {
-  it('is told in UTC, whatever offset it comes with', () => {
+  it('is returned in UTC, whatever offset it was sent with', () => {
     expect(DateTime.parseValue('2026-05-01T09:30+03:00')).toBe('2026-05-01T06:30:00.000Z');
   });
 
   it.each(['2026-02-30T10:00:00Z', '2026-13-01T10:00:00Z', '2026-05-01', 7, null])(
-    'is refused as a mistake of the client where it is none: %s',
+    'is refused as a client error if it is invalid: %s',
     (value) => {
       expect(() => DateTime.parseValue(value)).toThrow(GraphQLError);
     },

@@ -4,7 +4,7 @@ const [almaz, berhanu] = ['almaz', 'berhanu'].map((subject) => ({ issuer: 'urn:t
 type Who = Parameters<WorkBudget['spend']>[0];
 const mutation = 500;
 
-describe('the share of a person', () => {
+describe('a person’s work budget', () => {
   /** How many mutations get through, where somebody tries so many in each second. */
   const written = (perSecond: number, seconds: number): number => {
     let now = 0;
@@ -21,15 +21,15 @@ describe('the share of a person', () => {
     return through;
   };
 
-  it('is enough for who writes ten times a second all day', () => {
+  it('allows ten writes a second all day', () => {
     expect(written(10, 86_400)).toBe(864_000);
   });
 
-  it('lets who commits and withdraws 67 times a second do so 20 times, once what was saved up is spent', () => {
+  it('slows 67 writes a second down to 20 once its reserve is spent', () => {
     expect(written(67, 600)).toBeCloseTo(20 * (600 + 60), -1);
   });
 
-  it('is nobody else’s, and comes back after the time that the refusal names', () => {
+  it('does not affect other people, and refills after the time that the refusal names', () => {
     let now = 0;
     const budget = new WorkBudget(100, () => now);
     const spend = (who: Who) => budget.spend(who, 400_000);

@@ -25,17 +25,17 @@ async function crowd(size: number): Promise<{ answers: number[]; answeredBeforeH
   return { answers, answeredBeforeHealth };
 }
 
-describe('a server of which too much is asked', () => {
-  it('answers who has not waited for too long, and tells the others that it is overloaded', async () => {
+describe('an overloaded server', () => {
+  it('answers requests that have not waited too long, and refuses the others as overloaded', async () => {
     const { answers } = await crowd(10);
     expect(answers).toEqual([200, 200, 200, ...Array<number>(7).fill(503)]);
   });
 
-  it('says how it is doing before all who came earlier have had their turn', async () => {
+  it('answers health checks ahead of the queue', async () => {
     expect((await crowd(10)).answeredBeforeHealth).toBeLessThan(3);
   });
 
-  it('refuses nobody where there is time for all', async () => {
+  it('refuses no request while it has time for all', async () => {
     expect((await crowd(3)).answers).toEqual([200, 200, 200]);
   });
 });

@@ -16,7 +16,7 @@ describe('the log of a request', () => {
   const key = 'aB3-_'.repeat(60);
 
   it.each(['/calendar/KEY.ics', '/calendar/KEY', '/Calendar/KEY.ics?x=1', '/feeds/calendar/KEY.ics/'])(
-    'never holds the key in the address of a feed, however that is written: %s',
+    'never contains the key of a calendar feed, in any spelling: %s',
     (url) => {
       expect(logged(url.replace('KEY', key)).path).not.toContain(key.slice(0, 20));
     },
@@ -26,7 +26,7 @@ describe('the log of a request', () => {
     expect(logged('/enter/ABCDE23456?of=1a2b3c').path).toBe('/enter/(redacted)');
   });
 
-  it('keeps ids, which are nobody’s key', () => {
+  it('keeps ids, since they give no access', () => {
     const path = '/assets/asset_0123456789abcdef0123456789abcdef';
     expect(logged(path).path).toBe(path);
   });

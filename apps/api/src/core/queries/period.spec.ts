@@ -1,12 +1,12 @@
 import { instant } from '@jointly/kernel';
 import { wholeMonths } from './period';
 
-describe('What an asset’s owners may ask a statement for', () => {
+describe('The period of a statement for an asset’s owners', () => {
   const now = instant('2026-03-10T08:00:00Z');
   const asked = (from: string, until: string) => () =>
     wholeMonths({ from: instant(from), until: instant(until) }, 'Africa/Addis_Ababa', now);
 
-  it('is whole months that are over, where the asset is', () => {
+  it('is whole past months in the asset’s time zone', () => {
     expect(asked('2025-12-31T21:00:00Z', '2026-02-28T21:00:00Z')).not.toThrow();
   });
 
@@ -15,7 +15,7 @@ describe('What an asset’s owners may ask a statement for', () => {
     ['a month and a millisecond', '2026-01-31T21:00:00Z', '2026-02-28T21:00:00.001Z'],
     ['the months of another time zone', '2026-02-01T00:00:00Z', '2026-03-01T00:00:00Z'],
     ['a month that is not over', '2026-02-28T21:00:00Z', '2026-03-31T21:00:00Z'],
-  ])('is not %s, which would tell what one member did', (_what, from, until) => {
+  ])('can’t be %s, which would reveal what one member did', (_what, from, until) => {
     expect(asked(from, until)).toThrow('whole months');
   });
 });

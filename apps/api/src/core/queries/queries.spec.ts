@@ -3,7 +3,7 @@ import type { ReadModels } from '@jointly/installation';
 import { defineQuery, QuestionHandler } from './queries';
 import type { Viewer } from './viewer';
 
-describe('a question', () => {
+describe('a query', () => {
   const status = new ProjectionStatus([{ name: 'proposals', foldVersion: 1 }]);
   const reach = (position: bigint) => {
     const reached = { projection: 'proposals', version: 1, position, state: 'running' as const };
@@ -20,21 +20,21 @@ describe('a question', () => {
       ...(recorded !== undefined && { recorded: { position: recorded, until: Date.now() + 100 } }),
     });
 
-  it('that a decision is taken on is answered with all that the log holds; any other with what is in view', async () => {
+  it('waits for the whole log if a decision depends on it, and otherwise does not wait', async () => {
     reach(6n);
     const answers = [asks(false), asks(true)];
     setTimeout(() => reach(7n), 20);
     expect(await Promise.all(answers)).toEqual([6n, 7n]);
   });
 
-  it('of a page is answered with what others recorded before it was opened', async () => {
+  it('of a page includes what others recorded before the page was opened', async () => {
     reach(7n);
     const page = asks(false, 8n);
     setTimeout(() => reach(8n), 20);
     expect(await page).toBe(8n);
   });
 
-  it('of a page is answered without it while the read model can not go on', async () => {
+  it('of a page is answered from older data while the read model is stopped', async () => {
     expect(await asks(false, 9n)).toBe(8n);
   });
 });

@@ -5,7 +5,7 @@ import { matchesSearch, matchingPage } from './search';
 
 const register = Array.from({ length: 2_500 }, (_, index) => ({ name: `Presser ${index + 1}`, since: index + 1 }));
 
-it('A search looks at so many names at a time, and goes on from there when it is asked on', async () => {
+it('A search reads a limited number of names, and the next page continues from there', async () => {
   let read = 0;
   const list = (asked: PageArgs) => {
     const { first, after = 0 } = pageRequest(asked);

@@ -11,7 +11,7 @@ function problemsOf(environment: Record<string, string>): readonly string[] {
 }
 
 describe('settings', () => {
-  it('start an installation without any environment variable', () => {
+  it('all have defaults that let a server start', () => {
     expect(readSettings({})).toEqual(new Settings());
   });
 
@@ -49,7 +49,7 @@ describe('settings', () => {
     expect(problemsOf({ [name]: value })[0]).toContain(`it must be ${wanted}`);
   });
 
-  it('take the address of a page as it is typed, and keep it as browsers send it', () => {
+  it('accept the address of a page as it is typed, and store it as browsers send it', () => {
     const typed = {
       JOINTLY_PUBLIC_URL: 'https://Jointly.Example.org:443',
       JOINTLY_CORS_ORIGINS: 'HTTP://a.example:80',
@@ -68,7 +68,7 @@ describe('settings', () => {
     expect(message).not.toContain('hunter2');
   });
 
-  it('keep the log on EventStoreDB where its address says so, and never show the password in it', () => {
+  it('select EventStoreDB by its address, and never show its password', () => {
     const url = 'esdb://jointly:secret@eventstore:2113';
     expect(readSettings({ JOINTLY_EVENT_STORE_URL: url }).eventStoreUrl).toBe(url);
     const [message] = problemsOf({ JOINTLY_EVENT_STORE_URL: 'kurrentdb://jointly:secret@eventstore:2113' });
@@ -86,15 +86,15 @@ describe('settings', () => {
     }
   });
 
-  it('name every bad one at once', () => {
+  it('report all invalid values at once', () => {
     expect(problemsOf({ JOINTLY_PORT: 'x', JOINTLY_CLOCK: 'y' })).toHaveLength(2);
   });
 
-  it('take an identity provider only as a whole', () => {
+  it('accept an identity provider only with all its settings', () => {
     expect(problemsOf({ JOINTLY_AUTH_ISSUER: 'https://id.example.org' })[0]).toContain('go together');
   });
 
-  it('take a way to send messages only with what it needs', () => {
+  it('accept a message channel only with the settings that it needs', () => {
     const address = { JOINTLY_PUBLIC_URL: 'https://jointly.example.org' };
     const mail = { JOINTLY_SMTP_URL: 'smtps://mail.example.org' };
     expect(problemsOf(mail)).toHaveLength(2);

@@ -29,7 +29,7 @@ function spiedOn(rivalTakes: string): unknown[] {
   });
 }
 
-it('What was said where only coarse steps are shown stays so when the association opens its lists to all', () => {
+it('Demands from a purchase with coarse totals stay hidden when the association later opens its lists', () => {
   const story = new PurchaseStory().commit();
   const rules = { ...defaultRules('ETB'), disclosure: 'OPEN', version: 2 };
   story.world.tell(associationStream(testAssociation), { type: 'RulesChanged', data: { rules } });
@@ -39,7 +39,7 @@ it('What was said where only coarse steps are shown stays so when the associatio
 });
 
 describe('A member who commits and withdraws to find out what a rival takes', () => {
-  it('is told the same whatever that is', () => {
+  it('gets the same answers whatever the rival takes', () => {
     const observed = spiedOn('100');
     for (const quantity of ['1', '101', '250', '900']) expect(spiedOn(quantity)).toEqual(observed);
   });

@@ -34,7 +34,7 @@ describe('an iCalendar feed', () => {
     expect(linesOf(ics)).toEqual(expect.arrayContaining(['X-WR-CALNAME:Abay Oil Press', 'SUMMARY:Abay Oil Press']));
   });
 
-  it('says when in UTC, and dates each entry by its last event', () => {
+  it('gives times in UTC, and dates each entry by its last event', () => {
     expect(linesOf(text(event()))).toEqual(
       expect.arrayContaining([
         'UID:booking_1@reop.jointly',
@@ -52,7 +52,7 @@ describe('an iCalendar feed', () => {
     expect(lines).toEqual(expect.arrayContaining(['STATUS:CANCELLED', 'TRANSP:TRANSPARENT']));
   });
 
-  it('is the same to the byte while nothing changes, so that programs can be told so', () => {
+  it('stays the same byte for byte while nothing changes', () => {
     expect(text(event())).toBe(text(event()));
     expect(text(event())).not.toBe(text(event({ changedAt: at('02:00') })));
   });
@@ -65,7 +65,7 @@ describe('an iCalendar feed', () => {
     expect(linesOf(ics).find((line) => line.startsWith('SUMMARY:'))).toContain('ሸማ ሥራ ሸማ ሥራ');
   });
 
-  it('lets no title smuggle in a line of its own', () => {
+  it('escapes line breaks in titles', () => {
     const lines = linesOf(text(event({ summary: 'Fine; really,\r\nEND:VEVENT\nX:\\1' })));
     expect(lines.filter((line) => line === 'END:VEVENT')).toHaveLength(1);
     expect(lines).toContain('SUMMARY:Fine\\; really\\, END:VEVENT X:\\\\1');

@@ -25,7 +25,7 @@ const read = async (fields: Readonly<Record<string, string>>) => {
 };
 
 describe('A form', () => {
-  it('has its figures read as those of the unit or currency beside them', async () => {
+  it('reads each figure in the unit or currency beside it', async () => {
     const { input, unclear } = await read({
       'parts.0.value': '1,250',
       'parts.0.unit': 'kg',
@@ -43,18 +43,18 @@ describe('A form', () => {
     });
   });
 
-  it('gives nothing for what is left empty, so that the schema’s defaults count, but an empty list if one is required', async () => {
+  it('omits empty fields so that defaults apply, but sends an empty list where one is required', async () => {
     const { input } = await read({ title: 'Seed', members: '' });
     expect(input).toEqual({ title: 'Seed', parts: [] });
   });
 
-  it('has no cost where somebody writes that it is zero', async () => {
+  it('omits a cost of zero', async () => {
     const form = { 'charges.0.kind': 'FREIGHT', 'charges.1.kind': 'OTHER', 'charges.1.amount.amount': '5' };
     const { input } = await read({ ...form, 'charges.0.amount.amount': '0' });
     expect(input).toMatchObject({ charges: [{ kind: 'OTHER' }] });
   });
 
-  it('knows the field of a row whose number in the input is lower, since rows before it are empty', async () => {
+  it('finds the field of an error when empty rows come before it', async () => {
     const { input, unclear, fieldOf } = await read({
       'parts.0.value': '',
       'parts.1.value': '?',

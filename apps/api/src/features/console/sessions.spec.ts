@@ -7,11 +7,11 @@ import { WorkBudget } from '../../core/graphql/work-budget';
 import { Sessions } from './sessions';
 import { WrongCodes } from './wrong-codes';
 
-describe('whoever guesses codes', () => {
+describe('people who guess sign-in codes', () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-codes-'));
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  it('has one person’s share of the server, however many they are', async () => {
+  it('share one person’s work budget, however many they are', async () => {
     const budget = new WorkBudget(1, () => 0);
     const installation = { keys: { secrets: {} }, models: { directory: { associationIds: async () => [] } } };
     const sessions = new Sessions(installation as never, budget, {} as never);
@@ -20,7 +20,7 @@ describe('whoever guesses codes', () => {
     await expect(sessions.enter('ABCDE 20000')).rejects.toMatchObject({ code: 'RATE_LIMITED' });
   });
 
-  it('has ten tries at the other half of a code, on all servers together', async () => {
+  it('get ten tries at the second half of a code, on all servers together', async () => {
     const secrets = deriveSecrets(Buffer.alloc(32, 1));
     const reop = associationId('reop');
     const sheet = { sheetId: 'sheet', personIds: ['almaz', 'baraka'], handedOut: { expiresAt: '2026-03-04' } };

@@ -25,7 +25,7 @@ describe('A paper', () => {
       Buffer.concat([Buffer.from('%PDF-'), Buffer.alloc(size - 5)]),
     );
 
-  it('is shown only as what is on record: nobody has one confirmed and another one kept', async () => {
+  it('is shown only if it matches the recorded hash', async () => {
     const { uri, sha256 } = await sends('almaz', 100);
     const address = (hash: string) =>
       papers.addressOf(
@@ -42,7 +42,7 @@ describe('A paper', () => {
     },
   );
 
-  it('counts by its size: nobody fills the disk for all', async () => {
+  it('counts against the uploader’s budget by its size', async () => {
     for (const _ of ['first', 'second']) await sends('berhanu', maxPaperBytes);
     await expect(sends('berhanu', maxPaperBytes)).rejects.toMatchObject({ code: 'RATE_LIMITED' });
     await expect(sends('almaz', maxPaperBytes)).resolves.toBeDefined();

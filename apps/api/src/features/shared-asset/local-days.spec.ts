@@ -16,12 +16,12 @@ describe('a day in an asset’s time zone', () => {
     ['2026-03-29', 23],
     ['2026-03-30', 24],
     ['2026-10-25', 25],
-  ])('of a clock that is put forward and back, %s has %i hours', (date, length) => {
+  ])('when the clocks change: %s has %i hours', (date, length) => {
     expect(hours(localDay(date, 'Europe/Istanbul')!)).toBe(24); // Turkey has kept one time since 2016
     expect(hours(localDay(date, 'Europe/Rome')!)).toBe(length);
   });
 
-  it('begins after midnight where the clock skips that', () => {
+  it('begins after midnight if the clocks skip midnight', () => {
     expect(localDay('2026-09-06', 'America/Santiago')!.start).toBe('2026-09-06T04:00:00.000Z');
   });
 

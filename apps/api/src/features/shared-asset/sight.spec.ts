@@ -50,7 +50,7 @@ const visibility = ({
     },
   );
 
-describe('what is seen of others on a shared asset', () => {
+describe('what viewers see of other users of a shared asset', () => {
   it.each<[string, Looks, { all: boolean; names: boolean; totals: boolean }]>([
     ['a member sees that time is taken', {}, { all: false, names: false, totals: false }],
     ['a member under open disclosure sees by whom', { disclosure: 'OPEN' }, { all: false, names: true, totals: true }],
@@ -77,14 +77,14 @@ describe('what is seen of others on a shared asset', () => {
     expect(await visibility(looks)).toEqual({ ...expected, own: [own] });
   });
 
-  it('is everybody’s parts for some, and their own for others', async () => {
+  it('includes all parts for some viewers, and only their own for the others', async () => {
     const parts = [{ enterpriseId: own }, { enterpriseId: other }];
     expect(visibleParts(parts, await visibility({}))).toEqual([{ enterpriseId: own }]);
     expect(visibleParts(parts, await visibility({ disclosure: 'OPEN' }))).toEqual([{ enterpriseId: own }]);
     expect(visibleParts(parts, await visibility({ person: custodian }))).toEqual(parts);
   });
 
-  it('is a total where it tells no other’s part: of three, two of them not one’s own', async () => {
+  it('includes a total only if it has three parts, two of them from others', async () => {
     const parts = (...enterprises: string[]) => enterprises.map((id) => ({ enterpriseId: id as EnterpriseId }));
     const seenBy = async (looks: Looks, ...enterprises: string[]) =>
       seesTotalOf(parts(...enterprises), await visibility(looks));
@@ -95,7 +95,7 @@ describe('what is seen of others on a shared asset', () => {
     expect(await seenBy({ disclosure: 'OPEN' }, own, other)).toBe(true);
   });
 
-  it('is no total while its parts can change: one before and one after would tell by how much', () => {
+  it('includes no total while parts can change, since two totals would reveal the change', () => {
     const fields = {
       joined: sumOf({ parts: 'parts', once: 'enough' }, Type.Integer(), 'All.'),
       enough: Type.Boolean(),

@@ -44,7 +44,7 @@ describe('an invoice', () => {
     expect(records(new PurchaseStory().order()).events).toMatchObject([{ data: { total: { minor: 54_000_00 } } }]);
   });
 
-  it('of one number is recorded once per supplier', () => {
+  it('is recorded only once for each supplier and number', () => {
     const story = new PurchaseStory().order();
     records(story);
     expect(records(story).refusal?.code).toBe('INVOICE_RECORDED');
@@ -63,7 +63,7 @@ describe('an invoice', () => {
     expect(records(new PurchaseStory().order(), change).refusal?.code).toBe(code);
   });
 
-  it('of more than can be kept exactly is refused', () => {
+  it('is refused if its amount is too large to be exact', () => {
     const most = { kind: 'GOODS', amount: { minor: Number.MAX_SAFE_INTEGER, currency: 'ETB' } };
     expect(records(new PurchaseStory().order(), { lines: [most, most] }).refusal?.code).toBe('AMOUNT_TOO_LARGE');
   });
@@ -76,7 +76,7 @@ describe('an invoice', () => {
 });
 
 describe('sharing costs', () => {
-  it('explains to each member, line by line, what was shared how', () => {
+  it('explains each member’s share line by line', () => {
     const story = delivered();
     const invoiceId = story.invoice([
       { kind: 'GOODS', minor: 54_000_00 },
@@ -124,11 +124,11 @@ describe('sharing costs', () => {
   });
 });
 
-describe('an invoice that turned out wrong', () => {
+describe('a wrong invoice', () => {
   const voids = (story: PurchaseStory, invoiceId: string, actor = treasurer) =>
     story.tries(VoidInvoice, { invoiceId, reason: 'The freight is in it twice.' }, actor).refusal?.code;
 
-  it('is voided by a treasurer, is owed no longer, by members neither, and is recorded anew', () => {
+  it('is voided by a treasurer, which cancels all debts from it, and can be recorded again', () => {
     const story = delivered();
     const invoiceId = story.invoice([{ kind: 'GOODS', minor: 99_000_00 }]);
     expect(voids(story, invoiceId, coordinator)).toBe('NOT_PERMITTED');
@@ -143,7 +143,7 @@ describe('an invoice that turned out wrong', () => {
 });
 
 describe('a delivery of which nothing was accepted', () => {
-  it('leaves its costs to the association, if it says so, and the purchase ends with their payment', () => {
+  it('leaves its costs to the association if that is chosen, and the purchase closes when they are paid', () => {
     const story = new PurchaseStory().order().deliver('600', '0');
     story.invoice([{ kind: 'FREIGHT', minor: 700_00 }]);
     story.bear();
@@ -187,7 +187,7 @@ describe('closing', () => {
     expect(phaseOf(story.state)).toBe('CLOSED');
   });
 
-  it('takes nobody’s word for a paid charge but the account’s', () => {
+  it('accepts only the account’s report that a charge is paid', () => {
     const story = delivered();
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const { chargeId } = shared(story).members[0]!;
@@ -198,7 +198,7 @@ describe('closing', () => {
   });
 });
 
-describe('whatever members, quantities, currencies and invoices there are', () => {
+describe('for any members, quantities, currencies and invoices,', () => {
   const kinds = ['GOODS', 'FREIGHT', 'DUTY', 'INSURANCE', 'FEE', 'OTHER'] as const;
   const stories = fc.record({
     currency: fc.constantFrom('XOF', 'ETB', 'TND'),

@@ -74,7 +74,7 @@ const codeFor = (at: PurchaseStory, definition: AnyCommandDefinition, data: Json
 describe('who may do what in a bulk purchase', () => {
   const rows = matrix.map((row) => [row[0].type, ...row] as const);
 
-  it.each(rows)('%s is for those officers alone whom the roles name', (_type, definition, data, allowed) => {
+  it.each(rows)('%s is only for officers with the named roles', (_type, definition, data, allowed) => {
     for (const [name, person] of Object.entries(officers)) {
       const at = new PurchaseStory().open();
       const forbidden = codeFor(at, definition, data, person) === 'NOT_PERMITTED';
@@ -93,7 +93,7 @@ describe('who may do what in a bulk purchase', () => {
   );
 });
 
-describe('who may speak for a member', () => {
+describe('who may act for a member', () => {
   const first = memberId(1);
   const bid = { enterpriseId: first, quantity: kg, termsVersion: 1 };
   const maximumLandedUnitPrice = price;
@@ -116,7 +116,7 @@ describe('who may speak for a member', () => {
   });
 
   it.each(rows.filter(([type]) => /RegisterDemand|MakeCommitment/.test(type)))(
-    '%s is for members alone; whoever left takes nothing new on',
+    '%s is only for members, not for former members',
     (_type, definition, data, tell) => {
       const at = tell();
       const ended = { type: 'MembershipEnded', data: { enterpriseId: first, reason } };
@@ -126,7 +126,7 @@ describe('who may speak for a member', () => {
   );
 
   it.each(rows.filter(([type]) => /Decline|RegisterDemand|MakeCommitment/.test(type)))(
-    '%s is for the invited',
+    '%s is only for invited members',
     (_type, definition, data, tell) => {
       const at = tell();
       const late = memberId(99);

@@ -131,7 +131,7 @@ describe('an offer', () => {
     expect(offers(story, {}, treasurer).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('comes too late after an award', () => {
+  it('is refused after an award', () => {
     expect(offers(new PurchaseStory().award()).refusal?.code).toBe('ALREADY_AWARDED');
   });
 
@@ -183,7 +183,7 @@ describe('a direct award', () => {
     expect(story.tries(commands.AwardDirectly, { offerId, reason }).refusal?.code).toBe('ALREADY_AWARDED');
   });
 
-  it('takes one approval up to the association’s limit, landed cost of the pooled demand, and above it all', () => {
+  it('needs one approval if the landed cost of the demand is within the limit, and all approvals above it', () => {
     const at = (minor: number) => {
       const rules = { directAwardLimit: { minor, currency: 'ETB' }, awardApprovals: 3 };
       return proposed(new PurchaseStory({ rules })).story.purchase.award?.approvalsOutstanding;
@@ -191,7 +191,7 @@ describe('a direct award', () => {
     expect([at(54_000_00), at(53_999_99)]).toEqual([1, 3]);
   });
 
-  it('is refused for an offer whose validity passed, which the log then says', () => {
+  it('is refused for an expired offer, and the expiry is recorded', () => {
     const story = new PurchaseStory();
     const offerId = story.close().baseline().offer();
     story.wait(20);
@@ -200,7 +200,7 @@ describe('a direct award', () => {
     expect(events.slice(-1)).toMatchObject([{ type: 'OfferExpired', data: { offerId } }]);
   });
 
-  it('falls when its offer expires before it is approved, and another can be made', () => {
+  it('lapses if its offer expires before approval, and another award can be made', () => {
     const { story } = proposed();
     story.wait(20);
     expect(story.tries(commands.ApproveAward, {}, committee).refusal?.code).toBe('OFFER_EXPIRED');
@@ -213,19 +213,19 @@ describe('a direct award', () => {
     expect(() => story.commitmentOf(memberId(1), '100')).not.toThrow();
   });
 
-  it('waits until demand is closed again where changed terms opened it', () => {
+  it('waits until demand is closed again after the terms have changed', () => {
     const story = new PurchaseStory();
     const offerId = story.close().baseline().offer();
     story.does(commands.ChangeTerms, { terms: { ...story.terms, minimumMembers: 3 }, termsVersion: 1 });
     expect(story.tries(commands.AwardDirectly, { offerId, reason }).refusal?.code).toBe('DEMAND_STILL_OPEN');
   });
 
-  it('is refused for an offer that is not there', () => {
+  it('is refused for an unknown offer', () => {
     const story = new PurchaseStory().close().baseline();
     expect(story.tries(commands.AwardDirectly, { offerId: 'offer_none', reason }).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is turned down by another person, with a reason, and leaves the way to another one or to other terms', () => {
+  it('can be rejected by another person with a reason, which allows another award or new terms', () => {
     const { story, offerId } = proposed();
     const rejects = (actor: PersonId) =>
       story.tries(commands.RejectAward, { reason: 'Too dear.' }, actor).refusal?.code;
@@ -250,7 +250,7 @@ describe('a direct award', () => {
     expect(story.tries(commands.AwardDirectly, { offerId: story.offer(), reason }).refusal).toBeUndefined();
   });
 
-  it('by one approval stays a small one: a commitment that alone is beyond its limit is refused', () => {
+  it('with one approval refuses a commitment that alone exceeds the limit', () => {
     const rules = { directAwardLimit: { minor: 60_000_00, currency: 'ETB' }, awardApprovals: 2 };
     const story = new PurchaseStory({ rules }).award();
     const [enterpriseId, maximumLandedUnitPrice] = [memberId(1), story.price('200')];

@@ -30,8 +30,8 @@ const commits = (story: PurchaseStory, member: typeof first, value: string, maxi
   return story.tries(commands.MakeCommitment, { enterpriseId: member, ...bid }, delegateOf(member)).refusal?.code;
 };
 
-describe('what a purchase takes', () => {
-  it('is bounded in what one member takes', () => {
+describe('a purchase limits', () => {
+  it('the quantity of one member', () => {
     const story = new PurchaseStory().invite();
     expect(demands(story, first, huge)).toBe('QUANTITY_TOO_LARGE');
     expect(demands(story, first, '50000001')).toBe('QUANTITY_TOO_LARGE');
@@ -39,11 +39,11 @@ describe('what a purchase takes', () => {
     expect(demands(story, second, '50000000')).toBeUndefined();
   });
 
-  it('is bounded in what a commitment may come to at its maximum price', () => {
+  it('the value of a commitment at its maximum price', () => {
     expect(commits(new PurchaseStory().award(), first, '100000', '999999999')).toBe('AMOUNT_TOO_LARGE');
   });
 
-  it('is bounded in what an offer comes to, at its dearest tier', () => {
+  it('the value of an offer at its most expensive tier', () => {
     const story = new PurchaseStory().close().baseline();
     const tiers = [
       { from: '1', unitPrice: story.price(huge) },
@@ -53,7 +53,7 @@ describe('what a purchase takes', () => {
     expect(story.tries(commands.RecordOffer, offer).refusal?.code).toBe('AMOUNT_TOO_LARGE');
   });
 
-  it('is bounded in members', () => {
+  it('the number of members', () => {
     const story = new PurchaseStory().open();
     const purchaseId = story.id;
     const invited = Array.from({ length: 2_000 }, (_, index) => ({
@@ -64,13 +64,13 @@ describe('what a purchase takes', () => {
     expect(story.tries(commands.InviteEnterprises, { enterpriseIds: [first] }).refusal?.code).toBe('TOO_MANY_INVITED');
   });
 
-  it('is bounded in what its invoices come to together', () => {
+  it('the total of its invoices', () => {
     const story = new PurchaseStory().order();
     story.invoice([{ kind: 'GOODS', minor: 6e13 }]);
     expect(() => story.invoice([{ kind: 'FREIGHT', minor: 6e13 }], 'A-2')).toThrow('AMOUNT_TOO_LARGE');
   });
 
-  it('is bounded in what is asked of a quote', () => {
+  it('the quantity of a quote', () => {
     const story = new PurchaseStory().award();
     expect(quoteRefusal(story.purchase, story.kg(huge))?.code).toBe('QUANTITY_TOO_LARGE');
   });
@@ -173,7 +173,7 @@ function play(scenario: Scenario): PurchaseStory {
   return story;
 }
 
-it('whatever extreme input is accepted, no later decision, deadline or translation meets a number it can’t keep', () => {
+it('no accepted input makes a later decision, deadline or fact overflow', () => {
   const reached = { confirmed: 0, allocated: 0 };
   fc.assert(
     fc.property(scenarios, (scenario) => {

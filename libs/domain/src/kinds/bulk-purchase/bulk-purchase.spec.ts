@@ -22,7 +22,7 @@ describe('a bulk purchase', () => {
     expect(phases).toEqual(['DRAFT', 'ORDERED', 'DELIVERING', 'SETTLING', 'CLOSED']);
   });
 
-  it('of an association that set no rules itself can be awarded directly, and nobody awards or pays alone', () => {
+  it('can be awarded directly under the default rules, but nobody awards or pays alone', () => {
     const story = new PurchaseStory({ rules: {} });
     const offerId = story.close().baseline().offer();
     story.does(AwardDirectly, { offerId, reason: 'The only one with enough seed.' });

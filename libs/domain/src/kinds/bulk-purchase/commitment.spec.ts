@@ -48,7 +48,7 @@ describe('a commitment', () => {
     expect(commits(story).refusal).toBeUndefined();
   });
 
-  it('comes too late after the deadline, and so does its withdrawal', () => {
+  it('and its withdrawal are refused after the deadline', () => {
     const story = new PurchaseStory().commit(['200', '200']).wait(60);
     expect(commits(story, { enterpriseId: first }).refusal?.code).toBe('COMMITMENTS_CLOSED');
     expect(withdraws(story).refusal?.code).toBe('COMMITMENTS_CLOSED');
@@ -77,7 +77,7 @@ describe('the threshold', () => {
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });
 
-  it('unmet when the deadline passes fails the purchase, without anybody looking', () => {
+  it('fails the purchase automatically if it is not met at the deadline', () => {
     const story = new PurchaseStory().commit(['100']).wait(60);
     story.world.tick(bulkPurchaseStream(testAssociation, story.id));
     expect(story.events.slice(-2)).toMatchObject([
@@ -86,13 +86,13 @@ describe('the threshold', () => {
     ]);
   });
 
-  it('met when the deadline passes leaves the purchase to be confirmed', () => {
+  it('leaves the purchase open for confirmation if it is met at the deadline', () => {
     const story = new PurchaseStory().commit().wait(60);
     story.does(commands.ConfirmPurchase, {});
     expect(phaseOf(story.state)).toBe('ORDERED');
   });
 
-  it('leaves a purchase without an award to fail at the commitment deadline', () => {
+  it('fails a purchase without an award at the commitment deadline', () => {
     const story = new PurchaseStory().close().wait(60);
     story.world.tick(bulkPurchaseStream(testAssociation, story.id));
     expect(story.events.at(-1)).toMatchObject({ data: { reason: 'NO_AWARD' } });
@@ -100,7 +100,7 @@ describe('the threshold', () => {
 });
 
 describe('a purchase that can go ahead and is not confirmed', () => {
-  it('fails when the days for it have passed: members are not bound without end', () => {
+  it('fails after the days for confirmation, so that members are not bound for ever', () => {
     const story = new PurchaseStory().commit();
     const tick = () => story.world.tick(bulkPurchaseStream(testAssociation, story.id));
     story.wait(73);
@@ -116,7 +116,7 @@ describe('a purchase that can go ahead and is not confirmed', () => {
 });
 
 describe('confirming', () => {
-  it('releases whose share, in whole coins, is above what its maximum comes to', () => {
+  it('releases a member whose rounded share exceeds its maximum', () => {
     const story = new PurchaseStory({
       currency: 'XOF',
       tiers: [{ from: '0', unitPrice: { amount: '43.4', currency: 'XOF' } }],
@@ -137,7 +137,7 @@ describe('confirming', () => {
     expect(confirmed(story)[0]?.data).toMatchObject({ unitPrice: story.price('95'), quantity: story.kg(400) });
   });
 
-  it('releases who would pay above the own maximum, and moves to the tier of the rest', () => {
+  it('releases members who would pay above their maximum, and uses the tier of the rest', () => {
     const story = new PurchaseStory().commit(['200', '200', '200'], ['95', '95', '89']);
     expect(confirmed(story)).toMatchObject([
       { type: 'PurchaseConfirmed', data: { unitPrice: story.price('95'), members: 2, released: 1 } },
@@ -158,7 +158,7 @@ describe('confirming', () => {
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });
 
-  it('counts charges into the landed price that a maximum is about', () => {
+  it('compares a maximum with the landed price, including charges', () => {
     const charges = [{ kind: 'FREIGHT' as const, amount: { minor: 600_00, currency: 'ETB' } }];
     const story = new PurchaseStory({ charges }).commit(['100', '200', '300'], ['98', '98', '90.99']);
     expect(confirmed(story).at(-1)).toMatchObject({ type: 'CommitmentReleased', data: { enterpriseId: third } });
@@ -172,7 +172,7 @@ describe('confirming', () => {
     expect(costs.reduce((sum, minor) => sum + minor, 0)).toBe(54_001_00);
   });
 
-  it('is refused below what the supplier delivers at least', () => {
+  it('is refused below the supplier’s minimum order', () => {
     const tiers = [{ from: '1000', unitPrice: { amount: '84', currency: 'ETB' } }];
     const story = new PurchaseStory({ tiers }).commit();
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('MINIMUM_ORDER_NOT_REACHED');

@@ -73,7 +73,7 @@ describe('an invoice that was shared already', () => {
     expect(owed(story)).toEqual([-1_000, 17_000, 17_000, 0]);
   });
 
-  it('is credited no more than it comes to, for the same supplier', () => {
+  it('can’t be credited above its total, or by another supplier', () => {
     const story = delivered();
     const credits = story.invoice([{ kind: 'GOODS', minor: 51_000_00 }]);
     const note = { supplierId, number: 'N-1', credits, evidence: { uri: 'file:n', sha256: 'a'.repeat(64) } };
@@ -98,7 +98,7 @@ describe('a purchase', () => {
     expect(phaseOf(story.state)).toBe('CLOSED');
   });
 
-  it('takes an advance to its supplier for what that invoices, and is owed the rest when it closes', () => {
+  it('counts an advance against the supplier’s invoice, and claims the rest back when it closes', () => {
     const story = delivered();
     const advanceFor = { kind: 'bulkPurchase', id: story.id };
     const paid = idIn(story.pay(supplierId, 60_000_00, { advanceFor }), 'itemId');
@@ -130,7 +130,7 @@ describe('a purchase', () => {
 });
 
 describe('the association’s own fee', () => {
-  it('takes another person, is shared among the members, and goes into its reserve', () => {
+  it('needs a second person, is shared among the members, and goes into the reserve', () => {
     const story = delivered();
     story.invoice([{ kind: 'GOODS', minor: 48_000_00 }]);
     const fee = { supplierId: 'association', number: 'Fee', evidence: { uri: 'file:rules', sha256: 'c'.repeat(64) } };
@@ -145,7 +145,7 @@ describe('the association’s own fee', () => {
 });
 
 describe('a fee by the association’s rules', () => {
-  it('is in what a member is told beforehand, and in its share: it goes into the reserve, and follows every correction', () => {
+  it('is included in quotes and shares, goes into the reserve, and follows every correction', () => {
     const story = new PurchaseStory({
       wants: ['200', '200', '200'],
       tiers: [{ from: '1', unitPrice: price('85') }],
@@ -161,7 +161,7 @@ describe('a fee by the association’s rules', () => {
   });
 });
 
-it('what rounding adds to what each agreed to pay takes nobody’s word', () => {
+it('a rounding difference above the agreed price needs no approval', () => {
   const charges = (['FREIGHT', 'DUTY', 'INSURANCE'] as const).map((kind) => ({ kind, amount: etb(100) }));
   const story = new PurchaseStory({
     wants: ['100', '100', '100'],
@@ -194,7 +194,7 @@ describe('tax', () => {
     return { story, books, invoiceId };
   };
 
-  it('is got back by a registered principal, who adds its own to what members are charged', () => {
+  it('is reclaimed by a registered association, which adds its own tax to members’ charges', () => {
     const { story, books, invoiceId } = taxed('0.18');
     // 1,980 is recovered, and as much is owed on what was sold on.
     expect(books()).toEqual([12_980, -12_980, 0]);
@@ -244,7 +244,7 @@ describe('an invoice', () => {
     return story.tries(RecordInvoice, { supplierId, number: 'A-1', lines, evidence, ...more }, treasurer);
   };
 
-  it('has a number that its supplier used once, in whatever purchase, unless it was voided', () => {
+  it('can’t reuse a supplier’s number from any purchase, unless that invoice was voided', () => {
     const first = delivered();
     const invoiceId = idIn(records(first, 51_000_00), 'invoiceId');
     const second = new PurchaseStory({}, first.world).order();
@@ -253,7 +253,7 @@ describe('an invoice', () => {
     expect(records(second, 100).refusal).toBeUndefined();
   });
 
-  it('beyond what was accepted at the awarded price takes a second person before it is owed', () => {
+  it('above the accepted quantity at the awarded price needs a second person before it is owed', () => {
     const story = new PurchaseStory({ wants: ['300', '300'] }).order().deliver('600', '400');
     const invoiceId = idIn(records(story, 54_000_00), 'invoiceId');
     expect([story.owes(supplierId), story.purchase.charges.size]).toEqual([0, 0]);
@@ -263,7 +263,7 @@ describe('an invoice', () => {
     expect(story.owes(supplierId)).toBe(-54_000_00);
   });
 
-  it('that came before the goods is held against what was accepted when it is shared', () => {
+  it('that came before the goods is compared with the accepted quantity when it is shared', () => {
     const story = new PurchaseStory({ wants: ['300', '300'] }).order();
     const invoiceId = idIn(records(story, 54_000_00), 'invoiceId');
     expect(story.owes(supplierId)).toBe(-54_000_00);
@@ -274,7 +274,7 @@ describe('an invoice', () => {
     expect(story.members.map((id) => story.owes(id) / 100)).toEqual([18_000, 18_000, 0]);
   });
 
-  it('that came before less was accepted is put before another person, once, who may let it stand', () => {
+  it('needs a second person once if less is accepted afterwards', () => {
     const story = new PurchaseStory({ wants: ['300', '300'] }).order();
     const invoiceId = idIn(records(story, 54_000_00), 'invoiceId');
     story.deliver('600', '400');
@@ -286,7 +286,7 @@ describe('an invoice', () => {
     expect(story.owes(supplierId)).toBe(-54_001_00);
   });
 
-  it('of somebody who was not awarded is for other things than goods, and takes a second person', () => {
+  it('from another supplier can’t be for goods, and needs a second person', () => {
     const story = delivered();
     const other = 'supplier_customs';
     story.world.tell(supplierStream(testAssociation, other), supplierRegistered(other));

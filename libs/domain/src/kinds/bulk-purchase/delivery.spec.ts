@@ -55,7 +55,7 @@ describe('a delivery', () => {
     expect(inspects(story, 'delivery_none', '400').refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('never has more accepted and rejected than came', () => {
+  it('can’t have more accepted and rejected than was delivered', () => {
     const story = new PurchaseStory().order();
     const deliveryId = recorded(story, '400');
     expect(inspects(story, deliveryId, '390', '10.001').refusal?.code).toBe('MORE_THAN_DELIVERED');
@@ -63,7 +63,7 @@ describe('a delivery', () => {
     expect(inspects(story, deliveryId, '390').refusal).toBeUndefined();
   });
 
-  it('is complete when all that was ordered has come and is inspected, and each gets what it is bound to', () => {
+  it('is complete when everything ordered is inspected, and each member gets its committed quantity', () => {
     const story = new PurchaseStory().order().deliver('400').deliver('200');
     expect(phaseOf(story.state)).toBe('SETTLING');
     expect(shares(story)).toEqual(['100', '200', '300']);
@@ -102,7 +102,7 @@ describe('a delivery', () => {
 });
 
 describe('a shortage', () => {
-  it('is declared by a coordinator and shared in proportion to what each is bound to', () => {
+  it('is declared by a coordinator and shared in proportion to the commitments', () => {
     const story = new PurchaseStory().order().deliver('400', '390');
     story.does(commands.DeclareDeliveryComplete, {});
     expect(shares(story)).toEqual(['65', '130', '195']);
@@ -132,7 +132,7 @@ describe('a shortage', () => {
     expect(phaseOf(story.state)).toBe('CANCELLED');
   });
 
-  it('is not for a member to declare', () => {
+  it('can’t be declared by a member', () => {
     const story = new PurchaseStory().order();
     const { refusal } = story.tries(commands.DeclareDeliveryComplete, {}, delegateOf(memberId(1)));
     expect(refusal?.code).toBe('NOT_PERMITTED');

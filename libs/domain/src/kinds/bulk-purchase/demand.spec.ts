@@ -56,7 +56,7 @@ describe('a demand', () => {
     expect(registers(new PurchaseStory().invite(), change).refusal).toMatchObject({ code, field });
   });
 
-  it('is refused to who is not invited', () => {
+  it('is refused from a member that is not invited', () => {
     expect(registers(new PurchaseStory().open()).refusal?.code).toBe('NOT_INVITED');
   });
 
@@ -68,7 +68,7 @@ describe('a demand', () => {
     expect(story.purchase.demands.get(first)?.quantity).toEqual(story.kg('120.5'));
   });
 
-  it('stands once demand is closed: what binds comes later', () => {
+  it('can’t be withdrawn once demand is closed', () => {
     const story = new PurchaseStory().close();
     const withdrawal = { enterpriseId: first, reason: 'Bought elsewhere.' };
     expect(story.tries(commands.WithdrawFromPurchase, withdrawal, delegateOf(first)).refusal?.code).toBe(
@@ -109,7 +109,7 @@ describe('closing demand', () => {
     expect(story.world.log.at(-1)).toMatchObject({ type: 'DemandClosed', data: { by: 'DEADLINE', members: 3 } });
   });
 
-  it('comes before a demand that arrives on the deadline’s moment', () => {
+  it('happens before a demand that arrives exactly at the deadline', () => {
     const story = new PurchaseStory().invite().wait(30);
     const answer = registers(story);
     expect(answer.refusal?.code).toBe('DEMAND_CLOSED');

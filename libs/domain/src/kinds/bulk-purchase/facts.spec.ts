@@ -14,7 +14,7 @@ const [first, third] = [memberId(1), memberId(3)];
 const savings = (story: PurchaseStory, stage: string, enterprise: EnterpriseId) =>
   story.facts('saving').filter((saving) => saving.stage === stage && saving.enterprise === enterprise);
 
-describe('what a bulk purchase tells the indicators', () => {
+describe('the facts of a bulk purchase record', () => {
   it('who was invited, who joined, what was intended', () => {
     const story = new PurchaseStory().demand(['100']);
     expect(story.facts('invited')).toHaveLength(3);
@@ -23,7 +23,7 @@ describe('what a bulk purchase tells the indicators', () => {
     expect(story.facts('committed')).toEqual([]);
   });
 
-  it('an enterprise that demands and then commits joined once', () => {
+  it('that an enterprise joined once, if it demands and then commits', () => {
     const story = new PurchaseStory().commit(['100']);
     expect(story.facts('responded')).toHaveLength(1);
   });
@@ -41,7 +41,7 @@ describe('what a bulk purchase tells the indicators', () => {
     ]);
   });
 
-  it('a withdrawal takes the commitment back, with its stake and its saving', () => {
+  it('that a withdrawal cancels the commitment, its stake and its saving', () => {
     const story = new PurchaseStory().commit();
     const [made] = story.facts('committed');
     story.does(WithdrawFromPurchase, { enterpriseId: first, reason: 'Less needed.' }, delegateOf(first));
@@ -53,14 +53,14 @@ describe('what a bulk purchase tells the indicators', () => {
     });
   });
 
-  it('contracted savings at confirmation, for those alone who are bound', () => {
+  it('contracted savings at confirmation, only for bound members', () => {
     const story = new PurchaseStory().commit(undefined, ['1000', '1000', '89']);
     story.does(ConfirmPurchase, {});
     expect(savings(story, 'CONTRACTED', first)).toMatchObject([{ jointCost: story.money(9_500_00) }]);
     expect(savings(story, 'CONTRACTED', third)).toEqual([]);
   });
 
-  it('a cancelled purchase saves nothing, whatever it was to save', () => {
+  it('no saving for a cancelled purchase', () => {
     const story = new PurchaseStory().commit();
     story.does(ConfirmPurchase, {});
     story.does(CancelBulkPurchase, { reason: 'The ship sank.' });
@@ -91,7 +91,7 @@ describe('what a bulk purchase tells the indicators', () => {
     expect(new PurchaseStory().close().baseline().facts('baselineLocked')).toMatchObject([{ class: 'HARD' }]);
   });
 
-  it('an estimate and the contract against the price alone of the same quantity, the one committed to', () => {
+  it('estimated and contracted savings against the price alone of the committed quantity', () => {
     const story = new PurchaseStory({ rules: { disclosure: 'OPEN' } }).close(['100', '200', '300']);
     story.baseline([
       { from: '0', unitPrice: story.price('120') },
@@ -119,7 +119,7 @@ describe('what a bulk purchase tells the indicators', () => {
     expect(savings(story, 'REALISED', first).at(-1)).toMatchObject(restated);
   });
 
-  it('nothing received, as a realised saving of nothing: what was contracted leaked away', () => {
+  it('a realised saving of zero if nothing was received', () => {
     const story = new PurchaseStory().order().deliver('600', '0');
     expect(savings(story, 'REALISED', first)).toMatchObject([
       { quantity: story.kg(0), baselineCost: story.money(0), jointCost: story.money(0) },

@@ -38,7 +38,7 @@ describe('an invoice that is voided', () => {
   });
 });
 
-it('what was voided leaves room for the corrected invoice in what a purchase takes', () => {
+it('a voided invoice does not count towards the limit on a purchase’s invoices', () => {
   const story = new PurchaseStory().order();
   const wrong = story.invoice([{ kind: 'GOODS', minor: 6e13 }]);
   expect(voids(story, wrong)).toBeUndefined();

@@ -28,7 +28,7 @@ describe('officers who buy too', () => {
     return story;
   };
 
-  it('verify, approve and inspect what another one brought in', () => {
+  it('verify, approve and inspect what another officer recorded', () => {
     const pooled = granted((story) => story.close(), 'VERIFIER');
     const baselineId = declares(pooled);
     expect(pooled.tries(commands.VerifyBaseline, { baselineId }, delegateOf(first)).refusal).toBeUndefined();
@@ -44,7 +44,7 @@ describe('officers who buy too', () => {
     expect(arrived.tries(commands.InspectDelivery, inspection, delegateOf(first)).refusal).toBeUndefined();
   });
 
-  it('judge together only where they speak for different enterprises', () => {
+  it('check each other only if they act for different enterprises', () => {
     const story = granted((purchase) => purchase.demand(), 'COORDINATOR');
     const partner = 'person_partner' as PersonId;
     story.grant(partner, 'VERIFIER');

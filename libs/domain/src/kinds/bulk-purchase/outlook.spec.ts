@@ -29,7 +29,7 @@ function committed({ wants, maxima, freight, fee, withdrawn }: Scenario): Purcha
   return story;
 }
 
-it('the outlook is bad where a withdrawal leaves the rest at a tier that costs more than was awarded', () => {
+it('the outlook is negative if a withdrawal moves the rest to a tier above the awarded price', () => {
   const price = (amount: string) => ({ amount, currency: 'ETB' });
   const tiers = [
     { from: '1', unitPrice: price('100') },
@@ -66,7 +66,7 @@ describe('The prices that members have to agree to', () => {
   });
 });
 
-describe('the outlook, whatever was committed and withdrawn', () => {
+describe('for any commitments and withdrawals, the outlook', () => {
   it('binds nobody above the own maximum price', () => {
     fc.assert(
       fc.property(purchases, (scenario) => {
@@ -95,7 +95,7 @@ describe('the outlook, whatever was committed and withdrawn', () => {
     );
   });
 
-  it('looks at a running sum of commitments that is always their sum', () => {
+  it('uses a running total that equals the sum of the commitments', () => {
     fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);

@@ -60,7 +60,7 @@ function tell(names: readonly string[]): PurchaseStory {
 const inOrder = Object.keys(steps).filter((name) => !['change', 'cancel', 'wait'].includes(name));
 
 describe('the phase', () => {
-  it('reaches the end when everything is done in order', () => {
+  it('reaches the last phase when all steps are done in order', () => {
     expect(new Set(phasesOf(tell(inOrder)))).toEqual(
       new Set([
         'DRAFT',
@@ -77,7 +77,7 @@ describe('the phase', () => {
     );
   });
 
-  it('moves along declared transitions alone, whatever is tried in whatever order', () => {
+  it('follows only declared transitions, for any order of commands', () => {
     const detours = fc.array(fc.tuple(fc.nat(inOrder.length), fc.constantFrom(...Object.keys(steps))), {
       maxLength: 8,
     });

@@ -23,20 +23,20 @@ const five = () => new PurchaseStory({ members: 5 }).invite();
 /** The 600 kg of three firms are twice the threshold. */
 const threeDemand = (story = five()) => story.demand(['200', '200', '250']);
 
-describe('How full a pool is', () => {
-  it('is told to everybody a day after three firms took part, and not before', () => {
+describe('The progress of a pool', () => {
+  it('is published a day after three firms took part, and not before', () => {
     const story = threeDemand();
     expect([toldAfter(0.9, story), toldAfter(0.1, story)]).toEqual([0, 200]);
   });
 
-  it('is not told for what two firms did, however often and long ago', () => {
+  it('is not published for two firms, however often they act', () => {
     const story = five().demand(['200', '250']);
     const revised = { enterpriseId: memberId(1), quantity: story.kg(900), termsVersion: 1 };
     for (let day = 0; day < 5; day++) story.wait(1).does(RegisterDemand, revised, delegateOf(memberId(1)));
     expect(toldAfter(1, story)).toBe(0);
   });
 
-  it('is moved by nobody alone once it was told', () => {
+  it('does not change for one firm alone once it is published', () => {
     const story = threeDemand();
     expect(toldAfter(1, story)).toBe(200);
     const revised = { enterpriseId: memberId(1), quantity: story.kg(5000), termsVersion: 1 };
@@ -46,7 +46,7 @@ describe('How full a pool is', () => {
     expect(toldAfter(1, story)).toBe(800);
   });
 
-  it('is not moved by one delegate who speaks for three firms', () => {
+  it('does not change for one delegate who acts for three firms', () => {
     const story = five();
     for (const member of story.members.slice(0, 3)) {
       story.world.tell(
@@ -59,7 +59,7 @@ describe('How full a pool is', () => {
     expect(toldAfter(5, story)).toBe(0);
   });
 
-  it('is told also where a coordinator recorded what firms had signed', () => {
+  it('also counts signed papers that a coordinator recorded', () => {
     const story = five();
     for (const enterpriseId of story.members.slice(0, 3)) {
       const demand = { enterpriseId, quantity: story.kg(60), termsVersion: 1, evidence: paper };
@@ -68,14 +68,14 @@ describe('How full a pool is', () => {
     expect(toldAfter(1, story)).toBe(50);
   });
 
-  it('begins anew with changed terms, which members have to consent to again', () => {
+  it('starts again when the terms change', () => {
     const story = threeDemand();
     expect(toldAfter(1, story)).toBe(200);
     story.does(ChangeTerms, { termsVersion: 1, terms: { ...story.terms, minimumQuantity: story.kg(9000) } });
     expect(toldAfter(5, story)).toBe(0);
   });
 
-  it('has edges that nobody knows exactly, up to 5 % above what they say', () => {
+  it('has steps whose edges are secretly up to 5 % higher', () => {
     const reached = (pool: number, secret: string) => stepOf(new Decimal(pool), new Decimal(1000), secret as EventId);
     expect(['00000000', 'ffffffff'].map((secret) => reached(500, secret))).toEqual([50, 25]);
     expect(['00000000', 'ffffffff'].map((secret) => reached(525, secret))).toEqual([50, 50]);

@@ -8,13 +8,13 @@ const [first, third] = [memberId(1), memberId(3)];
 const open = { banded: false };
 const freight: PurchaseSetting = { charges: [{ kind: 'FREIGHT', amount: { minor: 600_00, currency: 'ETB' } }] };
 
-describe('what will I pay', () => {
-  it('has no answer before there is an offer', () => {
+describe('a quote', () => {
+  it('is empty before there is an offer', () => {
     const story = new PurchaseStory().close();
     expect(quote(story.purchase, first, story.kg(100), open)).toBeUndefined();
   });
 
-  it('is landed: goods at the pool’s tier and every charge', () => {
+  it('includes the goods at the pool’s tier and every charge', () => {
     const story = new PurchaseStory(freight).award();
     expect(quote(story.purchase, first, story.kg(100), open)).toMatchObject({
       awarded: true,
@@ -41,7 +41,7 @@ describe('what will I pay', () => {
     expect([highest, orderPrices(purchase)[0]!.unitPrice]).toEqual([present, story.price('95.95')]);
   });
 
-  it('says what the pool lacks to the next tier, and what it would bring', () => {
+  it('says how much is missing to the next tier, and what that would save', () => {
     const story = new PurchaseStory(freight).award();
     expect(quote(story.purchase, first, story.kg(100), open)?.atNextTier).toEqual({
       from: story.kg(1_000),
@@ -56,7 +56,7 @@ describe('what will I pay', () => {
     expect(quote(story.purchase, first, story.kg(500), open)).not.toHaveProperty('atNextTier');
   });
 
-  it('shows the cliff: at a tier’s edge one unit more costs less', () => {
+  it('shows that one more unit costs less at the edge of a tier', () => {
     const story = new PurchaseStory().award(['100', '200', '199']);
     const { present, oneUnitMore } = quote(story.purchase, third, story.kg(199), open)!;
     expect(present).toEqual({ unitPrice: story.price('95'), total: story.money(18_905_00) });
@@ -73,12 +73,12 @@ describe('what will I pay', () => {
     });
   });
 
-  it('puts the quantity in the place of the enterprise’s own commitment', () => {
+  it('replaces the enterprise’s own commitment with the quantity asked for', () => {
     const story = new PurchaseStory().commit();
     expect(quote(story.purchase, third, story.kg(700), open)?.pool).toEqual(story.kg(1000));
   });
 
-  it('is a sum that commitments of the same quantities then confirm', () => {
+  it('equals the cost of commitments to the same quantities', () => {
     const story = new PurchaseStory({ ...freight, rules: { disclosure: 'OPEN' } }).commit();
     const expected = quote(story.purchase, third, story.kg(300), open)!.present.total;
     expect(story.purchase.commitments.get(third)!.estimatedCost).toEqual(expected);
@@ -90,7 +90,7 @@ describe('what will I pay', () => {
     expect(quote(story.purchase, first, story.kg(100), open)).toMatchObject({ offerId, awarded: false });
   });
 
-  it('stands on the threshold where members may not see each other’s quantities, until more is told to all', () => {
+  it('assumes the threshold if quantities are confidential and no progress is published', () => {
     const story = new PurchaseStory(freight).award();
     const banded = (change: () => void) => {
       change();
@@ -105,7 +105,7 @@ describe('what will I pay', () => {
     expect(banded(() => story.commitmentOf(third, '250'))!.present).toEqual(before.present);
   });
 
-  it('stands on what all are told of the pool, whatever one of them changes or asks about', () => {
+  it('uses only the published progress, whatever one member changes or asks', () => {
     const story = new PurchaseStory({ ...freight, members: 5 }).award().wait(1);
     story.world.tick(story.stream);
     const asked = (own: number) => {
@@ -127,7 +127,7 @@ describe('what will I pay', () => {
     expect(shown()).toMatchObject({ basis: 'BAND', pool: story.kg(1200), present: { unitPrice: story.price('84') } });
   });
 
-  it('of goods worth less than the smallest coin is that coin: nothing is had for nothing', () => {
+  it('is at least the smallest coin', () => {
     const tiers = [{ from: '0', unitPrice: { amount: '0.3', currency: 'XOF' } }];
     const terms = { minimumQuantity: { value: '1', unit: 'kg' }, minimumMembers: 1 };
     const story = new PurchaseStory({ members: 1, currency: 'XOF', tiers, terms }).award(['1']);
@@ -137,7 +137,7 @@ describe('what will I pay', () => {
     expect(outlookOf(story.purchase).released.size).toBe(0);
   });
 
-  it('is never what a maximum price at that pool is released for, however it rounds', () => {
+  it('names a price that is enough as a maximum, whatever the rounding', () => {
     const scenarios = fc.record({
       currency: fc.constantFrom('XOF', 'ETB', 'TND'),
       wants: fc.array(fc.integer({ min: 1, max: 5_000_000 }), { minLength: 2, maxLength: 5 }),

@@ -13,7 +13,7 @@ function settled(): PurchaseStory {
 }
 
 describe('settlement', () => {
-  it('asks for what members, the supplier and the association owe, tells what is settled, and goes on by itself', () => {
+  it('posts what members, supplier and association owe, and reports what is settled', () => {
     const asked = settled().world.log.flatMap((event) => settlementProcess.react(event));
     expect(asked.map(({ type }) => type).sort()).toEqual([
       ...Array<string>(4).fill('ContinuePurchase'),
@@ -24,7 +24,7 @@ describe('settlement', () => {
     expect(new Set(asked.map(({ association }) => association))).toEqual(new Set([testAssociation]));
   });
 
-  it('may ask for everything again: what is there already is accepted and changes nothing', () => {
+  it('can repeat all its commands without changing anything', () => {
     const story = settled();
     for (const { type, data } of [...story.world.log].flatMap((event) => settlementProcess.react(event))) {
       const definition = allCommands.find((candidate) => candidate.type === type)!;
@@ -32,7 +32,7 @@ describe('settlement', () => {
     }
   });
 
-  it('charges nobody nothing: a part of zero asks for no charge', () => {
+  it('posts no charge for a share of zero', () => {
     const story = settled();
     story.invoice([{ kind: 'FREIGHT', minor: 1 }], 'F-1');
     story.tries(AbsorbExcessCost, { asLoss: true }, secondTreasurer);

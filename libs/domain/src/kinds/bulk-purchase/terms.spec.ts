@@ -13,17 +13,17 @@ describe('opening a bulk purchase', () => {
       'person_coordinator' as never,
     );
 
-  it('takes the association’s currency', () => {
+  it('uses the association’s currency', () => {
     expect(new PurchaseStory({ currency: 'XOF' }).open().purchase.currency).toBe('XOF');
   });
 
-  it('is for a coordinator', () => {
+  it('needs a coordinator', () => {
     const story = new PurchaseStory();
     const opening = { clusterId: 'cluster_oil', title: 'Niger seed', item: story.item, terms: story.terms };
     expect(story.tries(commands.OpenBulkPurchase, opening, cda).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('wants a cluster that exists', () => {
+  it('needs an existing cluster', () => {
     const story = new PurchaseStory();
     const opening = { clusterId: 'cluster_none', title: 'Niger seed', item: story.item, terms: story.terms };
     expect(story.tries(commands.OpenBulkPurchase, opening).refusal?.code).toBe('NOT_FOUND');
@@ -66,7 +66,7 @@ describe('changed terms', () => {
   const change = (story: PurchaseStory, termsVersion = 1) =>
     story.tries(commands.ChangeTerms, { terms: { ...story.terms, minimumMembers: 3 }, termsVersion });
 
-  it('need consent again: a demand made before counts for nothing until it is renewed', () => {
+  it('cancel earlier demands until members renew them', () => {
     const story = new PurchaseStory().demand();
     change(story);
     expect(demandPool(story.purchase).members).toBe(0);
@@ -93,12 +93,12 @@ describe('changed terms', () => {
 });
 
 describe('inviting', () => {
-  it('passes over who is invited already', () => {
+  it('skips members that are already invited', () => {
     const story = new PurchaseStory().invite();
     expect(story.does(commands.InviteEnterprises, { enterpriseIds: [first] }).events).toEqual([]);
   });
 
-  it('is for members alone, and says who is none', () => {
+  it('is only for members, and names those that are not', () => {
     const story = new PurchaseStory().open();
     const { refusal } = story.tries(commands.InviteEnterprises, { enterpriseIds: [first, memberId(99)] });
     expect(refusal).toMatchObject({ code: 'NOT_A_MEMBER', field: 'enterpriseIds.1' });
@@ -118,7 +118,7 @@ describe('inviting', () => {
     expect(refusal?.code).toBe('COMMITMENTS_CLOSED');
   });
 
-  it('is declined with a reason, unless a demand stands', () => {
+  it('can be declined with a reason, unless the member has a demand', () => {
     const story = new PurchaseStory().invite();
     const declining = { enterpriseId: first, reason: 'TRUST' as const };
     story.does(commands.DeclineInvitation, declining, delegateOf(first));
@@ -127,7 +127,7 @@ describe('inviting', () => {
     expect(story.tries(commands.DeclineInvitation, declining, delegateOf(first)).refusal?.code).toBe('DEMAND_STANDS');
   });
 
-  it('can say no to the offer, and nobody counts on its demand any more', () => {
+  it('lets a member decline the offer, which removes its demand', () => {
     const story = new PurchaseStory().award();
     const declining = { enterpriseId: first, reason: 'COST' as const };
     expect(expectedPool(story.purchase).members).toBe(3);
@@ -144,18 +144,18 @@ describe('cancelling', () => {
   const cancel = (story: PurchaseStory) =>
     story.tries(commands.CancelBulkPurchase, { reason: 'The harvest was late.' });
 
-  it('ends everything: nothing more can be done', () => {
+  it('refuses all later commands', () => {
     const story = new PurchaseStory().commit();
     cancel(story);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('PURCHASE_IS_OVER');
   });
 
-  it('takes the order with it, until goods are accepted', () => {
+  it('also cancels the order, until goods are accepted', () => {
     expect(cancel(new PurchaseStory().order()).refusal).toBeUndefined();
     expect(cancel(new PurchaseStory().order().deliver('100')).refusal?.code).toBe('GOODS_ACCEPTED');
   });
 
-  it('of a purchase that is not there says so', () => {
+  it('an unknown purchase is refused', () => {
     const story = new PurchaseStory();
     const nowhere = { purchaseId: 'purchase_none', reason: 'Why not.' };
     expect(story.tries(commands.CancelBulkPurchase, nowhere as { reason: string }).refusal?.code).toBe('NOT_FOUND');

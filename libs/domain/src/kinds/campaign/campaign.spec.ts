@@ -35,7 +35,7 @@ function settled(story: CampaignStory): CampaignStory {
 }
 
 describe('A campaign', () => {
-  it('stays called off when it ends again, which takes the reason again', () => {
+  it('stays called off when it is ended again, which needs the reason again', () => {
     const story = atTheFair();
     story.ends('The fair was cancelled.');
     expect(story.ends().refusal).toMatchObject({ code: 'INVALID_INPUT', field: 'reason' });
@@ -80,7 +80,7 @@ describe('A campaign', () => {
     expect(code(story.proposes({ name: 'Stands', amount: etb(2_500), alone: etb(900) }))).toBeUndefined();
   });
 
-  it('saved 200 where a stand alone costs 900, the member pays 300 and the municipality 400', () => {
+  it('saves 200 if a stand alone costs 900, the member pays 300 and the municipality 400', () => {
     const story = atTheFair();
     story.spends(2_100);
     story.ends();
@@ -91,7 +91,7 @@ describe('A campaign', () => {
     expect([story.left, story.balance('bank')]).toEqual([0, 0]);
   });
 
-  it('has saved nothing to who gave money and had no stand', () => {
+  it('records no saving for a contributor without a stand', () => {
     const story = atTheFair();
     story.spends(1_400);
     expect(story.ends(undefined, [memberId(9)]).refusal).toMatchObject({ code: 'NOT_FOUND', field: 'enterpriseIds.0' });
@@ -124,7 +124,7 @@ describe('A campaign', () => {
     expect(code(story.tries(OpenFunding, { target: etb(50), closesAt: story.world.now }))).toBe('NOTHING_TO_FUND');
   });
 
-  it('holds nobody to what was paid in advance for it once it is over, also where that is confirmed later', () => {
+  it('releases advances once it is over, also those that are confirmed later', () => {
     const story = atTheFair();
     const advanceFor = { kind: 'campaign', id: story.id };
     story.pay(supplierId, 500_00, { advanceFor });
@@ -137,7 +137,7 @@ describe('A campaign', () => {
     expect([story.owes(supplierId), story.owes(first)]).toEqual([500_00, -700_00]);
   });
 
-  it('is borne by who gave to it where an advance is lost, also after it was called off', () => {
+  it('shares a lost advance among its contributors, also after it was called off', () => {
     const story = settled(atTheFair());
     const advanceFor = { kind: 'campaign', id: story.id };
     const paid = idIn(story.pay(supplierId, 300_00, { advanceFor }), 'itemId');
@@ -147,7 +147,7 @@ describe('A campaign', () => {
     expect(owed(story)).toEqual([-200, -200, -200, -1_200]);
   });
 
-  it('counts anew what came after it was over', () => {
+  it('recalculates when costs arrive after its end', () => {
     const story = settled(atTheFair());
     const bill = story.spends(1_500);
     story.ends();
@@ -169,7 +169,7 @@ describe('A campaign', () => {
     expect(owed(story)).toEqual([30, 30, 30, 0]);
   });
 
-  it('takes no more than was spent, however often it ends, nor from who gave to what was never raised', () => {
+  it('never charges more than was spent, and nothing for a funding that failed', () => {
     const story = settled(atTheFair());
     story.does(OpenFunding, { target: etb(900), closesAt: later(story.world.now, days(9)) });
     story.grants(400);
@@ -180,7 +180,7 @@ describe('A campaign', () => {
     }
   });
 
-  it('keeps what a cost takes that accounts have not heard of yet', () => {
+  it('keeps back money for a cost that is not posted yet', () => {
     const story = atTheFair();
     const cost = { campaignId: story.id, costId: 'cost_late', line: 'Stands', amount: etb(2_100), evidence: paper };
     story.world.tell(story.stream, { type: 'CampaignCostRecorded', data: cost });
@@ -188,7 +188,7 @@ describe('A campaign', () => {
     expect(owed(story)).toEqual([300, 300, 300, 1_200]);
   });
 
-  it('shows what members sold because of it apart from what they saved, once somebody else found it right', () => {
+  it('shows members’ extra sales apart from their savings, once another person has verified them', () => {
     const story = atTheFair();
     story.sells(1, 5_000);
     story.grant(delegateOf(first), 'VERIFIER');
@@ -223,14 +223,14 @@ describe('A grant that is paid late', () => {
     expect([story.owes(first), story.owes(second)]).toEqual([1_500_00, -1_200_00]);
   });
 
-  it('puts no member in debt but by its own word', () => {
+  it('puts no member in debt without its consent', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     for (const another of [coordinator, delegateOf(first)])
       expect(code(story.bridges(second, another))).toBe('NO_MANDATE');
     expect(code(story.bridges(second))).toBeUndefined();
   });
 
-  it('may be advanced by another, or by nobody any more', () => {
+  it('can get another party that advances it, or none', () => {
     const story = paysLate();
     story.bridges(first);
     expect([story.owes(first), story.owes(second)]).toEqual([1_500_00, 300_00]);
@@ -259,7 +259,7 @@ describe('A grant that is paid late', () => {
     expect([story.owes(municipality), story.owes(second)]).toEqual([0, 300_00]);
   });
 
-  it('is the association’s loss where it never comes: who advanced it is owed that, and members get no less', () => {
+  it('is the association’s loss if it never comes: the advance is repaid, and members get no less', () => {
     const story = paysLate();
     story.pay(second, 1_500_00);
     story.spends(1_800);
@@ -278,7 +278,7 @@ describe('A grant that is paid late', () => {
   });
 });
 
-it('whatever is spent, all that is left goes back, to the minor unit', () => {
+it('for any spending, the rest is refunded to the minor unit', () => {
   const minor = fc.integer({ min: 1, max: 300_000 });
   const goesBack = fc.constantFrom('FIRST', 'ALIKE');
   fc.assert(

@@ -23,8 +23,8 @@ function ownBooks(story: ConsortiumStory, party: string): number {
   return account.status === 'OPEN' ? netOf(account) : 0;
 }
 
-describe('What founders paid', () => {
-  it('is held by the association until there is a legal person, whose own it is then', () => {
+describe('The capital that founders paid', () => {
+  it('is held by the association until the legal person exists, and then belongs to that', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' });
     const paid = [first, second].map((member) => story.pay(member, 20_000_00));
     expect(story.owes(theCompany)).toBe(0);
@@ -41,7 +41,7 @@ describe('What founders paid', () => {
     expect([story.owes(theCompany), ownBooks(story, 'association')]).toEqual([-40_000_00, 40_000_00]);
   });
 
-  it('is not what the association gives up on: such a share stays unpaid', () => {
+  it('does not include a write-off: that share stays unpaid', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' }).registers().wait(60);
     const [obligationId] = Object.keys(story.openOn(first));
     story.writeOff(first, obligationId!);
@@ -56,7 +56,7 @@ describe('What founders paid', () => {
     ]);
   });
 
-  it('reaches the legal person’s bank by a payment that stands in both books', () => {
+  it('reaches the legal person’s bank by a payment that is in both books', () => {
     const story = new ConsortiumStory();
     const book = story.id;
     story.pay(theCompany, 80_000_00, { direction: 'OUT' });
@@ -66,7 +66,7 @@ describe('What founders paid', () => {
     expect([story.owes(theCompany), ownBooks(story, 'association')]).toEqual([0, 0]);
   });
 
-  it('is moved within its book by its own officers alone', () => {
+  it('is moved within the company’s book only by its own officers', () => {
     const story = new ConsortiumStory();
     const moves = () => {
       const moved = { amount: money(1_000_00, 'ETB'), from: 'BANK', to: 'CASH', reason: 'Change.' } as const;
@@ -78,7 +78,7 @@ describe('What founders paid', () => {
     expect(posted?.data).toMatchObject({ book: story.id, party: { kind: 'BOOK', id: story.id } });
   });
 
-  it('is not written off by moving it: what a company loses is paid out, as its members decided', () => {
+  it('can’t be written off by a transfer: a loss needs a decision of the members', () => {
     const story = new ConsortiumStory().seats();
     const moves = (from: 'BANK' | 'RESERVE', to: 'LOSS' | 'RESERVE') => {
       const moved = { amount: money(90_000_00, 'ETB'), from, to, reason: 'Stolen.', book: story.id };
@@ -96,8 +96,8 @@ describe('What founders paid', () => {
   });
 });
 
-describe('What a member disputes of a company’s bill', () => {
-  it('its own officers answer, and none of them decides on it', () => {
+describe('A member’s dispute of a company’s bill', () => {
+  it('is answered by the company’s officers, and decided by none of them', () => {
     const story = new ConsortiumStory().seats();
     const refinery = new AssetStory({ until: 'REGISTERED', book: story.id }, story.world);
     story.decides({ subject: 'INVEST', assetId: refinery.id, amount: etb(600_000) });

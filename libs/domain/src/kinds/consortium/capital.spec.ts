@@ -13,7 +13,7 @@ const pledges = (story: ConsortiumStory, enterpriseId: typeof first, birr: numbe
   story.does(Pledge, { enterpriseId, amount: etb(birr) }, delegateOf(enterpriseId));
 
 describe('Capital', () => {
-  it('is called by a decision, through funding, and gives shares to who pledged', () => {
+  it('is called by a decision, raised by a funding, and gives shares to those who pledged', () => {
     const story = new ConsortiumStory();
     const target = { actionId: story.id, target: etb(60_000), closesAt: later(story.world.now, days(30)) };
     expect(story.tries(OpenFunding, target).refusal?.code).toBe('DECIDED_BY_CONSORTIUM');
@@ -39,7 +39,7 @@ describe('Capital', () => {
     expect(story.consortium.shares.toObject()).toMatchObject({ [first]: 2, [second]: 2 });
   });
 
-  it('is called once at a time, and ties nobody to anybody', () => {
+  it('has one call at a time, and creates no tie between members', () => {
     const story = new ConsortiumStory();
     const closesAt = called(story, 40_000);
     const again = { subject: 'CALL_CAPITAL', amount: etb(1), closesAt: later(closesAt, days(30)) } as const;

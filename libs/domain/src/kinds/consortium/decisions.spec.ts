@@ -35,7 +35,7 @@ const mandate = (story: ConsortiumStory) =>
     story.world.now,
   );
 
-describe('What members decide', () => {
+describe('A decision of the members', () => {
   it('is carried out by the system, once', () => {
     const story = new ConsortiumStory();
     story.knows(officer);
@@ -54,7 +54,7 @@ describe('What members decide', () => {
     expect(story.consortium.officers.isEmpty()).toBe(true);
   });
 
-  it('gives an office another holder: the former one has it no more', () => {
+  it('replaces the holder of an office', () => {
     const story = new ConsortiumStory().elects();
     story.knows(treasurer).decides({ subject: 'ELECT', personId: treasurer, office: 'CHAIR' });
     expect([...story.consortium.officers.keys()]).toEqual([treasurer]);
@@ -62,7 +62,7 @@ describe('What members decide', () => {
     expect(story.calls([{ subject: 'DISSOLVE' }], {}, officer).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('comes to nothing where it can be done no longer', () => {
+  it('has no effect if it can no longer be carried out', () => {
     const story = new ConsortiumStory();
     const excluded: Motion = { subject: 'EXCLUDE', enterpriseId: memberId(1) };
     expect(story.decides(excluded, excluded)).toEqual(['PASSED', 'MOOT']);
@@ -79,10 +79,10 @@ describe('What members decide', () => {
   });
 });
 
-describe('What statutes reserve to a meeting', () => {
+describe('A matter that the statutes reserve to a meeting', () => {
   const until = (story: ConsortiumStory) => later(story.world.now, days(30));
 
-  it('officers can’t decide; what is left to them they can, up to the amount', () => {
+  it('can’t be decided by officers, who decide other matters up to their limit', () => {
     const limit = { rule: 'OFFICERS_UP_TO', subject: 'CALL_CAPITAL', value: '1000', clause: 'art. 20' } as const;
     const story = new ConsortiumStory({ rules: rulesWith({}, limit) }).elects();
     const calls = (birr: number, by = officer) => {
@@ -96,7 +96,7 @@ describe('What statutes reserve to a meeting', () => {
     expect(dissolves.refusal).toMatchObject({ code: 'RESERVED', message: expect.stringContaining('art. 7') });
   });
 
-  it('has no other path: no command of anybody leads to it', () => {
+  it('can’t be brought about by any other command', () => {
     const people = [coordinator, treasurer, secondTreasurer, committee, delegateOf(memberId(1))];
     const asked = allCommands.filter(({ policies }) => !policies.includes(systemOnly));
     let company = actingCompany();
@@ -115,7 +115,7 @@ describe('What statutes reserve to a meeting', () => {
     expect(since.filter((type) => reserved.test(type))).toEqual([]);
   });
 
-  it('is not spent by any two officers either: whatever one records, no other makes the company owe or pay', () => {
+  it('can’t be paid for by two officers either', () => {
     const officers = [coordinator, treasurer, secondTreasurer, committee];
     const seconds = allCommands.filter(({ type }) => /^(Approve|Confirm)/.test(type));
     let company = busyCompany();

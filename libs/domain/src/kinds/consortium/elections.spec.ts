@@ -26,7 +26,7 @@ describe('An election with several candidates', () => {
     return [outcomes, story.consortium.officers.size];
   };
 
-  it('elects as many as there are seats, by votes; who has as many for the last one is voted on again', () => {
+  it('fills the seats by votes, and repeats the vote on a tie for the last seat', () => {
     expect(elects('CHAIR', [3, 5])).toEqual([['OUTVOTED', 'PASSED'], 1]);
     expect(elects('CHAIR', [5, 3])).toEqual([['PASSED', 'OUTVOTED'], 1]);
     expect(elects('CHAIR', [4, 4])).toEqual([['TIED', 'TIED'], 0]);

@@ -85,7 +85,7 @@ describe('Founding a consortium', () => {
     expect(story.owes(first)).toBe(100_00);
   });
 
-  it('is not signed for as long as a rule is missing that a vote needs', () => {
+  it('refuses signatures while the statutes lack a rule for votes', () => {
     const story = proposed(rulesWith().filter(({ rule }) => rule !== 'QUORUM' && rule !== 'PROXIES'));
     expect(story.signs(first).refusal).toMatchObject({
       code: 'STATUTES_INCOMPLETE',
@@ -96,7 +96,7 @@ describe('Founding a consortium', () => {
     expect(story.signs(first).refusal).toBeUndefined();
   });
 
-  it('takes a new signature of everybody when the statutes change before it', () => {
+  it('needs all signatures again if the statutes change', () => {
     const story = proposed();
     for (const member of [first, second]) story.signs(member);
     story.does(DraftStatutes, { statutesVersion: 1, rules: [{ rule: 'PROXIES', value: '1', clause: 'art. 8' }] });
@@ -110,7 +110,7 @@ describe('Founding a consortium', () => {
     );
   });
 
-  it('can be gone back on until it has happened', () => {
+  it('lets founders withdraw until it is complete', () => {
     const story = proposed();
     story.signs(first);
     expect(story.signs(first).refusal?.code).toBe('SIGNED_ALREADY');
@@ -128,7 +128,7 @@ describe('Founding a consortium', () => {
     expect(story.signs(third).refusal?.code).toBe('CONSORTIUM_OVER');
   });
 
-  it('leaves founders their money until then, and lets them give it up', () => {
+  it('lets no founder leave before registration, but lets the founding be given up', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' });
     for (const member of story.members) story.pay(member, 20_000_00);
     const accounts = { subject: 'APPROVE_ACCOUNTS', amount: { minor: 1, currency: 'ETB' } } as const;
@@ -139,7 +139,7 @@ describe('Founding a consortium', () => {
     expect(story.members.map((member) => story.owes(member))).toEqual(Array(4).fill(-20_000_00));
   });
 
-  it('takes no member’s signature from a paper that one person alone has seen', () => {
+  it('needs a second person for a signature on paper', () => {
     const story = proposed();
     const signature = { enterpriseId: first, shares: 1, statutesVersion: 1, evidence: paper };
     const { events } = story.does(SignStatutes, signature, coordinator);
@@ -147,7 +147,7 @@ describe('Founding a consortium', () => {
     expect(story.consortium.signatures.size).toBe(0);
   });
 
-  it('ends with a legal person, whose record is one of a consortium', () => {
+  it('ends with a legal person that is recorded as a consortium', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' });
     const record = { enterpriseId: first, evidence: paper };
     expect(story.tries(RegisterConsortium, record).refusal?.code).toBe('NOT_A_LEGAL_PERSON');
@@ -166,7 +166,7 @@ describe('Founding a consortium', () => {
     expect(story.tries(FoundConsortium, {}).refusal).toBeUndefined();
   });
 
-  it('counts as one who belongs together, and outsiders of a kind, for as long as that is on record', () => {
+  it('adds up the shares of related enterprises, and of each kind of outsider, while that is on record', () => {
     const story = proposed(rulesWith({ LARGEST_HOLDING: '1/2', OUTSIDERS_HOLDING: '1/4' }));
     const relates = (enterpriseId: typeof first, more: object = {}) =>
       story.tries(RecordRelation, { enterpriseId, ...more, evidence: paper }).refusal?.code;
@@ -180,7 +180,7 @@ describe('Founding a consortium', () => {
     expect(founds()).toBeUndefined();
   });
 
-  it('gets no more where it holds too much by that, and keeps nobody else from it', () => {
+  it('gives no more shares to a group above its limit, and still admits others', () => {
     const story = new ConsortiumStory({ rules: rulesWith({ LARGEST_HOLDING: '1/2' }) });
     for (const enterpriseId of [second, third])
       story.does(RecordRelation, { enterpriseId, relatedId: first, evidence: paper });

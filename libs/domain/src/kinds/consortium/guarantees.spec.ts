@@ -42,7 +42,7 @@ const ownBooks = (story: ConsortiumStory, party: string): number => {
 };
 
 describe('A guarantee company', () => {
-  it('answers for five times its fund at most, and pays a default of 900,000 covered for 70 % all the same', () => {
+  it('guarantees at most five times its fund, and pays 70 % of a default of 900,000', () => {
     const story = medina();
     story.decides(guarantees(shoemaker, 900_000), guarantees(second, 49_370_000, '1'));
     expect(story.calls([guarantees(second, 1_000)]).refusal).toMatchObject({
@@ -89,7 +89,7 @@ describe('A guarantee company', () => {
     expect(reserves()).toBe(30_000);
   });
 
-  it('lets no contribution go that a guarantee rests on', () => {
+  it('refunds no contribution that backs a guarantee', () => {
     const story = medina();
     story.decides(guarantees(shoemaker, 50_000_000, '1'));
     const leaves = story.tries(LeaveConsortium, { enterpriseId: second }, delegateOf(second));
@@ -114,7 +114,7 @@ describe('A guarantee company', () => {
     expect(ownBooks(story, second)).toBe(-8 * Math.floor(152_000 / 17));
   });
 
-  it('pays the association 63,000 of a default of 90,000: the member owes it that, and still has broken its word', () => {
+  it('pays the association 63,000 of a default of 90,000, which the member then owes and which counts against it', () => {
     const story = medina();
     story.world.tell(enterpriseStream(testAssociation, theCompany), memberAdmitted(theCompany));
     const action = { kind: 'membership', id: 'fee_2026' };

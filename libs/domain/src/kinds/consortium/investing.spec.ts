@@ -79,7 +79,7 @@ describe('The refinery of a company', () => {
     expect(approves()).toBeUndefined();
   });
 
-  it('stands, with all that it earns and costs, in the company’s book alone', () => {
+  it('is recorded only in the company’s book, with all income and costs', () => {
     const story = new ConsortiumStory().seats();
     const refinery = owned(story);
     story.decides(invests(refinery, 900_000));
@@ -108,7 +108,7 @@ describe('The refinery of a company', () => {
     expect(buys(pump, 5_000)).toBeUndefined();
   });
 
-  it('is no matter of the association’s coordinators, and no way round a meeting', () => {
+  it('can’t be bought by the association’s coordinators, or without a meeting', () => {
     const story = new ConsortiumStory().seats();
     const refinery = owned(story);
     story.decides({ subject: 'DISMISS', personId: coordinator });

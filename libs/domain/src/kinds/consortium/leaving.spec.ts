@@ -85,7 +85,7 @@ describe('Whoever leaves a consortium', () => {
     expect(story.wait(90).owes(first)).toBe(40_000_00);
   });
 
-  it('has no claim on reserves that nobody takes out', () => {
+  it('has no claim on indivisible reserves', () => {
     const left = (rulePackId?: string) => {
       const story = new ConsortiumStory({
         members: 50,
@@ -166,7 +166,7 @@ describe('A share of which a founder paid any part', () => {
     fc.assert(fc.property(anyPart, isWorthIt));
   });
 
-  it('bears nothing of its own guarantee as one of the others, also where no other share counts', () => {
+  it('does not count among the other shares that bear its own guarantee', () => {
     const staysAsItIs = (minor: number) => {
       const guarantee = { enterpriseId: first, debt: etb(900_000), part: '7/10' };
       expect(lossOf(paid(minor, 'NOTHING'), guarantee).perShare).toEqual(price);
@@ -186,7 +186,7 @@ it('A member is not erased as long as it holds a share, or is owed for one in wh
   expect(erases()).toBeUndefined();
 });
 
-it('A founder who never paid takes nothing out at the end, and who paid the half of its share the half', () => {
+it('At dissolution, a founder who paid nothing gets nothing, and one who paid half gets half', () => {
   const story = halfFounded();
   expect(story.owes(theCompany)).toBe(-50_000_00);
   story.decides({ subject: 'DISSOLVE' });

@@ -70,7 +70,7 @@ describe('A meeting', () => {
     expect(callsAgain().refusal).toBeUndefined();
   });
 
-  it('takes exactly the majority that the statutes ask for on this subject, and tells by which clause', () => {
+  it('needs exactly the majority that the statutes set for the subject, and names the clause', () => {
     const twoThirds = { rule: 'MAJORITY', subject: 'CHANGE_STATUTES', value: '2/3', clause: 'art. 12' } as const;
     const story = new ConsortiumStory({ members: 30, rules: rulesWith({}, twoThirds) });
     const proxies = [{ rule: 'PROXIES', value: '1', clause: 'art. 8' }] as const;
@@ -93,7 +93,7 @@ describe('A meeting', () => {
     expect(story.consortium.version).toBe(2);
   });
 
-  it('counts who abstains as present and not as cast, and a tie as a no', () => {
+  it('counts an abstention as present but not as a vote, and a tie as a no', () => {
     const story = new ConsortiumStory();
     const [item, other] = story.begins(story.calls([accounts, accounts]));
     story.votes(item!, 'ABSTAIN', 1);
@@ -157,7 +157,7 @@ describe('A meeting', () => {
     expect(resultOf(story)).toMatchObject({ present: 3, votesFor: 2, votesAgainst: 1 });
   });
 
-  it('leaves whom an item is about out of its votes, its proxies and its quorum', () => {
+  it('excludes the member that an item is about from its votes, proxies and quorum', () => {
     const story = new ConsortiumStory();
     const called = story.calls([{ subject: 'EXCLUDE', enterpriseId: memberId(1) }]);
     const given = { meetingId: idIn(called, 'meetingId'), enterpriseId: memberId(2), holderId: memberId(1) };

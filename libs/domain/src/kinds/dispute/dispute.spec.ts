@@ -51,7 +51,7 @@ const corrects = ({ world }: AssetStory, action: Action, birr: number) =>
   );
 
 describe('A dispute about a bill', () => {
-  it('halves it once two people without a part in it agree, and the rest is due anew', () => {
+  it('halves the bill once two uninvolved people agree, and sets a new due date', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     const proposed = disputes.proposes(opened, { amount: etb(400) });
@@ -62,7 +62,7 @@ describe('A dispute about a bill', () => {
     expect(story.owes(first)).toBe(0);
   });
 
-  it('gives back what was paid all the same, to the cent', () => {
+  it('refunds what was already paid, to the cent', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     story.pay(first, 800_00, { obligationId: line.lineId });
@@ -70,7 +70,7 @@ describe('A dispute about a bill', () => {
     expect(story.owes(first)).toBe(-533_33);
   });
 
-  it('holds up nothing else: other money pays other bills, and that one is neither overdue nor given up', () => {
+  it('keeps that bill from being overdue or written off, while money pays other bills', () => {
     const { story, disputes, line } = billed();
     story.uses(1, tomorrow(13), tomorrow(14));
     const opened = disputes.opens(line);
@@ -99,7 +99,7 @@ describe('A dispute about a bill', () => {
     expect([story.owes(first), story.balance(/^use/)]).toEqual([800_00, before]);
   });
 
-  it('costs the association, not the others, what one of those who share is let off', () => {
+  it('charges a reduction to the association, not to the other members', () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
     const [disputes, owed] = [new Disputes(story), story.members.map((id) => story.owes(id))];
     const [lineId] = Object.keys(story.openOn(first));
@@ -131,7 +131,7 @@ describe('A dispute about a bill', () => {
     expect(code(disputes.proposes(opened, { amount: etb(400) }))).toBe('ENTERPRISE_ERASED');
   });
 
-  it('lets nobody off twice where the bill is corrected afterwards', () => {
+  it('gives no reduction twice if the bill is corrected afterwards', () => {
     const { story, disputes, line } = billed();
     disputes.decides(disputes.opens(line), { amount: etb(400) });
     corrects(story, line.action, -300);
@@ -140,7 +140,7 @@ describe('A dispute about a bill', () => {
     expect(story.owes(first)).toBe(300_00);
   });
 
-  it('never makes a share cost less: nothing is paid in by a dispute', () => {
+  it('can’t reduce the price of a share', () => {
     const story = new ConsortiumStory();
     const [disputes, action] = [new Disputes(story), { kind: 'consortium', id: story.id }];
     const share = { itemId: 'charge_share', action, against: 'capital', amount: etb(20_000) };
@@ -172,7 +172,7 @@ describe('A dispute about a bill', () => {
     expect([story.owes(first) - owed, story.balance('loss')]).toEqual([-13_00, 13_00]);
   });
 
-  it('can lower that where the association disputes it, and never raise it', () => {
+  it('can lower what a member is owed if the association disputes it, but not raise it', () => {
     const { story, disputes, line, sharesAll } = advanced();
     sharesAll();
     const owed = story.owes(first);
@@ -196,8 +196,8 @@ describe('A dispute about a bill', () => {
   });
 });
 
-describe('Nobody gains by disputing', () => {
-  it('a bill again and again: it is decided once, and goes on in 30 days if nobody decides', () => {
+describe('A dispute can’t be misused', () => {
+  it('by repeating it: a bill is decided once, and is due again after 30 days without a decision', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     expect(code(disputes.opens(line))).toBe('DISPUTED_ALREADY');
@@ -211,7 +211,7 @@ describe('Nobody gains by disputing', () => {
     expect(code(disputes.opens({ ...line, dueAt }))).toBe('DISPUTE_TOO_LATE');
   });
 
-  it('by ending it in the member’s name: that takes a paper, which is kept, and the member can dispute it again', () => {
+  it('by ending it in the member’s name: that needs a paper, and the member can dispute again', () => {
     const { disputes, line } = billed();
     const opened = disputes.opens(line);
     disputes.adds(opened, coordinator);
@@ -222,7 +222,7 @@ describe('Nobody gains by disputing', () => {
     expect(disputes.at(opened).parties.has(coordinator)).toBe(true);
   });
 
-  it('by changing what another person is about to agree with', () => {
+  it('by changing an outcome that another person is about to approve', () => {
     const { disputes, line } = billed();
     const opened = disputes.opens(line);
     const proposed = disputes.proposes(opened, { amount: etb(700) });
@@ -231,7 +231,7 @@ describe('Nobody gains by disputing', () => {
     expect(code(disputes.proposes(opened, { amount: etb(0) }))).toBeUndefined();
   });
 
-  it('by a favour: who speaks in it, recorded it, or acts for any member, decides nothing', () => {
+  it('as a favour: nobody decides who spoke in it, recorded it, or acts for a member', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     story.uses(2, tomorrow(15), tomorrow(16));
@@ -246,7 +246,7 @@ describe('Nobody gains by disputing', () => {
     expect(code(disputes.proposes(opened, { amount: etb(801) }))).toBe('ABOVE_DISPUTED');
   });
 
-  it('for somebody else: it takes the member’s own word, or its signed paper', () => {
+  it('for another member: it needs that member’s consent or signed paper', () => {
     const { disputes, line } = billed();
     expect(code(disputes.opens(line, {}, delegateOf(memberId(2))))).toBe('NO_MANDATE');
     expect(code(disputes.opens(line, {}, coordinator))).toBe('EVIDENCE_NEEDED');

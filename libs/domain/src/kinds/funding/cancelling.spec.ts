@@ -45,8 +45,8 @@ function loses(story: AssetStory, birr: number): string {
 
 const owed = (story: AssetStory) => [first, sixth, programme].map((party) => story.owes(party) / 100);
 
-describe('money that was raised for what never came', () => {
-  it('goes back, the grant first, and who had not paid owes its part of the loss, from which the last is paid', () => {
+describe('money that was raised for an asset that never came', () => {
+  it('is refunded, the grant first, and a member that had not paid owes its part of the loss', () => {
     const story = raised();
     loses(story, 150_000);
     expect(cancels(story).refusal).toBeUndefined();
@@ -60,7 +60,7 @@ describe('money that was raised for what never came', () => {
     expect([...owed(story), story.balance('bank'), story.balance(incomeAndCostAccounts)]).toEqual([0, 0, 0, 0, 0]);
   });
 
-  it('is shared anew when the loss turns out to be another, up and down', () => {
+  it('is shared again when the loss is corrected up or down', () => {
     const story = raised();
     const after = () => {
       cancels(story);
@@ -74,7 +74,7 @@ describe('money that was raised for what never came', () => {
     expect(after()).toEqual([-90_000, 10_000, -300_000]);
   });
 
-  it('is not lessened by a cost that one person says there was: what is lost was paid, by two', () => {
+  it('is reduced only by payments that two people confirmed, not by a recorded cost', () => {
     const story = raised();
     const cost = { category: 'OTHER', variable: false, amount: etb(500_000), supplierId } as const;
     const costId = idIn(story.does(RecordAssetCost, cost, treasurer), 'costId');
@@ -93,7 +93,7 @@ describe('money that was raised for what never came', () => {
     expect(owed(story)).toEqual([0, 100_000, -300_000]);
   });
 
-  it('loses first what a grantor does not want back', () => {
+  it('covers the loss first from a grant that need not be repaid', () => {
     const story = raised({ goesBack: 'NEVER' });
     loses(story, 150_000);
     cancels(story);
@@ -136,7 +136,7 @@ describe('a funding that is cancelled', () => {
     expect(story.opensFunding(900).fund.fundings.size).toBe(2);
   });
 
-  it('may be an earlier one, and is none that failed or never was', () => {
+  it('can be an earlier funding, but not a failed or unknown one', () => {
     const story = new AssetStory().opensFunding(900);
     story.pledges(1, 900);
     story.does(CloseFunding, {});
@@ -158,7 +158,7 @@ describe('a funding that is cancelled', () => {
   });
 });
 
-it('a grant that nobody has an account for is not paid by a cost that nobody is owed', () => {
+it('a grant without an account is not offset by a cost without a supplier', () => {
   const story = new AssetStory().opensFunding(900);
   story.grants(500);
   story.does(RecordAssetCost, { category: 'OTHER', variable: false, amount: etb(500) });

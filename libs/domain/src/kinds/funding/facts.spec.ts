@@ -10,11 +10,11 @@ const facts = <Name extends NewFact['fact']>(story: AssetStory, name: Name) => {
   return story.world.facts(story.of(/^funding-/)).filter(isOfThatName);
 };
 
-describe('funding tells the indicators', () => {
+describe('the facts of a funding record', () => {
   const opened = () => {
     return new AssetStory({ until: 'REGISTERED' }).opensFunding(1000, monday('18:00'));
   };
-  it('what a member bound itself to, a later pledge in place of the earlier one', () => {
+  it('a member’s pledge, where a later one replaces the earlier', () => {
     const story = opened();
     for (const birr of [400, 600]) story.pledges(1, birr);
     const [made, replaced] = facts(story, 'committed');
@@ -23,7 +23,7 @@ describe('funding tells the indicators', () => {
     expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(600) });
   });
 
-  it('a pledge that was withdrawn binds nobody', () => {
+  it('that a withdrawn pledge binds nobody', () => {
     const story = opened();
     story.pledges(1, 400);
     story.does(WithdrawPledge, { enterpriseId: first }, delegateOf(first));
@@ -32,7 +32,7 @@ describe('funding tells the indicators', () => {
     expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(0) });
   });
 
-  it('whoever owns it together is tied once the target is reached', () => {
+  it('a tie between the owners once the target is reached', () => {
     const story = opened();
     story.pledges(1, 400);
     story.pledges(2, 600);
@@ -42,7 +42,7 @@ describe('funding tells the indicators', () => {
     expect(facts(story, 'committed').every(({ binding }) => binding)).toBe(true);
   });
 
-  it('below the target nobody is bound or tied', () => {
+  it('no obligation and no tie below the target', () => {
     const story = opened();
     story.pledges(1, 100);
     story.pledges(2, 200);
@@ -55,7 +55,7 @@ describe('funding tells the indicators', () => {
     expect(facts(story, 'tie')).toEqual([]);
   });
 
-  it('what each is called for where that is less, and its part of the loss where nothing comes of it', () => {
+  it('a lower call, and each member’s part of the loss if the asset never comes', () => {
     const story = opened();
     for (const member of [1, 2]) story.pledges(member, 1000);
     story.does(CloseFunding, {});

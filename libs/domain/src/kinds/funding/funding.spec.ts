@@ -64,7 +64,7 @@ describe('a pledge', () => {
     expect(story.pledges(1, 300).refusal?.code).toBe('CDA_IS_IMPARTIAL');
   });
 
-  it('is for members', () => {
+  it('is only for members', () => {
     const story = opened();
     story.admit(memberId(9));
     expect(story.pledges(9, 300).refusal?.code).toBe('NOT_A_MEMBER');
@@ -81,7 +81,7 @@ describe('a pledge', () => {
     expect(story.pledges(1, 300).refusal?.code).toBe('FUNDING_CLOSED');
   });
 
-  it('is one of so many at most', () => {
+  it('is refused beyond the limit on the number of pledges', () => {
     const story = opened(maxContributions + 1);
     for (let member = 1; member <= maxContributions; member++) story.pledges(member, 1);
     expect(story.pledges(maxContributions + 1, 1).refusal?.code).toBe('TOO_MANY_PLEDGES');
@@ -104,7 +104,7 @@ describe('a pledge', () => {
 });
 
 describe('a grant', () => {
-  it('is an amount, while funding is open', () => {
+  it('needs an amount above zero, and an open funding', () => {
     const story = opened();
     const grant = { grantor: 'Ministry of Industry', goesBack: 'FIRST', evidence: paper } as const;
     const code = (amount: Money) => story.tries(RecordGrant, { ...grant, amount }).refusal?.code;
@@ -114,7 +114,7 @@ describe('a grant', () => {
     expect(code(etb(5))).toBe('FUNDING_CLOSED');
   });
 
-  it('that does not come leaves the target to pledges, and nobody owing it', () => {
+  it('that is withdrawn leaves the target to pledges, and nobody owes it', () => {
     const story = opened();
     story.pledges(1, 700);
     const grantId = idIn(story.grants(300, { grantorId: supplierId }), 'grantId');
@@ -167,7 +167,7 @@ describe('funding', () => {
     expect(calls(1000)).toEqual([]);
   });
 
-  it('is for what there is, and is not over', () => {
+  it('needs a joint action that exists and is not over', () => {
     const story = new AssetStory();
     const funds = (actionId: string) =>
       story.world.ask(OpenFunding, { actionId, target: etb(5), closesAt }, coordinator).refusal?.code;
@@ -204,7 +204,7 @@ describe('funding', () => {
     expect(opens(etb(1))).toBe('FUNDING_OPEN');
   });
 
-  it('starts anew when what was called is paid', () => {
+  it('can be opened again once all calls are paid', () => {
     const story = called();
     const opens = () => story.tries(OpenFunding, { target: etb(5), closesAt }).refusal?.code;
     expect(opens()).toBe('CONTRIBUTIONS_OUTSTANDING');
@@ -222,7 +222,7 @@ function called(): AssetStory {
 }
 
 describe('a contribution', () => {
-  it('is charged on the member’s account, and told as received when it is paid', () => {
+  it('is charged to the member’s account, and recorded as received when it is paid', () => {
     const story = called();
     const account = accountStream(testAssociation, memberId(1));
     expect(story.world.log.filter(({ stream }) => stream === account).map(({ type }) => type)).toEqual(['ItemPosted']);
@@ -265,7 +265,7 @@ describe('a contribution', () => {
     expect(gives()).toBeUndefined();
   });
 
-  it('is told by its account alone, once, and other charges are none', () => {
+  it('is reported as paid only by its account, once, and not for other charges', () => {
     const story = called();
     const { fundingId, enterpriseId, chargeId } = eventsOfType(story, 'ContributionCalled')[0]!
       .data as unknown as Called;

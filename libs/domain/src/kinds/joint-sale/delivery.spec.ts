@@ -39,7 +39,7 @@ describe('What a member hands over', () => {
     expect(weighs(delegateOf(first), { evidence: paper })).toBe('OWN_MATTER');
   });
 
-  it('is said anew where it was weighed wrongly, and the advance with it', () => {
+  it('can be recorded again if the weight was wrong, together with the advance', () => {
     const story = new SaleStory({ terms: { advance: '0.5' } }).contracts(500);
     const corrects = story.delivers(1, 400);
     const again = story.delivers(1, 40, { corrects });
@@ -95,7 +95,7 @@ describe('A lot', () => {
     return { story, deliveries: [story.delivers(1, 100, { plots: ['B7'] }), story.delivers(2, 100)] as const };
   };
 
-  it('keeps which deliveries, and which plots, it came from, and has each in it once', () => {
+  it('records its deliveries and plots, each once', () => {
     const { story, deliveries } = two();
     const lotId = story.sends(...deliveries);
     const [one] = story.sale.lots.get(lotId)!.deliveries;
@@ -109,7 +109,7 @@ describe('A lot', () => {
     expect(sends('delivery_nowhere')?.code).toBe('NOT_FOUND');
   });
 
-  it('is of one grade, and dissolved by putting nothing in it', () => {
+  it('has one grade, and is dissolved by emptying it', () => {
     const { story, deliveries } = two();
     const fermented = { deliveryId: story.delivers(1, 50, { grade: 'fermented' }) };
     const mixed = { reference: 'B', deliveries: [{ deliveryId: deliveries[0] }, fermented] };
@@ -120,7 +120,7 @@ describe('A lot', () => {
     expect(story.tries(SendSaleLot, { reference: 'B', deliveries: [] }, inspector).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is owed for by the buyer as far as it took it; recorded by another person, and anew where that was wrong', () => {
+  it('is owed by the buyer as far as it was accepted, which another person records and can correct', () => {
     const { story, deliveries } = two();
     const lotId = story.sends(...deliveries);
     const judged = (...judgement: [number | null, object?]) => story.judges(lotId, ...judgement).refusal?.code;
@@ -138,7 +138,7 @@ describe('A lot', () => {
     expect([judged(200), story.owes(exporter)]).toEqual([undefined, 600_00]);
   });
 
-  it('is not judged by who sent it', () => {
+  it('can’t be judged by the person who sent it', () => {
     const { story, deliveries } = two();
     const inLot = deliveries.map((deliveryId) => ({ deliveryId }));
     const sent = story.does(SendSaleLot, { reference: 'B', deliveries: inLot }, coordinator);

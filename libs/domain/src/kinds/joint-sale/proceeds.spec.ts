@@ -40,8 +40,8 @@ const gainOf = (story: SaleStory, stage: string): number => {
   return [...last.values()].reduce((sum, gain) => sum + gain, 0);
 };
 
-describe('What comes in from a sale', () => {
-  it('is shared by what was handed over, less own advances: of 100 for two, one who had 30 gets 20 and the other 50', () => {
+describe('The proceeds of a sale', () => {
+  it('are shared by deliveries, less advances: of 100 for two, one who had 30 gets 20 and the other 50', () => {
     const story = new SaleStory({ members: 2 });
     story.promises(1, 10);
     story.promises(2, 10);
@@ -56,12 +56,12 @@ describe('What comes in from a sale', () => {
     expect(story.balance(clearing)).toBe(0);
   });
 
-  it('is a gain of 10,400 over selling alone, not of 15,200: what was rejected was handed over too', () => {
+  it('are a gain of 10,400 over selling alone, not of 15,200, since rejected goods count too', () => {
     const story = harvest();
     expect([gainOf(story, 'CONTRACTED'), gainOf(story, 'REALISED')]).toEqual([20_000_00, 10_400_00]);
   });
 
-  it('is no gain from when the buyer’s payment is returned until it pays again', () => {
+  it('are no gain while the buyer’s payment is returned', () => {
     const story = harvest();
     story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId }, verifier);
     const payment = story.account(exporter).items.findKey(({ kind }) => kind === 'PAYMENT')!;
@@ -71,7 +71,7 @@ describe('What comes in from a sale', () => {
     expect([gainOf(story, 'REALISED'), gainOf(story, 'VERIFIED')]).toEqual([10_400_00, 10_400_00]);
   });
 
-  it('is no verified gain if it is verified while the buyer’s payment is returned', () => {
+  it('are no verified gain if they are verified while the buyer’s payment is returned', () => {
     const story = harvest();
     story.reverse(
       exporter,
@@ -83,14 +83,14 @@ describe('What comes in from a sale', () => {
     expect(gainOf(story, 'VERIFIED')).toBe(10_400_00);
   });
 
-  it('leaves a member whose lot was rejected with its advance: it owes that, where the terms say so', () => {
+  it('leave a member with a rejected lot owing its advance, if the terms say so', () => {
     const story = harvest();
     expect([story.owes(third), story.owes(exporter)]).toEqual([4_680_00, 0]);
     expect(story.account(third).items.last()!.dues).toHaveLength(1);
     expect(story.balance(clearing)).toBe(0);
   });
 
-  it('or it keeps that, and whoever paid the advances bears it: the buyer, the reserve as far as it goes, or nobody else', () => {
+  it('let the member keep that advance otherwise, at the cost of the buyer or the reserve', () => {
     const kept = { overpaid: 'KEPT' } as const;
     const byBuyer = harvest(kept);
     expect([byBuyer.owes(third), byBuyer.owes(exporter)]).toEqual([0, 4_680_00]);
@@ -100,13 +100,13 @@ describe('What comes in from a sale', () => {
     for (const story of [byBuyer, byReserve]) expect(story.balance(clearing)).toBe(0);
   });
 
-  it('is borne by all of a grade, where the terms say so', () => {
+  it('share a rejection among all who delivered that grade, if the terms say so', () => {
     const story = harvest({ rejectsBorneBy: 'GRADE' });
     const { proceeds } = story.sale.credits.get(third)!.share!;
     expect(proceeds.minor).toBe(Math.round((39_520_00 * 3_000) / 18_200));
   });
 
-  it('goes by the first weight, or by the second, as the terms say', () => {
+  it('are shared by the first or the second weight, as the terms say', () => {
     const parts = (['FIRST', 'SECOND'] as const).map((countedWeight) => {
       const story = new SaleStory({ terms: { countedWeight } }).contracts(100, 100);
       const dried = { deliveryId: story.delivers(1, 100), quantity: kg(80) };
@@ -117,7 +117,7 @@ describe('What comes in from a sale', () => {
     expect(parts).toEqual([234_00, 208_00]);
   });
 
-  it('goes by no second weight that somebody found who sells here: the others in the lot would lose it', () => {
+  it('ignore a second weight that was recorded by somebody who sells here', () => {
     const story = new SaleStory({ terms: { countedWeight: 'SECOND' } }).contracts(100, 100);
     const [own, other] = [story.delivers(1, 100), story.delivers(2, 100)];
     story.grant(delegateOf(first), 'INSPECTOR');
@@ -128,7 +128,7 @@ describe('What comes in from a sale', () => {
     expect([sends({ quantity: kg(9_900) }), sends({})]).toEqual(['OWN_MATTER', undefined]);
   });
 
-  it('comes in several payments, lot by lot; nobody gives an advance back before the end', () => {
+  it('can come in several payments, and nobody repays an advance before the end', () => {
     const story = new SaleStory({ terms: { advance: '0.5' } }).contracts(100, 100);
     const lots = [1, 2].map((member) => story.sends(story.delivers(member, 100)));
     for (const lotId of lots) story.judges(lotId, 100);
@@ -141,7 +141,7 @@ describe('What comes in from a sale', () => {
     expect(story.shares().refusal?.code).toBe('NOTHING_TO_SHARE');
   });
 
-  it('is paid from what the buyer had given in advance, of which the rest is free in the end', () => {
+  it('are paid from the buyer’s advance, whose rest is released at the end', () => {
     const story = new SaleStory().contracts(100, 100);
     story.pay(exporter, 600_00, { direction: 'IN', advanceFor: { kind: 'jointSale', id: story.id } });
     const lotId = story.sends(story.delivers(1, 100), story.delivers(2, 100));
@@ -152,7 +152,7 @@ describe('What comes in from a sale', () => {
     expect(story.enter(exporter, 80_00).refusal).toBeUndefined();
   });
 
-  it('bears costs by kilograms, and what the buyer takes off for short delivery by those that are missing', () => {
+  it('share costs by kilograms delivered, and a penalty by kilograms missing', () => {
     const story = new SaleStory().contracts(100, 100, 100);
     const cost = (amount: number, more: object = {}) =>
       story.does(
@@ -172,7 +172,7 @@ describe('What comes in from a sale', () => {
     expect([story.balance('reserve'), story.balance(clearing)]).toEqual([-10_00, 0]);
   });
 
-  it('is shared by somebody else than who recorded costs above what one person may alone, in however many parts', () => {
+  it('need a second person if costs together exceed what one person may record', () => {
     const story = new SaleStory().contracts(1_000);
     story.judges(story.sends(story.delivers(1, 1_000)), 1_000);
     const costs = (amount: number) =>
@@ -185,7 +185,7 @@ describe('What comes in from a sale', () => {
     expect(story.owes(first)).toBe(-1_599_00);
   });
 
-  it('is shared anew when the buyer changes its mind, and is paid out once members have their money', () => {
+  it('are shared again when the buyer changes its judgement, and count as paid out once members are paid', () => {
     const story = new SaleStory().contracts(100);
     const lotId = story.sends(story.delivers(1, 100));
     story.judges(lotId, 100);
@@ -198,7 +198,7 @@ describe('What comes in from a sale', () => {
     expect([story.owes(first), story.owes(exporter), story.phase]).toEqual([26_00, -26_00, 'PAID']);
   });
 
-  it('is all shared, to the last cent, whatever came, was rejected and had cost', () => {
+  it('are shared to the last cent, for any deliveries, rejections and costs', () => {
     const amounts = fc.array(fc.integer({ min: 1, max: 999 }), { minLength: 1, maxLength: 4 });
     const sale = fc.record({ amounts, took: fc.nat(100), cost: fc.nat(50), grade: fc.boolean(), kept: fc.boolean() });
     fc.assert(
@@ -219,7 +219,7 @@ describe('What comes in from a sale', () => {
 });
 
 describe('What members gained', () => {
-  it('is found right by a verifier who sells nothing here, once', () => {
+  it('is verified once, by a verifier who sells nothing here', () => {
     const story = harvest();
     const { shareId } = story.sale.shared!;
     const verifies = (actor = verifier) => story.tries(VerifySaleGain, { shareId }, actor).refusal?.code;
@@ -237,7 +237,7 @@ describe('What members gained', () => {
     expect(story.shares().refusal?.code).toBe('NOTHING_TO_SHARE');
   });
 
-  it('ends the sale: who carried the goods is held no longer to what was paid in advance for that', () => {
+  it('ends the sale, and releases the advance to the carrier', () => {
     const story = harvest();
     story.pay(supplierId, 50_00, { advanceFor: { kind: 'jointSale', id: story.id } });
     story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId }, verifier);
@@ -268,8 +268,8 @@ describe('What members gained', () => {
   });
 });
 
-describe('Whether a member kept its promise', () => {
-  it('is by what it handed over in time of what it had promised, whatever the grade', () => {
+describe('A member’s promise', () => {
+  it('counts as kept by the quantity delivered in time, whatever the grade', () => {
     const story = new SaleStory().contracts(1_000, 1_000);
     story.delivers(1, 400);
     story.delivers(1, 300, { grade: 'fermented' });
@@ -289,7 +289,7 @@ describe('Whether a member kept its promise', () => {
     expect(story.facts('obligationDue').findLast(({ enterprise }) => enterprise === third)!.value).toEqual(etb(0));
   });
 
-  it('makes a tie of those who sold together', () => {
+  it('creates a tie between those who sold together', () => {
     const story = harvest();
     expect(story.facts('tie').map(({ parties }) => parties)).toEqual([[first, second, third]]);
   });

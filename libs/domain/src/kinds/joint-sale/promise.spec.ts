@@ -37,7 +37,7 @@ describe('A promise to sell', () => {
     expect(story.sale.promises.size).toBe(0);
   });
 
-  it('is of grades that there are, each once, in the unit and the currency of the sale', () => {
+  it('names existing grades, each once, in the unit and the currency of the sale', () => {
     const story = new SaleStory();
     const promised = (more: object) => story.promises(1, 1, more).refusal;
     expect(promised({ grade: 'washed' })).toMatchObject({ code: 'WRONG_GRADES', field: 'promised' });
@@ -45,7 +45,7 @@ describe('A promise to sell', () => {
     expect(promised({ leastPrice: { amount: '2', currency: 'XOF' } })?.code).toBe('WRONG_CURRENCY');
   });
 
-  it('binds to nothing below its least price', () => {
+  it('is not binding below its minimum price', () => {
     const story = new SaleStory();
     story.promises(2, 300, { leastPrice: price('2.61') });
     story.contracts(500);
@@ -53,7 +53,7 @@ describe('A promise to sell', () => {
     expect([first, memberId(2)].map((id) => bindingPromisesOf(story.sale, contract, id).length)).toEqual([1, 0]);
   });
 
-  it('stands once a contract waits for a decision: nobody moves the pool that the buyer was told', () => {
+  it('can’t change while a contract waits for approval', () => {
     const story = new SaleStory();
     story.promises(1, 500);
     story.gate().offers();
@@ -63,7 +63,7 @@ describe('A promise to sell', () => {
     expect(story.promises(2, 100).refusal).toBeUndefined();
   });
 
-  it('is told to the others in coarse steps alone, a day after three members promised', () => {
+  it('is shown to others only in coarse steps, a day after three members promised', () => {
     const story = new SaleStory();
     for (const member of [1, 2, 3]) story.promises(member, 3_600);
     expect([0.9, 0.1].map((count) => story.wait(count).sale.progress.told)).toEqual([0, 50]);
@@ -106,7 +106,7 @@ describe('A buyer’s contract', () => {
     expect(story.tries(NoteGatePrices, note, delegateOf(first)).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('is not made with who offers nothing, nothing any more, or less than anybody takes', () => {
+  it('is refused without a valid offer, or at a price below every member’s minimum', () => {
     const story = new SaleStory();
     story.gate();
     expect(story.proposes().refusal?.code).toBe('NOT_FOUND');
@@ -124,7 +124,7 @@ describe('A buyer’s contract', () => {
     expect(story.sale.offers.size).toBe(0);
   });
 
-  it('makes room for another one, with more time, where the buyer wants it otherwise', () => {
+  it('can be replaced by another one with a later deadline', () => {
     const story = new SaleStory().contracts(500).wait(29);
     story.offers('2.4', '3', { deliveryDueAt: later(story.world.now, days(30)) });
     story.does(ApproveSaleContract, { contractId: idIn(story.proposes(), 'contractId') }, committee);
@@ -132,7 +132,7 @@ describe('A buyer’s contract', () => {
   });
 });
 
-it('takes 500 members at most, each of whom can still change its mind', () => {
+it('A sale takes at most 500 members, who can all still change their promises', () => {
   const story = new SaleStory();
   const consent = { how: 'DELEGATE', mandateId: 'mandate_1' } as const;
   const promised = [{ grade: 'ordinary', quantity: kg(1) }];
@@ -158,7 +158,7 @@ describe('A sale that is called off', () => {
     expect(story.promises(2, 100).refusal?.code).toBe('SALE_CANCELLED');
   });
 
-  it('is none any more once something was handed over', () => {
+  it('is refused once goods were handed over', () => {
     const story = new SaleStory().contracts(500);
     const corrects = story.delivers(1, 100);
     const cancelled = () => story.tries(CancelJointSale, { reason: 'War.' }).refusal?.code;

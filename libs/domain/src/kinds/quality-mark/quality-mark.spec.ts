@@ -28,7 +28,7 @@ describe('A quality mark', () => {
     expect(code(story.decides(story.audits(1, 'APPLICATION', true), own))).toBe('OWN_MATTER');
   });
 
-  it('is suspended once the member has answered or 14 days are over, and at once where products are a danger', () => {
+  it('is suspended once the member has answered or after 14 days, and at once for dangerous products', () => {
     const story = new MarkStory().licenses(1).licenses(2).licenses(3);
     const [first, second, third] = [
       story.audits(1, 'LICENCE', false),
@@ -47,7 +47,7 @@ describe('A quality mark', () => {
     expect(code(story.answers(2))).toBe('NO_NOTICE');
   });
 
-  it('holds again until the same day, once somebody else than who found the fault finds it mended', () => {
+  it('is restored with its old end date once another person finds the fault mended', () => {
     const story = new MarkStory().licenses(1);
     const { endsAt } = story.licence(1)!;
     story.decides(story.audits(1, 'LICENCE', false, { endangers: true }));
@@ -75,7 +75,7 @@ describe('A quality mark', () => {
     expect(stood).toEqual([undefined, 'VALID', 'VALID', 'SUSPENDED', 'SUSPENDED', 'VALID', 'VALID', 'EXPIRED']);
   });
 
-  it('keeps licences by the criteria that they were given by; who applies anew does so by the latest, and keeps its code', () => {
+  it('keeps each licence under its criteria; a new application uses the latest and keeps the code', () => {
     const story = new MarkStory().licenses(1).renews(1);
     const before = story.holder(1);
     expect(code(story.applies(1, ['Boots']))).toBe('STALE_CRITERIA');
@@ -87,7 +87,7 @@ describe('A quality mark', () => {
     expect(story.holder(1).code).toBe(before.code);
   });
 
-  it('is applied for no more once that is taken back, turned down or failed; without an application a licence is given up', () => {
+  it('ends an application that is withdrawn, rejected or failed; without one, withdrawing ends the licence', () => {
     const story = new MarkStory().licenses(1);
     story.applies(2);
     const audit = story.audits(2, 'APPLICATION', true);

@@ -70,12 +70,12 @@ describe('an asset', () => {
     });
   });
 
-  it('may be in another time zone than its association, and in none that there is not', () => {
+  it('can have its own time zone, but not an unknown one', () => {
     expect(registering({ timeZone: 'America/Managua' }).events[0]!.data).toMatchObject({ timeZone: 'America/Managua' });
     registering({ timeZone: 'Mars/Olympus' }).refuses('UNKNOWN_TIME_ZONE');
   });
 
-  it('that an enterprise owns is owned by one that is registered here', () => {
+  it('can be owned only by a registered enterprise', () => {
     const owner = { kind: 'ENTERPRISE', enterpriseId: press };
     const nobody = registering({ owner }, { firm: [] });
     nobody.refuses('NOT_FOUND');
@@ -83,13 +83,13 @@ describe('an asset', () => {
     expect(registering({ owner }, { firm: memberPress() }).refusal).toBeUndefined();
   });
 
-  it('that shareholders own says how many shares there are', () => {
+  it('that shareholders own needs a number of shares', () => {
     registering({ owner: { kind: 'SHAREHOLDERS' } }).refuses('SHARE_CAPITAL_NEEDED');
     const shareCapital = { shares: 100, capPercent: 20 };
     expect(registering({ owner: { kind: 'SHAREHOLDERS' }, shareCapital }).refusal).toBeUndefined();
   });
 
-  it('has a cap that lets somebody hold a share', () => {
+  it('needs a cap that allows at least one share', () => {
     registering({ shareCapital: { shares: 3, capPercent: 10 } }).refuses('SHARE_CAP_TOO_LOW');
     expect(registering({ shareCapital: { shares: 3, capPercent: 34 } }).refusal).toBeUndefined();
   });
@@ -135,7 +135,7 @@ describe('rules of access', () => {
 });
 
 describe('custodians', () => {
-  it('are people who are registered, and replaced; the former ones keep the asset no longer', () => {
+  it('must be registered people, and lose their rights when they are replaced', () => {
     const story = new AssetStory();
     const other = 'person_other' as PersonId;
     const nobody = story.tries(NameCustodians, { custodians: [custodian, other] }).refusal;
@@ -149,10 +149,10 @@ describe('custodians', () => {
   });
 });
 
-describe('what is acquired', () => {
+describe('an acquired asset', () => {
   const worth = { price: etb(100), salvage: etb(10), lifeYears: 5 };
 
-  it('for more than one person records alone is there once another has approved that; until then it is recorded anew', () => {
+  it('above one person’s limit needs approval, and can be recorded again until then', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     const records = (birr: number) =>
       story.tries(RecordAcquisition, { ...worth, price: etb(birr), granted: etb(900), supplierId }).refusal;
@@ -183,7 +183,7 @@ describe('what is acquired', () => {
     expect(commission('6')).toBe('ALREADY_COMMISSIONED');
   });
 
-  it('has a price in the asset’s currency, nothing where it is lent, and is worth that at its end at most', () => {
+  it('has a price in its currency, zero if it is lent, and a salvage value no higher than that', () => {
     const code = (more: object) =>
       new AssetStory({ until: 'REGISTERED' }).tries(RecordAcquisition, { ...worth, ...more }).refusal?.code;
     expect(code({ price: { minor: 5, currency: 'XOF' } })).toBe('WRONG_CURRENCY');
@@ -203,7 +203,7 @@ describe('an asset that is retired', () => {
     return { story: story.at(monday('12:00')), bookingId };
   };
 
-  it('holds nobody to what was paid in advance for it', () => {
+  it('releases the advances that were paid for it', () => {
     const story = new AssetStory();
     story.pay(memberId(1), 50_00, { advanceFor: { kind: 'sharedAsset', id: story.id } });
     const isBound = () => story.account(memberId(1)).items.some(({ bound }) => bound === true);
@@ -212,7 +212,7 @@ describe('an asset that is retired', () => {
     expect([isBound(), story.owes(memberId(1))]).toEqual([false, -50_00]);
   });
 
-  it('displaces whatever is ahead, however far, and lets nobody wait any longer', () => {
+  it('displaces all future bookings and ends the waitlist', () => {
     const story = new AssetStory();
     const far = later(monday('10:00'), days(60));
     const bookingId = story.book(1, far, later(far, 7_200_000));
@@ -230,7 +230,7 @@ describe('an asset that is retired', () => {
     expect(() => story.book(1, monday('10:00'), monday('12:00'))).toThrow('ASSET_RETIRED');
   });
 
-  it('is in nobody’s hands, and no money is raised for it', () => {
+  it('must not be in use or have an open funding', () => {
     const { story, bookingId } = used();
     expect(retires(story).refusal?.code).toBe('ASSET_IN_HAND');
     story.does(RecordReturn, { ...story.naming(bookingId), condition: 'GOOD' }, custodian);
@@ -241,7 +241,7 @@ describe('an asset that is retired', () => {
     expect(assetPhase(story.asset, false)).toBe('RETIRED');
   });
 
-  it('is billed for what it was used, and pays what it cost', () => {
+  it('still bills past uses and pays its costs', () => {
     const { story, bookingId } = used({ rules: { reviewDays: 3 } });
     story.does(RecordReturn, { ...story.naming(bookingId), condition: 'GOOD' }, custodian);
     retires(story);
@@ -251,7 +251,7 @@ describe('an asset that is retired', () => {
     expect(story.tries(NameCustodians, { custodians: [custodian] }).refusal?.code).toBe('ASSET_RETIRED');
   });
 
-  it('was registered before', () => {
+  it('must have been registered', () => {
     given()
       .known({ association: associationWith() })
       .when(RetireAsset, { assetId: filterPressId, reason })

@@ -97,7 +97,7 @@ const rows = (all: readonly Asked[]): [string, Asked][] => all.map((one) => [one
 
 describe('on a shared asset', () => {
   it.each(rows([...ofFunding, ...byCoordinators, ...byBooks, ...byBaseline, ...byKeepers]))(
-    '%s is not for everybody',
+    '%s is refused without a role',
     (_, { ask }) => {
       expect(ask(new AssetStory(), stranger)).toBe('NOT_PERMITTED');
     },
@@ -132,7 +132,7 @@ describe('on a shared asset', () => {
   });
 
   it.each(rows([...byCoordinators, ...byKeepers]))(
-    '%s is over once it is retired, but for what is still owed',
+    '%s is refused once it is retired, except for open debts',
     (name, { ask }) => {
       const story = new AssetStory({ meterUnit: 'h' });
       story.does(commands.RetireAsset, { reason: 'Worn out.' });

@@ -101,7 +101,7 @@ describe('what a use would have cost elsewhere', () => {
     return story.world.log.find(({ type }) => type === 'UsageBilled')!.data['baselines'];
   }
 
-  it('is told with the bill, for the time used and not the time booked, by every basis', () => {
+  it('is recorded with the bill for every basis, by the time used and not the time booked', () => {
     const baselines = baselinesOf({}, (story) => {
       for (const data of [hire, own]) verifies(story, declared(story, data));
     });
@@ -118,7 +118,7 @@ describe('what a use would have cost elsewhere', () => {
     expect(baselines).toEqual([expect.objectContaining({ quantity: { value: '40', unit: 'kg' }, cost: etb(14_000) })]);
   });
 
-  it('is by the latest of its basis that was verified before the hand-over, and by none that came later', () => {
+  it('uses the latest baseline of its basis that was verified before the hand-over', () => {
     const later = (story: AssetStory) => verifies(story, declared(story, { ...hire, rate: price('999') }));
     expect(baselinesOf({}, (story) => declared(story, hire), later)).toEqual([]);
     const baselines = baselinesOf(

@@ -25,7 +25,7 @@ const asks = (story: AssetStory, start: Instant, end: Instant, enterpriseId = se
 const codeFor = (story: AssetStory, start: Instant, end: Instant) => asks(story, start, end).refusal?.code;
 
 describe('a booking', () => {
-  it('stands at once where no approval is asked for, with what it is expected to cost', () => {
+  it('is confirmed at once if it needs no approval, with its expected cost', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('12:00'));
     expect(story.booking(id)).toMatchObject({
@@ -55,7 +55,7 @@ describe('a booking', () => {
     });
   });
 
-  it('begins when the one before it ends', () => {
+  it('can begin when the one before it ends', () => {
     const story = new AssetStory();
     story.book(1, monday('10:00'), monday('12:00'));
     expect(codeFor(story, monday('12:00'), monday('13:00'))).toBeUndefined();
@@ -79,7 +79,7 @@ describe('a booking', () => {
     expect(codeFor(new AssetStory(), start, end)).toBe(code);
   });
 
-  it('may begin at this very moment, be as short or long and as far ahead as the rules have it', () => {
+  it('can begin now, and be as short, as long and as far ahead as the rules allow', () => {
     const story = new AssetStory();
     expect(codeFor(story, monday('08:00'), monday('09:00'))).toBeUndefined();
     const farthest = later(monday('08:00'), 90 * 24 * hour);
@@ -92,13 +92,13 @@ describe('a booking', () => {
     expect(codeFor(story, monday('09:00'), monday('15:00'))).toBeUndefined();
   });
 
-  it('waits until the asset is commissioned', () => {
+  it('is refused until the asset is commissioned', () => {
     expect(codeFor(new AssetStory({ until: 'ACQUIRED' }), monday('10:00'), monday('11:00'))).toBe(
       'ASSET_NOT_AVAILABLE',
     );
   });
 
-  it('waits while maintenance is due', () => {
+  it('is refused while maintenance is due', () => {
     const story = new AssetStory().tell(
       { type: 'MaintenancePlanSet', data: { assetId: filterPressId, everyDays: 30, lastDoneAt: monday('08:00') } },
       { type: 'MaintenanceFellDue', data: { assetId: filterPressId, cause: 'METER' } },
@@ -106,7 +106,7 @@ describe('a booking', () => {
     expect(codeFor(story, monday('10:00'), monday('11:00'))).toBe('MAINTENANCE_DUE');
   });
 
-  it('lies outside a downtime, and nowhere while one lasts longer than was expected', () => {
+  it('is refused during a downtime, and at any time while a downtime overruns', () => {
     const down = { downtimeId: 'downtime_1', start: monday('08:00'), expectedEndAt: monday('12:00') };
     const story = new AssetStory().tell({
       type: 'DowntimeReported',
@@ -140,7 +140,7 @@ describe('a booking', () => {
     expect(events).toMatchObject([{ type: 'WordRecorded', data: { command: 'RequestBooking', evidence: paper } }]);
   });
 
-  it('takes the place of one that was displaced, and of no other', () => {
+  it('can replace only a displaced booking', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('11:00'));
     const instead = { insteadOf: id };

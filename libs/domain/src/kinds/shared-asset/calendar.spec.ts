@@ -227,12 +227,12 @@ function passedOver(log: readonly RecordedEvent[]): Wait[] {
   return passed;
 }
 
-describe('whatever members do with an asset', () => {
+describe('for any commands on an asset,', () => {
   const streamOf = (bustle: Bustle) => bustle.story.world.log.filter(({ stream }) => stream.startsWith('sharedAsset-'));
   const folded = (log: readonly RecordedEvent[], from: SharedAssetState = sharedAsset.initial): SharedAssetState =>
     log.reduce<SharedAssetState>((state, event) => sharedAsset.evolve(state, event as never), from);
 
-  it('bookings never overlap, the quota is kept, and who waits is served in turn', () => {
+  it('bookings never overlap, quotas hold, and the waitlist is served in order', () => {
     fc.assert(
       fc.property(steps, (taken) => {
         const bustle = new Bustle();
@@ -248,7 +248,7 @@ describe('whatever members do with an asset', () => {
     );
   });
 
-  it('its log tells the same state each time, and the same from a snapshot taken anywhere', () => {
+  it('its log always folds to the same state, also from any snapshot', () => {
     fc.assert(
       fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (taken, where) => {
         const bustle = new Bustle();

@@ -121,7 +121,7 @@ describe('A booking that is changed to a part of its time', () => {
     expect(story.tries(ChangeBooking, asked, delegateOf(first)).refusal).toBeUndefined();
   });
 
-  it('is the member’s own, and not in use or waited for', () => {
+  it('must be the member’s own, and neither in use nor on the waitlist', () => {
     const { story, id, change } = booked();
     const part = { start: wednesday('09:00'), end: wednesday('12:00') };
     const other = { enterpriseId: memberId(2), ...part };

@@ -27,8 +27,8 @@ const since = (story: AssetStory, count: number) =>
     .filter(({ stream }) => stream.startsWith('sharedAsset-'))
     .map(({ type }) => type);
 
-describe('what time alone brings', () => {
-  it('is the earliest first, and one thing at a time', () => {
+describe('deadlines of an asset', () => {
+  it('are passed one at a time, the earliest first', () => {
     const story = new AssetStory();
     const late = story.book(1, later(monday('10:00'), 72 * hour), later(monday('11:00'), 72 * hour));
     const soon = story.book(2, later(monday('10:00'), 48 * hour), later(monday('11:00'), 48 * hour));
@@ -39,7 +39,7 @@ describe('what time alone brings', () => {
     expect(next(story)).toMatchObject({ name: 'depreciation' });
   });
 
-  it('is found between a booking and a hold that come due on one day', () => {
+  it('of a booking and of a hold on the same day are ordered by time', () => {
     const story = new AssetStory({ rules: { cutOffHours: 0 } });
     story.book(1, monday('09:00'), monday('10:00'));
     const slot = { start: monday('12:00'), end: monday('13:00') };
@@ -49,7 +49,7 @@ describe('what time alone brings', () => {
     expect(next(story)).toMatchObject({ due: monday('09:30') });
   });
 
-  it('is that what was not brought back is overdue, once, when its grace is over', () => {
+  it('mark a missing return as overdue once, when its grace period ends', () => {
     const story = new AssetStory({ rules: { returnGraceHours: 4 } });
     const bookingId = story.book(1, monday('10:00'), monday('11:00'));
     story.tell(handedOver(bookingId));
@@ -62,7 +62,7 @@ describe('what time alone brings', () => {
     expect(story.booking(bookingId)?.status).toBe('BILLED');
   });
 
-  it('is recorded in order of time, however late it is noticed', () => {
+  it('are recorded in order of time, however late they are noticed', () => {
     const story = new AssetStory({ rules: { cutOffHours: 1 } });
     story.book(1, monday('10:00'), monday('11:00'));
     story.book(2, monday('12:00'), monday('13:00'));
@@ -98,7 +98,7 @@ describe('a booking that nobody fetches', () => {
     expect(story.at(monday('10:30')).types().at(-1)).toBe('BookingMissed');
   });
 
-  it('is displaced and not blamed while the asset is out of service', () => {
+  it('is displaced without blame while the asset is out of service', () => {
     const story = new AssetStory({ tariff: null });
     const id = story.book(1, monday('10:00'), monday('14:00'));
     const down = { downtimeId: 'downtime_1', start: monday('08:30'), expectedEndAt: monday('09:00') };
@@ -111,7 +111,7 @@ describe('a booking that nobody fetches', () => {
     expect(story.world.log.at(-1)).toMatchObject({ data: { cause: 'DOWNTIME', causeId: 'downtime_1' } });
   });
 
-  it('is displaced and not blamed while somebody has not brought the asset back, and offered other slots', () => {
+  it('is displaced without blame, and offered other slots, while the last user still has the asset', () => {
     const story = new AssetStory();
     const kept = story.book(1, monday('10:00'), monday('12:00'));
     const id = story.book(2, monday('12:00'), monday('13:00'));
@@ -128,7 +128,7 @@ describe('a booking that nobody fetches', () => {
     });
   });
 
-  it('that was fetched is none', () => {
+  it('is no no-show once it was handed over', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('12:00'));
     story.at(monday('10:00')).tell(handedOver(id));
@@ -157,7 +157,7 @@ describe('a return', () => {
     story.book(2, monday('11:00'), monday('14:00'));
   });
 
-  it('is billed when the review is over that the rules asked for then', () => {
+  it('is billed after the review period that applied at the time', () => {
     const { story, id } = used(2);
     const { rules } = story.asset;
     const changed = { assetId: filterPressId, rules: { ...rules, reviewDays: 9 }, rulesVersion: 2 };

@@ -35,8 +35,8 @@ describe('depreciation', () => {
 
 const worth = (story: AssetStory) => story.balance(`asset:sharedAsset:${filterPressId}`) / 100;
 
-describe('what a bought asset is worth', () => {
-  it('stands in the books, less what it loses from month to month until the end of its life', () => {
+describe('the value of a bought asset', () => {
+  it('is in the books, and falls each month until the end of its life', () => {
     const story = new AssetStory();
     expect([worth(story), story.owes('supplier_dealer')]).toEqual([600_000, -600_000_00]);
     story.at(later(monday('08:00'), days(365)));
@@ -63,7 +63,7 @@ describe('what a bought asset is worth', () => {
     expect([story.owes(supplierId), worth(story)]).toEqual([-110_00, 0]);
   });
 
-  it('is lost when it is shared no longer', () => {
+  it('is written off when the asset is retired', () => {
     const story = new AssetStory();
     story.does(RetireAsset, { reason: 'Worn out.' });
     expect(worth(story)).toBe(0);
@@ -77,7 +77,7 @@ describe('what a bought asset is worth', () => {
     expect([worth(story), story.owes(supplierId)]).toEqual([900_000, -700_000_00]);
   });
 
-  it('stands in no books of ours where somebody else owns it', () => {
+  it('is not in the books if somebody else owns the asset', () => {
     const owner = { kind: 'INSTITUTION', name: 'Chamber of Commerce' } as const;
     const story = new AssetStory({ owner });
     expect([worth(story), story.owes('supplier_dealer')]).toEqual([0, 0]);

@@ -35,7 +35,7 @@ function missed(setting: AssetSetting = {}, until = monday('18:00')) {
 }
 
 describe('a hand-over that is recorded after the deadline', () => {
-  it('makes a use of the no-show, and takes the fee back', () => {
+  it('turns the no-show into a use, and cancels the fee', () => {
     const { story, bookingId, income, handsOver } = missed();
     expect([story.booking(bookingId)!.status, income()]).toEqual(['NO_SHOW', 100_00]);
     const { chargeId } = story.booking(bookingId)!.fee!;
@@ -54,7 +54,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(handsOver('10:10').events.map(({ type }) => type)).toEqual(['AssetHandedOver']);
   });
 
-  it('has to have been before the deadline, or the booking is excused instead', () => {
+  it('must have happened before the deadline', () => {
     const { story, handsOver } = missed();
     expect(handsOver('10:30').refusal).toMatchObject({ code: 'NOT_CONFIRMED', field: 'occurredAt' });
     expect(handsOver('10:30').refusal?.message).toMatch(/excuse the booking instead/);
@@ -110,7 +110,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(late(bookingId, '10:20').refusal).toBeUndefined();
   });
 
-  it('may follow one that was recorded in time, and was over before that', () => {
+  it('can follow an earlier use that had ended by then', () => {
     const { story, bookingId, handsOver } = missed({}, monday('13:00'));
     const next = story.book(2, monday('14:00'), monday('16:00'));
     story.at(monday('14:00')).does(RecordHandOver, { ...story.naming(next), ...good }, custodian);
@@ -124,7 +124,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(back('14:00')).toBeUndefined();
   });
 
-  it('is no earlier than one that is recorded in time may be', () => {
+  it('can’t be earlier than an ordinary hand-over could be', () => {
     const { story, bookingId } = missed();
     const yesterday = later(monday('09:59'), -days(1));
     const { refusal } = story.tries(RecordHandOver, { ...story.naming(bookingId), ...good }, custodian, yesterday);
@@ -160,7 +160,7 @@ describe('a booking that is excused', () => {
     expect(story.booking(bookingId)?.status).toBe('RELEASED');
   });
 
-  it('costs nothing more to excuse where there was no fee', () => {
+  it('can be excused if there was no fee', () => {
     const { excuses } = missed({ tariff: null });
     expect(excuses().events.map(({ type }) => type)).toEqual(['BookingExcused']);
   });
@@ -170,7 +170,7 @@ describe('a booking that is excused', () => {
     expect([excuses().refusal, excuses().refusal?.code]).toEqual([undefined, 'ALREADY_EXCUSED']);
   });
 
-  it('is one that somebody is to blame for', () => {
+  it('must be a no-show or a late release', () => {
     const story = new AssetStory();
     const ahead = story.book(1, later(monday('10:00'), days(5)), later(monday('12:00'), days(5)));
     const code = () => story.tries(ExcuseBooking, { ...story.naming(ahead), reason }, custodian).refusal?.code;
@@ -182,7 +182,7 @@ describe('a booking that is excused', () => {
     expect(excuses().refusal?.code).toBe('NOTHING_TO_EXCUSE');
   });
 
-  it('is excused by nobody who gave its enterprise’s word', () => {
+  it('can’t be excused by the person who made the booking', () => {
     const { story, excuses } = missed();
     expect(excuses(first).refusal?.code).toBe('NOT_PERMITTED');
     story.grant(first, 'COORDINATOR');
@@ -198,7 +198,7 @@ describe('a booking that is excused', () => {
     expect(income()).toBe(0);
   });
 
-  it('is one that the asset still knows: for about a month', () => {
+  it('must be at most about a month old', () => {
     const { story, excuses } = missed();
     story.at(later(monday('18:00'), days(60)));
     story.book(2, later(monday('10:00'), days(70)), later(monday('12:00'), days(70)));

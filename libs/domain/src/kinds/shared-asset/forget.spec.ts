@@ -68,8 +68,8 @@ function use(history: AssetHistory, index: number, start: Instant): void {
 
 const first = monday('12:00');
 
-describe('what is over for good', () => {
-  it('is forgotten when a month has passed since, bookings, their time, their quota and their readings', () => {
+describe('the state of an asset', () => {
+  it('forgets bookings, their quota and their readings a month after they are over', () => {
     const history = shared();
     use(history, 0, first);
     use(history, 1, later(first, days(20)));
@@ -82,7 +82,7 @@ describe('what is over for good', () => {
     expect(Math.min(...history.asset.calendar.byDay.keys())).toBeGreaterThan(Date.parse(first) / 86_400_000);
   });
 
-  it('is known for as long as its quota period may last', () => {
+  it('keeps a booking as long as its quota period can last', () => {
     const history = shared();
     use(history, 0, instant('2026-03-01T00:00Z'));
     use(history, 1, instant('2026-03-31T22:00Z'));
@@ -90,7 +90,7 @@ describe('what is over for good', () => {
     expect(history.asset.bookings.has('booking_0')).toBe(true);
   });
 
-  it('is not what waits for its return or its bill, however long that takes', () => {
+  it('keeps a use until it is returned and billed', () => {
     const history = shared(100);
     const bookingId = 'booking_0';
     use(history, 0, first);
@@ -108,7 +108,7 @@ describe('what is over for good', () => {
     expect(open.asset.readings.last()?.readingId).toBe('reading_0_0');
   });
 
-  it('leaves the last reading and the tariff in force', () => {
+  it('keeps the last reading and the tariff in force', () => {
     const history = shared();
     use(history, 0, first);
     const cheaper = { ...hourlyTariff, startsAt: later(first, days(1)), assetId: filterPressId, tariffId: 'tariff_2' };
@@ -121,7 +121,7 @@ describe('what is over for good', () => {
     expect(history.asset.tariffs.map(({ tariffId }) => tariffId).toArray()).toEqual(['tariff_2']);
   });
 
-  it('weighs nothing: after 5,000 bookings an asset is as big as after forty days of them', () => {
+  it('is as large after 5,000 bookings as after forty days', () => {
     const history = shared();
     const everyHour = (from: number, until: number): void => {
       for (let index = from; index < until; index++) use(history, index, later(first, index * hour));

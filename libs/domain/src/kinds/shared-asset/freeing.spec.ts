@@ -18,8 +18,8 @@ const aDay = () => {
   };
 };
 
-describe('what takes the asset away', () => {
-  it('displaces what overlaps it, earliest first, and offers each something else first', () => {
+describe('taking an asset out of use', () => {
+  it('displaces overlapping bookings, earliest first, and offers each another slot', () => {
     const { story, early, late } = aDay();
     story.book(3, monday('12:00'), monday('13:00'));
     const events = displaceBookings(story.asset, morning, story.world.now, 'MAINTENANCE', 'maintenance_1');
@@ -44,7 +44,7 @@ describe('what takes the asset away', () => {
     };
   };
 
-  it('leaves alone what only touches it, and what is in use', () => {
+  it('keeps adjacent bookings and those in use', () => {
     const { story, early } = aDay();
     const used = {
       assetId: filterPressId,
@@ -59,7 +59,7 @@ describe('what takes the asset away', () => {
     ).toEqual([]);
   });
 
-  it('displaces what is held too, and cancels runs', () => {
+  it('also displaces holds, and cancels runs', () => {
     const story = new AssetStory();
     const slot = { start: monday('09:00'), end: monday('10:00') };
     story.does(RequestBooking, { hold: true, enterpriseId: memberId(1), ...slot }, delegateOf(memberId(1)));
@@ -72,13 +72,13 @@ describe('what takes the asset away', () => {
     ]);
   });
 
-  it('for good offers nothing', () => {
+  it('for good offers no other slots', () => {
     const { story } = aDay();
     const events = displaceBookings(story.asset, morning, story.world.now, 'RETIREMENT');
     expect(events.map(({ data }) => (data as { alternatives: unknown }).alternatives)).toEqual([[], []]);
   });
 
-  it('takes only its own time: what a displaced booking had beyond it comes free for who waits', () => {
+  it('frees the rest of a displaced booking’s time for the waitlist', () => {
     const story = new AssetStory();
     story.book(1, monday('09:00'), monday('14:00'));
     const slot = { enterpriseId: memberId(2), start: monday('12:00'), end: monday('13:00') };

@@ -54,7 +54,7 @@ describe('a hold', () => {
     expect(codeFor(story, monday('12:30'), monday('13:30'))).toBeUndefined();
   });
 
-  it('lasts to its start at most', () => {
+  it('expires at its start at the latest', () => {
     const story = new AssetStory({ rules: { holdMinutes: 10_000 } });
     expect(story.booking(holds(story))?.expiresAt).toBe(monday('12:00'));
   });
@@ -64,7 +64,7 @@ describe('a hold', () => {
     expect(confirms(story, holds(story), second).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is not to be had where bookings are approved', () => {
+  it('is refused if bookings need approval', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
     const slot = { start: monday('12:00'), end: monday('13:00') };
     const { refusal } = story.tries(RequestBooking, { hold: true, enterpriseId: first, ...slot }, delegateOf(first));
@@ -95,13 +95,13 @@ describe('a booking that waits for approval', () => {
     expect(story.tries(ApproveBooking, { ...story.naming('booking_none') }).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is approved by nobody who gave the enterprise’s word', () => {
+  it('can’t be approved by the person who made the booking', () => {
     const { story, id } = asked();
     story.tell({ type: 'CustodiansNamed', data: { assetId: filterPressId, custodians: [delegateOf(first)] } });
     expect(story.tries(ApproveBooking, { ...story.naming(id) }, delegateOf(first)).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('is decided by nobody who acts for the enterprise, though another gave its word', () => {
+  it('can’t be decided by anybody who acts for the enterprise', () => {
     const { story, id } = asked();
     const colleague = 'person_colleague' as PersonId;
     story.tell({ type: 'CustodiansNamed', data: { assetId: filterPressId, custodians: [colleague] } });
@@ -135,7 +135,7 @@ describe('a booking that waits for approval', () => {
     expect(story.world.log.at(-1)?.data).toMatchObject({ cause: 'NOT_DECIDED' });
   });
 
-  it('is confirmed by no word of the enterprise’s own', () => {
+  it('can’t be confirmed by the enterprise itself', () => {
     const { story, id } = asked();
     expect(confirms(story, id).refusal?.code).toBe('NOT_HELD');
   });
@@ -199,7 +199,7 @@ describe('a release', () => {
     expect(releases(story, id).events).toMatchObject([{ data: { late: false } }]);
   });
 
-  it('is for the enterprise’s own, and not for what was handed over or is over', () => {
+  it('is only for the enterprise’s own bookings that are not handed over or over', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('12:00'));
     expect(releases(story, id, second).refusal?.code).toBe('NOT_FOUND');

@@ -33,7 +33,7 @@ describe('after some quiet weeks', () => {
   });
 });
 
-it('the opening reading of what is billed by the hour is corrected while it is out', () => {
+it('the opening reading of a use that is billed by the hour can be corrected during the use', () => {
   const story = new AssetStory({ meterUnit: 'h' });
   const bookingId = story.book(1, tomorrow(8), tomorrow(12));
   story.handsOver(bookingId, tomorrow(8), { reading: '100' });

@@ -58,13 +58,13 @@ describe('a meter', () => {
     expect(story.tries(RecordMeterReading, { reading: '1' }, custodian).refusal?.code).toBe('ASSET_NOT_AVAILABLE');
   });
 
-  it('only rises', () => {
+  it('refuses a reading below the last one', () => {
     const { story } = pressed('150');
     const reads = (reading: string) => story.tries(RecordMeterReading, { reading }, custodian).refusal?.code;
     expect([reads('149.999999'), reads('150'), reads('151')]).toEqual(['READING_FALLS', undefined, undefined]);
   });
 
-  it('shows nothing that would cost more than books take', () => {
+  it('refuses a reading whose bill would be too large for the books', () => {
     const story = new AssetStory(metered);
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
     story.at(monday('10:00')).does(RecordHandOver, { ...story.naming(bookingId), reading: '100', ...good }, custodian);
@@ -76,7 +76,7 @@ describe('a meter', () => {
 });
 
 describe('a corrected reading', () => {
-  it('has the use billed anew: what is more is charged, what is less given back, the wrong one stays on record', () => {
+  it('bills the use again, charges or refunds the difference, and keeps the wrong reading on record', () => {
     const { story, bookingId, closing } = pressed('150');
     const { events } = corrects(story, closing, '160');
     expect(events.map(({ type }) => type)).toEqual(['MeterReadingCorrected', 'UsageBilled']);
@@ -88,7 +88,7 @@ describe('a corrected reading', () => {
     expect(new Set(eventsOfType(story, 'UsageBilled').map(({ data }) => data['chargeId'])).size).toBe(3);
   });
 
-  it('stays between the one before and the one after', () => {
+  it('must lie between the readings before and after it', () => {
     const { story, opening, closing } = pressed('150');
     story.does(RecordMeterReading, { reading: '155' }, custodian);
     expect(corrects(story, opening, '150.1').refusal?.code).toBe('READING_ABOVE_NEXT');
@@ -98,7 +98,7 @@ describe('a corrected reading', () => {
     expect(corrects(story, opening, '150').refusal).toBeUndefined();
   });
 
-  it('is another one of a reading that is there', () => {
+  it('must name an existing reading and change its value', () => {
     const { story, closing } = pressed('150');
     expect(corrects(story, closing, '150').refusal?.code).toBe('NOTHING_TO_CORRECT');
     expect(corrects(story, 'reading_none', '150').refusal?.code).toBe('NOT_FOUND');
@@ -112,14 +112,14 @@ describe('a corrected reading', () => {
     expect(eventsOfType(story, 'UsageBilled')[0]!.data).toMatchObject({ amount: { minor: 120_00 } });
   });
 
-  it('is not for whoever gave the enterprise’s word', () => {
+  it('can’t come from the person who made the booking', () => {
     const { story, closing } = pressed('150');
     const delegate = delegateOf(memberId(1));
     story.grant(delegate, 'COORDINATOR');
     expect(corrects(story, closing, '140', delegate).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('is refused where the use is so long over that its bill could not follow', () => {
+  it('is refused if the use is too old to be billed again', () => {
     const { story, closing } = pressed('150');
     story.at(later(monday('12:00'), days(40)));
     story.does(RecordMeterReading, { reading: '150' }, custodian);
@@ -134,7 +134,7 @@ const histories = fc.record({
   minimum: fc.option(fc.integer({ min: 0, max: 60_00 })),
 });
 
-describe('whatever is read and corrected', () => {
+describe('for any readings and corrections,', () => {
   it('no intervals overlap, and bills come to what the readings give', () => {
     fc.assert(
       fc.property(histories, ({ uses, corrections, minimum }) => {

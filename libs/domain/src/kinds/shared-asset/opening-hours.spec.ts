@@ -37,18 +37,18 @@ describe('opening hours', () => {
     expect(isOpen(nights, slot('2026-01-05T20:00Z', '2026-01-06T06:30Z'))).toBe(false);
   });
 
-  it('that follow each other are one, whatever the order they were given in', () => {
+  it('that are adjacent are joined, in any order', () => {
     const split = open('UTC', on('MO', '12:00', '18:00'), on('MO', '08:00', '12:00'));
     expect([...openings(split, slot('2026-01-05T00:00Z', '2026-01-06T00:00Z'))]).toEqual([
       slot('2026-01-05T08:00Z', '2026-01-05T18:00Z'),
     ]);
   });
 
-  it('are always, where none are given', () => {
+  it('are unlimited if none are given', () => {
     expect(isOpen(open('Europe/Berlin'), slot('2026-01-05T00:13Z', '2026-02-05T00:17Z'))).toBe(true);
   });
 
-  it('keep to the clock on the wall over daylight saving: a night is an hour shorter, another an hour longer', () => {
+  it('follow local time when the clocks change, so a night is an hour shorter or longer', () => {
     const berlin = open('Europe/Berlin', ...everyDay('00:00', '24:00'));
     const hoursOn = (day: Slot) => [...openings(berlin, day)].map(({ start, end }) => [start, end]);
     expect(hoursOn(slot('2026-03-28T23:00Z', '2026-03-29T22:00Z'))).toEqual([
@@ -63,7 +63,7 @@ describe('opening hours', () => {
     ]);
   });
 
-  it('that begin at a time which the clock skips begin when it has', () => {
+  it('that begin at a skipped time begin when the clocks have changed', () => {
     const skipped = open('Europe/Berlin', ...everyDay('02:30', '05:00'));
     expect([...openings(skipped, slot('2026-03-29T00:00Z', '2026-03-29T12:00Z'))]).toEqual([
       slot('2026-03-29T01:30Z', '2026-03-29T03:00Z'),

@@ -10,8 +10,8 @@ import {
 
 const press = () => new AssetStory({ meterUnit: 'h' });
 
-describe('what is recorded later than it happened', () => {
-  it('ends no downtime before it began', () => {
+describe('a late record', () => {
+  it('can’t end a downtime before it began', () => {
     const story = press().at(monday('11:00'));
     story.does(ReportDowntime, { expectedEndAt: monday('20:00'), cause: 'BREAKDOWN' }, custodian);
     const ends = (time: string) => story.at(monday('14:00')).tries(EndDowntime, {}, custodian, monday(time));
@@ -19,7 +19,7 @@ describe('what is recorded later than it happened', () => {
     expect(ends('12:00').events).toMatchObject([{ type: 'DowntimeEnded', data: { end: monday('12:00') } }]);
   });
 
-  it('reads no meter before it was read last', () => {
+  it('can’t put a meter reading before the last one', () => {
     const story = press().at(monday('14:00'));
     const reads = (reading: string, time: string) =>
       story.tries(RecordMeterReading, { reading }, custodian, monday(time)).refusal?.code;
@@ -31,16 +31,16 @@ describe('what is recorded later than it happened', () => {
   });
 });
 
-describe('maintenance that is done', () => {
-  it('was scheduled, where it says so, and found no meter turned back', () => {
+describe('completed maintenance', () => {
+  it('can name only scheduled maintenance, and no lower meter reading', () => {
     const code = (done: object) => press().tries(CompleteMaintenance, done, custodian).refusal?.code;
     expect(code({ maintenanceId: 'none' })).toBe('NOT_FOUND');
     expect(code({ reading: '99' })).toBe('READING_FALLS');
   });
 });
 
-describe('what can’t be used yet', () => {
-  it('is maintained by nobody’s plan', () => {
+describe('an asset that is not commissioned', () => {
+  it('can’t be maintained or get a maintenance plan', () => {
     const acquired = new AssetStory({ until: 'ACQUIRED' });
     const slot = { start: monday('15:00'), end: monday('16:00') };
     const refused = [

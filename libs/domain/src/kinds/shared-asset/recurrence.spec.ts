@@ -64,7 +64,7 @@ describe('a series', () => {
     expect(startsOf(starts[0]!, starts[2]!, { every: 'MONTH' })).toEqual(starts.map(instant));
   });
 
-  it('has so many bookings at most, and no more are made of it', () => {
+  it('is limited in its number of bookings', () => {
     const first = '2026-01-01T08:00Z';
     expect(startsOf(first, '2026-10-27T08:00Z', { every: 'DAY' })).toHaveLength(most);
     expect(startsOf(first, '2026-10-28T08:00Z', { every: 'DAY' })).toBe('TOO_MANY_OCCURRENCES');

@@ -45,7 +45,7 @@ const leaves = (story: AssetStory, runId: string, enterpriseId: EnterpriseId) =>
   story.tries(LeaveRun, { runId, enterpriseId }, delegateOf(enterpriseId));
 
 describe('a joint run', () => {
-  it('takes its time from the calendar', () => {
+  it('blocks its time in the calendar', () => {
     const { story } = scheduled();
     expect(() => story.book(1, monday('17:00'), monday('19:00'))).toThrow('SLOT_TAKEN');
     expect(schedules(story, { start: monday('17:00'), end: monday('19:00') }).refusal?.code).toBe('SLOT_TAKEN');
@@ -99,7 +99,7 @@ describe('a joint run', () => {
     expect(story.facts('committed').at(-1)).toMatchObject({ enterprise: third, binding: false });
   });
 
-  it('is joined in its unit, with something, by who is asked', () => {
+  it('is joined by invited members with a positive quantity in its unit', () => {
     const { story, runId } = scheduled();
     expect(joins(story, runId, first, '1', 't').refusal?.code).toBe('WRONG_UNIT');
     expect(joins(story, runId, first, '0').refusal?.code).toBe('QUANTITY_NOT_POSITIVE');
@@ -140,7 +140,7 @@ describe('a joint run', () => {
     expect(joins(story, runId, first, '300').refusal?.code).toBe('RUN_IS_OVER');
   });
 
-  it('without a minimum still needs somebody', () => {
+  it('without a minimum still needs one member', () => {
     const { minimum: _, ...terms } = run;
     const story = new AssetStory();
     story.does(ScheduleRun, terms);
@@ -148,7 +148,7 @@ describe('a joint run', () => {
     expect(story.types().at(-1)).toBe('RunCancelled');
   });
 
-  it('cancelled by a coordinator serves who waits for its time', () => {
+  it('that a coordinator cancels frees its time for the waitlist', () => {
     const { story, runId } = scheduled();
     const slot = { enterpriseId: third, start: monday('15:00'), end: monday('16:00') };
     story.does(RequestBooking, { ...slot, orWait: true }, delegateOf(third));
@@ -186,13 +186,13 @@ describe('a completed run', () => {
     expect(events[0]).toMatchObject({ type: 'RunCompleted', data: { members: 3, absent: [second] } });
   });
 
-  it('may share it by heads', () => {
+  it('can share its cost equally', () => {
     const { story, runId } = over('EQUAL');
     const parts = shares(completes(story, runId).events).map(([, minor]) => minor as number);
     expect([...parts].sort()).toEqual([333_33, 333_33, 333_34]);
   });
 
-  it('took place after its start and joining', () => {
+  it('must be after its start and after joining has ended', () => {
     const early = scheduled();
     joins(early.story, early.runId, first, '300');
     expect(completes(early.story, early.runId, {}, monday('08:00')).refusal?.code).toBe('JOINING_OPEN');
@@ -216,7 +216,7 @@ describe('a completed run', () => {
     expect(completes(story, runId).refusal).toBeUndefined();
   });
 
-  it('misses only who had joined, and is completed once', () => {
+  it('can list only members that joined as absent, and is completed once', () => {
     const { story, runId } = over();
     expect(completes(story, runId, { absent: [memberId(9)] }).refusal?.code).toBe('NOT_IN_RUN');
     expect(completes(story, runId).refusal).toBeUndefined();
@@ -230,7 +230,7 @@ describe('a completed run', () => {
     expect(story.asset.calendar.byDay.isEmpty()).toBe(true);
   });
 
-  it('of nothing takes nothing from anybody', () => {
+  it('without a cost charges nobody', () => {
     const { story, runId } = over();
     expect(shares(completes(story, runId, { cost: etb(0) }).events).map(([, minor]) => minor)).toEqual([0, 0, 0]);
   });
@@ -243,7 +243,7 @@ describe('a completed run', () => {
     expect([answer.refusal, shares(answer.events).length]).toEqual([undefined, 3]);
   });
 
-  it('that began may also be cancelled then, and one that lay ahead is', () => {
+  it('that began can be cancelled after retirement, and a future one is cancelled by it', () => {
     const { story, runId } = over();
     const ahead = { start: monday('20:00'), end: monday('21:00'), joiningEndsAt: monday('20:00') };
     story.does(ScheduleRun, { ...run, ...ahead });
@@ -262,7 +262,7 @@ describe('a completed run', () => {
     expect(approves().refusal?.code).toBe('NO_COST_TO_APPROVE');
   });
 
-  it('that was told wrong is corrected, also weeks later: each owes the difference, or gets it back', () => {
+  it('with a wrong cost can be corrected weeks later, and each member pays or gets the difference', () => {
     const { story, runId } = over('EQUAL');
     const owes = () => story.members.map((id) => Math.round(story.owes(id) / 100));
     expect(story.tries(CorrectRunCost, { runId, cost: etb(1_00) }).refusal?.code).toBe('RUN_NOT_COMPLETED');
@@ -275,7 +275,7 @@ describe('a completed run', () => {
     expect([...owes(), story.owes(supplierId)]).toEqual([20, 20, 20, -960_00]);
   });
 
-  it('is a coordinator’s to complete, and no custodian’s', () => {
+  it('is recorded by a coordinator, not by a custodian', () => {
     const { story, runId } = over();
     const completion = { runId, cost: etb(1) };
     expect(story.tries(CompleteRun, completion, custodian).refusal?.code).toBe('NOT_PERMITTED');

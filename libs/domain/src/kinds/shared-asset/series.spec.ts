@@ -42,7 +42,7 @@ describe('a series of bookings', () => {
     ]);
   });
 
-  it('names what can’t be had one by one, and is refused whole', () => {
+  it('is refused as a whole, and names each unavailable slot', () => {
     const story = new AssetStory({ rules: { openingHours: openAllDaysBut('WE') } });
     story.book(2, at('06', '11:00'), at('06', '13:00'));
     const { refusal, events } = asks(story, daily(4));
@@ -54,13 +54,13 @@ describe('a series of bookings', () => {
     });
   });
 
-  it('names ten at most, and how many more there are', () => {
+  it('names at most ten unavailable slots, and counts the rest', () => {
     const { refusal } = asks(new AssetStory({ rules: { maximumMinutes: 60 } }), daily(13));
     expect(refusal?.message.match(/too long/g)).toHaveLength(10);
     expect(refusal?.message).toContain(' and 3 more');
   });
 
-  it('goes on without what can’t be had where the enterprise asks for it, and says what that is', () => {
+  it('skips unavailable slots on request, and lists them', () => {
     const story = new AssetStory();
     story.book(2, at('06', '11:00'), at('06', '13:00'));
     const { events } = asks(story, daily(3), { onConflict: 'SKIP' });
@@ -70,7 +70,7 @@ describe('a series of bookings', () => {
     });
   });
 
-  it('is refused where nothing of it can be had', () => {
+  it('is refused if no slot is available', () => {
     const story = new AssetStory({ rules: { maximumMinutes: 60 } });
     expect(asks(story, daily(3), { onConflict: 'SKIP' }).refusal?.code).toBe('NO_OCCURRENCE_FREE');
   });
@@ -82,18 +82,18 @@ describe('a series of bookings', () => {
     expect(skipped.map(({ code }) => code)).toEqual(['QUOTA_EXCEEDED', 'QUOTA_EXCEEDED']);
   });
 
-  it('is refused where it ends too far ahead, and ends there where nobody says when', () => {
+  it('is refused if it ends too far ahead, and ends at that limit by default', () => {
     expect(asks(new AssetStory(), weekly(14)).refusal).toMatchObject({ code: 'TOO_FAR_AHEAD', field: 'lastAt' });
     expect(asks(new AssetStory(), { every: 'WEEK' }).events[0]?.data).toMatchObject({ booked: 13, skipped: [] });
   });
 
-  it('is no longer than can be recorded at once, and shorter where every booking carries a long text', () => {
+  it('is limited to what fits into one append, which is less with a long text', () => {
     const far = () => new AssetStory({ rules: { horizonDays: 1000 } });
     expect(asks(far(), daily(300)).refusal).toBeUndefined();
     expect(asks(far(), daily(300), { purpose: 'x'.repeat(200) }).refusal?.code).toBe('TOO_MANY_OCCURRENCES');
   });
 
-  it('has no two that overlap', () => {
+  it('can’t overlap itself', () => {
     const { refusal } = asks(new AssetStory({ rules: { maximumMinutes: 3000 } }), daily(3), { end: at('06', '12:00') });
     expect(refusal?.message).toContain(
       '1 of 3 bookings are not available: 2026-01-06 13:00–2026-01-07 15:00 (slot taken)',
@@ -124,7 +124,7 @@ describe('a series of bookings', () => {
     expect(story.booking(one!['bookingId'] as string)?.status).toBe('CONFIRMED');
   });
 
-  it('given back says once why and by whose word, however many bookings it has', () => {
+  it('that is released records the reason and the consent once for all its bookings', () => {
     const story = new AssetStory({ rules: { horizonDays: 1000 } });
     const { events } = asks(story, daily(30));
     const bookingId = events.find(({ type }) => type === 'BookingRequested')!.data['bookingId'] as string;

@@ -17,7 +17,7 @@ function used(): { story: AssetStory; readings: string[] } {
 }
 
 describe('what a member owes for its uses', () => {
-  it('is what the readings as they stand come to, less what it paid, however they are corrected and paid', () => {
+  it('equals the bills by the present readings less its payments, after any corrections', () => {
     const correction = fc.record({ of: fc.constantFrom(0, 1), tenths: fc.integer({ min: 1000, max: 1090 }) });
     const payment = fc.record({ birr: fc.integer({ min: 1, max: 30_000 }) });
     const steps = fc.array(fc.oneof(correction, payment), { maxLength: 12 });

@@ -79,7 +79,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     expect([story.owes(supplierId), story.balance('party:association')]).toEqual([-9_000_00, -1_000_00]);
   });
 
-  it('shares what came in by shares: who has used it without paying owes less, the others have credit', () => {
+  it('shares its surplus by shares, which lowers a debt or gives credit', () => {
     story.at(tomorrow(24 * 10));
     story.does(ProposeDistribution, {}, treasurer);
     const { distributionId, surplus } = story.pool.proposed!.distribution;
@@ -97,7 +97,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     for (const member of story.members) expect(story.balance(`party:${member}`)).toBe(story.owes(member));
   });
 
-  it('asks for nothing that was not done, and may ask for everything again', () => {
+  it('posts only what happened, and can repeat all its commands', () => {
     const processes = [assetSettlementProcess, fundingSettlementProcess, sharingOutProcess];
     const { fund, pool } = story;
     const last = { RecordContributionStanding: true, CountTakings: true };
@@ -109,13 +109,13 @@ describe('a shared asset, from its funding to its surplus', () => {
     expect([story.fund, story.pool.takings]).toEqual([fund, pool.takings]);
   });
 
-  it('is none of the business of what settles purchases', () => {
+  it('is ignored by the settlement of purchases', () => {
     expect(story.world.log.flatMap((event) => settlementProcess.react(event))).toEqual([]);
   });
 });
 
 describe('what a booking costs', () => {
-  it('a bill that was too high is given back, off the very charge while that is open', () => {
+  it('a bill that was too high is reduced while it is open', () => {
     const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, basis: 'METER' } });
     story.uses(1, tomorrow(4), tomorrow(6), ['100', '101']);
     const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['101', '105']);
@@ -140,7 +140,7 @@ describe('what a booking costs', () => {
     expect(story.owes(first)).toBe(5_000_00);
   });
 
-  it('a no-show its fee, and nothing where the tariff asks for none', () => {
+  it('a no-show is charged its fee, if the tariff has one', () => {
     const story = new AssetStory({ tariff });
     story.book(1, tomorrow(8), tomorrow(10));
     story.at(tomorrow(12));
@@ -195,7 +195,7 @@ describe('what a booking costs', () => {
     expect(story.owes(second)).toBe(0);
   });
 
-  it('charges say which booking they are of, contributions which funding', () => {
+  it('a charge names its booking, and a contribution its funding', () => {
     const story = new AssetStory({ tariff }).funds(1_000);
     const bookingId = story.uses(1, tomorrow(8), tomorrow(10));
     const parts = story.world.log.filter(({ type }) => type === 'ItemPosted').map(({ data }) => data['action']);
@@ -210,7 +210,7 @@ describe('a machine that one enterprise owns', () => {
   const owned = () => new AssetStory({ owner, meterUnit: 'h', tariff, rules: { associationFee: '0.1' } });
   const owed = (story: AssetStory) => [first, third].map((id) => story.owes(id) / 100);
 
-  it('earns that enterprise, less what the association keeps in its reserve', () => {
+  it('earns money for that enterprise, less the association’s part for its reserve', () => {
     const story = owned();
     const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
     expect([...owed(story), story.balance('reserve')]).toEqual([20_000, -18_000, -2_000_00]);
@@ -228,7 +228,7 @@ describe('a machine that one enterprise owns', () => {
     expect([...owed(story), story.balance('loss'), story.balance('reserve')]).toEqual([0, 0, 2_000_00, -2_000_00]);
   });
 
-  it('by the meter earns it anew what a corrected reading comes to', () => {
+  it('earns the corrected amount after a meter reading is corrected', () => {
     const story = new AssetStory({ owner, meterUnit: 'h', tariff: { ...tariff, basis: 'METER' } });
     const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
     const reading = { readingId: story.booking(bookingId)!.usage!.inReadingId!, reading: '103', reason: 'Misread.' };
@@ -258,7 +258,7 @@ describe('a joint run', () => {
     expect(Math.max(...owed) - Math.min(...owed)).toBe(1);
   });
 
-  it('costs what the association advanced, which its members make good', () => {
+  it('can have a cost that the association advanced, which the members repay', () => {
     const { story } = took();
     expect(story.balance('party:association')).toBe(-100_00);
     expect(story.balance(incomeAndCostAccounts)).toBe(0);
@@ -266,7 +266,7 @@ describe('a joint run', () => {
 
   const owedTo = (story: AssetStory) => story.account(supplierId).items.first();
 
-  it('or what a supplier is owed, by the association’s usual term unless another was agreed', () => {
+  it('can have a cost that a supplier is owed, due by the usual term unless another was agreed', () => {
     const { story } = took({ supplierId });
     expect(owedTo(story)).toMatchObject({ minor: -100_00, dues: [{ dueAt: later(tomorrow(13), days(30)) }] });
     expect(story.balance(incomeAndCostAccounts)).toBe(0);
@@ -274,7 +274,7 @@ describe('a joint run', () => {
     expect(owedTo(sooner)).toMatchObject({ dues: [{ dueAt: tomorrow(40) }] });
   });
 
-  it('owes nothing to a supplier that nobody knows', () => {
+  it('can’t have a cost for an unknown supplier', () => {
     expect(took({ supplierId: 'supplier_none' }).refusal?.code).toBe('NOT_FOUND');
   });
 });

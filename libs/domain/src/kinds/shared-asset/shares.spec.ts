@@ -13,7 +13,7 @@ const gives = (story: AssetStory, from: number, to: number, shares: number, acto
   story.tries(TransferShare, { enterpriseId: memberId(from), to: memberId(to), shares }, actor).refusal?.code;
 
 describe('shares', () => {
-  it('are issued as far as there are any, and nobody holds more than the cap', () => {
+  it('are issued up to their total, and nobody holds more than the cap', () => {
     const story = new AssetStory({ shareCapital });
     expect([issues(story, 1, 41), issues(story, 1, 40), issues(story, 1, 1)]).toEqual([
       'ABOVE_SHARE_CAP',
@@ -31,7 +31,7 @@ describe('shares', () => {
     expect(shareCap({ shares: 10, capPercent: 33 })).toBe(3);
   });
 
-  it('are there only where the asset was registered with them', () => {
+  it('exist only if the asset was registered with them', () => {
     expect(issues(new AssetStory(), 1, 1)).toBe('NO_SHARE_CAPITAL');
   });
 
@@ -42,7 +42,7 @@ describe('shares', () => {
     expect(issues(story, 1, 1, cda)).toBe('NOT_PERMITTED');
   });
 
-  it('change hands by the giver’s word, within the cap', () => {
+  it('are transferred with the giver’s consent, within the cap', () => {
     const story = new AssetStory({ shareCapital });
     issues(story, 1, 30);
     issues(story, 2, 20);
@@ -56,7 +56,7 @@ describe('shares', () => {
     expect(story.asset.shares.toJS()).toEqual({ [memberId(2)]: 40, [memberId(3)]: 10 });
   });
 
-  it('are given away by no paper that one person alone has seen', () => {
+  it('need a second person for a transfer on paper', () => {
     const story = new AssetStory({ shareCapital });
     issues(story, 1, 30);
     const gift = { enterpriseId: memberId(1), to: memberId(2), shares: 30, evidence: paper };
@@ -67,7 +67,7 @@ describe('shares', () => {
     expect(story.asset.shares.toJS()).toEqual({ [memberId(2)]: 30 });
   });
 
-  it('go to no one outside', () => {
+  it('can’t go to a non-member', () => {
     const story = new AssetStory({ shareCapital });
     story.admit(memberId(9));
     issues(story, 1, 30);

@@ -54,7 +54,7 @@ function eventsOf(all: readonly Step[]): RecordedEvent[] {
   return story.world.log.filter(({ stream }) => stream === sharedAssetStream(testAssociation, filterPressId));
 }
 
-it('an asset that was taken up from a snapshot goes on as the one that was folded', () => {
+it('an asset that is loaded from a snapshot continues like one that was folded', () => {
   fc.assert(
     fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (all, part) => {
       const events = eventsOf(all);
@@ -88,11 +88,11 @@ describe('the version of the snapshot', () => {
 
   // Red? Then snapshots that installations keep are not what this build would fold. Raise the version in snapshot.ts, and
   // write version and states into the file anew; its events stay.
-  it('is another when a state’s shape or its fold is', () => {
+  it('changes when the state’s shape or its fold changes', () => {
     expect({ version, states: digestOf(golden.events) }).toEqual({ version: golden.version, states: golden.states });
   });
 
-  it('is told from a life in which everything happens', () => {
+  it('is checked on a history with every event type', () => {
     const types = new Set(golden.events.map(({ type }) => type));
     expect([...types].sort()).toEqual(sharedAssetEvents.map(({ type }) => type).sort());
   });

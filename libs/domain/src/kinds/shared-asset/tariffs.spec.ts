@@ -23,14 +23,14 @@ describe('a tariff', () => {
     ]);
   });
 
-  it('that begins when another does takes its place', () => {
+  it('replaces another one with the same start', () => {
     const story = new AssetStory({ tariff: null }).at(monday('09:00'));
     sets(story, { startsAt: monday('12:00') });
     sets(story, { member: etb('8'), startsAt: monday('12:00') });
     expect(story.asset.tariffs.map(({ member }) => member.amount).toArray()).toEqual(['8']);
   });
 
-  it('changes no price backwards', () => {
+  it('can’t begin in the past', () => {
     const story = new AssetStory().at(monday('09:00'));
     expect(sets(story, { startsAt: later(monday('09:00'), -1) }).refusal?.code).toBe('TARIFF_IN_THE_PAST');
     expect(sets(story, { startsAt: monday('09:00') }).refusal).toBeUndefined();
@@ -104,14 +104,14 @@ describe('what a booking is expected to cost', () => {
     expect(expected(null)).toBe(0);
   });
 
-  it('is, by a meter that counts hours, what those booked would come to', () => {
+  it('is estimated from the booked hours if the meter counts hours', () => {
     const metered = { basis: 'METER' } as const;
     expect([expected(metered, true, 'h'), expected(metered, false, 'h')]).toEqual([300_00, 450_00]);
     const least = { ...metered, minimumCharge: { minor: 400_00, currency: 'ETB' } };
     expect(expected(least, true, 'h')).toBe(400_00);
   });
 
-  it('is, by a meter that counts anything else, what it costs at least; or only use will tell', () => {
+  it('is the minimum charge, or unknown, if the meter counts something else', () => {
     const metered = { basis: 'METER' } as const;
     const least = (minor: number) => expected({ ...metered, minimumCharge: { minor, currency: 'ETB' } });
     expect([expected(metered), least(50_00), least(0)]).toEqual([null, 50_00, null]);

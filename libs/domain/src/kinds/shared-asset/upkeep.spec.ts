@@ -59,7 +59,7 @@ describe('downtime', () => {
     expect([story.booking(hit)?.status, story.booking(spared)?.status]).toEqual(['DISPLACED', 'CONFIRMED']);
   });
 
-  it('leaves alone whoever has the asset', () => {
+  it('does not displace the present user', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('14:00'));
     story.at(monday('10:00')).does(RecordHandOver, { ...story.naming(bookingId), condition: 'GOOD' }, custodian);
@@ -77,7 +77,7 @@ describe('downtime', () => {
     expect(story.booking(bookingId)?.status).toBe('DISPLACED');
   });
 
-  it('that ends frees what is left of it, first for whoever waits', () => {
+  it('that ends early frees the rest, first for the waitlist', () => {
     const story = new AssetStory();
     breaksDown(story.at(monday('11:00')), monday('20:00'));
     const slot = { start: monday('16:00'), end: monday('18:00') };
@@ -88,7 +88,7 @@ describe('downtime', () => {
     story.book(1, monday('13:00'), monday('15:00'));
   });
 
-  it('is one at a time, ends ahead and within a year', () => {
+  it('can’t overlap another, and must end in the future and within a year', () => {
     const story = new AssetStory().at(monday('11:00'));
     expect(story.tries(EndDowntime, {}, custodian).refusal?.code).toBe('NOT_OUT_OF_SERVICE');
     expect(breaksDown(story, monday('11:00')).refusal?.code).toBe('ENDS_IN_THE_PAST');
@@ -99,7 +99,7 @@ describe('downtime', () => {
     expect(breaksDown(unused, inDays(1, '12:00')).refusal?.code).toBe('ASSET_NOT_AVAILABLE');
   });
 
-  it('displaces only so many at once; the rest when it is extended', () => {
+  it('displaces a limited number of bookings at once, and the rest when it is extended', () => {
     const story = new AssetStory();
     const crowd = Array.from({ length: 201 }, (_, hour) => booked(hour));
     story.tell(...crowd.flat());
@@ -116,7 +116,7 @@ describe('downtime', () => {
     expect(eventsOfType(story, 'BookingDisplaced')).toHaveLength(201);
   });
 
-  it('is recorded by whoever keeps the asset', () => {
+  it('is recorded by a custodian', () => {
     const story = new AssetStory();
     const data = { expectedEndAt: monday('16:00'), cause: 'OTHER' } as const;
     expect(story.tries(ReportDowntime, data, delegateOf(memberId(1))).refusal?.code).toBe('NOT_PERMITTED');
@@ -127,7 +127,7 @@ describe('scheduled maintenance', () => {
   const schedules = (story: AssetStory, start: Instant, end: Instant) =>
     story.tries(ScheduleMaintenance, { title: 'New filter cloths', start, end }, custodian);
 
-  it('takes its time, and displaces who had it', () => {
+  it('blocks its time, and displaces the bookings in it', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('12:00'), monday('14:00'));
     const { events } = schedules(story.at(monday('11:00')), monday('13:00'), monday('17:00'));
@@ -147,7 +147,7 @@ describe('scheduled maintenance', () => {
     expect(code(monday('14:00'), monday('15:00'))).toBeUndefined();
   });
 
-  it('does not take the asset out of somebody’s hands', () => {
+  it('is refused for a time in which the asset is in use', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('14:00'));
     story.at(monday('10:00')).does(RecordHandOver, { ...story.naming(bookingId), condition: 'GOOD' }, custodian);
@@ -239,7 +239,7 @@ describe('a maintenance plan', () => {
     expect(eventsOfType(story, 'MaintenanceFellDue').map(({ data }) => data['cause'])).toEqual(['DATE']);
   });
 
-  it('is due after all when what was scheduled is over and nobody did it', () => {
+  it('is due again if the scheduled time passes and nobody did it', () => {
     const story = new AssetStory();
     story.does(SetMaintenancePlan, { everyDays: 10 });
     const slot = { start: inDays(9, '10:00'), end: inDays(12, '10:00') };
@@ -269,7 +269,7 @@ describe('a maintenance plan', () => {
     expect(events.map(({ type }) => type)).toEqual(['MaintenancePlanSet', 'MaintenanceFellDue']);
   });
 
-  it('says when, by a meter only where there is one', () => {
+  it('needs an interval, and one by the meter only if there is a meter', () => {
     const story = new AssetStory();
     const code = (data: object) => story.tries(SetMaintenancePlan, data).refusal?.code;
     expect(code({})).toBe('PLAN_EMPTY');

@@ -54,7 +54,7 @@ describe('a hand-over', () => {
     expect(story.booking(bookingId)).toMatchObject({ status: 'IN_USE', usage: { handedOverAt: monday('10:00') } });
   });
 
-  it('like its return and its bill, is recorded by a custodian or a coordinator, and never by whoever gave the enterprise’s word', () => {
+  it('can’t be recorded by the person who made the booking, nor can its return or its bill', () => {
     const { story, bookingId } = tenToTwelve();
     const delegate = delegateOf(memberId(1));
     const handOver = (actor: typeof custodian) =>
@@ -69,7 +69,7 @@ describe('a hand-over', () => {
     expect(story.tries(BillBooking, { bookingId }, delegate).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('like its return, is recorded by nobody who acts for the enterprise, whoever gave its word', () => {
+  it('and its return can’t be recorded by anybody who acts for the enterprise', () => {
     const { story, bookingId } = tenToTwelve();
     const code = (of: typeof RecordHandOver) =>
       story.tries(of, { ...story.naming(bookingId), ...good }, colleague).refusal?.code;
@@ -83,7 +83,7 @@ describe('a hand-over', () => {
     expect(code(RecordReturn)).toBe('OWN_MATTER');
   });
 
-  it('stays closed to whoever gave the enterprise’s word, also when the mandate is over', () => {
+  it('is refused to the person who made the booking, even after their mandate has ended', () => {
     const { story, bookingId } = tenToTwelve();
     const [enterpriseId, delegate] = [memberId(1), delegateOf(memberId(1))];
     story.world.tell(enterpriseStream(testAssociation, enterpriseId), {
@@ -95,7 +95,7 @@ describe('a hand-over', () => {
     expect(refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('is not to an enterprise that was erased; what it has comes back all the same', () => {
+  it('is refused for an erased enterprise, which can still return what it has', () => {
     const { story, bookingId } = tenToTwelve();
     const other = tenToTwelve();
     const erased = { type: 'EntryErased', data: { subjectId: memberId(1), reason: 'OBJECTION' } };
@@ -123,7 +123,7 @@ describe('a hand-over', () => {
     expect(code(bookingId)).toBe('NOT_CONFIRMED');
   });
 
-  it('comes early only where nobody else has the time before', () => {
+  it('can be early only if the time before is free', () => {
     const story = new AssetStory();
     const free = story.book(1, monday('12:00'), monday('14:00'));
     story.book(2, monday('15:00'), monday('17:00'));
@@ -157,7 +157,7 @@ describe('a hand-over', () => {
 });
 
 describe('a return', () => {
-  it('is of what was handed over', () => {
+  it('needs a hand-over', () => {
     const { story, bookingId } = tenToTwelve();
     const code = () => story.tries(RecordReturn, { ...story.naming(bookingId), ...good }, custodian).refusal?.code;
     expect(code()).toBe('NOT_IN_USE');
@@ -190,7 +190,7 @@ describe('the bill for a use', () => {
     return { story, bookingId };
   };
 
-  it('is until the return, since what is given back early is free for others', () => {
+  it('ends at the return, since an early return frees the time for others', () => {
     const { story, bookingId } = used({}, '11:00');
     expect(bills(story)).toEqual([
       expect.objectContaining({
@@ -217,7 +217,7 @@ describe('the bill for a use', () => {
     expect([fetched('10:20'), fetched('09:30')]).toEqual(['1.5', '2']);
   });
 
-  it('never is for an hour that another is billed', () => {
+  it('never includes an hour that another enterprise is billed for', () => {
     const { story } = used({}, '11:00');
     const next = story.book(2, monday('11:00'), monday('12:00'));
     story.does(RecordHandOver, { ...story.naming(next), ...good }, custodian);
@@ -240,7 +240,7 @@ describe('the bill for a use', () => {
     expect(bills(above)[0]).toMatchObject({ minimumApplied: false, amount: { minor: 400_00 } });
   });
 
-  it('is one price where a booking as such is paid', () => {
+  it('is a fixed price if the tariff is per booking', () => {
     const { story } = used({ tariff: { basis: 'BOOKING' } }, '14:00');
     expect(bills(story)[0]).toMatchObject({ quantity: { value: '1', unit: 'booking' }, amount: { minor: 200_00 } });
   });
@@ -260,7 +260,7 @@ describe('the bill for a use', () => {
     expect(bills(story)[0]).toMatchObject({ tariffId, amount: { minor: 400_00 } });
   });
 
-  it('is the price for others where the enterprise was no member when it booked, though it is one by now', () => {
+  it('uses the price for non-members if the enterprise was none when it booked', () => {
     const story = new AssetStory({ rules: { nonMembers: true } });
     story.admit(memberId(9));
     const bookingId = story.book(9, monday('10:00'), monday('12:00'));
@@ -288,7 +288,7 @@ describe('the bill for a use', () => {
 });
 
 describe('damage', () => {
-  it('is reported of the asset, or of a use of it', () => {
+  it('is reported for the asset or for one use', () => {
     const { story, bookingId } = tenToTwelve();
     const of = (id?: string) =>
       story.tries(ReportDamage, { summary: 'A cracked plate', ...(id && { bookingId: id }) }, custodian);

@@ -37,7 +37,7 @@ function used(): AssetStory {
 }
 
 describe('a cost that was recorded wrongly', () => {
-  it('is voided, with what it was and who says so, and counts in the books no longer', () => {
+  it('is voided with its amount and who voided it, and leaves the books', () => {
     const story = new AssetStory();
     spends(story, 90);
     const costId = spends(story, 60);
@@ -49,7 +49,7 @@ describe('a cost that was recorded wrongly', () => {
     expect(code(story, costId)).toBe('COST_VOIDED');
   });
 
-  it('is one of this asset, which a treasurer or a coordinator voids and no broker', () => {
+  it('must belong to this asset, and is voided by a treasurer or a coordinator, never by a broker', () => {
     const story = new AssetStory();
     const costId = spends(story, 60);
     expect(code(story, 'cost_none')).toBe('NOT_FOUND');
@@ -104,7 +104,7 @@ describe('a cost above what one person records alone', () => {
   });
 });
 
-describe('what a voided cost was posted as', () => {
+describe('the posting of a voided cost', () => {
   it('is owed to the supplier no longer, who gives back what it was paid', () => {
     const story = new AssetStory();
     const costId = spends(story, 90, { supplierId });

@@ -31,7 +31,7 @@ const queue = (rules: JsonObject = {}) => {
 };
 
 describe('the waitlist', () => {
-  it('is for a time that is taken and within the rules; what is free is booked', () => {
+  it('takes only a booked time that is within the rules', () => {
     const story = new AssetStory();
     const free = joins(story, first, monday('12:00'), monday('13:00'));
     expect(free.events.map(({ type }) => type)).toEqual(['BookingRequested', 'BookingConfirmed']);
@@ -39,7 +39,7 @@ describe('the waitlist', () => {
     expect(joins(story, second, monday('12:30'), monday('13:30')).refusal).toBeUndefined();
   });
 
-  it('is no way in for who is a member no longer when the slot comes free', () => {
+  it('skips an enterprise that is no longer a member when the slot comes free', () => {
     const { story, booked, waiting } = queue();
     releases(story, booked);
     leaves(story, second);
@@ -47,20 +47,20 @@ describe('the waitlist', () => {
     expect(story.tries(ConfirmBooking, confirms, delegateOf(second)).refusal?.code).toBe('NOT_A_MEMBER');
   });
 
-  it('takes nobody twice for the same time, and nobody who has it', () => {
+  it('refuses an enterprise that already has or waits for that time', () => {
     const { story } = queue();
     expect(joins(story, second, monday('12:30'), monday('13:30')).refusal?.code).toBe('ALREADY_WAITING');
     expect(joins(story, first, monday('12:30'), monday('13:30')).refusal?.code).toBe('ALREADY_BOOKED');
   });
 
-  it('has only so many places: all of them may come free at once', () => {
+  it('is limited in length, since all places can come free at once', () => {
     const story = new AssetStory({ members: 102 });
     story.book(1, monday('12:00'), monday('13:00'));
     const answers = story.members.slice(1).map((member) => joins(story, member, monday('12:00'), monday('13:00')));
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual([...Array<undefined>(100), 'WAITLIST_FULL']);
   });
 
-  it('has only so many places for one enterprise', () => {
+  it('limits the places of one enterprise', () => {
     const story = new AssetStory();
     const day = 24 * 3_600_000;
     const answers = Array.from({ length: 21 }, (_, index) => {
@@ -89,7 +89,7 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[1])).toMatchObject({ status: 'HELD', expiresAt: monday('12:00') });
   });
 
-  it('is given as long to confirm as ever where it is noticed late that something came free', () => {
+  it('gives the full time to confirm even if the free slot is noticed late', () => {
     const { story, booked, waiting } = queue();
     releases(story, booked);
     story.at(monday('11:00'));
@@ -97,7 +97,7 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[1])).toMatchObject({ status: 'HELD', expiresAt: monday('12:00') });
   });
 
-  it('gives what is confirmed in time', () => {
+  it('books a slot that is confirmed in time', () => {
     const { story, booked, waiting } = queue();
     releases(story, booked);
     story.does(ConfirmBooking, { bookingId: waiting[0], enterpriseId: second }, delegateOf(second));
@@ -137,13 +137,13 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[1])?.status).toBe('HELD');
   });
 
-  it('is served by a declined request', () => {
+  it('gets the slot of a declined request', () => {
     const { story, booked, waiting } = queue({ approval: 'REQUIRED' });
     story.does(DeclineBooking, { ...story.naming(booked), reason: 'Not then.' }, custodian);
     expect(story.booking(waiting[0])?.status).toBe('HELD');
   });
 
-  it('is served by a lapsed request', () => {
+  it('gets the slot of a lapsed request', () => {
     const { story, waiting } = queue({ approval: 'REQUIRED', approvalHours: 1 });
     story.at(monday('09:00'));
     expect(story.booking(waiting[0])?.status).toBe('HELD');
@@ -159,7 +159,7 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[0])?.status).toBe('CONFIRMED');
   });
 
-  it('is served by a no-show as far as the slot lies ahead of it', () => {
+  it('gets the remaining time of a no-show', () => {
     const story = new AssetStory();
     story.book(1, monday('12:00'), monday('15:00'));
     const [sooner, after] = [waits(story, second, '12:00', '13:00'), waits(story, third, '13:00', '14:00')];
@@ -169,7 +169,7 @@ describe('the waitlist', () => {
     expect(story.booking(after)).toMatchObject({ status: 'HELD', expiresAt: monday('13:00') });
   });
 
-  it('opens for a downtime that lasts nobody knows how long', () => {
+  it('can be joined during a downtime without a known end', () => {
     const down = { downtimeId: 'downtime_1', start: monday('08:00'), expectedEndAt: monday('09:00') };
     const story = new AssetStory().tell({
       type: 'DowntimeReported',
@@ -179,7 +179,7 @@ describe('the waitlist', () => {
     expect(joins(story, second, monday('12:00'), monday('13:00')).refusal).toBeUndefined();
   });
 
-  it('is passed by nobody who books: what comes free is held at once', () => {
+  it('can’t be overtaken by a new booking, since a free slot is held at once', () => {
     const { story, booked } = queue();
     releases(story, booked);
     const fourth = memberId(4);

@@ -65,7 +65,7 @@ function shared(story: AssetStory): Record<EnterpriseId, number> {
 }
 
 describe('a surplus', () => {
-  it('is what came in beyond costs: a bill that nobody has paid is none of it', () => {
+  it('is income received less costs, without unpaid bills', () => {
     const story = pays(new AssetStory(hourly), [1, 4]);
     uses(story, [2, 3]);
     spends(story, 500);
@@ -121,7 +121,7 @@ describe('a surplus', () => {
     expect(shared(story)).toEqual({ [third]: 2000 });
   });
 
-  it('has somebody to share it: members, whoever else has paid', () => {
+  it('needs members to share it, and leaves out other payers', () => {
     const story = new AssetStory({ ...hourly, rules: { nonMembers: true } });
     story.admit(memberId(9));
     pays(story, [9, 2]);
@@ -134,7 +134,7 @@ describe('a surplus', () => {
     expect(shared(story)).toEqual({ [first]: 3000 });
   });
 
-  it('is approved by another than proposed it, and by no broker', () => {
+  it('is approved by another person, and never by a broker', () => {
     const story = pays(new AssetStory(hourly), [1, 4]);
     expect(approves(story).refusal?.code).toBe('NOT_FOUND');
     proposes(story);
@@ -179,7 +179,7 @@ describe('the order in which a surplus is shared', () => {
     expect([story.balance('reserve:legal'), story.balance('reserve')]).toEqual([-1_500_00, -1_000_00]);
   });
 
-  it('puts no more aside than there is', () => {
+  it('puts no more into reserves than there is', () => {
     const story = new AssetStory();
     const reserves = [{ share: '0.6' }, { reserve: 'legal', share: '0.5' }];
     expect(agrees(story, { reserves }).refusal?.code).toBe('TOO_MUCH_PUT_ASIDE');

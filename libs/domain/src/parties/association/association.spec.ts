@@ -34,11 +34,11 @@ describe('an association', () => {
   const created = (change: Partial<Parameters<typeof CreateAssociation.decide>[0]['data']>) =>
     start.when(CreateAssociation, { ...creation, ...change }, { actor: operator });
 
-  it('is founded by an operator with default rules, its first coordinator and somebody beside them', () => {
+  it('is founded by an operator with default rules, a first coordinator and a second person', () => {
     created({}).then(founded(), ...roles);
   });
 
-  it('has two people from the first day, or the one would check themselves', () => {
+  it('needs two people from the first day, so that nobody checks their own work', () => {
     const beside = (personId: PersonId, role: Role) =>
       given()
         .known({ platform: [operatorAppointed], person: [personRegistered(coordinator)] })
@@ -92,7 +92,7 @@ describe('an association', () => {
     created(change).refuses(code);
   });
 
-  it('keeps to its operator’s limits: an operator has no say in it afterwards', () => {
+  it('gives its operator no rights after the founding', () => {
     given(...associationWith())
       .known({ person: [personRegistered(stranger)] })
       .when(GrantRole, { personId: stranger, role: 'TREASURER' }, { actor: operator })
@@ -205,7 +205,7 @@ describe('a role', () => {
       .refuses('NOT_PERMITTED');
   });
 
-  it('of a person who was erased is revoked without a word about them', () => {
+  it('of an erased person is revoked without recording anything personal', () => {
     const erased = { type: 'EntryErased', data: { subjectId: hawi, reason: 'OBJECTION' } };
     const revocation = { personId: hawi, role: 'TREASURER' as const };
     const start = given(...associationWith(roleGranted(hawi, 'TREASURER'))).known({
@@ -233,7 +233,7 @@ describe('the last coordinator', () => {
       .refuses('LAST_COORDINATOR');
   });
 
-  it('is last even beside one whose time will end', () => {
+  it('is still the last one if the only other one has an end date', () => {
     given(...associationWith(temporary))
       .when(RevokeRole, { personId: coordinator, role: 'COORDINATOR' })
       .refuses('LAST_COORDINATOR');
@@ -270,7 +270,7 @@ describe('an auditor', () => {
     grant({ end: tomorrow }).refuses('AUDIT_NOT_BOUNDED');
   });
 
-  it('is the only one with a scope', () => {
+  it('is the only role with a scope', () => {
     grant({ scope }, 'VERIFIER').refuses('SCOPE_NOT_ALLOWED');
   });
 });

@@ -62,7 +62,7 @@ describe('a role that a coordinator gave', () => {
     story.known(known).when(GrantRole, wrong).refuses('ROLE_NOT_HELD');
   });
 
-  it('is confirmed by who knows how its holder signs in, so that nobody else does in their place', () => {
+  it('is confirmed by a person who knows how its holder signs in', () => {
     start
       .when(ConfirmRole, { ...confirmation, identity: identityOf(coordinator) }, { actor: treasurer })
       .refuses('SIGNS_IN_OTHERWISE');
@@ -79,7 +79,7 @@ describe('a role that a coordinator gave', () => {
     by(delegateAppointed(stranger), delegateAppointed(coordinator)).refuses('NOT_PERMITTED');
   });
 
-  it('stands beside the same role as it was, which goes on until then', () => {
+  it('leaves the holder’s present role in force until it is confirmed', () => {
     const renewal = roleGranted(hawi, role, { end: tomorrow, awaitsConfirmation: true });
     const renewed = given(...associationWith(roleGranted(treasurer, 'TREASURER'), roleGranted(hawi, role), renewal));
     const grants = (outcome: Outcome) => outcome.state<ActiveAssociation>().grants.filter(({ role: r }) => r === role);

@@ -9,7 +9,7 @@ const under = (scope: object) => ({
 });
 
 describe('an auditor', () => {
-  it('leaves a trace of each look', () => {
+  it('has each look recorded', () => {
     given()
       .known(under({}))
       .when(InspectLog, look, { actor: hawi })

@@ -54,7 +54,7 @@ describe('registering an enterprise', () => {
       .refuses('LEGAL_IDENTITY_NOT_RESERVED');
   });
 
-  it('can’t start a second record for the same registration number, so that no history is washed', () => {
+  it('refuses a second record with the same registration number, so that a history can’t be dropped', () => {
     given()
       .known(known)
       .when(RegisterEnterprise, { ...registration, enterpriseId: 'enterprise_clean' as EnterpriseId })
@@ -93,7 +93,7 @@ describe('a membership', () => {
     start.when(AdmitMember, { enterpriseId: press }, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('is for registered enterprises, and for each once at a time', () => {
+  it('needs a registered enterprise that is not a member yet', () => {
     given().known(known).when(AdmitMember, { enterpriseId: press }).refuses('NOT_FOUND');
     given(...memberPress())
       .known(known)
@@ -119,7 +119,7 @@ describe('a membership', () => {
       .refuses('NOT_PERMITTED');
   });
 
-  it('can’t end where there is none', () => {
+  it('can’t be ended for a non-member', () => {
     given(enterpriseRegistered()).known(known).when(EndMembership, leaving).refuses('NOT_A_MEMBER');
     given().known(known).when(EndMembership, leaving).refuses('NOT_FOUND');
   });
@@ -204,7 +204,7 @@ describe('erasing an enterprise', () => {
     expect(code((story) => story.reject(story.enter(member, 1000_00)))).toBeUndefined();
   });
 
-  it('twice is the same as once, even where it was charged since', () => {
+  it('a second time changes nothing, even after a new charge', () => {
     const story = leaves(new PurchaseStory().order().deliver('600'));
     const nothing = { refusal: undefined, events: [] };
     expect([erases(story).events.length, erases(story)]).toEqual([1, nothing]);
@@ -213,7 +213,7 @@ describe('erasing an enterprise', () => {
     expect(erases(story)).toEqual(nothing);
   });
 
-  it('leaves nothing to be recorded about it, and nobody who acts for it', () => {
+  it('blocks new records about it, and ends its mandates', () => {
     const after = start.when(EraseEntry, erasure);
     const delegate = { enterpriseId: press, personId: hawi, identity: identityOf(hawi), scopes: ['VOTE'] as 'VOTE'[] };
     after.next.when(AdmitMember, { enterpriseId: press }).refuses('ENTERPRISE_ERASED');
@@ -227,7 +227,7 @@ describe('erasing an enterprise', () => {
     expect(everMandated(after.state(), hawi)).toBe(true);
   });
 
-  it('gives no way to register anew without the history', () => {
+  it('does not let it register again without its history', () => {
     const reserved = { type: 'LegalIdentityReserved', data: { enterpriseId: press } };
     given(enterpriseRegistered(), erased)
       .known({ association, cluster: [clusterCreated], legalIdentity: [reserved] })

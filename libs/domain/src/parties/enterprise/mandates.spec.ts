@@ -106,7 +106,7 @@ describe('a delegate', () => {
         .refuses('NOT_FOUND');
     });
 
-    it('signs in as whoever confirms it was told by them', () => {
+    it('signs in with the login that they told the confirming person', () => {
       const other = { ...confirmation, identity: identityOf(coordinator) };
       waiting.when(ConfirmMandate, other, { actor: treasurer }).refuses('SIGNS_IN_OTHERWISE');
       // Two people have checked the login of an officer already.

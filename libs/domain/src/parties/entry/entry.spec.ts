@@ -24,7 +24,7 @@ import { ConfirmLogin } from '../person/commands';
 import { CorrectEntry, EraseEntry } from './commands';
 import { ConfirmCorrection, RejectCorrection } from './confirming';
 
-describe('what was entered wrong', () => {
+describe('a wrong entry', () => {
   const known = { association: associationWith() };
   const correction = { id: hawi, name: 'Hawi Tolosa', phone: '+251911223344' };
   const correctionId = expect.stringMatching(/^correction_/) as string;
@@ -44,7 +44,7 @@ describe('what was entered wrong', () => {
       .refuses('NOT_PERMITTED');
   });
 
-  it('is not entered anew of somebody who was erased', () => {
+  it('can’t be corrected for an erased person', () => {
     given(personRegistered(hawi), erased).known(known).when(CorrectEntry, correction).refuses('NOT_FOUND');
   });
 
@@ -108,7 +108,7 @@ describe('a login that was entered wrong', () => {
   const whose = (identity: string) =>
     story.world.state<IdentityState>(identityStream(testAssociation, identity)).personId;
 
-  it('is corrected by the word of two, who both know the right one', () => {
+  it('is corrected by two people who both know the right one', () => {
     expect([confirms(treasurer), corrects(right)]).toEqual(['NOT_FOUND', undefined]);
     expect(whose(right)).toBeUndefined();
     expect([confirms(coordinator), confirms(stranger), confirms(treasurer, identityOf(hawi))]).toEqual([
@@ -119,7 +119,7 @@ describe('a login that was entered wrong', () => {
     expect([confirms(treasurer), whose(right)]).toEqual([undefined, hawi]);
   });
 
-  it('is free for whoever it belongs to, and one that somebody has is not', () => {
+  it('becomes free for its real owner, and can’t be changed to one that is in use', () => {
     corrects(identityOf(hawi));
     confirms(treasurer, identityOf(hawi));
     expect([whose(right), whose(identityOf(hawi))]).toEqual([undefined, hawi]);

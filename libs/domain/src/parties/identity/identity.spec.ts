@@ -18,7 +18,7 @@ describe('an identity', () => {
       .refuses('IDENTITY_TAKEN');
   });
 
-  it('that a person was not entered with is not linked to them: nobody adds one, to act as them', () => {
+  it('can’t be added to a person later, so that nobody can act as them', () => {
     const other = { ...link, identity: identityOf(stranger) };
     given().known(known).when(LinkIdentity, other).then();
     given().known({ person: [] }).when(LinkIdentity, link).then();

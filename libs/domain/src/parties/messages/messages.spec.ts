@@ -52,7 +52,7 @@ it('Messages begin anew after a restore', () => {
   expect(begun.state<MessagesState>().begun).toBe('log_0');
 });
 
-describe('A person is told', () => {
+describe('A person gets a message', () => {
   const task = (dueAt: Instant | null, key = String(dueAt)): Task => ({ key, dueAt });
   const nothing = given()
     .when(ClaimMessage, { ...claim, isOld: true }, by(morning))

@@ -60,7 +60,7 @@ const mandate = (story: Story, enterpriseId: EnterpriseId, person = leader) => {
 };
 
 describe('A network', () => {
-  it('gives whom it elects a mandate of each enterprise in it, of those who come later, too, until they leave', () => {
+  it('gives its elected leader a mandate from each member, including later ones, until they leave', () => {
     const story = new Story();
     knows(story, leader);
     const networkId = formed(story, 'Bonanza');
@@ -75,7 +75,7 @@ describe('A network', () => {
     expect(mandate(story, second)).toBeUndefined();
   });
 
-  it('speaks through nobody by the word of one person: neither who leads nor who joined on paper', () => {
+  it('needs a second person for its leader and for members that joined on paper', () => {
     const story = new Story();
     knows(story, leader);
     const networkId = formed(story, 'Bonanza');
@@ -131,7 +131,7 @@ describe('A network', () => {
     expect(elects(story, formed(story, 'Bonanza')).refusal?.code).toBe(code);
   });
 
-  it('is joined and left once, and only by who belongs to the association', () => {
+  it('is joined and left once, and only by members of the association', () => {
     const story = new Story();
     const networkId = formed(story, 'Bonanza');
     expect(story.tries(LeaveNetwork, { networkId, enterpriseId: first }, delegateOf(first)).refusal?.code).toBe(
@@ -242,7 +242,7 @@ describe('The leader of a larger network', () => {
     ]);
   });
 
-  it('may do nothing that the families have let nobody do', () => {
+  it('can do only what the families’ mandates allow', () => {
     const { story, regional } = region({ scopes: ['VOTE'] });
     elected(story, regional, upper);
     expect(led(story)).toEqual([false, false]);
@@ -269,7 +269,7 @@ describe('266 families in 18 networks under two levels of leaders', () => {
       story.does(InviteEnterprises, { enterpriseIds: story.members.slice(start, start + 50) });
   });
 
-  it('say each what it needs, by the leader’s word or by one signed list, and are each counted once', () => {
+  it('each state their demand through a leader or a signed list, and are each counted once', () => {
     const { termsVersion } = story.purchase;
     const wants = (enterpriseId: EnterpriseId, quantity: number, by: PersonId, more: object = {}) =>
       story.does(RegisterDemand, { enterpriseId, quantity: story.kg(quantity), termsVersion, ...more }, by);

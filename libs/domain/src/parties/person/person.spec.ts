@@ -27,7 +27,7 @@ describe('registering a person', () => {
     given().known(known).when(RegisterPerson, contact, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('is for an operator while there is no association, and no longer then', () => {
+  it('is allowed for an operator only before the association exists', () => {
     given()
       .known({ platform: [operatorAppointed] })
       .when(RegisterPerson, contact, { actor: operator })
@@ -35,7 +35,7 @@ describe('registering a person', () => {
     given().known(known).when(RegisterPerson, contact, { actor: operator }).refuses('ASSOCIATION_EXISTS');
   });
 
-  it('is for the installation itself where no operator is yet', () => {
+  it('is allowed for the installation itself while there is no operator', () => {
     given().when(RegisterPerson, contact, { actor: systemActor, association: platform }).then(registered);
     given().when(RegisterPerson, contact, { actor: stranger, association: platform }).refuses('NOT_PERMITTED');
   });
@@ -72,15 +72,15 @@ describe('erasing a person', () => {
     start.when(EraseEntry, erasure, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('twice is the same as once', () => {
+  it('a second time changes nothing', () => {
     start.when(EraseEntry, erasure).next.when(EraseEntry, erasure, { key: 'again' }).then();
   });
 
-  it('needs somebody to erase', () => {
+  it('is refused for an unknown person', () => {
     given().known(known).when(EraseEntry, erasure).refuses('NOT_FOUND');
   });
 
-  it('waits until every role is revoked, so that nobody is left to coordinate whom nobody can reach', () => {
+  it('is refused until all their roles are revoked', () => {
     const self = { id: coordinator, reason: 'OBJECTION' as const };
     const two = associationWith(roleGranted(hawi, 'COORDINATOR'));
     const { refusal } = given(personRegistered(coordinator))

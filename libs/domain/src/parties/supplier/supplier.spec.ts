@@ -43,7 +43,7 @@ describe('a supplier', () => {
     outcome.next.when(DeactivateSupplier, { supplierId: 'supplier_adama', reason: 'Late.' }).then();
   });
 
-  it('stays known by name until everything between it and the association is paid', () => {
+  it('can’t be erased until its account is settled', () => {
     const story = new PurchaseStory();
     const [party, action] = [
       { kind: 'SUPPLIER' as const, id: supplierId },

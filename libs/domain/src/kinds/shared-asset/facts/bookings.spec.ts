@@ -65,8 +65,8 @@ class BookedPress extends AssetStory {
 
 const missed = () => new BookedPress().at(monday('11:00'));
 
-describe('a booking tells the indicators', () => {
-  it('who wanted it, and that it joined, once', () => {
+describe('the facts of a booking record', () => {
+  it('who asked for it, and that the enterprise joined once', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
     const asked = [story.book(1, monday('10:00'), monday('12:00')), story.book(1, monday('14:00'), monday('16:00'))];
     const waiting = { enterpriseId: second, ...slot('10:00', '12:00') };
@@ -127,7 +127,7 @@ describe('a booking tells the indicators', () => {
     ]);
   });
 
-  it('nothing of one that bound nobody yet', () => {
+  it('nothing for a booking that was not binding yet', () => {
     const asked: AssetSetting = { rules: { approval: 'REQUIRED' } };
     const ended = [new BookedPress(asked).releases('08:30'), new BookedPress(asked).breaks('08:30')];
     expect(ended.map((story) => story.booking(story.bookingId)!.status)).toEqual(['RELEASED', 'DISPLACED']);
@@ -159,7 +159,7 @@ describe('a booking tells the indicators', () => {
   it.each([
     ['', missed],
     [', excused or not', () => missed().excuses()],
-  ])('one that was handed over in time after all, as kept, and that it has to come back%s', (_what, input) => {
+  ])('a late-recorded hand-over as kept, with the duty to return%s', (_what, input) => {
     const story = input();
     const before = story.facts('obligationDischarged').at(-1)!;
     story.fetched();
@@ -169,7 +169,7 @@ describe('a booking tells the indicators', () => {
     expect(story.facts('committed')).toMatchObject([{ binding: true }]);
   });
 
-  it('between two members where one of them owns the asset, and of the owner itself nothing', () => {
+  it('a tie with the member that owns the asset, and nothing for the owner’s own use', () => {
     const story = new BookedPress({ owner: { kind: 'ENTERPRISE', enterpriseId: second } });
     story.fetched().back('12:00').uses(2, monday('12:00'), monday('14:00'));
     expect(story.facts('obligationDue')).toMatchObject([
@@ -180,7 +180,7 @@ describe('a booking tells the indicators', () => {
   });
 });
 
-describe('a use tells the indicators', () => {
+describe('the facts of a use record', () => {
   const used = () => new BookedPress().fetched();
 
   it('that the booking was kept, and that the asset has to come back', () => {
@@ -207,12 +207,12 @@ describe('a use tells the indicators', () => {
     expect(story.back('19:00').returns).toMatchObject([missing, { ...missing, supersedes: story.returns[0]!.id }]);
   });
 
-  it('instead of that, when it came back, where only the record of it was late', () => {
+  it('the real time of the return, if only its record was late', () => {
     const [missing, back] = used().at(monday('17:00')).back('13:00').returns;
     expect(back).toMatchObject({ outcome: '0.75', observedAt: monday('13:00'), supersedes: missing!.id });
   });
 
-  it('nothing against who could not bring back what had broken down, though it was repaired by then', () => {
+  it('no blame for a late return that a breakdown caused', () => {
     const story = used().breaks('11:00').at(monday('15:00'));
     story.does(commands.EndDowntime, {}, custodian);
     expect(story.back('15:30').returns).toMatchObject([{ outcome: 'NEUTRAL' }]);
@@ -224,7 +224,7 @@ describe('a use tells the indicators', () => {
     expect(used().breaks('18:00').back('20:00').returns.at(-1)).toMatchObject({ outcome: '0' });
   });
 
-  it('damage says nothing against anybody: it is a claim', () => {
+  it('no blame for damage', () => {
     const story = used().back('12:00');
     const before = story.facts('obligationDischarged');
     story.does(commands.ReportDamage, { bookingId: story.bookingId, summary: 'Bent.' }, custodian);

@@ -4,7 +4,7 @@ import * as commands from '../commands';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
 
-describe('a joint run tells the indicators', () => {
+describe('the facts of a joint run record', () => {
   const scheduled = (joined: readonly (readonly [EnterpriseId, number])[], more = {}) => {
     const story = new AssetStory();
     const slot = { start: monday('14:00'), end: monday('18:00'), joiningEndsAt: monday('12:00') };
