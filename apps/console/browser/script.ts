@@ -39,6 +39,34 @@
     }
   };
 
+  /** A photo as a JPEG of at most 2,000 pixels a side, which is enough to read a page. Other files stay as they are. */
+  const shrunk = async (file: File): Promise<Blob> => {
+    try {
+      const photo = await createImageBitmap(file);
+      const scale = Math.min(1, 2_000 / Math.max(photo.width, photo.height));
+      const canvas = new OffscreenCanvas(photo.width * scale, photo.height * scale);
+      const context = canvas.getContext('2d')!;
+      // JPEG would make transparent parts black.
+      context.fillStyle = '#fff';
+      context.fillRect(0, 0, canvas.width, canvas.height);
+      context.drawImage(photo, 0, 0, canvas.width, canvas.height);
+      photo.close();
+      return await canvas.convertToBlob({ type: 'image/jpeg', quality: 0.7 });
+    } catch {
+      return file;
+    }
+  };
+
+  /** Eight photos of a phone are more than a form may have. They are shrunk one by one, since phones have little memory. */
+  const shrinkPhotos = async (form: HTMLFormElement, data: FormData): Promise<void> => {
+    for (const { name, files } of form.querySelectorAll<HTMLInputElement>('[accept^=image]')) {
+      if (files!.length < 2) continue;
+      document.body.ariaBusy = 'true';
+      data.delete(name);
+      for (const file of files!) data.append(name, await shrunk(file), file.name);
+    }
+  };
+
   /** @param isAlwaysShown whether the answer is shown even if something was typed or sent since */
   const send = async (
     url: string | URL,
@@ -73,7 +101,9 @@
       };
       // The button `ask` only asks for the price of what is typed. The answer to every other button is always shown.
       const isPriceQuestion = data.has('ask');
-      void send(form.action, { method: 'post', body: data }, sendByBrowser, !isPriceQuestion);
+      void shrinkPhotos(form, data).then(() =>
+        send(form.action, { method: 'post', body: data }, sendByBrowser, !isPriceQuestion),
+      );
       return;
     }
     const url = new URL(form.action);

@@ -2,7 +2,7 @@
 import type { Element } from './dom';
 import type { Upload } from './page';
 
-export const chosenFiles = new WeakMap<Element, Upload>();
+export const chosenFiles = new WeakMap<Element, Upload[]>();
 
 export const isSubmitButton = ({ type }: Element): boolean => type === 'submit';
 
@@ -14,8 +14,8 @@ function valuesOf(field: Element, pressed: Element | undefined): (string | File)
   if (field.type === 'checkbox' || field.type === 'radio') return field.checked ? [field.value] : [];
   if (field.localName === 'select') return [...field.options].filter((one) => one.selected).map((one) => one.value);
   if (field.type !== 'file') return [field.value.replace(/\r?\n/g, '\r\n')];
-  const { name = '', mimeType = 'application/octet-stream', buffer = '' } = chosenFiles.get(field) ?? {};
-  return [new File([Buffer.from(buffer)], name, { type: mimeType })];
+  const files = chosenFiles.get(field) ?? [{ name: '', mimeType: 'application/octet-stream', buffer: '' }];
+  return files.map(({ name, mimeType, buffer }) => new File([Buffer.from(buffer)], name, { type: mimeType }));
 }
 
 /** @throws if a browser would not send the form, since a field is missing or invalid */

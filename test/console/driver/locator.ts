@@ -104,7 +104,7 @@ export class HttpLocator implements Locator {
 
   check = async () => void (this.usable.checked = true);
   uncheck = async () => void (this.usable.checked = false);
-  setInputFiles = async (file: Upload) => void chosenFiles.set(this.one, file);
+  setInputFiles = async (files: Upload | Upload[]) => void chosenFiles.set(this.one, [files].flat());
 
   async selectOption(wanted: string | { label: string } | { index: number }) {
     const option = [...this.usable.options].find(({ value, textContent }, place) => {

@@ -67,7 +67,7 @@ export interface Locator extends Finder {
   check(): Promise<void>;
   uncheck(): Promise<void>;
   selectOption(option: string | { label: string } | { index: number }): Promise<unknown>;
-  setInputFiles(file: Upload): Promise<void>;
+  setInputFiles(files: Upload | Upload[]): Promise<void>;
 }
 
 export interface Page extends Finder {

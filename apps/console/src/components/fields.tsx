@@ -67,6 +67,8 @@ interface InputProps extends LabelProps {
   readonly accept?: string;
   readonly multiple?: boolean;
   readonly list?: string;
+  /** The id of its form, if it stands outside of it. */
+  readonly form?: string;
   readonly autocomplete?: string;
   readonly autocapitalize?: 'characters';
   readonly spellcheck?: false;
@@ -129,13 +131,14 @@ export const DateTimeField = ({ name, ...props }: InputProps) => (
   <Field type="datetime-local" max="9999-12-31T23:59" name={`${name}.at`} {...props} />
 );
 
-/** A photo or a PDF that supports a claim. */
+/** A paper that supports a claim: a PDF, or a photo of each page. The server joins several photos into one PDF. */
 export const EvidenceField = (props: Partial<InputProps>) => (
   <Field
     type="file"
     name="evidence"
     label={useVisit().t('purchase.fields.paper')}
     accept="image/*,application/pdf"
+    multiple
     {...props}
   />
 );

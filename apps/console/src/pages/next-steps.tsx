@@ -1,7 +1,7 @@
 import type { NameIn } from '@jointly/languages';
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../api/mutations';
-import { isRefused, MutationForm } from '../forms';
+import { Badge, Card, FoldedForm, Form, Stack } from '../components';
 import { useVisit } from '../visit';
 
 /** The mutations that have a title after this prefix of keys. */
@@ -33,36 +33,31 @@ export function NextSteps<Prefix extends string, Step extends Mutation>({
   values,
   fieldsOf,
 }: NextStepsProps<Prefix, Step>) {
-  const visit = useVisit();
-  const { t } = visit;
+  const { t } = useVisit();
   const [next, ...others]: readonly Step[] = steps;
   const folded: readonly Step[] = [...others, ...also];
   const text = (step: Step, name: string) => t.optional(`${textsAt}.${step}.${name}`);
-  const form = (step: Step) => (
-    <MutationForm mutation={step} values={values} class="line">
-      {fieldsOf(step)}
-      <button class={step === next ? 'do' : undefined}>{text(step, 'submit') ?? t('common.save')}</button>
-      {text(step, 'help') && <p class="small wide">{text(step, 'help')}</p>}
-    </MutationForm>
-  );
+  const formOf = (step: Step) => ({ mutation: step, values, submit: text(step, 'submit') ?? t('common.save') });
   return (
     <>
       {next && (
-        <section>
-          <p class="small">{t('common.nextStep')}</p>
-          <h2>{text(next, 'title')}</h2>
-          {form(next)}
-        </section>
+        <Card
+          title={text(next, 'title')}
+          note={text(next, 'help')}
+          action={<Badge tone="wait">{t('common.nextStep')}</Badge>}
+        >
+          <Form {...formOf(next)}>{fieldsOf(next)}</Form>
+        </Card>
       )}
       {folded.length > 0 && (
-        <section>
+        <Stack isTight>
           {folded.map((step) => (
-            <details open={isRefused(visit, { mutation: step, values })}>
-              <summary>{text(step, 'title')}</summary>
-              {form(step)}
-            </details>
+            <FoldedForm title={text(step, 'title')!} look="plain" {...formOf(step)}>
+              {text(step, 'help') && <small>{text(step, 'help')}</small>}
+              {fieldsOf(step)}
+            </FoldedForm>
           ))}
-        </section>
+        </Stack>
       )}
     </>
   );

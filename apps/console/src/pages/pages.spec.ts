@@ -102,7 +102,7 @@ describe('The page of a purchase for officers', () => {
 
   it('names the end of the answers as the next step once enough is asked for', async () => {
     const viewerActions = [{ command: 'closeDemand', refusal: null }];
-    const nextStep = /Next<[^]*Take no more answers/;
+    const nextStep = /Take no more answers[^]*>Next step</;
     const little = { members: 1, quantity: { value: '100', unit: 'kg' } };
     expect(await pageOf({ phase: 'OPEN', viewerActions, demanded: little })).not.toMatch(nextStep);
     expect(await pageOf({ phase: 'OPEN', viewerActions })).toMatch(nextStep);

@@ -14,8 +14,8 @@ import type { Expected, FieldReader, Unclear } from '@jointly/console-contract';
 
 /** Reads what people type and attach. */
 export interface Reading extends FieldReader {
-  /** Stores a document, and returns the reference to it. */
-  keep(paper: File): Promise<object>;
+  /** Stores a document, which can be a photo of each page, and returns the reference to it. */
+  keep(files: readonly File[]): Promise<object>;
 }
 
 type Filled = string | File | Filled[] | Tree;
@@ -100,7 +100,8 @@ async function valueOf(
   if (filled === undefined) return isRequiredInputField(field) && isListType(getNullableType(type)) ? [] : undefined;
   if (isNonNullType(type)) return valueOf(field, type.ofType, filled, reading, place);
   if (isListType(type)) return listOf(field, type.ofType, filled, reading, place);
-  if (filled instanceof File) return reading.keep(filled);
+  const files = [filled].flat();
+  if (files.every((one) => one instanceof File)) return reading.keep(files);
   if (!isInputObjectType(type)) return scalarOf(type.name, filled as string | Tree, reading, place);
   const object = await objectOf(type, filled as Tree, reading, place.path);
   return isRequiredInputField(field) || !isLeftEmpty(type, object) ? object : undefined;

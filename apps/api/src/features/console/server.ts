@@ -5,7 +5,7 @@ import type { Clock, JsonObject } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
 import { UnreadableTable } from '@jointly/tables';
 import { tableIn, textIn } from '@jointly/bank-statements';
-import { asSignedList, evidenceOf, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
+import { asSignedList, evidenceOf, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import { myDayPath, type Answer, type BidLink, type Sent, type Server } from '@jointly/console-contract';
 import { type EvidenceFiles } from '../papers/evidence-files';
 import { costOfList } from '../../core/graphql/cost';
@@ -126,12 +126,11 @@ class Cookies {
 /** Stores each document once, even if it is attached to many rows. */
 function storingOnce(papers: ConsoleParts['papers'], grant: SessionGrant | undefined) {
   const stored = new Map<File, Promise<Evidence>>();
-  return (paper: File): Promise<Evidence> => {
+  return (files: readonly File[]): Promise<Evidence> => {
     const { association } = grant!;
     const evidence =
-      stored.get(paper) ??
-      paper.arrayBuffer().then((bytes) => papers.keep(subjectOf(grant!), association, Buffer.from(bytes)));
-    stored.set(paper, evidence);
+      stored.get(files[0]!) ?? paperIn(files).then((bytes) => papers.keep(subjectOf(grant!), association, bytes));
+    stored.set(files[0]!, evidence);
     return evidence;
   };
 }
@@ -145,12 +144,13 @@ const sendingForms =
     http: FastifyInstance,
     ask: Server['ask'],
     cookies: Cookies,
-    store: (paper: File) => Promise<Evidence>,
+    store: (files: readonly File[]) => Promise<Evidence>,
   ): Server['act'] =>
   async (mutation, form, reading) => {
     const type = inputTypeOf(http, mutation);
     // A list that many members signed shows their telephone numbers, so fewer people may look at it.
-    const keep = async (paper: File) => (form.has('isSignedList') ? asSignedList(await store(paper)) : store(paper));
+    const keep = async (files: readonly File[]) =>
+      form.has('isSignedList') ? asSignedList(await store(files)) : store(files);
     const read = await inputOf(type, form, { ...reading, keep }).catch(asFault);
     if (read instanceof Fault) return { refused: refusedBy(read) };
     const { input, unclear, fieldOf } = read;
@@ -196,9 +196,9 @@ const sendingBids =
   async (link, form, reading) => {
     const type = inputTypeOf(http, 'recordOffer');
     let scan: Buffer | undefined;
-    const keep = async (paper: File) => {
-      if (paper.size > maxScanBytes) throw new Fault('PAYLOAD_TOO_LARGE', 'The paper is larger than 5 MB.', 413);
-      scan = Buffer.from(await paper.arrayBuffer());
+    const keep = async (files: readonly File[]) => {
+      scan = await paperIn(files);
+      if (scan.length > maxScanBytes) throw new Fault('PAYLOAD_TOO_LARGE', 'The paper is larger than 5 MB.', 413);
       return evidenceOf(scan);
     };
     const read = form && (await inputOf(type, form, { ...reading, keep }).catch(asFault));
@@ -211,6 +211,9 @@ const sendingBids =
   };
 
 const bytesOf = async (file: File): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());
+
+const paperIn = async (files: readonly File[]): Promise<Buffer> =>
+  joinedPaper(await Promise.all(files.map(async (file) => Buffer.from(await file.arrayBuffer()))));
 
 /** An unsuitable document is reported beside the form, like every other error. */
 function asFault(error: unknown): Fault {
