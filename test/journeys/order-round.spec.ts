@@ -4,7 +4,7 @@ import { proposals, verdict, type Client } from './client';
 import { jointly } from './command-line';
 import { agreed, millPrices, opened, proposed } from './mill';
 import { SpawnedServer } from './spawned-server';
-import { birr, evidence, found, type Village } from './village';
+import { birr, evidence, found, plan, type Village } from './village';
 
 let server: SpawnedServer;
 let village: Village;
@@ -185,6 +185,17 @@ describe('an order round over HTTP', () => {
     expect((await bekele.by.does('openDispute', claim, 'dispute { action { title } }'))['dispute'].action.title).toBe(
       'MILL-1',
     );
+  });
+
+  it('counts towards the targets of its cluster’s plan', async () => {
+    const { by, clusterId } = village;
+    await by.agent.does('adoptClusterPlan', { clusterId, ...plan });
+    const { cluster } = await by.agent.ask(`{ cluster(id: "${clusterId}") { targets { indicator reached } } }`);
+    // A member takes part once it has met an obligation. Only Ama's bill is paid, from the credit.
+    expect(cluster.targets.slice(0, 2)).toEqual([
+      { indicator: 'TAKING_PART', reached: '1' },
+      { indicator: 'JOINT_ACTIONS', reached: '1' },
+    ]);
   });
 
   it('shows an approver what a new list changes, and the last order at its prices', async () => {
