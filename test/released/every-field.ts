@@ -51,7 +51,7 @@ function selected(schema: GraphQLSchema, field: GraphQLField<unknown, unknown>, 
 
 /** @param all also those that can be left out, where there is a value */
 export function argumentsOf({ name, args }: GraphQLField<unknown, unknown>, given: Given, all = false): string {
-  const asked = args.filter((one) => isRequiredArgument(one) || (all && one.name in given));
+  const asked = args.filter((one) => isRequiredArgument(one) || one.name === 'first' || (all && one.name in given));
   const unknown = asked.find((one) => !(one.name in given));
   if (unknown) throw new Error(`Say in the test which ${unknown.name} ${name} is asked with.`);
   return asked.length > 0 ? `(${asked.map((one) => `${one.name}: ${given[one.name]}`).join(' ')})` : '';

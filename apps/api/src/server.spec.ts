@@ -55,7 +55,11 @@ class ThingResolver {
   @Query(() => ThingConnection)
   things(@Args() args: Deep): Connection<Thing> {
     checkArguments(Deep, args);
-    return { edges: [], nodes: [], pageInfo: { hasNextPage: false, endCursor: null } };
+    return {
+      edges: [],
+      nodes: [],
+      pageInfo: { hasNextPage: false, hasPreviousPage: false, startCursor: null, endCursor: null },
+    };
   }
   @Query(() => Thing)
   broken(): Thing {

@@ -8,6 +8,8 @@ export interface PageRequest {
   readonly first: number;
   /** The field `since` of the last entry that the reader already has. */
   readonly after?: number;
+  /** Whether the list is read from its end. The entries then come in reverse order, and `after` counts in that order. */
+  readonly backward?: boolean;
 }
 
 export interface Page<Entry> {

@@ -1,6 +1,6 @@
 // Common parts of the queries on stored documents: conditions, pages and counts.
 import type { AssociationId } from '@jointly/kernel';
-import { sql, type Kysely, type RawBuilder } from 'kysely';
+import { sql, type Kysely, type RawBuilder, type SelectQueryBuilder } from 'kysely';
 import { documentKey, parseDocument } from './documents';
 import { pageOf, type Page, type PageRequest } from './paging';
 
@@ -63,27 +63,34 @@ export const findMentioning = <Schema, Document>(
 ): Promise<Document[]> =>
   findDocuments(database, table, sql`${columnsMatch({ association })} AND instr(document, ${id}) > 0`);
 
-/** Makes a function that reads one page of documents. `rowsAfter` selects the rows behind the last page and sorts them. */
-const pages =
-  (rowsAfter: (since?: number) => RawBuilder<unknown>) =>
-  async <Schema, Document>(
-    database: Kysely<Schema>,
-    table: keyof Schema & string,
-    values: Values,
-    { first, after }: PageRequest,
-  ): Promise<Page<Document>> => {
-    const which = sql`${columnsMatch(values)} AND ${rowsAfter(after)} LIMIT ${first + 1}`;
-    return pageOf(await findDocuments<Schema, Document>(database, table, which), first);
-  };
+/** Applies a page to a query that is ordered by the event numbers in this column. It reads one row more than needed. */
+export const pageBy =
+  (column: string, { first, after, backward }: PageRequest) =>
+  <Schema, Table extends keyof Schema, Row>(query: SelectQueryBuilder<Schema, Table, Row>) =>
+    (after === undefined ? query : query.where(sql.ref(column), backward ? '<' : '>', after))
+      .orderBy(sql.ref(column), backward ? 'desc' : 'asc')
+      .limit(first + 1);
 
 /**
  * A page of the documents whose columns have these values, in the order in which they appeared. The column `since` has
  * the number of the first event about a document.
  */
-export const oldestFirst = pages((since = 0) => sql`since > ${since} ORDER BY since`);
+export async function oldestFirst<Schema, Document>(
+  database: Kysely<Schema>,
+  table: keyof Schema & string,
+  values: Values,
+  { first, after, backward }: PageRequest,
+): Promise<Page<Document>> {
+  const rest = backward
+    ? sql`since < ${after ?? Number.MAX_SAFE_INTEGER} ORDER BY since DESC`
+    : sql`since > ${after ?? 0} ORDER BY since`;
+  const which = sql`${columnsMatch(values)} AND ${rest} LIMIT ${first + 1}`;
+  return pageOf(await findDocuments<Schema, Document>(database, table, which), first);
+}
 
 /** The same in reverse order. */
-export const newestFirst = pages((since = Number.MAX_SAFE_INTEGER) => sql`since < ${since} ORDER BY since DESC`);
+export const newestFirst: typeof oldestFirst = (database, table, values, page) =>
+  oldestFirst(database, table, values, { ...page, backward: !page.backward });
 
 /** The number of entries on all pages. */
 export async function countOf<Schema>(

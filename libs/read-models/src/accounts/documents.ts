@@ -14,7 +14,7 @@ export const ledgerShape = defineDocument(
 );
 export type LedgerDocument = DocumentOf<typeof ledgerShape>;
 
-const itemKindSchema = enumSchema('AccountItemKind', 'The kind of an account item.', {
+export const itemKindSchema = enumSchema('AccountItemKind', 'The kind of an account item.', {
   CHARGE: 'A member owes its part of a cost, a use or a contribution.',
   INVOICE: 'The association owes a supplier.',
   CREDIT: 'The association owes a member, such as its part of a surplus.',
@@ -93,6 +93,11 @@ export const itemStatusSchema = enumSchema('AccountItemStatus', 'Whether an item
   REJECTED: 'It was rejected.',
 });
 
+export const itemSideSchema = enumSchema('AccountSide', 'Who is entitled to an amount.', {
+  ASSOCIATION: 'The association. The party owes the amount or has received it.',
+  PARTY: 'The party. It is owed the amount or has paid it.',
+});
+
 export const itemShape = defineDocument(
   'AccountItem',
   'An account item: a debt, a payment, a write-off, or the reversal of one.',
@@ -106,13 +111,7 @@ export const itemShape = defineDocument(
     bookId,
     actionId,
     bookingId: optional(idSchema, 'The booking that it is for, where it is about the use of an asset.'),
-    inFavourOf: described(
-      enumSchema('AccountSide', 'Who is entitled to an amount.', {
-        ASSOCIATION: 'The association. The party owes the amount or has received it.',
-        PARTY: 'The party. It is owed the amount or has paid it.',
-      }),
-      'Who is entitled to the open amount.',
-    ),
+    inFavourOf: described(itemSideSchema, 'Who is entitled to the open amount.'),
     amount: described(moneySchema, 'The amount, less what was taken back of it.'),
     open: described(moneySchema, 'The amount that is neither settled nor used.'),
     dueAt: nullable(instantSchema, 'When it is due, if it is a debt.'),

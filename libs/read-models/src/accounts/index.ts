@@ -1,4 +1,4 @@
 export * from './balance-sheet';
 export * from './documents';
 export { accounts } from './projection';
-export { AccountQueries, type InBook } from './queries';
+export { AccountQueries, type ItemFilter, type InBook } from './queries';

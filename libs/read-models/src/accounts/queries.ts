@@ -3,8 +3,8 @@ import type { SchemaOf } from '@jointly/projections';
 import { sql, type Kysely } from 'kysely';
 import { parseDocument } from '../documents';
 import { pageOf, type Page, type PageRequest } from '../paging';
-import { findByIds } from '../select';
-import type { ItemDocument, ItemStatus, LedgerDocument, StatementLine } from './documents';
+import { findByIds, pageBy } from '../select';
+import type { AccountItemKind, ItemDocument, ItemStatus, LedgerDocument, StatementLine } from './documents';
 import type { accounts } from './projection';
 
 /**
@@ -19,6 +19,13 @@ export interface ItemFilter {
   readonly inFavourOf?: ItemDocument['inFavourOf'];
   readonly status?: ItemStatus;
   readonly changedBy?: CommandId;
+  readonly kinds?: readonly AccountItemKind[];
+  readonly actionId?: string;
+  /** Only open items that were due before this time and are not disputed. */
+  readonly overdueAt?: Instant;
+  /** The period of their accounting dates. */
+  readonly datedFrom?: Instant;
+  readonly datedUntil?: Instant;
 }
 
 /**
@@ -55,6 +62,38 @@ function isWithin({ from, until, datedFrom, datedUntil }: InBook) {
   return sql<boolean>`${sql.join([sql`1`, ...limits], sql` AND `)}`;
 }
 
+const itemField = (name: string) => sql`document ->> ${sql.lit(name)}`;
+
+const isOverdue = (at: Instant) =>
+  sql`("isOpen" = 1 AND ${itemField('dueAt')} < ${at} AND ${itemField('disputeId')} IS NULL)`;
+
+/** The condition for items that pass a filter. */
+function passes(filter: ItemFilter) {
+  const { party, book, open, inFavourOf, status, changedBy, kinds, actionId, overdueAt, datedFrom, datedUntil } =
+    filter;
+  const conditions = [
+    party && sql`party = ${party}`,
+    book !== undefined && sql`book IS ${book}`,
+    open !== undefined && sql`"isOpen" = ${open ? 1 : 0}`,
+    status && sql`status = ${status}`,
+    changedBy && sql`"changedBy" = ${changedBy}`,
+    inFavourOf && sql`${itemField('inFavourOf')} = ${inFavourOf}`,
+    kinds && sql`${itemField('kind')} IN (${sql.join(kinds)})`,
+    actionId && sql`${itemField('actionId')} = ${actionId}`,
+    overdueAt && isOverdue(overdueAt),
+    datedFrom && sql`${itemField('datedAt')} >= ${datedFrom}`,
+    datedUntil && sql`${itemField('datedAt')} < ${datedUntil}`,
+  ].flatMap((condition) => condition || []);
+  return sql<boolean>`${sql.join([sql`1`, ...conditions], sql` AND `)}`;
+}
+
+/** What a party owes to the association's own book, in minor units. */
+export interface Owed {
+  readonly party: string;
+  readonly open: number;
+  readonly overdue: number;
+}
+
 /** Queries on accounts. A party is a member enterprise or a supplier, named by its id. */
 export class AccountQueries {
   constructor(private readonly database: Kysely<SchemaOf<typeof accounts>>) {}
@@ -63,10 +102,11 @@ export class AccountQueries {
   async statement(
     association: AssociationId,
     party: string,
-    { first, after }: PageRequest,
+    { first, after, backward = false }: PageRequest,
     request: StatementRequest = {},
   ): Promise<Page<StatementLine>> {
-    const { book, datedFrom, datedUntil, latestFirst = false } = request;
+    const { book, datedFrom, datedUntil } = request;
+    const latestFirst = (request.latestFirst === true) !== backward;
     const isByDate = request.byDate === true || (datedFrom ?? datedUntil) !== undefined;
     const order = isByDate ? sql`day, sequence` : sql`sequence`;
     const all = this.entries(association, book === undefined ? {} : { book })
@@ -171,25 +211,23 @@ export class AccountQueries {
   }
 
   /** Returns items in the order in which they arose. */
-  async items(
-    association: AssociationId,
-    { first, after = 0 }: PageRequest,
-    { party, book, open, inFavourOf, status, changedBy }: ItemFilter = {},
-  ): Promise<Page<ItemDocument>> {
-    let query = this.database
-      .selectFrom('items')
-      .select('document')
-      .where('association', '=', association)
-      .where('since', '>', after)
-      .orderBy('since')
-      .limit(first + 1);
-    if (party !== undefined) query = query.where('party', '=', party);
-    if (book !== undefined) query = query.where('book', 'is', book);
-    if (open !== undefined) query = query.where('isOpen', '=', open ? 1 : 0);
-    if (inFavourOf !== undefined) query = query.where(sql<string>`document ->> 'inFavourOf'`, '=', inFavourOf);
-    if (status !== undefined) query = query.where('status', '=', status);
-    if (changedBy !== undefined) query = query.where('changedBy', '=', changedBy);
-    return pageOf((await query.execute()).map(parseDocument<ItemDocument>), first);
+  async items(association: AssociationId, page: PageRequest, only: ItemFilter = {}): Promise<Page<ItemDocument>> {
+    const found = await this.itemsWhere(association, only).select('document').$call(pageBy('since', page)).execute();
+    return pageOf(found.map(parseDocument<ItemDocument>), page.first);
+  }
+
+  /** The parties that owe something, or only this one. */
+  owed(association: AssociationId, now: Instant, party?: string): Promise<Owed[]> {
+    const open = itemField('$.open.minor');
+    return this.itemsWhere(association, { book: null, open: true, inFavourOf: 'ASSOCIATION', ...(party && { party }) })
+      .select([sql<string>`party`.as('party'), sql<number>`sum(${open})`.as('open')])
+      .select(sql<number>`sum(iif(${isOverdue(now)}, ${open}, 0))`.as('overdue'))
+      .groupBy('party')
+      .execute();
+  }
+
+  private itemsWhere(association: AssociationId, only: ItemFilter) {
+    return this.database.selectFrom('items').where('association', '=', association).where(passes(only));
   }
 
   /** Payments in the association’s own book that were made since then and not rejected. */

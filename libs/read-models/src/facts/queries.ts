@@ -24,6 +24,7 @@ import type { AnswerCache, SchemaOf } from '@jointly/projections';
 import { sql, type Kysely } from 'kysely';
 import { parseDocument } from '../documents';
 import { pageOf, type Page, type PageRequest } from '../paging';
+import { pageBy } from '../select';
 import type { AssociationTime, PartDocument } from './documents';
 import { figuresFrom, PastFigures, type FiguresAt, type LogTime, type RecordedFact } from './past';
 import { facts } from './projection';
@@ -146,19 +147,17 @@ export class IndicatorQueries {
     association: AssociationId,
     kinds: readonly string[],
     scope: Scope,
-    { first, after = 0 }: PageRequest,
+    page: PageRequest,
   ): Promise<Page<number>> {
     const found = await this.selectFacts(association, scope)
       .select('sequence')
       .distinct()
       .where('fact', 'in', kinds)
-      .where('sequence', '>', after)
-      .orderBy('sequence')
-      .limit(first + 1)
+      .$call(pageBy('sequence', page))
       .execute();
     return pageOf(
       found.map(({ sequence }) => sequence),
-      first,
+      page.first,
     );
   }
 

@@ -3,7 +3,7 @@ import { sql, type Kysely } from 'kysely';
 import type { AssociationId } from '@jointly/kernel';
 import type { SchemaOf } from '@jointly/projections';
 import { pageOf, type Page, type PageRequest } from '../paging';
-import { columnsMatch } from '../select';
+import { columnsMatch, pageBy } from '../select';
 import type { Mention } from './documents';
 import type { history } from './projection';
 
@@ -16,12 +16,14 @@ export class HistoryQueries {
   constructor(private readonly database: Kysely<SchemaOf<typeof history>>) {}
 
   /** The events about a thing or a person (`THING` means both), in the order in which they were recorded. */
-  async about(association: AssociationId, id: string, { first, after = 0 }: PageRequest): Promise<Page<LogNumber>> {
-    const found = await this.mentions(association, 'THING', [id], after, first + 1);
-    return pageOf(
-      found.map(({ sequence }) => ({ since: sequence })),
-      first,
-    );
+  async about(association: AssociationId, id: string, page: PageRequest): Promise<Page<LogNumber>> {
+    const found = await this.database
+      .selectFrom('mentions')
+      .select('sequence as since')
+      .where(columnsMatch({ association, as: 'THING', id }))
+      .$call(pageBy('sequence', page))
+      .execute();
+    return pageOf(found, page.first);
   }
 
   /** The number of the last event about a thing or a person. */

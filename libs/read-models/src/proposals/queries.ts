@@ -3,8 +3,8 @@ import type { AssociationId, CommandId } from '@jointly/kernel';
 import type { AnswerCache, SchemaOf } from '@jointly/projections';
 import type { Page, PageRequest } from '../paging';
 import { documentKey } from '../documents';
-import { findDocuments, columnsMatch, oldestFirst } from '../select';
-import type { ProposalDocument } from './documents';
+import { findDocuments, columnsMatch, newestFirst, oldestFirst } from '../select';
+import type { ProposalDocument, ProposalStatus } from './documents';
 import { proposals } from './projection';
 
 /** Queries on proposals. Several callers may get the same list, so nobody may change it. */
@@ -20,6 +20,15 @@ export class ProposalQueries {
     return this.cache.answer(proposals.name, question, () =>
       oldestFirst(this.database, 'proposals', { association, status: 'OPEN', about }, page),
     );
+  }
+
+  /** Returns the newest first. */
+  list(
+    association: AssociationId,
+    page: PageRequest,
+    status?: readonly ProposalStatus[],
+  ): Promise<Page<ProposalDocument>> {
+    return newestFirst(this.database, 'proposals', { association, status }, page);
   }
 
   /** Returns what was recorded from signed papers about a joint action and rejected by another person, the latest first. */

@@ -34,7 +34,7 @@ export class BookingQueries {
   /** Returns bookings in the order of their start. Those with the same start are in the order of their requests. */
   async bookings(
     association: AssociationId,
-    { first, after }: PageRequest,
+    { first, after, backward = false }: PageRequest,
     only: BookingFilter,
   ): Promise<Page<BookingDocument>> {
     const { asset, enterprise, statuses: status, period } = only;
@@ -42,11 +42,11 @@ export class BookingQueries {
       .selectFrom('bookings')
       .select('document')
       .where(columnsMatch({ association, asset, enterprise, status }))
-      .orderBy('start')
-      .orderBy('since')
+      .orderBy('start', backward ? 'desc' : 'asc')
+      .orderBy('since', backward ? 'desc' : 'asc')
       .limit(first + 1);
     if (period !== undefined) query = query.where('start', '>=', period.from).where('start', '<', period.until);
-    if (after !== undefined) query = query.where(isAfter(association, after));
+    if (after !== undefined) query = query.where(isAfter(association, after, backward));
     return pageOf((await query.execute()).map(parseDocument<BookingDocument>), first);
   }
 
@@ -86,5 +86,5 @@ export class BookingQueries {
  * `since` identifies the last booking that the reader already has. Bookings are ordered by start, so the start of that
  * booking is looked up.
  */
-const isAfter = (association: AssociationId, since: number) =>
-  sql<boolean>`(start, since) > (SELECT start, since FROM bookings WHERE association = ${association} AND since = ${since})`;
+const isAfter = (association: AssociationId, since: number, backward: boolean) =>
+  sql<boolean>`(start, since) ${backward ? sql`<` : sql`>`} (SELECT start, since FROM bookings WHERE association = ${association} AND since = ${since})`;

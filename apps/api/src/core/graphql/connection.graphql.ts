@@ -11,6 +11,15 @@ export class PageInfo {
     description: 'The value of `after` for the next page. Null on an empty page.',
   })
   endCursor!: string | null;
+
+  @Field(() => Boolean, { description: 'Whether there is more before `startCursor`.' })
+  hasPreviousPage!: boolean;
+
+  @Field(() => String, {
+    nullable: true,
+    description: 'The value of `before` for the previous page. Null on an empty page.',
+  })
+  startCursor!: string | null;
 }
 
 export interface Connection<Node> {
@@ -39,7 +48,7 @@ export function connectionType<Node extends object>(node: Type<Node>, name: stri
     @Field(() => [node], { description: 'The page without cursors.' })
     nodes!: Node[];
 
-    @Field(() => PageInfo, { description: 'Whether there is a next page, and how to get it.' })
+    @Field(() => PageInfo, { description: 'Whether there are pages before and after it, and how to get them.' })
     pageInfo!: PageInfo;
 
     @Field(() => Int, { nullable: true, description: 'The number on all pages. Null if counting takes too long.' })
@@ -74,6 +83,11 @@ export function connection<Row, Node>(
   return {
     edges,
     nodes: edges.map(({ node }) => node),
-    pageInfo: { hasNextPage, endCursor: edges.at(-1)?.cursor ?? null },
+    pageInfo: {
+      hasNextPage,
+      hasPreviousPage: false,
+      startCursor: edges[0]?.cursor ?? null,
+      endCursor: edges.at(-1)?.cursor ?? null,
+    },
   };
 }

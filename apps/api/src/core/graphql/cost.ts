@@ -37,7 +37,7 @@ export const costOf = (document: DocumentNode): number => costs.get(document) ??
 export const costOfParsing = ({ loc }: DocumentNode): number => loc!.source.body.length;
 
 /**
- * Refuses a document that could cost more than `limit`. The cost of a page is multiplied by its `first`, or by 100 if
+ * Refuses a document that could cost more than `limit`. The cost of a page is multiplied by its size, or by 100 if
  * that is a variable. So the cost depends on the document alone and can be stored with it.
  */
 export const costRule =
@@ -76,7 +76,9 @@ class Counting {
     const known = isObjectType(type) || isInterfaceType(type) ? type.getFields()[field.name.value] : undefined;
     const own = (known?.extensions['cost'] as number | undefined) ?? 1;
     if (!field.selectionSet) return own;
-    return own + pageOf(field) * this.costOf(field.selectionSet, known && getNamedType(known.type));
+    return (
+      own + costOfSorting(field) + pageOf(field) * this.costOf(field.selectionSet, known && getNamedType(known.type))
+    );
   }
 
   /**
@@ -99,9 +101,14 @@ class Counting {
   }
 }
 
-/** The most entries that a field returns: its argument `first`, or 1 if it has none. */
+/** The most entries that a field returns: its argument `first` or `last`, or 1 if it has neither. */
 function pageOf({ arguments: given = [] }: FieldNode): number {
-  const first = given.find(({ name }) => name.value === 'first');
-  if (!first) return 1;
-  return first.value.kind === Kind.INT ? Math.max(1, Math.min(longestPage, Number(first.value.value))) : longestPage;
+  const sizes = given
+    .filter(({ name }) => name.value === 'first' || name.value === 'last')
+    .map(({ value }) => (value.kind === Kind.INT ? Math.min(longestPage, Number(value.value)) : longestPage));
+  return Math.max(1, ...sizes);
 }
+
+/** A list that is sorted on request is read whole. */
+const costOfSorting = ({ arguments: given = [] }: FieldNode): number =>
+  given.some(({ name }) => name.value === 'orderBy') ? 1_000 : 0;

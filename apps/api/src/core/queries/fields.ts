@@ -4,7 +4,9 @@ import { Args, ArgsType, Context, Parent, Query, ResolveField, Resolver } from '
 import { Costs } from '../graphql/cost';
 import type { RequestContext } from '../graphql/context';
 import { checkArguments } from '../graphql/validate';
+import { PageArgs } from './arguments.graphql';
 import { Queries, type QueryDefinition } from './queries';
+import { relayPage } from './relay';
 
 @ArgsType()
 class NoArgs {}
@@ -20,6 +22,13 @@ interface Field<Args> {
 
 /** The cost of a query that names none. */
 const usualCost = 20;
+
+/** Checks the arguments, and asks for the answer or for one page of it. */
+function answer<Asked extends object>(type: Type<Asked>, args: Asked, ask: (args: Asked) => Promise<object | null>) {
+  checkArguments(type, args);
+  const isPaged = Object.is(type, PageArgs) || type.prototype instanceof PageArgs;
+  return isPaged ? relayPage(args as Asked & PageArgs, ask as () => Promise<null>) : ask(args);
+}
 
 /**
  * Makes a query of the API. The answer is null if there is nothing that the viewer may see. The method has the query's
@@ -37,8 +46,7 @@ export function queryField<Asked extends object>(
     @Query(() => type, { name, ...options, nullable: true })
     @Costs(cost)
     async [name](@Args({ type: () => Asked }) args: Asked, @Context() context: RequestContext): Promise<object | null> {
-      checkArguments(Asked, args);
-      return await this.queries.ask(context, query, args);
+      return await answer(Asked, args, (asked) => this.queries.ask(context, query, asked));
     }
   }
   return QueryField;
@@ -70,8 +78,7 @@ export function fieldOf<Asked extends object>(
       @Args({ type: () => Asked }) args: Asked,
       @Context() context: RequestContext,
     ): Promise<object | null> {
-      checkArguments(Asked, args);
-      return await this.queries.ask(context, inThing, { ...args, id });
+      return await answer(Asked, args, (asked) => this.queries.ask(context, inThing, { ...asked, id }));
     }
   }
   return ThingField;

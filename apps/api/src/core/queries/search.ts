@@ -64,20 +64,20 @@ const entriesAtOnce = 100;
  */
 export async function matchingPage<Node extends { readonly since: number }>(
   list: (page: PageArgs) => Promise<Connection<Node>>,
-  { first, after }: PageArgs,
-  fits: (node: Node) => boolean,
+  { first, after, backward = false }: PageArgs,
+  fits: (node: Node) => boolean | Promise<boolean>,
   /** The most entries that are read for one answer. */
   most = 1_000,
 ): Promise<Connection<Node>> {
   const found: Node[] = [];
   let from = after ?? null;
   for (let seen = 0; seen < most; seen += entriesAtOnce) {
-    const { nodes, pageInfo } = await list({ first: entriesAtOnce, after: from });
-    found.push(...nodes.filter(fits));
+    const { nodes, pageInfo } = await list({ first: entriesAtOnce, after: from, backward });
+    for (const node of nodes) if (found.length <= first && (await fits(node))) found.push(node);
     if (found.length > first || !pageInfo.hasNextPage)
       return connectionOf({ entries: found.slice(0, first), hasNextPage: found.length > first });
     from = pageInfo.endCursor;
   }
   const page = connectionOf({ entries: found, hasNextPage: true });
-  return { ...page, pageInfo: { hasNextPage: true, endCursor: from } };
+  return { ...page, pageInfo: { ...page.pageInfo, endCursor: from } };
 }

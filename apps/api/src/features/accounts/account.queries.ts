@@ -10,7 +10,6 @@ import {
   type InBook,
   type ItemDocument,
   type ItemStanding,
-  type ItemStatus,
   type LedgerDocument,
   type StatementLine,
 } from '@jointly/read-models';
@@ -46,7 +45,7 @@ interface BookArgs {
 }
 
 /** The viewer with the rights that they have in this book. */
-const atBook = (viewer: Viewer, book: string | null = null): Promise<Viewer> =>
+export const atBook = (viewer: Viewer, book: string | null = null): Promise<Viewer> =>
   viewer.withRightsIn(book ?? associationBook);
 
 const forbiddenBooks = (): Fault => new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
@@ -85,37 +84,6 @@ export const itemAt =
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? paymentReferenceOf(item.id) : null,
     isPrepayment: isPrepayment(item.id),
   });
-
-interface ItemArgs extends PageArgs {
-  readonly partyId?: string | null;
-  readonly book?: string | null;
-  readonly open?: boolean | null;
-  readonly status?: ItemStatus | null;
-}
-
-/** Items that are owed, paid or waiting for a second person. @throws Fault FORBIDDEN, NOT_FOUND */
-export const accountItems = defineQuery({
-  waitsFor,
-  answer: async (viewer, args: ItemArgs, models): Promise<Connection<Item>> => {
-    const { partyId, book, open, status } = args;
-    const viewerInBook = await atBook(viewer, book);
-    if (!partyId && !viewerInBook.seesMembers)
-      throw new Fault(
-        'FORBIDDEN',
-        'Only people who keep the books can see all accounts. Name an enterprise that you act for.',
-      );
-    if (partyId && !(await viewerInBook.sees(partyId))) throw notFound('account');
-    const only = {
-      ...(partyId && { party: partyId }),
-      // In this read model, null is the association's own book.
-      ...(book && { book: book === associationBook ? null : book }),
-      ...(typeof open === 'boolean' && { open }),
-      ...(status && { status }),
-    };
-    const page = await models.accounts.items(viewer.association, pageRequest(args), only);
-    return connectionOf(page, itemAt(models.clock.now()));
-  },
-});
 
 /** A query on the accounts of a book, for people who keep them. @throws Fault FORBIDDEN */
 const booksQuery = <Args extends BookArgs, Answer>(answer: (accounts: LedgerDocument[]) => Answer) =>

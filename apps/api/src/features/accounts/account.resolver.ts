@@ -1,22 +1,13 @@
 // The API’s queries on accounts: items, statements and books.
 import { ArgsType, Field } from '@nestjs/graphql';
 import type { Instant } from '@jointly/kernel';
-import {
-  balanceSheetShape,
-  itemShape,
-  itemStatusSchema,
-  ledgerShape,
-  resultShape,
-  statementLineShape,
-  type ItemStatus,
-} from '@jointly/read-models';
+import { balanceSheetShape, itemShape, ledgerShape, resultShape, statementLineShape } from '@jointly/read-models';
 import { connectionType } from '../../core/graphql/connection.graphql';
-import { DateTimeField, enumOf, IdField } from '../../core/graphql/fields';
+import { DateTimeField, IdField } from '../../core/graphql/fields';
 import { objectType } from '../../core/graphql/output';
 import { PageArgs } from '../../core/queries/arguments.graphql';
 import { queryField } from '../../core/queries/fields';
 import {
-  accountItems,
   balanceSheet,
   incomeAndCosts,
   memberStatement,
@@ -24,6 +15,7 @@ import {
   openItems,
   trialBalance,
 } from './account.queries';
+import { itemListResolvers } from './item-list.resolver';
 
 const Item = objectType(itemShape);
 
@@ -108,40 +100,13 @@ class OpenItemsArgs {
   periodEndsAt?: Instant | null;
 }
 
-@ArgsType()
-class ItemsArgs extends PageArgs {
-  @IdField('Only those of this enterprise or supplier.', { optional: true })
-  partyId?: string | null;
-
-  @IdField('Only those in these books, by the id of a registered consortium, or "association" for its own.', {
-    optional: true,
-  })
-  book?: string | null;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description: 'True for items with an open amount only, false for settled items only.',
-  })
-  open?: boolean | null;
-
-  @Field(() => enumOf(itemStatusSchema), {
-    nullable: true,
-    description: 'Only those with this status, such as what waits for a second person.',
-  })
-  status?: ItemStatus | null;
-}
-
 export const accountResolvers = [
   queryField('memberStatement', memberStatement, {
     type: connectionType(objectType(statementLineShape), 'StatementLine'),
     args: StatementArgs,
     description: 'An account line by line, each with the balance after it.',
   }),
-  queryField('accountItems', accountItems, {
-    type: connectionType(Item, 'AccountItem'),
-    args: ItemsArgs,
-    description: 'The account items: debts, payments, write-offs and reversals, the earliest first.',
-  }),
+  ...itemListResolvers,
   queryField('trialBalance', trialBalance, {
     type: [objectType(ledgerShape)],
     args: BookArgs,

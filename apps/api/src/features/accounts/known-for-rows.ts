@@ -4,7 +4,7 @@ import { formatMoney, type AssociationId, type Instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
-import { delegatesIn } from '../parties/alphabetical';
+import { delegatesIn } from '../parties/delegates';
 
 const allEntries = { first: 20_000 };
 

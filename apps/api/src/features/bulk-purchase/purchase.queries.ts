@@ -22,7 +22,7 @@ import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import { notFound } from '../../core/http/fault';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
-import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { connectionOf, pageAmong, pageRequest } from '../../core/queries/paging';
 import { defineQuery } from '../../core/queries/queries';
 import { visiblePart } from '../../core/queries/visibility';
 import type { Viewer } from '../../core/queries/viewer';
@@ -63,7 +63,7 @@ export const purchaseList = defineQuery({
   waitsFor,
   answer: async (viewer, args: ListArgs, models): Promise<Connection<ActionDocument>> => {
     const { association } = viewer;
-    const cacheKey = `view ${association} ${viewer.seesTotals} ${args.first} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
+    const cacheKey = `view ${association} ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
     const page = await models.cache.answer(bulkPurchases.name, cacheKey, async () => {
       const { clusterId, phases } = args;
       const only = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
@@ -109,7 +109,7 @@ export const participants = defineQuery({
     const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
     const page = maySeeAllParts
       ? await models.bulkPurchases.participants(viewer.association, args.id, pageRequest(args))
-      : { entries: await ownParts(viewer, args.id, models), hasNextPage: false };
+      : pageAmong(await ownParts(viewer, args.id, models), args);
     return connectionOf(page, (part) =>
       visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part),
     );

@@ -4,19 +4,20 @@ import { Type } from '@sinclair/typebox';
 import { instantSchema, nullable, described, type Instant } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { connectionType } from '../../core/graphql/connection.graphql';
-import { enumOf, IdField, TextField } from '../../core/graphql/fields';
+import { enumOf, enumType, IdField, TextField } from '../../core/graphql/fields';
 import { JointAction } from '../../core/graphql/node.graphql';
 import { entityType, objectType } from '../../core/graphql/output';
 import { DateTime } from '../../core/graphql/scalars';
-import { PageArgs } from '../../core/queries/arguments.graphql';
+import { SortedPageArgs } from '../../core/queries/arguments.graphql';
 import { fieldOf, queryField } from '../../core/queries/fields';
-import { jointActions } from './joint-action.queries';
+import { actionOrders, jointActions } from './joint-action.queries';
 import { actionStageSchema, type ActionStage, type Listed } from './kind';
 import { kindOf, stageOf } from './kinds';
 import { viewerActions } from './viewer-actions';
 
 const Action = entityType('JointAction');
 const Stage = enumOf(actionStageSchema);
+const Order = enumType('JointActionOrder', 'An order of joint actions.', actionOrders);
 
 const viewerAction = defineDocument('ViewerAction', 'An action, and whether the viewer can take it.', {
   command: described(Type.String(), 'The mutation that does it: "registerDemand".'),
@@ -38,7 +39,7 @@ export class ViewerActionsArgs {
 }
 
 @ArgsType()
-class JointActionsArgs extends PageArgs {
+class JointActionsArgs extends SortedPageArgs {
   @Field(() => [Stage], { nullable: true, description: 'Only those at one of these stages.' })
   stages?: ActionStage[] | null;
 
@@ -47,6 +48,12 @@ class JointActionsArgs extends PageArgs {
 
   @TextField('Only those with this in their title, whatever the case and the accents.')
   search?: string | null;
+
+  @Field(() => [String], { nullable: true, description: 'Only those of these types, such as "BulkPurchase".' })
+  types?: string[] | null;
+
+  @Field(() => Order, { nullable: true, description: 'The order. Absent for the newest first.' })
+  orderBy?: keyof typeof actionOrders | null;
 }
 
 @Resolver(() => JointAction)

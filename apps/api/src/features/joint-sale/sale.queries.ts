@@ -12,7 +12,7 @@ import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import { notFound } from '../../core/http/fault';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
-import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { connectionOf, pageAmong, pageRequest } from '../../core/queries/paging';
 import { defineQuery } from '../../core/queries/queries';
 import { visiblePart } from '../../core/queries/visibility';
 import type { Viewer } from '../../core/queries/viewer';
@@ -64,7 +64,7 @@ export const saleParts = defineQuery({
     const { association } = viewer;
     if (viewer.seesMembers) return connectionOf(await models.jointSales.parts(association, id, pageRequest(args)));
     const own = await viewer.ownEnterprises(models.directory);
-    return connectionOf({ entries: await models.jointSales.partsOf(association, id, own), hasNextPage: false });
+    return connectionOf(pageAmong(await models.jointSales.partsOf(association, id, own), args));
   },
 });
 

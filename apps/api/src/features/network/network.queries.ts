@@ -2,7 +2,7 @@ import { networks, type NetworkDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
-import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { connectionOf, pageAmong } from '../../core/queries/paging';
 import { defineQuery } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
 
@@ -12,10 +12,6 @@ export const networksShownTo = async ({ association }: Viewer, ids: readonly str
 
 export const networkList = defineQuery({
   waitsFor: [networks.name],
-  answer: async ({ association }, args: PageArgs, models): Promise<Connection<NetworkDocument>> => {
-    // `after` and `since` are numbers of events. Networks are sorted by the event that formed them.
-    const { first, after = 0 } = pageRequest(args);
-    const rest = (await models.networks.networks(association)).filter(({ since }) => since > after);
-    return connectionOf({ entries: rest.slice(0, first), hasNextPage: rest.length > first });
-  },
+  answer: async ({ association }, args: PageArgs, models): Promise<Connection<NetworkDocument>> =>
+    connectionOf(pageAmong(await models.networks.networks(association), args)),
 });

@@ -14,7 +14,7 @@ import type { ReadModels } from '@jointly/installation';
 import type { AssociationId } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
-import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { connectionOf, pageAmong } from '../../core/queries/paging';
 import { matchesSearch } from '../../core/queries/search';
 import type { Viewer } from '../../core/queries/viewer';
 
@@ -43,9 +43,8 @@ export const seesOrder = (viewer: Viewer, { disclosure }: Round): boolean => vie
 
 /** A page of a list that is in memory. */
 export function pageOfAll<Entry>(all: readonly Entry[], args: PageArgs): Connection<Entry> {
-  const { first, after = 0 } = pageRequest(args);
-  const entries = all.slice(after, after + first).map((entry, index) => ({ entry, since: after + index + 1 }));
-  return connectionOf({ entries, hasNextPage: all.length > after + first, total: all.length }, ({ entry }) => entry);
+  const numbered = all.map((entry, index) => ({ entry, since: index + 1 }));
+  return connectionOf({ ...pageAmong(numbered, args), total: all.length }, ({ entry }) => entry);
 }
 
 export interface ArticlesAsked extends PageArgs {

@@ -7,7 +7,6 @@ import {
   defineDocument,
   type AssociationDocument,
   type ClusterDocument,
-  type EnterpriseDocument,
   type MandateDocument,
   type PersonDocument,
   type PlotDocument,
@@ -16,22 +15,16 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import { Fault, notFound } from '../../core/http/fault';
-import type { PageArgs } from '../../core/queries/arguments.graphql';
+import type { PageArgs, SortedPageArgs } from '../../core/queries/arguments.graphql';
 import { connectionOf, pageRequest } from '../../core/queries/paging';
 import { defineQuery } from '../../core/queries/queries';
 import { matchesSearch, matchingPage } from '../../core/queries/search';
-import { alphabetical } from './alphabetical';
+import { languageOf, maxSorted, sortedPage, tooLongToSort } from '../../core/queries/sorting';
 import type { Viewer } from '../../core/queries/viewer';
 
-interface EnterprisesArgs extends PageArgs {
-  readonly clusterId?: string | null;
-  readonly membership?: EnterpriseDocument['membership'] | null;
+interface SuppliersArgs extends SortedPageArgs {
   readonly search?: string | null;
-  readonly byName?: boolean | null;
-}
-
-interface SuppliersArgs extends PageArgs {
-  readonly search?: string | null;
+  readonly orderBy?: 'NAME' | null;
 }
 
 /** Queries wait until this read model includes what the client wrote before. */
@@ -80,18 +73,6 @@ export const clusters = defineQuery({
   waitsFor,
   answer: async (viewer, args: PageArgs, models): Promise<Connection<ClusterDocument>> =>
     connectionOf(await models.directory.clusters(viewer.association, pageRequest(args))),
-});
-
-export const enterprises = defineQuery({
-  waitsFor,
-  answer: async (viewer, args: EnterprisesArgs, models): Promise<Connection<EnterpriseDocument>> => {
-    const { clusterId, membership, search, byName } = args;
-    const only = { ...(clusterId && { clusterId }), ...(membership && { membership }) };
-    if (byName) return alphabetical(viewer.association, args, only, models, viewer.seesMembers);
-    const list = async (page: PageArgs) =>
-      connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), only));
-    return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
-  },
 });
 
 /** Whether the viewer may see how to reach everybody. */
@@ -169,9 +150,19 @@ export const suppliers = defineQuery({
   answer: async (viewer, args: SuppliersArgs, models): Promise<Connection<SupplierDocument>> => {
     if (!viewer.seesTotals && !viewer.roles.some((role) => limitedRoles.includes(role)))
       throw new Fault('FORBIDDEN', 'Only people with a role in the association can see suppliers.');
+    if (args.orderBy) return suppliersByName(viewer, args, models);
     const { search } = args;
     const list = async (page: PageArgs) =>
       connectionOf(await models.directory.suppliers(viewer.association, pageRequest(page)));
     return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
   },
 });
+
+async function suppliersByName({ association }: Viewer, args: SuppliersArgs, models: ReadModels) {
+  const { entries, hasNextPage } = await models.directory.suppliers(association, { first: maxSorted });
+  if (hasNextPage) throw tooLongToSort();
+  const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
+  const found = entries.filter(({ since }) => matchesSearch(args.search, names.get(since)!));
+  const language = await languageOf(association, models);
+  return sortedPage(found, { keyOf: ({ since }) => since, nameOf: (since) => names.get(since), language }, args);
+}

@@ -15,16 +15,15 @@ import {
   type EnterpriseDocument,
 } from '@jointly/read-models';
 import { connectionType } from '../../core/graphql/connection.graphql';
-import { enumOf, IdField, TextField } from '../../core/graphql/fields';
+import { enumOf, enumType, IdField, TextField } from '../../core/graphql/fields';
 import { objectType } from '../../core/graphql/output';
-import { PageArgs, IdArgs } from '../../core/queries/arguments.graphql';
+import { PageArgs, IdArgs, SortedPageArgs } from '../../core/queries/arguments.graphql';
 import { detailsOf } from '../../core/queries/details';
 import { fieldOf, queryField } from '../../core/queries/fields';
 import { entityQuery } from '../../core/queries/entities';
 import {
   association,
   clusters,
-  enterprises,
   mandates,
   person,
   plots,
@@ -32,6 +31,7 @@ import {
   supplierContacts,
   suppliers,
 } from './association.queries';
+import { enterpriseFilters, enterpriseOrders, enterprises } from './enterprise-list';
 
 export const Association = objectType(associationShape);
 
@@ -40,8 +40,21 @@ export const Cluster = objectType(clusterShape);
 export const Supplier = objectType(supplierShape);
 export const Person = objectType(personShape);
 
+const EnterpriseOrder = enumType('EnterpriseOrder', 'An order of enterprises.', enterpriseOrders);
+const EnterpriseFilter = enumType('EnterpriseFilter', 'What is true of some enterprises.', enterpriseFilters);
+const SupplierOrder = enumType('SupplierOrder', 'An order of suppliers.', { NAME: enterpriseOrders.NAME });
+
 @ArgsType()
-class EnterprisesArgs extends PageArgs {
+class EnterprisesArgs extends SortedPageArgs {
+  @Field(() => EnterpriseOrder, { nullable: true, description: 'The order. Absent for the order of registration.' })
+  orderBy?: keyof typeof enterpriseOrders | null;
+
+  @Field(() => EnterpriseFilter, {
+    nullable: true,
+    description: 'Only those of which this is true. For coordinators and treasurers.',
+  })
+  only?: keyof typeof enterpriseFilters | null;
+
   @IdField('Only those of this cluster.', { optional: true })
   clusterId?: string | null;
 
@@ -49,14 +62,13 @@ class EnterprisesArgs extends PageArgs {
   membership?: EnterpriseDocument['membership'] | null;
 
   @TextField(
-    'Only those with this in their name, whatever the case and the accents. With `byName`, coordinators and treasurers also find members by who speaks for them.',
+    'Only those with this in their name, whatever the case and the accents. With `orderBy` or `byName`, coordinators and treasurers also find members by who speaks for them.',
   )
   search?: string | null;
 
   @Field(() => Boolean, {
     nullable: true,
-    description:
-      'By name, in the alphabetical order of the association’s language. Absent for the order of registration.',
+    description: 'The same as `orderBy: NAME`.',
   })
   @IsOptional()
   @IsBoolean({ message: 'must be true or false' })
@@ -64,7 +76,10 @@ class EnterprisesArgs extends PageArgs {
 }
 
 @ArgsType()
-class SuppliersArgs extends PageArgs {
+class SuppliersArgs extends SortedPageArgs {
+  @Field(() => SupplierOrder, { nullable: true, description: 'The order. Absent for the order of registration.' })
+  orderBy?: 'NAME' | null;
+
   @TextField('Only those with this in their name, whatever the case and the accents.')
   search?: string | null;
 }

@@ -114,6 +114,7 @@ async function bookingPage(
     whose.map((who) => models.bookings.bookings(association, pageRequest(paged), { ...who, ...only })),
   );
   const found = pages.flatMap(({ entries }) => entries).sort(byTime);
+  if (paged.backward) found.reverse();
   const entries = found.slice(0, paged.first);
   const hasNextPage = found.length > paged.first || pages.some((each) => each.hasNextPage);
   return connectionOf({ entries, hasNextPage });

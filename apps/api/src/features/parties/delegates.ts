@@ -1,0 +1,19 @@
+import type { AssociationId } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { hasEnded } from './has-ended';
+
+/** The names of the delegates of each member. */
+export type Delegates = ReadonlyMap<string, readonly (string | null)[]>;
+
+/** The names of the people who represent each enterprise now. */
+export async function delegatesIn(association: AssociationId, models: ReadModels): Promise<Delegates> {
+  const mandates = await models.directory.mandatesIn(association);
+  const current = mandates.filter((one) => !hasEnded(one, models.clock.now()));
+  const ids = [...new Set(current.map(({ personId }) => personId))];
+  const persons = await models.directory.personsById(association, ids);
+  const names = new Map(persons.map(({ id, name: sealedName }) => [id, models.name(sealedName)]));
+  const found = new Map<string, (string | null)[]>();
+  for (const { enterpriseId, personId } of current)
+    found.set(enterpriseId, [...(found.get(enterpriseId) ?? []), names.get(personId) ?? null]);
+  return found;
+}

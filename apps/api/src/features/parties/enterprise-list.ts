@@ -1,0 +1,104 @@
+// The list of enterprises, with its orders and filters.
+import { accounts, directory, facts, type EnterpriseDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import type { Connection } from '../../core/graphql/connection.graphql';
+import { Fault } from '../../core/http/fault';
+import type { PageArgs, SortedPageArgs } from '../../core/queries/arguments.graphql';
+import { connectionOf, pageRequest } from '../../core/queries/paging';
+import { defineQuery } from '../../core/queries/queries';
+import { matchesSearch, matchingPage } from '../../core/queries/search';
+import { languageOf, sortedPage, type Order } from '../../core/queries/sorting';
+import type { Viewer } from '../../core/queries/viewer';
+import { delegatesIn } from './delegates';
+
+export const enterpriseOrders = {
+  REGISTERED: 'By when they were registered.',
+  NAME: 'By name, in the alphabet of the association’s language.',
+  OWED: 'By what they owe the association. Only for coordinators and treasurers.',
+  TOOK_PART: 'By the number of joint actions that they committed to. Only for coordinators and treasurers.',
+  RELIABILITY: 'By the expected share of kept obligations. Only for coordinators and treasurers.',
+};
+
+export const enterpriseFilters = {
+  OWING: 'They owe the association something.',
+  OVERDUE: 'They owe something that is overdue.',
+  NOT_TAKEN_PART: 'They have never committed to a joint action.',
+};
+
+export interface EnterprisesAsked extends SortedPageArgs {
+  readonly clusterId?: string | null;
+  readonly membership?: EnterpriseDocument['membership'] | null;
+  readonly search?: string | null;
+  readonly byName?: boolean | null;
+  readonly orderBy?: keyof typeof enterpriseOrders | null;
+  readonly only?: keyof typeof enterpriseFilters | null;
+}
+
+/** More enterprises than one association has. */
+const allEntries = { first: 100_000 };
+
+/** @throws Fault FORBIDDEN */
+export const enterprises = defineQuery({
+  waitsFor: [directory.name],
+  answer: async (viewer, args: EnterprisesAsked, models): Promise<Connection<EnterpriseDocument>> => {
+    const { clusterId, membership, search, byName, orderBy, only } = args;
+    if (byName || orderBy || only) return sorted(viewer, args, models);
+    const filter = { ...(clusterId && { clusterId }), ...(membership && { membership }) };
+    const list = async (page: PageArgs) =>
+      connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), filter));
+    return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
+  },
+});
+
+async function sorted(viewer: Viewer, args: EnterprisesAsked, models: ReadModels) {
+  const { clusterId, membership, search, only } = args;
+  const { entries } = await models.directory.enterprises(viewer.association, allEntries);
+  const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
+  const delegates = search && viewer.seesMembers ? await delegatesIn(viewer.association, models) : undefined;
+  const figures = only && (await figuresOf(viewer, only, models));
+  const found = entries.filter(
+    (one) =>
+      (!clusterId || one.clusterId === clusterId) &&
+      (!membership || one.membership === membership) &&
+      (!figures || Boolean(figures.get(one.id)) !== (only === 'NOT_TAKEN_PART')) &&
+      [names.get(one.since)!, ...(delegates?.get(one.id) ?? [])].some((name) => matchesSearch(search, name)),
+  );
+  return sortedPage(found, await orderOf(viewer, args, names, models), args);
+}
+
+async function orderOf(
+  viewer: Viewer,
+  { byName, orderBy }: EnterprisesAsked,
+  names: ReadonlyMap<unknown, string | null>,
+  models: ReadModels,
+): Promise<Order<EnterpriseDocument>> {
+  const order = orderBy ?? (byName ? 'NAME' : 'REGISTERED');
+  const keyOf = ({ since }: EnterpriseDocument): number => since;
+  if (order === 'REGISTERED') return { keyOf };
+  if (order === 'NAME')
+    return { keyOf, nameOf: (since) => names.get(since), language: await languageOf(viewer.association, models) };
+  const figures = await figuresOf(viewer, order, models);
+  return { keyOf: ({ id }) => figures.get(id) ?? (order === 'RELIABILITY' ? null : 0) };
+}
+
+type Figure = keyof typeof enterpriseFilters | 'OWED' | 'TOOK_PART' | 'RELIABILITY';
+
+/** One figure of each member that has it. An order or a filter would reveal it, so the viewer must see them all. */
+async function figuresOf(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
+  if (!viewer.seesMembers)
+    throw new Fault('FORBIDDEN', 'Only coordinators and treasurers can sort or filter members by their figures.');
+  const { association } = viewer;
+  await models.status.waitFor([accounts.name, facts.name], await models.head(), 2_000);
+  if (figure === 'RELIABILITY') {
+    const { reliability } = (await models.indicators.all(association)).figure;
+    return new Map(reliability.map(({ enterpriseId, expected }) => [enterpriseId, millionthsOf(expected)]));
+  }
+  if (figure === 'TOOK_PART' || figure === 'NOT_TAKEN_PART') {
+    const { members } = (await models.indicators.participation(association)).figure;
+    return new Map(members.map(({ enterpriseId, committed }) => [enterpriseId, committed]));
+  }
+  const owed = await models.accounts.owed(association, models.clock.now());
+  return new Map(owed.map(({ party, open, overdue }) => [party, figure === 'OVERDUE' ? overdue : open]));
+}
+
+const millionthsOf = (share: string | null): number | null => (share === null ? null : Math.round(Number(share) * 1e6));
