@@ -54,7 +54,9 @@ export const questionsAbout = (named: Named, ofMember: boolean): string[] =>
 function asked({ name, args, type }: Operation, named: Named, ofMember: boolean): string {
   const about = { ...named, id: named[name] ?? 'none' };
   const given = args
-    .filter((arg) => isRequiredArgument(arg) || (ofMember && /^(enterprise|party)Id$/.test(arg.name)))
+    .filter(
+      (arg) => isRequiredArgument(arg) || arg.name === 'first' || (ofMember && /^(enterprise|party)Id$/.test(arg.name)),
+    )
     .map((arg) => `${arg.name}: ${print(astFromValue(sample(arg.name, arg.type, about), arg.type)!)}`);
   const selection = isCompositeType(getNamedType(type)) ? '{ __typename }' : '';
   return `${name}${given.length > 0 ? `(${given.join(', ')})` : ''} ${selection}`;

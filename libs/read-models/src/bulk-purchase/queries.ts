@@ -20,7 +20,7 @@ export class BulkPurchaseQueries {
 
   /** Purchases as lists of joint actions show them, the newest first. */
   async actions(association: AssociationId, page: PageRequest, only: ActionFilter = {}): Promise<Page<ActionDocument>> {
-    const question = `actions ${association} ${page.first} ${page.after ?? ''} ${only.clusterId ?? ''} ${only.phases?.join() ?? ''}`;
+    const question = `actions ${association} ${JSON.stringify(page)} ${only.clusterId ?? ''} ${only.phases?.join() ?? ''}`;
     return this.cache.answer(bulkPurchases.name, question, () => this.readActions(association, page, only));
   }
 

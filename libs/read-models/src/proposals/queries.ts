@@ -16,7 +16,7 @@ export class ProposalQueries {
 
   /** Returns the open proposals, the oldest first: all of them, or those about one joint action. */
   open(association: AssociationId, page: PageRequest, about?: string): Promise<Page<ProposalDocument>> {
-    const question = `open ${association} ${JSON.stringify([page.first, page.after, about])}`;
+    const question = `open ${association} ${JSON.stringify([page, about])}`;
     return this.cache.answer(proposals.name, question, () =>
       oldestFirst(this.database, 'proposals', { association, status: 'OPEN', about }, page),
     );

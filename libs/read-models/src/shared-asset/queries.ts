@@ -41,7 +41,7 @@ export class SharedAssetQueries {
   /** Returns the newest first. */
   async assets(association: AssociationId, page: PageRequest, only: AssetFilter = {}): Promise<Page<AssetDocument>> {
     const { clusterId: cluster, kind, phases: phase } = only;
-    const question = `assets ${association} ${JSON.stringify([page.first, page.after, cluster, kind, phase])}`;
+    const question = `assets ${association} ${JSON.stringify([page, cluster, kind, phase])}`;
     return this.cache.answer(sharedAssets.name, question, () =>
       newestFirst(this.database, 'assets', { association, cluster, kind, phase }, page),
     );
