@@ -59,6 +59,7 @@ export type introspection_types = {
     'AccountItemEdge': { kind: 'OBJECT'; name: 'AccountItemEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; } }; }; };
     'AccountItemKind': { name: 'AccountItemKind'; enumValues: 'ADVANCE' | 'ADVANCED' | 'CHARGE' | 'CORRECTION' | 'CREDIT' | 'DEPOSIT' | 'INVOICE' | 'PAYMENT_IN' | 'PAYMENT_OUT' | 'REVERSAL' | 'TRANSFER' | 'WRITE_OFF'; };
+    'AccountItemOrder': { name: 'AccountItemOrder'; enumValues: 'AMOUNT' | 'DATE' | 'DUE' | 'OPEN' | 'PARTY' | 'RECORDED'; };
     'AccountItemStanding': { name: 'AccountItemStanding'; enumValues: 'DUE' | 'OVERDUE' | 'SETTLED'; };
     'AccountItemStatus': { name: 'AccountItemStatus'; enumValues: 'ENTERED' | 'POSTED' | 'REJECTED'; };
     'AccountSide': { name: 'AccountSide'; enumValues: 'ASSOCIATION' | 'PARTY'; };
@@ -1155,6 +1156,7 @@ export type introspection_types = {
       'memberNumber': { name: 'memberNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'membership': { name: 'membership'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Membership'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'owed': { name: 'owed'; type: { kind: 'OBJECT'; name: 'Owed'; ofType: null; } };
       'participation': { name: 'participation'; type: { kind: 'OBJECT'; name: 'MemberParticipation'; ofType: null; } };
       'plots': { name: 'plots'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Plot'; ofType: null; }; }; }; } };
       'reliability': { name: 'reliability'; type: { kind: 'OBJECT'; name: 'Reliability'; ofType: null; } };
@@ -1168,7 +1170,9 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'EnterpriseEdge': { kind: 'OBJECT'; name: 'EnterpriseEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; } }; }; };
+    'EnterpriseFilter': { name: 'EnterpriseFilter'; enumValues: 'NOT_TAKEN_PART' | 'OVERDUE' | 'OWING'; };
     'EnterpriseKind': { name: 'EnterpriseKind'; enumValues: 'ARTISAN' | 'CONSORTIUM' | 'FAMILY' | 'FIRM'; };
+    'EnterpriseOrder': { name: 'EnterpriseOrder'; enumValues: 'NAME' | 'OWED' | 'REGISTERED' | 'RELIABILITY' | 'TOOK_PART'; };
     'EnterpriseSize': { name: 'EnterpriseSize'; enumValues: 'MEDIUM' | 'MICRO' | 'SMALL'; };
     'EraseEntryInput': { kind: 'INPUT_OBJECT'; name: 'EraseEntryInput'; isOneOf: false; inputFields: [{ name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ErasureReason'; ofType: null; }; }; defaultValue: null }]; };
     'EraseEntryPayload': { kind: 'OBJECT'; name: 'EraseEntryPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
@@ -1423,6 +1427,7 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'JointActionEdge': { kind: 'OBJECT'; name: 'JointActionEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; }; } }; }; };
+    'JointActionOrder': { name: 'JointActionOrder'; enumValues: 'DUE' | 'OPENED' | 'TITLE'; };
     'JointActionReferenceInput': { kind: 'INPUT_OBJECT'; name: 'JointActionReferenceInput'; isOneOf: false; inputFields: [{ name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }]; };
     'JointRun': { kind: 'OBJECT'; name: 'JointRun'; fields: { 'cancelledFor': { name: 'cancelledFor'; type: { kind: 'ENUM'; name: 'RunCancellation'; ofType: null; } };
       'capacity': { name: 'capacity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
@@ -2120,12 +2125,16 @@ export type introspection_types = {
       'wanted': { name: 'wanted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } }; }; };
     'Outsiders': { name: 'Outsiders'; enumValues: 'BUYERS' | 'INVESTORS' | 'PUBLIC_BODIES' | 'SUPPLIERS'; };
     'OverpaidAdvance': { name: 'OverpaidAdvance'; enumValues: 'KEPT' | 'OWED'; };
+    'Owed': { kind: 'OBJECT'; name: 'Owed'; fields: { 'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'overdue': { name: 'overdue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'OwnAccount': { name: 'OwnAccount'; enumValues: 'BANK' | 'CASH' | 'LOSS' | 'MOBILE' | 'RESERVE' | 'TAX'; };
     'OwnerInput': { kind: 'INPUT_OBJECT'; name: 'OwnerInput'; isOneOf: false; inputFields: [{ name: 'enterpriseId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'OwnerKind'; ofType: null; }; }; defaultValue: null }, { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }]; };
     'OwnerKind': { name: 'OwnerKind'; enumValues: 'ASSOCIATION' | 'CONSORTIUM' | 'ENTERPRISE' | 'INSTITUTION' | 'SHAREHOLDERS'; };
     'OwnershipCostInput': { kind: 'INPUT_OBJECT'; name: 'OwnershipCostInput'; isOneOf: false; inputFields: [{ name: 'annualUnits'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }, { name: 'capitalRate'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }, { name: 'fixedPerYear'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'lifeYears'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; }; defaultValue: null }, { name: 'price'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'salvage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'variablePerUnit'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'UnitPriceInput'; ofType: null; }; }; defaultValue: null }]; };
     'PageInfo': { kind: 'OBJECT'; name: 'PageInfo'; fields: { 'endCursor': { name: 'endCursor'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
-      'hasNextPage': { name: 'hasNextPage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
+      'hasNextPage': { name: 'hasNextPage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'hasPreviousPage': { name: 'hasPreviousPage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'startCursor': { name: 'startCursor'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'Participant': { kind: 'OBJECT'; name: 'Participant'; fields: { 'acceptedQuantity': { name: 'acceptedQuantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
       'allocations': { name: 'allocations'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Allocation'; ofType: null; }; }; }; } };
       'commitment': { name: 'commitment'; type: { kind: 'OBJECT'; name: 'Commitment'; ofType: null; } };
@@ -2297,6 +2306,12 @@ export type introspection_types = {
       'before': { name: 'before'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ChangeValue'; ofType: null; }; }; }; } };
       'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'label': { name: 'label'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
+    'ProposalConnection': { kind: 'OBJECT'; name: 'ProposalConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ProposalEdge'; ofType: null; }; }; }; } };
+      'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
+      'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };
+      'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
+    'ProposalEdge': { kind: 'OBJECT'; name: 'ProposalEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; } }; }; };
     'ProposalKind': { name: 'ProposalKind'; enumValues: 'AWARD' | 'BASELINE' | 'BOOKING' | 'BUDGET' | 'CONTACT' | 'CORRECTION' | 'DISPUTE' | 'GAIN' | 'HAND_OUT' | 'INVOICE' | 'LOGIN' | 'MANDATE' | 'MARK' | 'NETWORK' | 'PAYMENT' | 'PAYMENT_ACCOUNT' | 'ROLE' | 'RULES' | 'SIGN_IN' | 'STAGE' | 'SURPLUS' | 'TENDER' | 'VOTE_COUNT' | 'WORD'; };
     'ProposalStatus': { name: 'ProposalStatus'; enumValues: 'ACCEPTED' | 'LAPSED' | 'OPEN' | 'REJECTED'; };
     'ProposalTerm': { kind: 'OBJECT'; name: 'ProposalTerm'; fields: { 'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -2372,6 +2387,7 @@ export type introspection_types = {
       'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'takingPart': { name: 'takingPart'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'Query': { kind: 'OBJECT'; name: 'Query'; fields: { 'accountItems': { name: 'accountItems'; type: { kind: 'OBJECT'; name: 'AccountItemConnection'; ofType: null; } };
+      'allProposals': { name: 'allProposals'; type: { kind: 'OBJECT'; name: 'ProposalConnection'; ofType: null; } };
       'association': { name: 'association'; type: { kind: 'OBJECT'; name: 'Association'; ofType: null; } };
       'balanceSheet': { name: 'balanceSheet'; type: { kind: 'OBJECT'; name: 'BalanceSheet'; ofType: null; } };
       'bankRows': { name: 'bankRows'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BankRow'; ofType: null; }; }; } };
@@ -3174,6 +3190,7 @@ export type introspection_types = {
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; }; } }; }; };
     'SupplierInterest': { kind: 'OBJECT'; name: 'SupplierInterest'; fields: { 'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
+    'SupplierOrder': { name: 'SupplierOrder'; enumValues: 'NAME'; };
     'SupplierRecord': { kind: 'OBJECT'; name: 'SupplierRecord'; fields: { 'accepted': { name: 'accepted'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'onTime': { name: 'onTime'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'orders': { name: 'orders'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
