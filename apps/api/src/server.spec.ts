@@ -6,7 +6,7 @@ import { Max } from 'class-validator';
 import { SignJWT } from 'jose';
 import { Overloaded } from '@jointly/event-store';
 import { healthy as ok, TokenVerifier, type Health } from '@jointly/installation';
-import { connectionType, type Connection } from './core/graphql/connection.graphql';
+import { connection, connectionType, type Connection } from './core/graphql/connection.graphql';
 import { checkArguments } from './core/graphql/validate';
 import { createLogger } from './core/http/log';
 import { WorkBudget } from './core/graphql/work-budget';
@@ -55,11 +55,7 @@ class ThingResolver {
   @Query(() => ThingConnection)
   things(@Args() args: Deep): Connection<Thing> {
     checkArguments(Deep, args);
-    return {
-      edges: [],
-      nodes: [],
-      pageInfo: { hasNextPage: false, hasPreviousPage: false, startCursor: null, endCursor: null },
-    };
+    return connection([], false, String, (thing: Thing) => thing);
   }
   @Query(() => Thing)
   broken(): Thing {
