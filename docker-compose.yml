@@ -3,7 +3,7 @@
 # docker compose --profile cluster up         two servers behind a proxy, and the log on three nodes
 # Then http://localhost:4000/graphiql. All three listen there: one profile at a time.
 #
-# EventStoreDB runs without TLS here, inside a network of its own: for trying out. docs/operations.md has the rest.
+# EventStoreDB runs without TLS here, inside a network of its own: for trying out. docs/operations/eventstoredb.md has the rest.
 
 x-jointly: &jointly
   build: .

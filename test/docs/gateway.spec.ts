@@ -13,7 +13,9 @@ import { found } from '../journeys/village';
 import { isReachedBy } from '../messages/receivers';
 
 const root = resolve(__dirname, '../..');
-const [, gateway] = /```js\n(\/\/ gateway\.mjs.*?)```/s.exec(readFileSync(join(root, 'docs/operations.md'), 'utf8'))!;
+const [, gateway] = /```js\n(\/\/ gateway\.mjs.*?)```/s.exec(
+  readFileSync(join(root, 'docs/operations/messages.md'), 'utf8'),
+)!;
 
 /** Resolves when a program listens on this port. */
 async function isListening(port: number): Promise<void> {
@@ -28,7 +30,7 @@ async function isListening(port: number): Promise<void> {
   return isListening(port);
 }
 
-test('The gateway in docs/operations.md passes a code on to an SMS provider', async () => {
+test('The gateway in docs/operations/messages.md passes a code on to an SMS provider', async () => {
   const provider = createServer((request, response) => {
     void json(request).then((sms) => {
       provider.emit('sms', request.headers.authorization, sms);

@@ -11,20 +11,37 @@ const pages = [
     .map((name) => join(root, 'docs', name)),
 ];
 
-/** What a page links to within the repository, without the part after `#`. */
+/** What a page links to within the repository. */
 const linksOf = (page: string): string[] =>
-  [...readFileSync(page, 'utf8').matchAll(/\]\((?!https?:|mailto:|#)([^)#\s]+)[^)]*\)/g)].map(([, to]) => to!);
+  [...readFileSync(page, 'utf8').matchAll(/\]\((?!https?:|mailto:)([^)\s]+)\)/g)].map(([, to]) => to!);
+
+/** The anchors that GitHub gives to the headings of a page. */
+const anchorsOf = (page: string): string[] =>
+  [...readFileSync(page, 'utf8').matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
+    heading!
+      .toLowerCase()
+      .replace(/[^\p{L}\d _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
 
 const broken = (page: string, links: readonly string[]): string[] =>
-  links.filter((link) => !existsSync(join(dirname(page), link)));
-
-describe('Links between pages and into the source', () => {
-  it.each(pages.map((page) => [relative(root, page), page]))('%s leads somewhere', (_name, page) => {
-    expect(broken(page, linksOf(page))).toEqual([]);
+  links.filter((link) => {
+    const [path, anchor] = link.split('#');
+    const target = path ? join(dirname(page), path) : page;
+    return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
   });
 
-  it('would fail for a page that does not exist', () => {
-    expect(broken(join(root, 'README.md'), ['docs/nowhere.md', 'docs'])).toEqual(['docs/nowhere.md']);
+describe('Links between pages and into the source', () => {
+  it.each(pages.map((page) => [relative(root, page), page]))(
+    'of %s lead to existing files and headings',
+    (_name, page) => {
+      expect(broken(page, linksOf(page))).toEqual([]);
+    },
+  );
+
+  it('would fail for a page or a heading that does not exist', () => {
+    const links = ['docs/nowhere.md', '#nowhere', 'docs', '#manual'];
+    expect(broken(join(root, 'README.md'), links)).toEqual(['docs/nowhere.md', '#nowhere']);
     expect(linksOf(join(root, 'README.md')).length).toBeGreaterThan(10);
   });
 });

@@ -12,7 +12,7 @@ interface Health extends Record<'log' | 'clock' | 'keys', Part> {
   readonly processes: readonly Part[];
 }
 
-/** The highest value that /metrics tells under a name, which is what an alert of docs/operations.md looks at. */
+/** The highest value that /metrics tells under a name, which is what an alert of docs/operations/monitoring.md looks at. */
 export async function highest(name: string, { url }: SpawnedServer): Promise<number> {
   const metrics = await (await fetch(`${url}/metrics`)).text();
   const values = metrics.split('\n').filter((line) => line.startsWith(`${name}{`));
