@@ -1,5 +1,6 @@
 // Sends the forms of an association's pages to the API.
 import type { Refusal, Server } from '@jointly/console-contract';
+import { declaredCommands } from './api/declared';
 import { mutations, type Mutation } from './api/mutations';
 import { textIn } from './form-text';
 import { questionAboutAmount } from './pages/account/owed';
@@ -9,7 +10,7 @@ import { takesPart, type MemberVisit } from './visit';
 
 /** People without a role can still sign out. */
 export const mutationsFor = (member: MemberVisit): readonly Mutation[] =>
-  takesPart(member) ? mutations : ['signOutEverywhere'];
+  takesPart(member) ? [...mutations, ...declaredCommands] : ['signOutEverywhere'];
 
 /**
  * Sends a form to the API, or the rows that were chosen in it. `reasons` is empty if everything was done.

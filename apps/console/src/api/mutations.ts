@@ -1,6 +1,7 @@
+import type { Declared, WithActions } from './declared';
 import type { introspection_types } from './schema';
 
-/** The mutations that the console has forms for. `respond` sends no others, whatever a form contains. */
+/** The mutations that have forms of their own. Only these and the `declared` ones are sent, whatever a form contains. */
 export const mutations = [
   'addDisputeStatement',
   'answerBidder',
@@ -122,12 +123,7 @@ export const mutations = [
   'withdrawReadiness',
 ] as const satisfies readonly (keyof introspection_types['Mutation']['fields'])[];
 
-export type Mutation = (typeof mutations)[number];
-
-/** A joint action, with the mutations that concern it. `refusal` is why the viewer can't send one now. */
-interface WithActions {
-  readonly viewerActions: readonly { readonly command: string; readonly refusal: object | null }[];
-}
+export type Mutation = (typeof mutations)[number] | Declared;
 
 /** Whether the viewer may send this mutation now. */
 export const maySend = ({ viewerActions }: WithActions, mutation: Mutation): boolean =>

@@ -12,3 +12,4 @@ export * from './status';
 export type { Column } from './table/columns';
 export { pageOf } from './table/state';
 export { Table } from './table/table';
+export * from './more-actions';

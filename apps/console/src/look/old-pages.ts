@@ -82,7 +82,7 @@ h2 + .todo { margin-top: .5rem }
 .rows { font-size: .875rem; line-height: 1.4 }
 .rows > li { display: grid; grid-template-columns: minmax(0, 1fr) auto auto; gap: .5rem; align-items: center; min-height: 3rem }
 .rows > li:not(:has(> :nth-child(3))) { grid-template-columns: minmax(0, 1fr) auto }
-.agenda, p + details { margin-top: .5rem }
+.agenda, main p + details { margin-top: .5rem }
 .rows small { display: block; color: var(--soft) }
 .rows .wide, .rows .item > details { grid-column: 1 / -1 }
 .rows .item { padding: .5rem 0 }

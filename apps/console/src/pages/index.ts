@@ -1,4 +1,5 @@
 import type { Page } from '../page';
+import { actions } from './actions';
 import { campaign } from './campaign';
 import { dispute } from './dispute';
 import { equipment } from './shared-asset';
@@ -18,6 +19,7 @@ import { why } from './why';
 /** Pages by the first part of their path within an association. */
 export const pages: Readonly<Record<string, Page>> = {
   home,
+  actions, // the rare commands on a joint action
   purchases: purchase,
   sales: sale,
   meetings: meeting, // of consortia

@@ -174,6 +174,14 @@ export class Formatter {
     return cachedFormat(Intl.DateTimeFormat, 'sv-SE', { timeZone: this.timeZone }).format(new Date(at));
   }
 
+  /** A moment in the form that a field for a date and time needs. */
+  timeField(at: string): string {
+    return Temporal.Instant.from(at)
+      .toZonedDateTimeISO(this.timeZone)
+      .toPlainDateTime()
+      .toString({ smallestUnit: 'minute' });
+  }
+
   /** Reads a typed number for the API, or says why it is unclear. */
   read(text: string, asked: Expected): string | Unclear {
     return figureIn(text, asked, this.language, (value) => this.typed(value));

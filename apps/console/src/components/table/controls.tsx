@@ -31,10 +31,9 @@ export function Toolbar<Row>({ list, name, hasSearch, hasDownload, filters }: Ta
   const orders = columns
     .filter(({ isSortable }) => isSortable)
     .flatMap(({ name: by, label }) => [[by, `${label} ↑`] as const, [`-${by}`, `${label} ↓`] as const]);
-  const hasFields = Boolean(hasSearch ?? filters);
-  if (!hasFields && !hasDownload) return null;
+  if (!hasSearch && !filters) return null;
   return (
-    <form class="toolbar" role={hasFields ? 'search' : undefined} aria-label={hasFields ? name : undefined}>
+    <form class="toolbar" role="search" aria-label={name}>
       <Hidden values={Object.fromEntries(state.with({ q: null, show: null, sort: null }))} />
       {hasSearch && (
         <label class="search">
@@ -56,7 +55,7 @@ export function Toolbar<Row>({ list, name, hasSearch, hasDownload, filters }: Ta
           chosen={state.get('show')}
         />
       )}
-      {hasFields && orders.length > 0 && (
+      {orders.length > 0 && (
         <Choice
           name={state.nameOf('sort')}
           class="narrow-only"
@@ -65,7 +64,7 @@ export function Toolbar<Row>({ list, name, hasSearch, hasDownload, filters }: Ta
           chosen={sort}
         />
       )}
-      {hasFields && <button>{t('table.apply')}</button>}
+      <button>{t('table.apply')}</button>
       {hasDownload && <Download link={(format) => state.link({ download: format })} />}
     </form>
   );
@@ -88,16 +87,17 @@ export const Download = ({ link }: { readonly link: (format: string) => string }
   </details>
 );
 
-/** The API's pages only lead forward, so the way back is to the first. */
-export function Pages<Row>({ list }: { readonly list: List<Row> }) {
+/** The API's pages only lead forward, so the way back is to the first. Without a toolbar, the download is here. */
+export function Pages<Row>({ list, hasDownload, hasSearch, filters }: TableProps<Row> & { list: List<Row> }) {
   const { t } = useVisit();
   const { state, connection, page, pages, start, shown, matching } = list;
   const back = connection ? state.get('after') && state.link({}) : page > 1 && state.link({ page: `${page - 1}` });
   const next = connection
     ? connection.pageInfo.hasNextPage && state.link({ after: connection.pageInfo.endCursor })
     : page < pages && state.link({ page: `${page + 1}` });
-  if (!back && !next) return null;
-  const total = connection ? connection.totalCount : matching.length;
+  const offersDownload = hasDownload && !hasSearch && !filters;
+  if (!back && !next && !offersDownload) return null;
+  const total = !back && !next ? undefined : connection ? connection.totalCount : matching.length;
   return (
     <footer class="no-print">
       <small>
@@ -109,6 +109,7 @@ export function Pages<Row>({ list }: { readonly list: List<Row> }) {
       <SideBySide>
         {back && <LinkButton href={back}>{t(connection ? 'table.first' : 'table.previous')}</LinkButton>}
         {next && <LinkButton href={next}>{t('table.next')}</LinkButton>}
+        {offersDownload && <Download link={(format) => state.link({ download: format })} />}
       </SideBySide>
     </footer>
   );

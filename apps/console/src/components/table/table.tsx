@@ -28,7 +28,7 @@ export function Table<Row>(props: TableProps<Row>) {
       ) : (
         <EmptyState icon="search" title={visit.t('table.noMatch')} />
       )}
-      <Pages list={list} />
+      <Pages {...props} list={list} />
     </>
   );
   return isBare ? (

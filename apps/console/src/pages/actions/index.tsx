@@ -1,0 +1,128 @@
+// `/actions/<id>`: the rare commands on a joint action, and the form for each of them.
+import { declaredFor, offerOf, type Declared } from '../../api/declared';
+import { Card, EmptyState, Form, PageHeader, Task, Tasks } from '../../components';
+import type { PageContent } from '../../frame';
+import type { Page } from '../../page';
+import { isStaff, type MemberVisit } from '../../visit';
+import { inputsOf, type Input } from './declaration';
+import { Inputs } from './inputs';
+import { parties, partsOf, type Named, type Subject } from './pickers';
+import { subjectDocument } from './subject.query';
+
+/** The page of each kind, and the field that takes its id. */
+const kinds: Readonly<Record<Subject['__typename'], readonly [page: string, field: string]>> = {
+  BulkPurchase: ['purchases', 'purchaseId'],
+  Campaign: ['campaigns', 'campaignId'],
+  Consortium: ['consortia', 'consortiumId'],
+  JointSale: ['sales', 'saleId'],
+  OrderRound: ['rounds', 'roundId'],
+  QualityMark: ['marks', 'markId'],
+  SharedAsset: ['equipment', 'assetId'],
+};
+
+interface Offered {
+  readonly command: Declared;
+  /** What the page fills in. */
+  readonly fixed: Readonly<Record<string, string | number>>;
+  /** What the person fills in. */
+  readonly inputs: readonly Input[];
+}
+
+export const actions: Page = async (visit, id, name) => {
+  const { t, linkTo } = visit;
+  const firm = isStaff(visit) ? undefined : visit.firm;
+  const subject = id ? (await visit.query(subjectDocument, { id, firm: firm?.id ?? null })).node : null;
+  if (!id || !subject || !('viewerActions' in subject)) return undefined;
+  const all = await Promise.all(
+    declaredFor(subject).map((command) => offer(visit, Object.assign(subject, { id }), command, firm?.id)),
+  );
+  const offered = all.filter((one) => one !== undefined);
+  const back = [linkTo(kinds[subject.__typename][0], id), subject.title] as const;
+  const chosen = offered.find(({ command }) => command === name);
+  if (chosen) return formPage(visit, subject, chosen, back);
+  const title = t('actions.title');
+  const body = (
+    <>
+      <PageHeader back={back} title={title} />
+      <Card isFlush>
+        {offered.length === 0 && <EmptyState title={t('actions.none')} />}
+        <Tasks>
+          {offered.map(({ command }) => (
+            <Task title={t(`command.${command}`)} href={linkTo('actions', id, command)} />
+          ))}
+        </Tasks>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+};
+
+/** Undefined if the command needs a part, and the joint action has none. */
+async function offer(
+  visit: MemberVisit,
+  subject: Subject & { id: string },
+  command: Declared,
+  firmId: string | undefined,
+): Promise<Offered | undefined> {
+  const all = await inputsOf(visit, command);
+  const parts = partsOf(visit, subject);
+  const ownId = offerOf(command).isOwn ? firmId : undefined;
+  const given: Offered['fixed'] = {
+    [kinds[subject.__typename][1]]: subject.id,
+    actionId: subject.id,
+    ...(ownId && { enterpriseId: ownId }),
+    ...('termsVersion' in subject && { termsVersion: subject.termsVersion }),
+  };
+  const hasNoChoice = ({ name, type }: Input) => type === 'ID' && !parties[name] && !parts[name]?.length;
+  // A member who acts for itself signs no paper.
+  const open = all.filter(({ name }) => !(name in given) && !(ownId && name === 'evidence'));
+  if (open.some((one) => one.isRequired && hasNoChoice(one))) return undefined;
+  const fixed = Object.fromEntries(Object.entries(given).filter(([name]) => all.some((one) => one.name === name)));
+  return { command, fixed, inputs: open.filter((one) => !hasNoChoice(one)) };
+}
+
+/** The present values of what a command replaces as a whole. */
+function presentValues(subject: Subject, command: Declared): Readonly<Record<string, unknown>> | null | undefined {
+  if (subject.__typename === 'BulkPurchase' && command === 'changeTerms') return { terms: subject.purchaseTerms };
+  if (subject.__typename === 'QualityMark') return subject.criteria.at(-1);
+  if (subject.__typename !== 'SharedAsset') return undefined;
+  if (command === 'nameCustodians') return { custodians: subject.custodians.map(({ id }) => id) };
+  return command === 'setMaintenancePlan' ? subject.maintenancePlan : undefined;
+}
+
+async function formPage(
+  visit: MemberVisit,
+  subject: Subject,
+  { command, fixed, inputs }: Offered,
+  back: readonly [string, string],
+): Promise<PageContent> {
+  const { t, who } = visit;
+  const parts = partsOf(visit, subject);
+  // Present custodians stay in the list, whatever else they are.
+  const kept = (name: string) => (name === 'custodians' && 'custodians' in subject ? subject.custodians : []);
+  const choicesOf = async ({ name }: Input) => {
+    const all: readonly Named[] = parts[name] ?? [...kept(name), ...((await parties[name]?.(visit)) ?? [])];
+    return [name, Object.fromEntries(all.map((one) => [one.id, one.name ?? t('common.erasedName')]))] as const;
+  };
+  const choices = Object.fromEntries(await Promise.all(inputs.filter(({ type }) => type === 'ID').map(choicesOf)));
+  const currency = 'currency' in subject ? subject.currency : who.association!.currency;
+  const title = t(`command.${command}`);
+  const body = (
+    <>
+      <PageHeader back={back} title={title} note={t.optional(`commandNote.${command}`)} />
+      <Card>
+        <Form
+          mutation={command}
+          values={fixed}
+          submit={title}
+          then={back[0]}
+          cancel={back[0]}
+          done={t('actions.done', { title })}
+        >
+          <Inputs inputs={inputs} values={presentValues(subject, command)} currency={currency} choices={choices} />
+        </Form>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}
