@@ -54,6 +54,14 @@ interface TypeReference {
   readonly ofType?: TypeReference | null;
 }
 
+/** The generated types do not cover the API's description of itself. */
+interface Described {
+  readonly enumValues: readonly { readonly name: string }[] | null;
+  readonly inputFields:
+    | readonly { name: string; description: string | null; defaultValue: string | null; type: TypeReference }[]
+    | null;
+}
+
 const layersOf = (type: TypeReference): TypeReference[] => [type, ...(type.ofType ? layersOf(type.ofType) : [])];
 
 type Parts = Pick<Input, 'codes' | 'fields'>;
@@ -64,8 +72,8 @@ const known = new Map<string, Parts>();
 async function partsOf(visit: Pick<MemberVisit, 'query'>, typeName: string): Promise<Parts> {
   const kept = known.get(typeName);
   if (kept) return kept;
-  const { __type: found } = await visit.query(document, { name: typeName });
-  const fields = (found?.inputFields ?? []).map(async ({ name, description, defaultValue, type }) => {
+  const found = (await visit.query(document, { name: typeName })).__type as Described;
+  const fields = (found.inputFields ?? []).map(async ({ name, description, defaultValue, type }) => {
     const layers = layersOf(type);
     const named = layers.at(-1)!;
     return {
@@ -79,7 +87,7 @@ async function partsOf(visit: Pick<MemberVisit, 'query'>, typeName: string): Pro
       ...(named.kind === 'SCALAR' ? { codes: [], fields: [] } : await partsOf(visit, named.name!)),
     };
   });
-  const parts = { codes: found?.enumValues?.map(({ name }) => name) ?? [], fields: await Promise.all(fields) };
+  const parts = { codes: found.enumValues?.map(({ name }) => name) ?? [], fields: await Promise.all(fields) };
   known.set(typeName, parts);
   return parts;
 }

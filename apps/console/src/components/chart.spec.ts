@@ -1,0 +1,19 @@
+import { ticksOf } from './chart';
+
+it.each([
+  [
+    [24_480, 181_040],
+    [0, 100_000, 200_000],
+  ],
+  [
+    [13, 52],
+    [0, 30, 60],
+  ],
+  [[0], [0, 1]],
+  [
+    [-30, 80],
+    [-100, 0, 100],
+  ],
+])('The axis of a chart of %j has zero and round figures', (values, ticks) => {
+  expect(ticksOf(values)).toEqual(ticks);
+});

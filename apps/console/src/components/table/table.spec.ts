@@ -1,0 +1,88 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import type { Table as Sheet } from '../../download';
+import { visitBy } from '../../pages/shown-pages.fixture';
+import { withAllSelected } from '../../rows';
+import { VisitContext } from '../../visit';
+import type { TableProps } from './list';
+import { pageOf } from './state';
+import { Table } from './table';
+
+const members = Array.from({ length: 120 }, (_, index) => ({
+  id: `id${index}`,
+  name: index === 7 ? 'Café Ámbar' : `Farm ${index}`,
+  owes: { amount: `${index}.10`, currency: 'KES' },
+}));
+type Member = (typeof members)[number];
+
+const visitTo = (query: string, more = {}) =>
+  visitBy([], undefined, { address: new URL(`http://localhost/v?${query}`), ...more });
+
+function shown(query: string, props: Partial<TableProps<Member>> = {}) {
+  let sheet: Sheet | undefined;
+  const table = h(Table<Member>, {
+    name: 'Members',
+    rows: members,
+    hasSearch: true,
+    hasDownload: true,
+    filters: { all: { label: 'All' }, much: { label: 'Much', keeps: ({ owes }) => Number(owes.amount) > 60 } },
+    columns: {
+      name: { label: 'Name', value: (one) => one.name },
+      owes: { label: 'Owes', value: (one) => one.owes, total: true },
+    },
+    ...props,
+  });
+  const visit = visitTo(query, { onDownload: (given: Sheet) => (sheet = given) });
+  const html = renderToString(h(VisitContext.Provider, { value: visit }, table));
+  const names = [...html.split('<tfoot')[0]!.matchAll(/class="lead">([^<]*)/g)].map(([, name]) => name);
+  return { html, names, sheet };
+}
+
+describe('A table', () => {
+  it('shows one page, and adds up all rows exactly', () => {
+    const { html, names } = shown('page=3');
+    expect([names.length, names[0]]).toEqual([20, 'Farm 100']);
+    for (const text of ['101–120 of 120', 'Owes (KES)', '7,152.00']) expect(html).toContain(text);
+  });
+
+  it('finds a name whatever the case and the accents', () => {
+    expect(shown('q=ambar+CAFE').names).toEqual(['Café Ámbar']);
+  });
+
+  it('orders figures by their size, and keeps filter and order in its links', () => {
+    const { html, names } = shown('show=much&sort=-owes&for=x');
+    expect(names.slice(0, 2)).toEqual(['Farm 119', 'Farm 118']);
+    expect(html).toContain('href="?show=much&amp;sort=-owes&amp;for=x&amp;page=2"');
+  });
+
+  it('ignores a filter, order or page that it does not have', () => {
+    expect(shown('show=constructor&sort=nothing&page=-4').names).toEqual(shown('').names);
+  });
+
+  it('gives a download all matching rows, with figures as numbers', () => {
+    const { sheet } = shown('show=much&download=csv');
+    expect([sheet?.head, sheet?.rows.length, sheet?.rows[0]]).toEqual([['Name', 'Owes (KES)'], 60, ['Farm 60', 60.1]]);
+  });
+
+  it('sends every matching row for "Select all", also those on other pages', () => {
+    const { html } = shown('show=much', { select: { name: 'ids', value: (one) => one.id } });
+    const form = new FormData();
+    form.append('ids', 'id60');
+    form.append('all.ids', /name="all.ids" value="([^"]*)"/.exec(html)![1]!.replaceAll('&quot;', '"'));
+    expect(withAllSelected(form).getAll('ids')).toEqual(members.slice(60).map(({ id }) => id));
+  });
+
+  it('leaves searching and paging to the API, and downloads all its pages', async () => {
+    const load = ({ first, after }: { first: number; after: string | null }) => {
+      const end = Number(after) + first;
+      return Promise.resolve({
+        nodes: members.slice(Number(after), end),
+        pageInfo: { hasNextPage: end < 120, endCursor: `${end}` },
+      });
+    };
+    const { html, names } = shown('q=x&after=50', { rows: await pageOf(visitTo('q=x&after=50'), load) });
+    expect([names.length, names[0]]).toEqual([50, 'Farm 50']);
+    expect(html).toContain('href="?q=x&amp;after=100"');
+    expect((await pageOf(visitTo('after=50&download=csv'), load)).nodes).toHaveLength(120);
+  });
+});
