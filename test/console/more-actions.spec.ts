@@ -15,11 +15,8 @@ describe('The forms under "More actions"', () => {
   const terms = `deliveryTolerance minimumMembers minimumQuantity { value unit } demandClosesAt commitmentsCloseAt
     confirmationDays packSize prepayment { share dueAt } allocation { GOODS FREIGHT FEE } buyerOfRecord`;
   const termsNow = async () =>
-    (
-      await village.by.coordinator.ask<{ bulkPurchase: { terms: object } }>(
-        `{ bulkPurchase(id: "${purchaseId}") { terms { ${terms} } } }`,
-      )
-    ).bulkPurchase.terms;
+    (await village.by.coordinator.ask(`{ bulkPurchase(id: "${purchaseId}") { terms { ${terms} } } }`)).bulkPurchase
+      .terms;
 
   async function choose(page: Page, id: string, action: string): Promise<void> {
     await page.goto(`${server.url}/village/actions/${id}`);
@@ -69,7 +66,7 @@ describe('The forms under "More actions"', () => {
 
   it('take rows, and offer people and parts by their names', async () => {
     const { coordinator: officer } = village.by;
-    const { me } = await officer.ask<{ me: { person: { id: string; name: string } } }>('{ me { person { id name } } }');
+    const { me } = await officer.ask('{ me { person { id name } } }');
     const { assetId } = await officer.does('registerAsset', press(village, me.person.id), 'assetId');
     await caughtUp(server);
     await choose(coordinator, assetId, 'Set how the surplus is shared');

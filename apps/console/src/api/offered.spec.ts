@@ -11,17 +11,17 @@ const schema = buildSchema(readFileSync(join(__dirname, '../../../../schema.grap
 
 /** The mutations that no page offers, by the reason. Remove a name when a page offers it. */
 const withoutPage: Readonly<Record<string, string>> = {
-  'The operator of the installation does this, and has no pages': 'createAssociation writeRulePack',
+  'The operator of the installation does this, and has no pages': 'createAssociation',
   'For programs that sign in with tokens; in the pages, two officers hand out codes': 'giveOwnSignInCode',
   'The pages do the same with a list of one, or with a file': 'registerEnterprise importPriceList',
   'The pages enter a person together with a role or a mandate': 'registerPerson',
-  'Bookings are billed when the machine comes back': 'billBooking',
+  'A use is billed by itself when its review period ends': 'billBooking',
   'Order rounds have no pages yet': `billRound cancelOrderRound changeRoundDeadline endSupplierInterest
     endSupplyAgreement importPriceListFile openOrderRound placeRoundOrder proposeSupplyTerms recordRoundHandOut
     recordRoundInvoice recordRoundReceipt setBasket setBaskets setBuyerDetails setSellerDetails stateSupplierInterest
     voidRoundInvoice`,
   'The association has no page for it yet': `createCluster dismissLeader electLeader eraseEntry formNetwork joinNetwork
-    leaveNetwork writeOff`,
+    leaveNetwork writeOff writeRulePack`,
   'The joint action has no page for it yet': `declareHireBaseline makeOfficerDecision openBulkPurchaseAgain openCampaign
     openFunding proposeCampaignBudget recordHandOut recordMeterReading`,
 };
