@@ -32,6 +32,7 @@ import { personEvents } from '../parties/person/state';
 import { platformAggregate } from '../parties/platform/commands';
 import { platformEvents } from '../parties/platform/state';
 import { PoolProgressTold } from '../parts/progress';
+import { restores } from '../invoices/restores';
 import { kinds } from './kinds';
 import { partyProposals } from '../parties/proposals';
 import { signInProposals } from '../parties/sign-in/proposals';
@@ -92,6 +93,11 @@ export const allProposals = mergeProposals([
   partyProposals,
   signInProposals,
 ]);
+
+/** The categories of all streams in which an association acts. A restore is left out, so that it changes no figure. */
+export const actingCategories: readonly string[] = allAggregates
+  .filter((aggregate) => aggregate !== restores)
+  .map(({ category }) => category);
 
 export const allCommands: readonly AnyCommandDefinition[] = allAggregates.flatMap(({ commands }) => commands);
 

@@ -1,6 +1,6 @@
 // The read model of facts, from which all indicators are computed.
 import { folds, reasonOf, type Fold, type IndicatorStates } from '@jointly/indicators';
-import { allAggregates, factsIn, type AssociationEvent } from '@jointly/domain';
+import { actingCategories, allAggregates, factsIn, type AssociationEvent } from '@jointly/domain';
 import { latest, type DomainEvent, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 import {
   defineProjection,
@@ -65,7 +65,7 @@ const factTables = {
 export const facts = defineProjection({
   name: 'facts',
   foldVersion: 14,
-  categories: allAggregates.map(({ category }) => category),
+  categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
   fold(event: Recorded, tables, { before, after }: StreamStates) {

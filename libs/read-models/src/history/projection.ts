@@ -1,4 +1,4 @@
-import { allAggregates, associationStream } from '@jointly/domain';
+import { actingCategories, associationStream } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { defineProjection, rows, type Recorded } from '@jointly/projections';
 import type { Mention } from './documents';
@@ -10,7 +10,7 @@ import type { Mention } from './documents';
 export const history = defineProjection({
   name: 'history',
   foldVersion: 3,
-  categories: allAggregates.map(({ category }) => category),
+  categories: actingCategories,
   tables: {
     mentions: rows<Mention>({ columns: ['id', 'as'], indexes: [['association', 'id', 'as', 'sequence']] }),
   },
