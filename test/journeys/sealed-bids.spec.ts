@@ -15,10 +15,16 @@ const deadline = '2026-01-12T15:00:00Z';
 /** Documents that together ask every field of every query. */
 function everyQuestion(ids: Readonly<Record<string, string>>): string[] {
   const quoted = Object.entries({
-    ...{ ...ids, text: '18/01/27;80000.00;REOP', date: '2026-01-12' },
+    ...{ ...ids, priceListIds: 'priceList_1', text: '18/01/27;80000.00;REOP', date: '2026-01-12' },
     ...{ asOf: deadline, at: '2026-01-12T00:00:00Z', start: '2025-12-31T21:00:00Z', end: '2026-01-31T21:00:00Z' },
   }).map(([name, value]) => [name, JSON.stringify(value)]);
-  const given = { ...Object.fromEntries(quoted), first: '20', minutes: '60', figure: 'SAVINGS' } as object as Given;
+  const given = {
+    ...Object.fromEntries(quoted),
+    first: '10',
+    lines: '[]',
+    minutes: '60',
+    figure: 'SAVINGS',
+  } as object as Given;
   const { calendarFeed: _newSecretEachTime, ...queries } = schema.getQueryType()!.getFields();
   return Object.values(queries).flatMap((field) =>
     everyField(schema, getNamedType(field.type), given, 1).map(

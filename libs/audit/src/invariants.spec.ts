@@ -13,6 +13,7 @@ import {
 } from '@jointly/domain';
 import { days, later, leafBody, money, type JsonObject, type PersonId, type StoredEvent } from '@jointly/kernel';
 import {
+  article,
   AssetStory,
   ConsortiumStory,
   coordinator,
@@ -25,6 +26,7 @@ import {
   paper,
   personRegistered,
   PurchaseStory,
+  RoundStory,
   rulesWith,
   SaleStory,
   secondTreasurer,
@@ -37,6 +39,11 @@ import { entryOf, invariants, type Entry } from '.';
 import { entriesOf, exported, purchase, verified } from './testing/story-log';
 
 const bought = entriesOf(purchase().world.log);
+const round = new RoundStory()
+  .agreed([article('SALT', '5')])
+  .opened()
+  .closedWith({ SALT: 2 }, { SALT: 3 });
+const billed = entriesOf(round.ordered().received().billed().world.log);
 
 function used(): Entry[] {
   const story = new AssetStory({ meterUnit: 'h' });
@@ -85,6 +92,11 @@ const tampered: Readonly<Record<string, readonly [story: readonly Entry[], type:
     data(({ lines: [line, ...lines] }: { lines: { amount: { minor: number } }[] }) => ({
       lines: [{ ...line, amount: { ...line!.amount, minor: line!.amount.minor + 1 } }, ...lines],
     })),
+  ],
+  'a round’s invoices follow from its baskets, and add up to what the supplier gets': [
+    billed,
+    'RoundBilled',
+    data(() => ({ borne: etb(7) })),
   ],
   'members’ invoices add up, and their numbers have no gaps': [bought, 'InvoicesNumbered', data(() => ({ first: 2 }))],
   'every entry in the books adds up to zero, and nothing is paid twice': [
@@ -215,6 +227,7 @@ it.each([
   ['a guarantee', company],
   ['an election that tellers counted', elected()],
   ['a hand-out after the bill', handedOut()],
+  ['an order round', billed],
   ['two joint sales', sales],
   ['a network', joined()],
   ['a network that a member left', left()],
