@@ -182,6 +182,15 @@ describe('a calendar that programs subscribe to', () => {
     await moveClock(server, '2026-07-04T08:00:00.000Z');
     expect((await read(path)).status).toBe(404);
   });
+
+  it('ends when its person signs out everywhere', async () => {
+    const { by } = village.members[0]!;
+    const { path } = await feed(by, { assetId });
+    await moveClock(server, '2026-07-05T08:00:00.000Z');
+    expect((await read(path)).status).toBe(200);
+    await by.does('signOutEverywhere', { personId: await personOf(by) });
+    expect((await read(path)).status).toBe(404);
+  });
 });
 
 const mandatesOf = async (by: Client, id: string): Promise<string[]> =>

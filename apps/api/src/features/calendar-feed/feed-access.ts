@@ -7,10 +7,13 @@ import {
   type Mandate,
   type PersonState,
 } from '@jointly/domain';
-import type { EnterpriseId, PersonId } from '@jointly/kernel';
+import { days, later, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import type { FeedGrant } from '@jointly/privacy';
 import type { ReadModels } from '@jointly/installation';
 import { Viewer } from '../../core/queries/viewer';
+
+/** Long enough for a season, and short enough that a forgotten address soon stops working. */
+export const lifetime = days(180);
 
 /** The mandate under which a feed's address was given. */
 type Under = NonNullable<FeedGrant['under']>;
@@ -25,6 +28,8 @@ export async function viewerOf(grant: FeedGrant, models: ReadModels): Promise<Vi
   if (clock.now() >= expiresAt) return undefined;
   const { state } = await load<PersonState>(personStream(association, person));
   if (state.status !== 'REGISTERED') return undefined;
+  // A lost phone has the addresses that were made before the person was signed out.
+  if (state.signedOutAt && state.signedOutAt > later(expiresAt, -lifetime)) return undefined;
   const viewer = await Viewer.of(association, person, load, clock);
   if (!viewer) return undefined;
   const isRightInForce = under ? await mandateLasts(viewer, under, models) : await officeLasts(viewer, grant, models);

@@ -1,19 +1,16 @@
-import { days, later, type EnterpriseId } from '@jointly/kernel';
+import { later, type EnterpriseId } from '@jointly/kernel';
 import type { FeedGrant } from '@jointly/privacy';
 import { directory, sharedAssets } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { Fault, notFound } from '../../core/http/fault';
 import { defineQuery } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
-import { mandateOf } from './feed-access';
+import { lifetime, mandateOf } from './feed-access';
 
 interface FeedAsked {
   readonly assetId?: string | null;
   readonly enterpriseId?: string | null;
 }
-
-/** Long enough for a season, and short enough that a forgotten address soon stops working. */
-const lifetime = days(180);
 
 /** The access that a feed's address gives. @throws Fault */
 export const feedGrant = defineQuery({
