@@ -1,8 +1,8 @@
 // Starts the server.
 // Loaded first: from then on, the process can be stopped.
-import { isLogReadOnly, logWritable } from '@jointly/installation';
 import { onStop } from './stopping';
 import { isAbsolute, resolve } from 'node:path';
+import { isLogReadOnly, logWritable } from '@jointly/installation';
 import { CannotListen, serve, type RunningServer } from './serve';
 import { InvalidSettings, readSettings, type Settings } from './core/settings/settings';
 
