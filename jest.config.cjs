@@ -35,7 +35,7 @@ module.exports = {
   testTimeout: 360_000,
   // More than there are cores on a small machine: many wait for servers and clocks rather than for a processor.
   maxWorkers: 4,
-  // A busy machine takes its time to end a process: what is told after this one left something open.
+  // A busy machine is slow to end a worker. Jest reports one that takes longer than this: a spec left something open.
   workerGracefulExitTimeout: 20_000,
   projects: [
     project('libs', { roots: ['<rootDir>/libs'], globalSetup: undefined }),

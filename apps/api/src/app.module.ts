@@ -34,8 +34,9 @@ import { ConsoleModule } from './features/console/console.module';
 import { DemoClockModule, OperationsModule } from './features/operations/operations.module';
 
 /**
- * The whole API. Each feature has a folder with its module, `*.mutations.ts` and `*.queries.ts`. A mutation is made
- * from a command in libs/domain, whose `policies` say who may send it. A query says what its `Viewer` may see.
+ * The whole API. Each feature has a folder with its module, `*.mutations.ts`, `*.resolver.ts` and `*.queries.ts`. A
+ * mutation is made from a command in libs/domain, which says who may send it. A resolver declares fields, and
+ * a query answers them with what its `Viewer` may see.
  */
 @Module({
   imports: [

@@ -69,7 +69,7 @@ class ThingResolver {
 
 const parts = { log: ok, clock: ok, keys: ok, identityProvider: ok, processes: [], heaps: { main: 7 } };
 
-describe('the HTTP side', () => {
+describe('the HTTP server', () => {
   const lines: string[] = [];
   let server: NestFastifyApplication;
   let token: string;
@@ -121,7 +121,7 @@ describe('the HTTP side', () => {
     }
   });
 
-  it('tells who asks for more than their share when to go on', async () => {
+  it('tells a client over its budget when to retry', async () => {
     const log = createLogger('silent');
     const health = { report: () => Promise.reject(new Error('nobody asks')) };
     const budget = new WorkBudget(0.5);
@@ -231,12 +231,12 @@ describe('the HTTP side', () => {
     expect([answer.statusCode, codeOf(answer)]).toEqual([405, 'METHOD_NOT_ALLOWED']);
   });
 
-  it('says when to come back while the log is overloaded', async () => {
+  it('says when to retry while the log is overloaded', async () => {
     const answer = await send({ query: 'mutation { overload(input: { size: 1 }) }' });
     expect([answer.statusCode, codeOf(answer), answer.headers['retry-after']]).toEqual([503, 'OVERLOADED', '2']);
   });
 
-  it('tells nothing of an unforeseen fault but where to find it in the log', async () => {
+  it('answers an unexpected error only with a reference to its log entry', async () => {
     const answer = await send({ query: '{ broken { name } }' });
     expect(answer.statusCode).toBe(500);
     const [error] = answer.json().errors;
@@ -256,7 +256,7 @@ describe('the HTTP side', () => {
     expect(lines.join('')).not.toContain('hunter3');
   });
 
-  it('is alive, and ready when its rooms are', async () => {
+  it('is alive, and ready when its parts are', async () => {
     expect((await server.inject('/health/live')).statusCode).toBe(200);
     expect((await server.inject('/health/ready')).json()).toMatchObject({
       status: 'ready',
@@ -281,7 +281,7 @@ describe('the HTTP side', () => {
     expect(page.body).not.toMatch(/<(script|link|img)[^>]+(src|href)="https?:/);
   });
 
-  it('sends GraphiQL packed, and not again to who has it', async () => {
+  it('sends GraphiQL compressed, and not again to a client that has it cached', async () => {
     const packed = await server.inject({ url: '/graphiql', headers: { 'accept-encoding': 'gzip, br' } });
     expect(gunzipSync(packed.rawPayload).toString()).toContain('<title>Jointly</title>');
     const again = await server.inject({
@@ -291,7 +291,7 @@ describe('the HTTP side', () => {
     expect([again.statusCode, again.body]).toEqual([304, '']);
   });
 
-  it('answers 404 as it answers everything', async () => {
+  it('answers 404 in the same format as other errors', async () => {
     const answer = await server.inject('/nothing');
     expect(answer.statusCode).toBe(404);
     expect(answer.body).not.toMatch(/node_modules|\\n +at /);

@@ -17,11 +17,7 @@ export interface ApiError {
 }
 
 /** A text that can't be read, or that can be read in two ways, so that the person has to be asked. */
-export interface Unclear {
-  readonly code: string;
-  readonly message: string;
-  readonly values: readonly { readonly name: string; readonly text: string }[];
-}
+export type Unclear = Required<Sentence>;
 
 /** The kind of figure that a field expects, by the fields beside it. */
 export interface Expected {

@@ -18,4 +18,4 @@ export * from './proposals';
 export * from './quality-mark';
 export * from './read-models';
 export * from './shared-asset';
-export { defineDocument, sealedText } from './shown';
+export { defineDocument, sealedText } from './document';

@@ -5,8 +5,6 @@ import { translatorFor, type NameIn } from '@jointly/languages';
 import { typedFigure, usualDecimals, type FigureField, type Language } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
 
-export type { Unclear };
-
 export function unclear(code: NameIn<'formError'>, values: Readonly<Record<string, string>>): Unclear {
   const named = Object.entries(values).map(([name, text]) => ({ name, text }));
   return { code, message: translatorFor('en')(`formError.${code}`, values), values: named };

@@ -70,6 +70,7 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   readonly lookups?: (command: Command<Data>) => { readonly [Name in keyof Lookups]: StreamId };
   /** More streams that the joint action names, for a kind that has `lookupsOf`. */
   readonly lookupsOf?: NamedStreams<Action>;
+  /** Who may send the command, such as `requiresRole('COORDINATOR')`. All of these must pass. */
   readonly allowed?: readonly Policy<Data, unknown, Lookups>[];
   readonly rules?: readonly ActionRule<Action, Data, Lookups>[];
   readonly mayBeRecordedLater?: true;

@@ -2,7 +2,7 @@
 // books.
 import { idSchema } from '@jointly/domain';
 import { money, moneySchema, nullable, described, type Currency, type Money } from '@jointly/kernel';
-import { defineDocument, type DocumentOf } from '../shown';
+import { defineDocument, type DocumentOf } from '../document';
 import type { LedgerDocument } from './documents';
 
 export const balanceSheetShape = defineDocument(

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { idSchema, instantSchema } from '@jointly/domain';
 import { moneySchema, nullable, optional, described, enumSchema, type CommandId, type Instant } from '@jointly/kernel';
-import { bookId, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { bookId, sealedText, defineDocument, type DocumentOf } from '../document';
 
 export const ledgerShape = defineDocument(
   'LedgerAccount',

@@ -11,7 +11,7 @@ import {
   type Purchase,
 } from '@jointly/domain';
 import { Decimal, quantityOf, type AssociationId } from '@jointly/kernel';
-import { bookIdOf } from '../shown';
+import { bookIdOf } from '../document';
 import type { ActionDocument, PurchaseDocument, Volume } from './documents';
 
 /** Makes the entry from the state that decisions are based on, and from the stored document. */

@@ -39,7 +39,7 @@ import {
   type Instant,
   type PersonId,
 } from '@jointly/kernel';
-import { bookId, evidence, id, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { bookId, evidence, id, sealedText, defineDocument, type DocumentOf } from '../document';
 import { consentFields } from '../consent';
 
 const count = Type.Integer();

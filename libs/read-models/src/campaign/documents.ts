@@ -10,7 +10,7 @@ import {
   nameSchema,
 } from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described, enumSchema } from '@jointly/kernel';
-import { evidence, id, defineDocument, type DocumentOf } from '../shown';
+import { evidence, id, defineDocument, type DocumentOf } from '../document';
 
 const phases = enumSchema('CampaignPhase', 'The phase of a campaign. It follows from what happened and is never set.', {
   PLANNED: 'No budget is approved yet.',

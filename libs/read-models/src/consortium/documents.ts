@@ -21,7 +21,7 @@ import {
   statutesRulesSchema,
 } from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described } from '@jointly/kernel';
-import { evidence, id, defineDocument, type DocumentOf } from '../shown';
+import { evidence, id, defineDocument, type DocumentOf } from '../document';
 
 const count = Type.Integer();
 const { netAssets, reserves, perShare } = AccountsApproved.schema.properties;

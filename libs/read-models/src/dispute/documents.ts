@@ -10,7 +10,7 @@ import {
   personIdSchema,
 } from '@jointly/domain';
 import { moneySchema, nullable, described, enumSchema } from '@jointly/kernel';
-import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const statement = defineDocument('DisputeStatement', 'A statement in a dispute.', {
   saidById: described(personIdSchema, 'Who said it.'),

@@ -4,4 +4,4 @@ export { facts } from './projection';
 export type { LogTime } from './past';
 export { TieQueries, type Tie } from './ties';
 // `Stated` is a figure with the event up to which it was computed.
-export { IndicatorQueries, NothingRecorded, type Scope, type Stated } from './queries';
+export { IndicatorQueries, NothingRecorded, type Scope, type Dated } from './queries';

@@ -39,7 +39,7 @@ export interface Scope {
 }
 
 /** A figure, with the event up to which it was computed. */
-export interface Stated<Figure> extends LogTime {
+export interface Dated<Figure> extends LogTime {
   readonly figure: Figure;
 }
 
@@ -66,11 +66,11 @@ export class IndicatorQueries {
   ) {}
 
   /** @param asOf a moment in the past; now if it is left out */
-  async participation(association: AssociationId, scope: Scope = {}, asOf?: Instant): Promise<Stated<Participation>> {
+  async participation(association: AssociationId, scope: Scope = {}, asOf?: Instant): Promise<Dated<Participation>> {
     const figures = await this.figures(association, scope, asOf);
-    if (figures) return stated(figures, figures.participation);
+    if (figures) return dated(figures, figures.participation);
     const { states, time } = await this.currentStates(association, scope, 'participation');
-    return stated(time, participation.view(states.participation, time.asOf));
+    return dated(time, participation.view(states.participation, time.asOf));
   }
 
   /**
@@ -81,12 +81,12 @@ export class IndicatorQueries {
     association: AssociationId,
     period: Period,
     among?: readonly EnterpriseId[],
-  ): Promise<Stated<Ratio>> {
+  ): Promise<Dated<Ratio>> {
     const { states, time } = await this.currentStates(association, {}, 'memberships');
     const participants = await this.participants(association, period);
     const all = states.memberships;
     const members = among ? Object.fromEntries(among.flatMap((one) => (all[one] ? [[one, all[one]]] : []))) : all;
-    return stated(time, participationRate(participants, members, period, rulesOf(association, time).participation));
+    return dated(time, participationRate(participants, members, period, rulesOf(association, time).participation));
   }
 
   private participants(association: AssociationId, period: Period): Promise<ReadonlySet<EnterpriseId>> {
@@ -103,11 +103,11 @@ export class IndicatorQueries {
     association: AssociationId,
     scope: Scope = {},
     asOf?: Instant,
-  ): Promise<Stated<readonly SavingsFigure[]>> {
+  ): Promise<Dated<readonly SavingsFigure[]>> {
     const figures = await this.figures(association, scope, asOf);
-    if (figures) return stated(figures, figures.savings);
+    if (figures) return dated(figures, figures.savings);
     const { states, time } = await this.currentStates(association, scope, 'savings');
-    return stated(time, savings.view(states.savings, time.asOf));
+    return dated(time, savings.view(states.savings, time.asOf));
   }
 
   /** The figures at each of these moments, which must be in order. */
@@ -122,18 +122,18 @@ export class IndicatorQueries {
     return [...figures, ...moments.slice(figures.length).map((asOf) => past.at(asOf))];
   }
 
-  async reliability(association: AssociationId, enterprise: EnterpriseId): Promise<Stated<Reliability>> {
+  async reliability(association: AssociationId, enterprise: EnterpriseId): Promise<Dated<Reliability>> {
     const { states, time } = await this.currentStates(association, { enterprise }, 'reliability');
     const rules = reliabilityRules(rulesOf(association, time));
-    return stated(time, reliabilityOf(states.reliability, enterprise, time.asOf, rules));
+    return dated(time, reliabilityOf(states.reliability, enterprise, time.asOf, rules));
   }
 
   /** All figures of all members, to compare them with the log. */
-  async all(association: AssociationId): Promise<Stated<ReturnType<typeof figuresOf>>> {
+  async all(association: AssociationId): Promise<Dated<ReturnType<typeof figuresOf>>> {
     const { states, time } = await this.currentStates(association, {}, 'reliability');
     const { participation, savings } = await this.memberTotal(association);
     const rules = reliabilityRules(rulesOf(association, time));
-    return stated(time, {
+    return dated(time, {
       participation,
       savings,
       reliability: reliability.view(states.reliability, time.asOf, rules),
@@ -291,7 +291,7 @@ export class IndicatorQueries {
   }
 }
 
-const stated = <Figure>({ sequence, asOf }: LogTime, figure: Figure): Stated<Figure> => ({ figure, sequence, asOf });
+const dated = <Figure>({ sequence, asOf }: LogTime, figure: Figure): Dated<Figure> => ({ figure, sequence, asOf });
 
 function rulesOf(association: AssociationId, { rules }: AssociationTime): AssociationRules {
   if (!rules) throw new NothingRecorded(association);

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, FundingOpened, grantFields, idSchema, instantSchema } from '@jointly/domain';
 import { moneySchema, perEnterprise, nullable, described, sumOf, enumSchema } from '@jointly/kernel';
-import { id, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const pledge = defineDocument('Pledge', 'What a member pledged.', {
   id,

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
 import { nullable, described } from '@jointly/kernel';
-import { id, defineDocument, type DocumentOf } from '../shown';
+import { id, defineDocument, type DocumentOf } from '../document';
 
 /** An event as a sentence. It is written when somebody asks for it, and is not stored. */
 export const historyEntryShape = defineDocument('HistoryEntry', 'An event of the log.', {

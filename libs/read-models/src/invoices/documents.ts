@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { billedLineSchema, idSchema, instantSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, optional, type SealedAt } from '@jointly/kernel';
-import { bookId, defineDocument, id, sealedText, type DocumentOf } from '../shown';
+import { bookId, defineDocument, id, sealedText, type DocumentOf } from '../document';
 
 export const billingDetailsShape = defineDocument('BillingDetails', 'The seller or the buyer, as invoices name it.', {
   name: nullable(sealedText, 'The legal name, or else the name in the register. Null if it was erased.'),

@@ -13,7 +13,7 @@ import {
 import { money, parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded } from '@jointly/projections';
 import { documentKey } from '../documents';
-import { bookIdOf } from '../shown';
+import { bookIdOf } from '../document';
 import { detailsOf, type UnissuedInvoice } from './documents';
 import { partyCategories, updateParty } from './parties';
 import { tables, type InvoiceTables } from './tables';

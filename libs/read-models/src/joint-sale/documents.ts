@@ -28,7 +28,7 @@ import {
   described,
   type Instant,
 } from '@jointly/kernel';
-import { evidence, id, defineDocument, type DocumentOf } from '../shown';
+import { evidence, id, defineDocument, type DocumentOf } from '../document';
 
 const { grade, plots } = saleDeliveryFields;
 

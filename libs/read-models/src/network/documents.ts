@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, instantSchema, leadershipFields, nameSchema } from '@jointly/domain';
 import { nullable, described } from '@jointly/kernel';
-import { id, defineDocument, type DocumentOf } from '../shown';
+import { id, defineDocument, type DocumentOf } from '../document';
 
 /** What the leader may do for an enterprise, and the largest amount (`most`) to which the leader can commit it. */
 const { scopes, most } = leadershipFields;

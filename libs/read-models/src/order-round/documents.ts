@@ -23,7 +23,7 @@ import {
   type EnterpriseId,
   type SealedAt,
 } from '@jointly/kernel';
-import { defineDocument, evidence, id, sealedText, type DocumentOf } from '../shown';
+import { defineDocument, evidence, id, sealedText, type DocumentOf } from '../document';
 
 const supplierId = described(idSchema, 'The supplier.');
 

@@ -36,7 +36,7 @@ import {
   type PersonId,
   type SealedAt,
 } from '@jointly/kernel';
-import { evidence, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { evidence, sealedText, defineDocument, type DocumentOf } from '../document';
 import type { WithCorrections } from './corrections';
 import { consentFields } from '../consent';
 

@@ -11,7 +11,7 @@ import {
   type CommandId,
   type JsonObject,
 } from '@jointly/kernel';
-import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const term = defineDocument('ProposalTerm', 'A detail of a proposal.', {
   field: described(Type.String(), 'The field of the mutation that proposed it, such as "quantity".'),

@@ -12,7 +12,7 @@ import {
   nameSchema,
 } from '@jointly/domain';
 import { optional, nullable, described, type AssociationId } from '@jointly/kernel';
-import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const criteria = defineDocument('MarkCriteria', 'What products have to meet to carry a mark.', {
   version: described(Type.Integer(), 'Its version, by which members apply.'),

@@ -1,7 +1,7 @@
 // A shared asset as lists show it.
 import { assetPhase, sharesIssued, type Asset, type SharedAssetState } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
-import { bookIdOf } from '../shown';
+import { bookIdOf } from '../document';
 import type { AssetDocument } from './documents';
 import type { AssetDetails } from './file-documents';
 

@@ -27,7 +27,7 @@ import {
   enumSchema,
   type Instant,
 } from '@jointly/kernel';
-import { id, defineDocument, type DocumentOf } from '../shown';
+import { id, defineDocument, type DocumentOf } from '../document';
 
 /** The common fields of downtimes, maintenance and joint runs. */
 interface Block<Of> {

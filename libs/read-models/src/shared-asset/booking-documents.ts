@@ -19,7 +19,7 @@ import {
   returnFields,
 } from '@jointly/domain';
 import { moneySchema, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
-import { id, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const assetId = described(idSchema, 'The asset.');
 const enterpriseId = described(enterpriseIdSchema, 'The member.');

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, nameSchema, slotSchema, type BookingStatus } from '@jointly/domain';
 import { optional, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
-import { defineDocument, type DocumentOf } from '../shown';
+import { defineDocument, type DocumentOf } from '../document';
 
 const nullIfHidden = 'Null if the viewer may only see that the time is taken.';
 

@@ -27,7 +27,7 @@ import {
   type AssociationId,
   type Instant,
 } from '@jointly/kernel';
-import { bookId, id, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { bookId, id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const count = Type.Integer();
 

@@ -11,7 +11,7 @@ import {
   type Opening,
 } from '@jointly/domain';
 import { perEnterprise, managersOnly, nullable, described, type Instant } from '@jointly/kernel';
-import { id, sealedText, defineDocument, type DocumentOf } from '../shown';
+import { id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const enterpriseId = described(enterpriseIdSchema, 'The enterprise.');
 

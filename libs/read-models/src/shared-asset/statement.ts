@@ -12,7 +12,7 @@ import {
 import { depreciation, openings } from '@jointly/domain';
 import { Decimal, earliest, instantSchema, latest, money, described, type Money } from '@jointly/kernel';
 import type { LogTime } from '../facts';
-import { defineDocument, type DocumentOf } from '../shown';
+import { defineDocument, type DocumentOf } from '../document';
 import type { AssetDocument, LedgerRow } from './documents';
 import type { AssetDetails } from './file-documents';
 import type { BookedTime, PeriodOfAsset } from './period-of-asset';

@@ -3,7 +3,7 @@
 import { Type } from '@sinclair/typebox';
 import { distributionFields, idSchema, surplusPartSchema } from '@jointly/domain';
 import { memberTotal, perEnterprise, nullable, described, enumSchema } from '@jointly/kernel';
-import { id, defineDocument, type DocumentOf } from '../shown';
+import { id, defineDocument, type DocumentOf } from '../document';
 
 const { surplus, received, spent, carried, putAside, ...others } = distributionFields;
 

@@ -1,4 +1,4 @@
-// Features register here how their things are found by id.
+// Features register here how their entities are found by id.
 import type { ReadModels } from '@jointly/installation';
 import type { EntityType } from '../graphql/entity-types';
 import { defineQuery, type QueryDefinition } from './queries';
@@ -6,10 +6,10 @@ import type { Viewer } from './viewer';
 
 export type Found = { readonly id: string };
 
-/** Things by their ids, as the viewer may see them; null where there is none. */
+/** Entities by their ids, as the viewer may see them; null where there is none. */
 export type ByIds = QueryDefinition<readonly string[], (Found | null)[]>;
 
-/** A type of thing that documents refer to, that payloads return and that `node` finds. */
+/** A type of object that documents refer to, that payloads return and that `node` finds. */
 export interface Entity {
   readonly type: EntityType;
   /** What its ids begin with: `purchase` for `purchase_…`. Absent for an interface. */
@@ -44,12 +44,12 @@ export const byIds = (
   defineQuery({
     waitsFor: needed.map((one) => (typeof one === 'function' ? (one as Later) : one.name)),
     answer: async (viewer, ids: readonly string[], models): Promise<(Found | null)[]> => {
-      const byId = new Map((await findVisible(viewer, ids, models)).map((thing) => [thing.id, thing]));
+      const byId = new Map((await findVisible(viewer, ids, models)).map((found) => [found.id, found]));
       return ids.map((id) => byId.get(id) ?? null);
     },
   });
 
-/** The query for things of one type. Call it while answering, when all modules are loaded. */
+/** The query for entities of one type. Call it while answering, when all modules are loaded. */
 export function entitiesByIds(type: EntityType): ByIds {
   const entity = byType.get(type);
   if (!entity) throw new TypeError(`No module registers the entity ${type}. Add it to @RegisterEntities.`);
@@ -57,7 +57,7 @@ export function entitiesByIds(type: EntityType): ByIds {
 }
 
 /**
- * The type of a thing by its id. An account item has the id of what it is owed for, such as an invoice, a cost or a
+ * The type of an entity by its id. An account item has the id of what it is owed for, such as an invoice, a cost or a
  * guarantee. So all ids without a registered prefix are account items.
  */
 export const typeOfId = (id: string): EntityType => byPrefix.get(id.slice(0, id.indexOf('_')))?.type ?? 'AccountItem';

@@ -7,7 +7,10 @@ import { purchaseMutations } from './purchase.mutations';
 import { purchasesShownTo } from './purchase.queries';
 import { purchaseResolvers } from './purchase.resolver';
 
-/** Members buy together. Commands say who may send them; purchase.queries.ts says who sees what. */
+/**
+ * Members buy together. Each command in libs/domain/src/kinds/bulk-purchase/commands says who may send it: `allowed`
+ * for officers, `mandate` for members. purchase.queries.ts says who sees what.
+ */
 @Module({ providers: [...purchaseMutations, ...purchaseResolvers] })
 @RegisterKind(purchaseKind)
 @RegisterEntities({ type: 'BulkPurchase', idPrefix: 'purchase', query: byIds([bulkPurchases], purchasesShownTo) })

@@ -13,7 +13,7 @@ import {
 import type { Expected, FieldReader, Unclear } from '@jointly/console-contract';
 
 /** Reads what people type and attach. */
-export interface Reading extends FieldReader {
+export interface FormReader extends FieldReader {
   /** Stores a document, which can be a photo of each page, and returns the reference to it. */
   keep(files: readonly File[]): Promise<object>;
 }
@@ -26,7 +26,7 @@ interface Tree {
 const tree = (): Tree => Object.create(null) as Tree;
 
 /** Reads one form, and collects everything that is unclear in it. */
-interface FormReading extends Reading {
+interface FormReading extends FormReader {
   readonly unclear: (Unclear & { readonly path: string })[];
   /** The path of each row in the form, by its path in the input, from which empty rows are left out. */
   readonly rows: Map<string, string>;
@@ -43,7 +43,7 @@ interface Place {
  * Reads the fields of a form by the schema of the mutation, so that no form needs code of its own. A field's name is
  * its path, such as "quantity.value". Empty fields are left out. `fieldOf` returns the field of a path in the input.
  */
-export async function inputOf(type: GraphQLInputObjectType, form: FormData, reading: Reading) {
+export async function inputOf(type: GraphQLInputObjectType, form: FormData, reading: FormReader) {
   const unclear: FormReading['unclear'] = [];
   const rows: FormReading['rows'] = new Map();
   const input = await objectOf(type, treeOf(form), { ...reading, unclear, rows }, '');

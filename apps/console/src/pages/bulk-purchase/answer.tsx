@@ -1,7 +1,7 @@
 import Decimal from 'decimal.js';
+import type { Unclear } from '@jointly/console-contract';
 import { maySend } from '../../api/mutations';
 import { MutationForm } from '../../forms';
-import type { Unclear } from '../../texts/typed';
 import { useVisit, type MemberVisit } from '../../visit';
 import type { MyPurchase, Parts } from './member.query';
 import { TermsToNote } from './terms-to-note';
