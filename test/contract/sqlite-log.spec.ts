@@ -106,7 +106,7 @@ describe('one writer', () => {
   });
 });
 
-describe('what a log is', () => {
+describe('the identity and format of a log', () => {
   test('a log keeps the kind of clock that it was made with', async () => {
     const made = await openStore({ clock: 'controlled' });
     await made.close();

@@ -136,7 +136,7 @@ describe('the copy', () => {
     expect(mended).toEqual([]);
   });
 
-  test('takes an event id that the server holds twice, and so does one that is made anew', async () => {
+  test('accepts an event id that the server holds twice, and so does a new copy', async () => {
     const log = await open();
     const append = exampleAppend(sesame, noStream);
     const elsewhere = {

@@ -96,7 +96,7 @@ describe('an event of another node that the feed has left out', () => {
     expect(await read(await open({ directory }))).toEqual(written());
   });
 
-  test('between others makes the copy be made again when it is opened, and that is told', async () => {
+  test('between others is reported when the copy is opened, which is then made again', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory, quiet: 60_000 });
     const other = await open();

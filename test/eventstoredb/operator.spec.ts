@@ -194,7 +194,7 @@ describe('An operator who moves a log at the command line', () => {
     expect(existsSync(join(data, 'log-copy'))).toBe(false);
   });
 
-  test('tells a restored server’s log so, and whoever reads it from an earlier epoch is told', async () => {
+  test('records the restore of a server, and readers from an earlier epoch get an error', async () => {
     const before = await nodes.open(standIn, { directory: join(data, 'log-copy') });
     expect((await jointly(standIn.url, 'restored')).err).toMatch(/^jointly: Another process has the log .* open\./);
     await before.append(exampleAppend(sesame));

@@ -24,7 +24,7 @@ describe('during a rolling update', () => {
     return server;
   }
 
-  it('an event type is written only when the last server that can’t read it has ended, without a word', async () => {
+  it('an event type is written only after the last server that can’t read it has ended, even silently', async () => {
     const before = await start(older);
     const { by, clusterId } = await found(before, 'village', 0);
     const after = await start();

@@ -50,7 +50,7 @@ const decidedElsewhere = ({ events, ...append }: Append): Append => ({
 });
 
 describe('an append with an unclear answer', () => {
-  test('an append whose answer got lost is found by reading, and told as a repeat', async () => {
+  test('an append whose answer got lost is found by reading, and reported as a repeat', async () => {
     const log = await open();
     standIn.faults.onAppend('drop the answer');
     const result = await log.append(exampleAppend(sesame, noStream, 2));
@@ -90,7 +90,7 @@ describe('an append with an unclear answer', () => {
     expect(await allOf(other.readStream(sesame))).toEqual(append.events);
   });
 
-  test('an append that the server remembers after a restart and later events is told as a repeat', async () => {
+  test('an append that the server remembers after a restart and later events is reported as a repeat', async () => {
     const log = await open({ callTimeout: 60_000 });
     const append = exampleAppend(sesame, noStream, 2);
     const first = await log.append(append);
@@ -181,7 +181,7 @@ describe('the identity of a log', () => {
     expect((await open()).identity.restoreEpoch).toBe(1);
   });
 
-  test('begins an epoch that it never had each time it is told of a restore, also of one backup twice', async () => {
+  test('begins a new epoch at each restore, also if one backup is restored twice', async () => {
     await open();
     const epochs = new Set<number>();
     for (let times = 0; times < 3; times++) {

@@ -143,7 +143,7 @@ describe('a campaign', () => {
     expect(text).toContain('as we reported it: 5,000.00 ETB');
   });
 
-  it('refuses by name what is wrong, and does none of it', async () => {
+  it('refuses wrong input by name, and records none of it', async () => {
     const { coordinator, treasurer } = village.by;
     const { campaignId, grantId } = await raised();
     const withdrawn = { grantId, reason: 'The council voted it down.' };
@@ -192,7 +192,7 @@ describe('a campaign', () => {
     expect(its).toMatchObject(Array(2).fill({ balance: { amount: '0.00' } }));
   });
 
-  it('is ended at the console by who says which members had a stand', async () => {
+  it('is ended in the console by a person who says which members had a stand', async () => {
     const { campaignId } = await raised();
     const { treasurer } = village.by;
     const cost = { campaignId, line: 'Stands', amount: birr(700), supplierId: village.supplierId, evidence };

@@ -53,7 +53,7 @@ describe('An operator at the command line', () => {
     expect(await rolesOf((await jointly('token', 'almaz', '--days', '30')).out)).toEqual(['COORDINATOR']);
   });
 
-  it('hears why an association can’t be founded, without a stack trace', async () => {
+  it('gets the reason why an association can’t be founded, without a stack trace', async () => {
     const { code, err } = await jointly('association', 'create', 'reop', ...founding, ...coordinator, ...treasurer);
     expect(code).toBe(1);
     expect(err).toMatch(/^jointly: createAssociation was refused\. .*\(ASSOCIATION_EXISTS\)\n$/);
@@ -125,13 +125,13 @@ describe('An operator at the command line', () => {
     expect(await people()).toBe(before);
   });
 
-  it('can’t fold read models anew under a running server', async () => {
+  it('can’t rebuild read models while the server runs', async () => {
     const { code, err } = await jointly('projections', 'rebuild');
     expect(code).toBe(1);
     expect(err).toBe(`jointly: A server runs on ${directory}. Stop it, then rebuild.\n`);
   });
 
-  it('folds read models anew while it is stopped', async () => {
+  it('rebuilds read models while the server is stopped', async () => {
     await server.stop();
     expect(await jointly('projections', 'rebuild')).toMatchObject({
       code: 0,

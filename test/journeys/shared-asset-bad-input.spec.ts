@@ -174,7 +174,7 @@ describe('bad input about shared assets', () => {
     );
   });
 
-  it('about money is refused: a pledge that is none any more, a surplus where nothing was earned', async () => {
+  it('about money is refused: a pledge that was withdrawn, a surplus where nothing was earned', async () => {
     const { coordinator, treasurer } = village.by;
     const assetId = await pressInService(village);
     await coordinator.does('openFunding', { actionId: assetId, target: birr('500'), closesAt: '2026-02-01T00:00:00Z' });
@@ -225,7 +225,7 @@ describe('bad input about shared assets', () => {
       expect([status, body.errors[0].extensions.code]).toEqual([400, 'GRAPHQL_VALIDATION_FAILED']);
     });
 
-    it('strangers hear the same of an asset of another association as of one that does not exist', async () => {
+    it('strangers get the same answer for an asset of another association as for an unknown one', async () => {
       const ask = async (association: string, id: string) => {
         const { body } = await other.by.coordinator.send(ofAsset('title'), { id }, { association });
         return {

@@ -9,7 +9,7 @@ const oneBooking = `query ($id: ID!) {
   }
 }`;
 
-describe('what custodians write on paper and enter in the evening', () => {
+describe('a custodian’s late entry from paper', () => {
   let server: SpawnedServer;
   let village: Village;
   let assetId: string;
@@ -91,7 +91,7 @@ describe('what custodians write on paper and enter in the evening', () => {
     expect(sharedAsset.statement.costRecovery).toEqual({ feeIncome: { amount: '0.00' }, income: { amount: '100.00' } });
   });
 
-  it('is told whom a downtime displaces, by which step of it, and what there is instead', async () => {
+  it('lists whom each step of a downtime displaces, and the other slots that they are offered', async () => {
     const { inspector } = village.by;
     const [first, second, third] = [
       await books(0, 8, '09:00', '10:00'),

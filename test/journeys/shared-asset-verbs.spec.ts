@@ -199,7 +199,7 @@ describe('other commands on shared assets', () => {
     expect(await paysInFull(village, visitor)).toBe('420.00');
   });
 
-  it('who does not come pays the fee, and is told', async () => {
+  it('a member that does not come pays the fee, and sees it', async () => {
     const assetId = await pressInService(village);
     const { by, enterpriseId } = village.members[2]!;
     const wish = { assetId, enterpriseId, ...slot(7, '09:00', '10:00') };

@@ -60,7 +60,7 @@ describe('An operator, while no server runs,', () => {
     expect(existsSync(bid) ? statSync(bid).size : size).toBe(size);
   });
 
-  it('hears in a sentence that the master key is in the settings of the server', async () => {
+  it('gets a one-sentence error if the master key is in the settings of the server', async () => {
     rmSync(at('keys', 'master.key'));
     const { code, err } = await jointly(['audit', 'key']);
     expect([code, err]).toEqual([1, expect.stringMatching(/^jointly: .* set JOINTLY_MASTER_KEY.*\n$/)]);

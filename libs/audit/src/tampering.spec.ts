@@ -90,7 +90,7 @@ describe('verification finds and locates tampering:', () => {
     expect(await first(changed)).toEqual([at + 1, 'it is not written in canonical JSON', 1]);
   });
 
-  it('all of it was written anew and signed: only a checkpoint that somebody else kept shows it', async () => {
+  it('all of it was rewritten and signed: only a checkpoint that somebody else kept shows it', async () => {
     const forked = exported(
       rewritten(at, ({ metadata }) => ({ metadata: { ...metadata, salt: 'AQECAwQFBgcICQoLDA0ODw' } })),
     );

@@ -28,7 +28,7 @@ describe('A telephone number as people write it', () => {
     ['ET', '0911 000 203 000', 'PHONE_TOO_LONG'],
     ['ET', '2.51911E+11', 'PHONE_LOST_DIGITS'],
     ['ET', '2,51911E+11', 'PHONE_LOST_DIGITS'],
-  ] as const)('of %s is none in %j: %s', (country, text, fault) => {
+  ] as const)('of %s is invalid as %j: %s', (country, text, fault) => {
     expect(phonesIn(text, country)).toEqual({ phones: [], fault });
   });
 

@@ -192,7 +192,7 @@ describe('The participation rate', () => {
     expect(rate(state, [], { minimumMembershipShare: '0' })).toMatchObject({ k: 0, n: 1 });
   });
 
-  test('adds up the days of who left and came back', () => {
+  test('adds up the days of a member that left and came back', () => {
     const state = members(membership('abebe', 0), membership('abebe', 30, false), membership('abebe', 80));
     expect(rate(state, pays('abebe', 10))).toMatchObject({ k: 1, n: 1 });
   });

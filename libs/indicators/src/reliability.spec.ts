@@ -68,7 +68,7 @@ describe('Reliability', () => {
     expect(of([...history, ...excused])).toEqual(of(history));
   });
 
-  test('leaves out what is disputed or excused, with its parts, until it is told otherwise; what was kept stays', () => {
+  test('leaves out disputed or excused obligations until that ends, except for the part that was kept', () => {
     const missed = [owes('abebe', 'o4'), shows('abebe', 'o4', { outcome: '0' })];
     const late = [owes('abebe', 'o4_return'), shows('abebe', 'o4_return', { outcome: '0.5' })];
     const aside = (on: boolean) =>

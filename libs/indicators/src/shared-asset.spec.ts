@@ -91,7 +91,7 @@ describe('Of a shared asset, savings', () => {
     expect(figure!.realised).toMatchObject({ n: 2, saving: { minor: 700_00 }, rate: '0.437500' });
   });
 
-  test('are stated anew for the one booking whose bill was corrected', () => {
+  test('are recorded again only for the booking whose bill was corrected', () => {
     const wrong = saves('REALISED', 'abebe', 2, 700, 400, booking('a'));
     const right = saves('REALISED', 'abebe', 1, 350, 200, { ...booking('a'), supersedes: wrong.id });
     const [figure] = view([wrong, saves('REALISED', 'abebe', 3, 900, 500, booking('b')), right]);

@@ -92,7 +92,7 @@ describe('a proof by RFC 6962', () => {
     );
   });
 
-  it('is of a leaf that is there, and of a tree that is not empty', () => {
+  it('needs an existing leaf and a tree that is not empty', () => {
     expect(() => inclusionSpans(8, 8)).toThrow(RangeError);
     expect(() => consistencySpans(0, 8)).toThrow(RangeError);
     expect(() => consistencySpans(9, 8)).toThrow(RangeError);

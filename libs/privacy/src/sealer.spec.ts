@@ -111,7 +111,7 @@ describe('sealing an event', () => {
     expect(setup().sealer.seal(demand, data, place)).toBe(data);
   });
 
-  it('seals a union by the variant that the value is of, and in doubt by the one that seals', () => {
+  it('seals a union by the variant of its value, and in doubt by the variant with personal data', () => {
     const consented = defineEvent('Consented', '.', {
       id: Type.String(),
       how: Type.Union([

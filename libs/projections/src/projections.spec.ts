@@ -51,14 +51,14 @@ describe('A projection', () => {
     ]);
   });
 
-  it('reads a stream anew only when it has not folded it along', async () => {
+  it('reads a stream again only if it has not followed it', async () => {
     const log = logOf(numbers(50), 3);
     const directory = temporaryDirectory();
     await foldAll(log, directory, projections, 7);
     expect(log.streamReads).toBe(0);
   });
 
-  it('derives a document once for all events of a batch, and gives it to who reads it in between', async () => {
+  it('derives a document once for a batch, and also when it is read in between', async () => {
     const [once, often] = [temporaryDirectory(), temporaryDirectory()];
     const log = logOf([1, 2, 3, 4], 1);
     derivations.count = 0;

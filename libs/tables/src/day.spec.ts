@@ -35,5 +35,5 @@ describe('A day that somebody writes', () => {
     '9 March to 12 March 2027',
     '45127788',
     '',
-  ])('is none: %j', (text) => expect(writtenDay(text)).toBeUndefined());
+  ])('is refused: %j', (text) => expect(writtenDay(text)).toBeUndefined());
 });

@@ -49,7 +49,7 @@ describe('A figure that somebody types', () => {
     ['kg', 3, '', { wrong: 'NOT_A_FIGURE' }],
     ['kg', 3, '−7', { wrong: 'NEGATIVE' }],
     ['piece', 0, '7,5', { mostDecimals: 0 }],
-  ])('is refused where it is none for the field: %s with %d decimals, %j', (of, decimals, text, refusal) => {
+  ])('is refused if it does not fit the field: %s with %d decimals, %j', (of, decimals, text, refusal) => {
     expect(read('en', of, decimals, text)).toEqual(refusal);
   });
 

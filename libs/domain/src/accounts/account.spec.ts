@@ -34,7 +34,7 @@ function posts(story: PurchaseStory, itemId: string, minor: number, dueIn = 30):
   story.does(PostObligation, item, systemActor);
 }
 
-describe('what a member owes', () => {
+describe('a member’s debt', () => {
   it('follows from the allocation, due by the association’s rule', () => {
     const story = charged();
     expect(story.events.length).toBeGreaterThan(0);

@@ -78,7 +78,7 @@ describe('a commitment that a coordinator recorded from a signed paper', () => {
     expect(decides(story, 'ConfirmBulkPurchaseWord', answer, treasurer).refusal?.code).toBe('COMMITMENTS_CLOSED');
   });
 
-  it('is turned down where the paper says something else, also by who recorded it', () => {
+  it('can be rejected if the paper says something else, also by the person who recorded it', () => {
     const { story, answer } = recorded();
     const reason = { reason: 'The paper says 50 kg.' };
     const turned = decides(story, 'TurnDownBulkPurchaseWord', answer, coordinator, reason);

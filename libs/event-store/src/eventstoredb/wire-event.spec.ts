@@ -104,7 +104,7 @@ test.each([
   expect(() => fromWire(recorded(event({}), change))).toThrow(ForeignEvent);
 });
 
-test("the server's own streams and the log's identity are none of ours", () => {
+test('the server’s own streams and the log’s identity are not read as events', () => {
   expect(['bulkPurchase-kaffa.1', '$stats-1', 'log-identity', '$$bulkPurchase-kaffa.1'].filter(isOurs)).toEqual([
     'bulkPurchase-kaffa.1',
   ]);

@@ -122,7 +122,7 @@ describe('a stream with a snapshot', () => {
     expect(revision()).toBe(7);
   });
 
-  it('recognises a command from before it, gives a recorded refusal again, and notices a key that is used anew', async () => {
+  it('recognises an earlier command, repeats a recorded refusal, and notices a reused key', async () => {
     const { open, foldedBy } = hill();
     const { snapshots } = snapshotsInMemory();
     const first = await open(snapshots).execute(store('k0'));

@@ -86,7 +86,7 @@ describe('A member’s statement', () => {
   });
 });
 
-describe('What is owed', () => {
+describe('A debt', () => {
   it('is due, overdue and settled as time and payments have it, and open again when a payment bounces', async () => {
     const story = charged();
     const dueAt = later(story.world.now, days(30));
@@ -143,7 +143,7 @@ describe('What is owed', () => {
   });
 });
 
-it('What is owed in another book is told apart', async () => {
+it('A debt in another book is kept apart', async () => {
   const story = charged();
   const action = { kind: 'consortium', id: 'consortium_press' };
   const owed = { party: { kind: 'MEMBER' as const, id: first }, itemId: 'charge_there', action, amount: etb(5) };
@@ -157,7 +157,7 @@ it('What is owed in another book is told apart', async () => {
   expect(await inBooks({ book: null })).toEqual([[null, 9_500]]);
 });
 
-describe('What somebody entered', () => {
+describe('An entered item', () => {
   it('waits for a second person, and names both in the end', async () => {
     const story = charged();
     const [obligationId] = Object.keys(story.openOn(second));

@@ -1,7 +1,7 @@
 import { CampaignStory, etb, testAssociation } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
-describe('What waits for another person in a campaign', () => {
+describe('The open proposal of a campaign', () => {
   const open = (story: CampaignStory) =>
     lookAt(story, async ({ proposals }) => (await proposals.open(testAssociation, { first: 10 })).entries);
 

@@ -1,7 +1,7 @@
 import { AssetStory, memberId, monday, testAssociation } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
-it('Members that used a machine of another member are known, and its owner’s own use is none', async () => {
+it('The use of another member’s machine creates a tie, and the owner’s own use does not', async () => {
   const story = new AssetStory({ owner: { kind: 'ENTERPRISE', enterpriseId: memberId(2) } });
   const hires = () =>
     lookAt(story, async ({ ties }) => (await ties.hires(testAssociation)).filter(({ parties }) => parties.length));

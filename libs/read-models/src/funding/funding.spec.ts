@@ -18,7 +18,7 @@ const closesAt = january(20, '00:00');
 const opened = () => new AssetStory().opensFunding(900, closesAt);
 const shownOf = (story: AssetStory) => lookAt(story, ({ fundings }) => fundings.of(testAssociation, story.id));
 
-describe('What is raised for a joint action', () => {
+describe('The funding of a joint action', () => {
   it('says what a grant bore also where nothing of it goes back', async () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     story.spends(2_100);
@@ -27,7 +27,7 @@ describe('What is raised for a joint action', () => {
     expect(funding!.grants).toMatchObject([{ borne: etb(1_200) }]);
   });
 
-  it('is told pledge by pledge and grant by grant, with totals', async () => {
+  it('lists each pledge and grant, with totals', async () => {
     const story = opened();
     story.pledges(1, 300);
     story.pledges(2, 100);
@@ -61,7 +61,7 @@ describe('What is raised for a joint action', () => {
     expect(await shownOf(story)).toMatchObject([{ granted: etb(400), grants: [{ amount: etb(400) }] }]);
   });
 
-  it('is nothing where the target was missed, and is told apart from a later attempt', async () => {
+  it('is zero if the target was missed, and is kept apart from a later attempt', async () => {
     const story = opened();
     story.pledges(1, 300);
     story.at(closesAt).opensFunding(900, january(30, '00:00')).grants(50);

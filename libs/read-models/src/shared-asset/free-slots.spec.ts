@@ -40,7 +40,7 @@ describe('Free slots', () => {
     expect(await free(story)).toEqual([slot('05:00', '07:00'), slot('07:00', '09:00'), slot('09:00', '11:00')]);
   });
 
-  it('are none in the past, and none of an asset that is retired, out of service too long or not in use yet', async () => {
+  it('are empty in the past, and for an asset that is retired, out of service too long or not in use yet', async () => {
     const story = open();
     expect(await free(story, january(7, '12:00'))).toEqual([slot('12:00', '14:00')]);
     story.does(ReportDowntime, { expectedEndAt: january(5, '09:00'), cause: 'OTHER' }, custodian);

@@ -80,7 +80,7 @@ describe('An asset', () => {
   });
 });
 
-describe('What is on file about an asset', () => {
+describe('The records of an asset', () => {
   it('are its tariffs in the order in which they come into force, one for a moment', async () => {
     const story = new AssetStory();
     const from = (day: number) => {

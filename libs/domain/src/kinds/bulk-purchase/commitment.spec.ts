@@ -37,7 +37,7 @@ describe('a commitment', () => {
     expect(commits(new PurchaseStory().award(), change).refusal?.code).toBe(code);
   });
 
-  it('is changed in one step, withdrawn before the cut-off, and made anew', () => {
+  it('can be changed in one step, withdrawn before the cut-off, and made again', () => {
     const story = new PurchaseStory().award();
     expect(withdraws(story).refusal?.code).toBe('NOT_COMMITTED');
     commits(story);

@@ -77,7 +77,7 @@ describe('a demand', () => {
     expect(story.tries(commands.CloseDemand, {}).refusal?.code).toBe('DEMAND_CLOSED');
   });
 
-  it('can be withdrawn and registered anew', () => {
+  it('can be withdrawn and registered again', () => {
     const story = new PurchaseStory().invite();
     const withdrawal = { enterpriseId: first, reason: 'Bought elsewhere.' };
     expect(story.tries(commands.WithdrawFromPurchase, withdrawal, delegateOf(first)).refusal?.code).toBe('NO_DEMAND');

@@ -83,7 +83,7 @@ describe('A dispute about a bill', () => {
     expect(story.openOn(first)).toEqual({ [line.lineId]: 100_00 });
   });
 
-  it('can be decided anew: the earlier outcome is taken back, and the books are as if it had never been', () => {
+  it('can be decided again, which reverses the earlier outcome in the books', () => {
     const { story, disputes, line } = billed();
     const before = story.balance(/^use/);
     const opened = disputes.opens(line);

@@ -20,7 +20,7 @@ import { ApproveSaleContract, ExcuseSalePromise, SendSaleLot } from './commands'
 
 const [first, second] = [memberId(1), memberId(2)];
 
-describe('What a member hands over', () => {
+describe('A member’s delivery', () => {
   it('counts once the member, or another person with a role, has confirmed what was weighed', () => {
     const story = new SaleStory({ terms: { advance: '0.6' } }).contracts(500);
     const weighed = story.weighs(1, 480);
@@ -78,7 +78,7 @@ describe('What a member hands over', () => {
     expect([story.sale.deliveries.size, story.owes(first)]).toEqual([0, 0]);
   });
 
-  it('is of a grade that the buyer takes, after the contract, and not in the future', () => {
+  it('must have a grade that the buyer takes, and a time after the contract and not in the future', () => {
     const story = new SaleStory();
     expect(story.weighs(1, 10).refusal?.code).toBe('NOT_CONTRACTED');
     story.contracts(500);

@@ -218,7 +218,7 @@ describe('The proceeds of a sale', () => {
   });
 });
 
-describe('What members gained', () => {
+describe('The members’ gain', () => {
   it('is verified once, by a verifier who sells nothing here', () => {
     const story = harvest();
     const { shareId } = story.sale.shared!;

@@ -18,7 +18,7 @@ describe('A quality mark', () => {
     expect(story.licence(1)?.endsAt).toBe('2029-01-05T08:00:00.000Z');
   });
 
-  it('is neither audited nor decided on by who acts for the member', () => {
+  it('can’t be audited or decided by a person who acts for the member', () => {
     const story = new MarkStory();
     const own = delegateOf(memberId(1));
     story.grant(own, 'INSPECTOR');
@@ -116,7 +116,7 @@ describe('A quality mark', () => {
     expect(story.licence(1)?.standing).toBe('GIVEN_UP');
   });
 
-  it('stays valid where another person finds that a fault is none, or a later audit finds it mended in time', () => {
+  it('stays valid if another person rejects the finding, or a later audit finds it mended in time', () => {
     const story = new MarkStory().licenses(1).licenses(2);
     story.turnsDown(story.audits(1, 'LICENCE', false));
     const fault = story.audits(2, 'LICENCE', false);

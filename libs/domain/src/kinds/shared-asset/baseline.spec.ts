@@ -28,7 +28,7 @@ const declared = (story: AssetStory, data: object): string =>
 const verifies = (story: AssetStory, baselineId: string, actor: PersonId = verifier) =>
   story.tries(VerifyHireBaseline, { baselineId }, actor).refusal?.code;
 
-describe('what owning one alone costs', () => {
+describe('the cost of owning an asset alone', () => {
   it('is wear, capital and fixed cost by the unit, and what each unit adds', () => {
     expect(ownershipRate(ownership).toFixed()).toBe('30');
     expect(ownershipRate({ ...ownership, annualUnits: '300' }).toFixed()).toBe('38.333333');
@@ -81,7 +81,7 @@ describe('a baseline', () => {
   });
 });
 
-describe('what a use would have cost elsewhere', () => {
+describe('the cost of a use elsewhere', () => {
   function baselinesOf(
     setting: AssetSetting,
     before: (story: AssetStory) => void,

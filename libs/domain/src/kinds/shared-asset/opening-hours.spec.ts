@@ -99,7 +99,7 @@ describe('a quota period', () => {
     ]);
   });
 
-  it('is none without a quota', () => {
+  it('does not exist without a quota', () => {
     expect(quotaParts(slot('2026-01-05T08:00Z', '2026-01-05T09:00Z'), {}, 'Africa/Addis_Ababa')).toEqual([]);
   });
 });

@@ -16,7 +16,7 @@ function used(): { story: AssetStory; readings: string[] } {
   return { story, readings: uses.map((bookingId) => story.booking(bookingId)!.usage!.inReadingId!) };
 }
 
-describe('what a member owes for its uses', () => {
+describe('a member’s debt for its uses', () => {
   it('equals the bills by the present readings less its payments, after any corrections', () => {
     const correction = fc.record({ of: fc.constantFrom(0, 1), tenths: fc.integer({ min: 1000, max: 1090 }) });
     const payment = fc.record({ birr: fc.integer({ min: 1, max: 30_000 }) });

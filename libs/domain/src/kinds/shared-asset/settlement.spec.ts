@@ -114,7 +114,7 @@ describe('a shared asset, from its funding to its surplus', () => {
   });
 });
 
-describe('what a booking costs', () => {
+describe('the charges of a booking:', () => {
   it('a bill that was too high is reduced while it is open', () => {
     const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, basis: 'METER' } });
     story.uses(1, tomorrow(4), tomorrow(6), ['100', '101']);

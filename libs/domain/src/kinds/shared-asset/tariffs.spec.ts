@@ -92,7 +92,7 @@ describe('a tariff', () => {
   });
 });
 
-describe('what a booking is expected to cost', () => {
+describe('the expected cost of a booking', () => {
   const slot = { start: monday('10:00'), end: monday('11:30') };
   const expected = (tariff: AssetSetting['tariff'], member = true, meterUnit = 'kg') => {
     const { asset } = new AssetStory({ tariff: tariff ?? null, meterUnit });

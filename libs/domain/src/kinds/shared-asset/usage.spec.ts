@@ -115,7 +115,7 @@ describe('a hand-over', () => {
     expect([code(memberId(2)), code(memberId(1))]).toEqual(['NOT_FOUND', undefined]);
   });
 
-  it('is of a booking that is confirmed and not missed yet', () => {
+  it('needs a booking that is confirmed and not missed yet', () => {
     const { story, bookingId } = tenToTwelve();
     const code = (id: string) => story.tries(RecordHandOver, { ...story.naming(id), ...good }, custodian).refusal?.code;
     expect(code('booking_none')).toBe('NOT_FOUND');

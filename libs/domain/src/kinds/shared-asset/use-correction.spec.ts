@@ -91,7 +91,7 @@ describe('A correction of the times of a use', () => {
     expect(story.owes(memberId(1))).toBe(600_00);
   });
 
-  it('says anew whether the asset came back in time', () => {
+  it('records again whether the asset came back in time', () => {
     const { story, bookingId } = backAtTwo();
     corrected(story, bookingId, '10:00', '12:00');
     corrected(story, bookingId, '10:00', '13:00');

@@ -78,7 +78,7 @@ describe('a surplus', () => {
     });
   });
 
-  it('is none where nothing is left, and the figures say so', () => {
+  it('is refused if nothing is left, with the figures', () => {
     const story = uses(new AssetStory(hourly), [1, 4]);
     expect(proposes(story).refusal?.code).toBe('NOTHING_TO_SHARE_OF');
     spends(story, 100);
@@ -90,7 +90,7 @@ describe('a surplus', () => {
     });
   });
 
-  it('is none before any money came in', () => {
+  it('is refused before any money came in', () => {
     const story = new AssetStory(hourly);
     agrees(story, {});
     const nothing = { received: etb(0), spent: etb(0), carried: etb(0) };
@@ -195,7 +195,7 @@ describe('the order in which a surplus is shared', () => {
 });
 
 describe('a distribution that was wrong', () => {
-  it('is taken back by two people, and shared anew by the same use', () => {
+  it('is taken back by two people, and shared again by the same use', () => {
     const story = pays(new AssetStory(hourly), [1, 1], [2, 3]);
     agrees(story, { rest: 'EQUAL' });
     shared(story);

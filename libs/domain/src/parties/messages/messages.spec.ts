@@ -46,7 +46,7 @@ describe('a message', () => {
   });
 });
 
-it('Messages begin anew after a restore', () => {
+it('Messages start again after a restore', () => {
   const log = { log: 'log_0' };
   const begun = given().when(BeginMessages, log, { actor: systemActor, association: platform });
   expect(begun.state<MessagesState>().begun).toBe('log_0');

@@ -113,7 +113,7 @@ describe('Invited suppliers', () => {
     expect(awaited()).toEqual([]);
   });
 
-  it('are reminded once, on the day before the deadline, by a message or by who sent their links', () => {
+  it('are reminded once, on the day before the deadline, by a message or by the officers who sent their links', () => {
     const { story, suppliers } = tendered();
     const reminds = (data = {}, actor: PersonId = coordinator) =>
       story.tries(commands.RemindSuppliers, data, actor).refusal?.code;

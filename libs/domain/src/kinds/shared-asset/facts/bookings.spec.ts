@@ -140,7 +140,7 @@ describe('the facts of a booking record', () => {
     expect(story.facts('committed')).toHaveLength(1);
   });
 
-  it('an excused no-show, as nobody’s fault in place of a broken one', () => {
+  it('an excused no-show as neutral, in place of the broken obligation', () => {
     const story = missed().wait(72).excuses();
     const [broken, neutral] = story.facts('obligationDischarged');
     expect(broken).toMatchObject({ outcome: '0' });
@@ -149,7 +149,7 @@ describe('the facts of a booking record', () => {
     expect(story.facts('committed')).toHaveLength(1);
   });
 
-  it('an excused late release, as nobody’s fault, and binding no more than before', () => {
+  it('an excused late release as neutral, and still not binding', () => {
     const story = new BookedPress().releases('09:30').excuses();
     const [late, neutral] = story.facts('obligationDischarged');
     expect(neutral).toMatchObject({ outcome: 'NEUTRAL', supersedes: late!.id, observedAt: monday('09:30') });
@@ -239,7 +239,7 @@ describe('the facts of a use record', () => {
     return baselineId;
   };
 
-  it('what it saved against each baseline, and anew when a bill is corrected', () => {
+  it('its saving against each baseline, and again when a bill is corrected', () => {
     const story = new AssetStory({ meterUnit: 'h', tariff: { basis: 'METER' } });
     declares(story, { basis: 'HIRE_RATE', rate: price('350') });
     const wear = { price: etb(4400), salvage: etb(0), lifeYears: 1, capitalRate: '0', fixedPerYear: etb(0) };
