@@ -4,6 +4,7 @@ import type { Browser, BrowserContextOptions, Page as BrowserPage } from 'playwr
 import { caughtUp } from '../journeys/caught-up';
 import { executablePath, newPhone, openBrowser } from './chromium';
 import type { Page } from './driver';
+import { axeFaultsOf } from './faults';
 import { HttpPage } from './driver/http-page';
 
 let started: Promise<Browser> | undefined;
@@ -62,24 +63,16 @@ export async function lookAt<Seen>(page: Page, look: (shown: BrowserPage) => Pro
   return look(phone).finally(() => phone.context().close());
 }
 
-const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
-
-interface Axe {
-  run(options: object): Promise<{ violations: { id: string; nodes: { html: string }[] }[] }>;
-}
-
 /** What axe finds hard to use on a page, in a window as tall as the page: what sticks to its foot would cover something. */
 export async function flawsOf(page: Page, { rules = {}, width = 360 } = {}): Promise<string[]> {
   const violations = await lookAt(page, async (shown) => {
     const size = shown.viewportSize()!;
     await shown.setViewportSize({ width, height: 4_000 });
-    if (!(await shown.evaluate(() => 'axe' in globalThis))) await shown.evaluate(axe);
-    const run = async (options: object) => (await (globalThis as unknown as { axe: Axe }).axe.run(options)).violations;
-    const found = await shown.evaluate(run, { resultTypes: ['violations'], ...rules });
+    const found = await axeFaultsOf(shown, rules);
     await shown.setViewportSize(size);
     return found;
   });
-  return (violations ?? []).map(({ id, nodes }) => `${new URL(page.url()).pathname}: ${id} ${nodes[0]!.html}`);
+  return (violations ?? []).map((fault) => `${new URL(page.url()).pathname}: ${fault}`);
 }
 
 /** Printed on A5, and so on A4. */

@@ -106,6 +106,8 @@ async function formPage(
   };
   const choices = Object.fromEntries(await Promise.all(inputs.filter(({ type }) => type === 'ID').map(choicesOf)));
   const currency = 'currency' in subject ? subject.currency : who.association!.currency;
+  // A link from the row of a part, such as `?runId=…`, chooses it.
+  const chosen = Object.fromEntries([...visit.address.searchParams].filter(([name]) => Object.hasOwn(parts, name)));
   const title = t(`command.${command}`);
   const body = (
     <>
@@ -119,7 +121,12 @@ async function formPage(
           cancel={back[0]}
           done={t('actions.done', { title })}
         >
-          <Inputs inputs={inputs} values={presentValues(subject, command)} currency={currency} choices={choices} />
+          <Inputs
+            inputs={inputs}
+            values={{ ...presentValues(subject, command), ...chosen }}
+            currency={currency}
+            choices={choices}
+          />
         </Form>
       </Card>
     </>

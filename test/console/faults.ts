@@ -1,0 +1,73 @@
+// What makes a page hard to use, as a browser shows it.
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+
+const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
+
+interface Axe {
+  run(options: object): Promise<{ violations: { id: string; nodes: { html: string }[] }[] }>;
+}
+
+export async function axeFaultsOf(page: Page, rules: object = {}): Promise<string[]> {
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe);
+  const run = async (options: object) => (await (globalThis as unknown as { axe: Axe }).axe.run(options)).violations;
+  const found = await page.evaluate(run, { resultTypes: ['violations'], ...rules });
+  return found.map(({ id, nodes }) => `${id} ${nodes[0]!.html}`);
+}
+
+interface Line {
+  readonly text: string;
+  /** The number of its text in the page. */
+  readonly node: number;
+  readonly box: { left: number; right: number; top: number; bottom: number };
+  /** The sides of the card in which it stands, or of the window. */
+  readonly room: { left: number; right: number };
+}
+
+/** Runs in the browser. Each line of text that people can see. */
+function visibleLines(): Line[] {
+  const isShown = (element: Element | null): boolean =>
+    !element || (getComputedStyle(element).clipPath === 'none' && isShown(element.parentElement));
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const lines: Line[] = [];
+  for (let node = 0; walker.nextNode(); node++) {
+    const [text, parent] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!];
+    if (!text || !parent.checkVisibility({ visibilityProperty: true }) || !isShown(parent)) continue;
+    const range = document.createRange();
+    range.selectNodeContents(walker.currentNode);
+    const room = (parent.closest('.card, .print') ?? document.documentElement).getBoundingClientRect();
+    for (const { left, right, top, bottom, height } of range.getClientRects())
+      // Letters do not fill the top and the bottom of their line.
+      lines.push({
+        text,
+        node,
+        box: { left, right, top: top + height / 5, bottom: bottom - height / 5 },
+        room: { left: room.left, right: room.right },
+      });
+  }
+  return lines;
+}
+
+const overlap = ({ box: a }: Line, { box: b }: Line): boolean =>
+  Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
+
+/** Overflow and overlapping text, in a window as tall as the page: what sticks to its foot would cover something. */
+export async function layoutFaultsOf(page: Page, width: number): Promise<string[]> {
+  await page.setViewportSize({ width, height: 800 });
+  const [wide, height] = await page.evaluate(
+    () => [document.documentElement.scrollWidth, document.documentElement.scrollHeight] as const,
+  );
+  await page.setViewportSize({ width, height });
+  const lines = await page.evaluate(visibleLines);
+  const outside = lines.find(({ box, room }) => box.left < room.left - 1 || box.right > room.right + 1);
+  const overlapping = lines.flatMap((line) =>
+    lines
+      .filter((other) => other.node > line.node && overlap(line, other))
+      .map(({ text }) => `"${line.text}" overlaps "${text}"`),
+  );
+  return [
+    ...(wide > width ? [`the page is ${wide} px wide`] : []),
+    ...(outside ? [`"${outside.text}" sticks out`] : []),
+    ...overlapping.slice(0, 3),
+  ];
+}
