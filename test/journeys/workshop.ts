@@ -51,7 +51,7 @@ export const hireRate = {
 export const personOf = async (client: Client): Promise<string> =>
   (await client.ask('{ me { person { id } } }')).me.person.id;
 
-/** A press that can be booked, kept by the association's inspector; with a meter where its first reading is told. */
+/** A press that can be booked, kept by the association's inspector; with a meter if a first reading is given. */
 export async function pressInService(village: Village, rules: object = {}, reading?: string): Promise<string> {
   const { coordinator, inspector, treasurer } = village.by;
   const { assetId } = await coordinator.does(

@@ -9,7 +9,7 @@ import type { Node, ReadCall } from './node';
 
 const noPosition = 2n ** 64n - 1n;
 
-/** One subscriber: first what is there, then a word that it has caught up, then what comes. */
+/** One subscriber: first what is there, then a notice that it has caught up, then what comes. */
 export class Subscription {
   private readonly options: ReadReq.Options;
   private readonly matches: (record: LogRecord) => boolean;

@@ -8,7 +8,7 @@ import { dueOf, type OpenAccount } from './state';
 
 const actions = ['seed', 'press'].map((id) => ({ kind: 'campaign', id }));
 
-/** One account on which anything is asked for, in any order, and beside it the slow ledger, told what was accepted. */
+/** An account that gets any commands in any order, and a reference ledger that gets the accepted ones. */
 class Histories {
   readonly story = new Story({ members: 1 });
   readonly slow = new SlowLedger(() => this.story.world.now);

@@ -8,7 +8,7 @@ story.pay(memberId(1), 9_000_00);
 const events = story.of(/association-enterprise_1$/) as RecordedEvent<AccountEvent>[];
 const paid = events.at(-1) as RecordedAccountEvent<'ItemPosted'>;
 
-/** What is found where the last event, a payment of 9,000.00, is told otherwise. */
+/** What the check finds if the last event, a payment of 9,000.00, is changed. */
 function faults(change: Partial<RecordedAccountEvent<'ItemPosted'>['data']> = {}): string[] {
   const account = events.slice(0, -1).reduce((before, event) => checkEvent(before, event), emptyCheck);
   return checkEvent(account, { ...paid, data: { ...paid.data, ...change } }).faults;

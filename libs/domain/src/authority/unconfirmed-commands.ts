@@ -75,7 +75,8 @@ export interface UnconfirmedCommand {
 export type UnconfirmedCommands = Map<string, UnconfirmedCommand>;
 
 interface HasUnconfirmedCommands {
-  readonly unconfirmed: UnconfirmedCommands;
+  /** Commands from signed papers. The name is fixed, since `jointly audit replay` prints it. */
+  readonly words: UnconfirmedCommands;
 }
 
 /**
@@ -87,7 +88,7 @@ export const rejectReplacedPapers = (
   enterprise: EnterpriseId,
   confirmedNow: string | undefined,
 ): PaperEvent[] =>
-  [...((action as Partial<HasUnconfirmedCommands>).unconfirmed?.values() ?? [])]
+  [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
     .filter(({ enterpriseId, wordId }) => enterpriseId === enterprise && wordId !== confirmedNow)
     .map(turnedDown('Replaced by a later answer.'));
 
@@ -97,7 +98,7 @@ export const rejectPapersOfLeaver = (
   enterprise: EnterpriseId,
   isRejected: (paper: UnconfirmedCommand) => boolean,
 ): PaperEvent[] =>
-  [...((action as Partial<HasUnconfirmedCommands>).unconfirmed?.values() ?? [])]
+  [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
     .filter((paper) => paper.enterpriseId === enterprise && isRejected(paper))
     .map(turnedDown('The membership ended.'));
 
@@ -109,7 +110,7 @@ const turnedDown =
   });
 
 /** Rejects all that is not confirmed yet, when it is too late to confirm it. */
-export const rejectLapsedPapers = ({ unconfirmed }: HasUnconfirmedCommands): PaperEvent[] =>
+export const rejectLapsedPapers = ({ words: unconfirmed }: HasUnconfirmedCommands): PaperEvent[] =>
   [...unconfirmed.values()].map(turnedDown('Nobody confirmed it in time.'));
 
 /** Whether the member takes back what binds it, and does not commit itself. */
@@ -123,7 +124,7 @@ export const consentIn = ({ wordId, recordedBy }: Pick<UnconfirmedCommand, 'word
 });
 
 /** A member that withdrew in time must not stay bound because nobody has confirmed its signed paper yet. */
-export const noWithdrawalWaits = ({ unconfirmed }: HasUnconfirmedCommands) =>
+export const noWithdrawalWaits = ({ words: unconfirmed }: HasUnconfirmedCommands) =>
   unconfirmed.some(isWithdrawal) ? refusal('WITHDRAWAL_WAITS') : undefined;
 
 /**
@@ -131,7 +132,7 @@ export const noWithdrawalWaits = ({ unconfirmed }: HasUnconfirmedCommands) =>
  * yet.
  */
 export const isOnlyUnconfirmed = (state: unknown, command: CommandId): boolean =>
-  (state as Partial<HasUnconfirmedCommands>).unconfirmed?.has(newWordId(command)) ?? false;
+  (state as Partial<HasUnconfirmedCommands>).words?.has(newWordId(command)) ?? false;
 
 type Folds = {
   readonly [Type in PaperEvent['type']]: (
@@ -161,9 +162,9 @@ export const withUnconfirmedCommands =
     const isConfirmationEvent = isAboutConfirmation(event);
     const action = isConfirmationEvent ? (state as unknown as Action) : fold(state, event);
     const unconfirmed = isConfirmationEvent
-      ? folds[event.type as PaperEvent['type']](action.unconfirmed, event as never)
-      : withoutConfirmed(action.unconfirmed, event.data['consent'] as Consent | undefined);
-    return unconfirmed === action.unconfirmed ? action : { ...action, unconfirmed };
+      ? folds[event.type as PaperEvent['type']](action.words, event as never)
+      : withoutConfirmed(action.words, event.data['consent'] as Consent | undefined);
+    return unconfirmed === action.words ? action : { ...action, words: unconfirmed };
   };
 
 /** Removes a command that was confirmed and has taken effect. */

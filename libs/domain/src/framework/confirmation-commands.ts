@@ -25,13 +25,13 @@ type OfRecord = Static<TObject<typeof recordFields>>;
 
 interface HasUnconfirmedCommands {
   readonly status: string;
-  readonly unconfirmed: UnconfirmedCommands;
+  readonly words: UnconfirmedCommands;
 }
 
-const isWaiting: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ unconfirmed }, { data }) =>
+const isWaiting: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ words: unconfirmed }, { data }) =>
   unconfirmed.get(data.wordId)?.enterpriseId === data.enterpriseId ? undefined : noSuch('proposal');
 
-const deciderIsNotProposer: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ unconfirmed }, { actor, data }) =>
+const deciderIsNotProposer: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ words: unconfirmed }, { actor, data }) =>
   decisionRefusal(actor, { by: getOrThrow(unconfirmed, data.wordId).recordedBy }, noSuch('proposal'));
 
 /**
@@ -49,7 +49,10 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
   ) => ReturnType<typeof withEnterprise> = withEnterprise,
 ): readonly AnyCommandDefinition[] {
   const byType = new Map(definitions.map((definition) => [definition.type, definition]));
-  const recordedCommand = ({ unconfirmed }: Action, command: Command<OfRecord>): [AnyCommandDefinition, Command] => {
+  const recordedCommand = (
+    { words: unconfirmed }: Action,
+    command: Command<OfRecord>,
+  ): [AnyCommandDefinition, Command] => {
     const confirmed = getOrThrow(unconfirmed, command.data.wordId);
     // Because of `confirmed`, the command's rules ask for neither a mandate of the actor nor the paper.
     const data = { ...confirmed.said, confirmed } as unknown as Command['data'];

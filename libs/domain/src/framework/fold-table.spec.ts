@@ -30,7 +30,7 @@ describe('a table of folds', () => {
     const { Dusted: _, ...rest } = table;
     // @ts-expect-error -- a forgotten type
     evolveByType<Lamp, LampEvent>(rest);
-    // @ts-expect-error -- a type that there is none of
+    // @ts-expect-error -- an unknown event type
     evolveByType<Lamp, LampEvent>({ ...table, Stolen: unchanged });
     expect(Object.keys(rest)).toHaveLength(2);
   });

@@ -49,7 +49,7 @@ export class Specification {
   }
 }
 
-/** Two names may stand for one stream, which is told once. */
+/** Two names may stand for one stream, whose events are added once. */
 function tell(world: World, streams: Readonly<Record<string, StreamId>>, events: KnownEvents): void {
   const givenStreams = new Set<StreamId>();
   for (const [name, history] of Object.entries(events)) {

@@ -38,7 +38,7 @@ async function shownBaskets(loaded: Loaded, members: readonly EnterpriseId[], vi
   const [{ round }, contentOf] = [loaded, contentsIn(loaded)];
   const own = await viewer.ownEnterprises(models.directory);
   const answers = await models.orderRounds.answersIn(viewer.association, round.roundId, members);
-  const withPaper = new Set(round.unconfirmed.valueSeq().map(({ enterpriseId }) => enterpriseId));
+  const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
   const shown = members.map(async (enterpriseId) => {
     const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
     const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];

@@ -37,7 +37,7 @@ function commandFor({
   if (isCalledOff(round)) return undefined;
   if (isBusy(round)) return [null];
   if (round.status === 'OPEN') return ['setBasket', round.closesAt];
-  if (round.status === 'CLOSED') return [round.unconfirmed.isEmpty() ? 'placeRoundOrder' : 'decide', orderDueAt(round)];
+  if (round.status === 'CLOSED') return [round.words.isEmpty() ? 'placeRoundOrder' : 'decide', orderDueAt(round)];
   if (round.status === 'ORDERED') return ['recordRoundReceipt', round.deliveryAt];
   if (!round.isUnbilled) return undefined;
   if (round.invoices.at(-1)?.approval === 'AWAITED') return ['decide'];

@@ -116,7 +116,7 @@ export function closingEvents(
   by: 'COORDINATOR' | 'DEADLINE',
   at: Instant,
 ): (FundingEvent | PaperEvent)[] {
-  const withdrawals = [...history.unconfirmed.filter(isWithdrawal).values()];
+  const withdrawals = [...history.words.filter(isWithdrawal).values()];
   const funding = withoutContributions(currentFunding(history), withdrawals);
   const reached = isReached(funding);
   const dueAt = later(at, days(funding.paymentDueDays));
@@ -142,7 +142,7 @@ export function closingEvents(
     }),
     { type: 'FundingClosed', data },
     ...(reached ? called : returnEvents(history, funding, failed)),
-    ...rejectLapsedPapers({ unconfirmed: history.unconfirmed.filterNot(isWithdrawal) }),
+    ...rejectLapsedPapers({ words: history.words.filterNot(isWithdrawal) }),
   ];
 }
 

@@ -65,7 +65,7 @@ export interface FundingHistory {
   readonly currency: Currency;
   readonly fundings: OrderedMap<string, Funding>;
   /** Pledges and withdrawals from signed papers that another person still has to confirm. */
-  readonly unconfirmed: UnconfirmedCommands;
+  readonly words: UnconfirmedCommands;
 }
 
 export type FundingState = { readonly status: 'ABSENT' } | FundingHistory;
@@ -83,9 +83,9 @@ const folded = evolveByType<FundingState, FundingEvent>({
         grants: OrderedMap<string, Grant>(),
       };
       const fundings = state.status === 'ABSENT' ? OrderedMap<string, Funding>() : state.fundings;
-      const unconfirmed: UnconfirmedCommands = state.status === 'ABSENT' ? Map() : state.unconfirmed;
+      const words: UnconfirmedCommands = state.status === 'ABSENT' ? Map() : state.words;
       const { currency } = terms.target;
-      return { status: 'OPENED', action, currency, unconfirmed, fundings: fundings.set(terms.fundingId, funding) };
+      return { status: 'OPENED', action, currency, words, fundings: fundings.set(terms.fundingId, funding) };
     },
   },
   ContributionPledged: (fund, { data: { fundingId, enterpriseId, pledgeId, amount: pledged }, eventId: boundBy }) =>
@@ -123,7 +123,7 @@ const folded = evolveByType<FundingState, FundingEvent>({
     withContribution(fund, ids, { owed: borne, boundBy: eventId }),
 });
 
-/** Also keeps, as `unconfirmed`, the pledges from signed papers that another person still has to confirm. */
+/** Also keeps, as `words`, the pledges from signed papers that another person still has to confirm. */
 export const evolveFund = withUnconfirmedCommands(folded);
 
 const withFunding = (

@@ -82,7 +82,7 @@ export interface Sale {
   readonly excused: Set<EnterpriseId>;
   readonly delegates: Delegates;
   /** Commands from signed papers that another person still has to confirm. */
-  readonly unconfirmed: UnconfirmedCommands;
+  readonly words: UnconfirmedCommands;
   readonly progress: Progress;
   /** The offers, by buyer. */
   readonly offers: Map<string, Offer>;
@@ -135,7 +135,7 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
       promises: Map(),
       excused: Set(),
       delegates: Map(),
-      unconfirmed: Map(),
+      words: Map(),
       progress: noProgress,
       offers: Map(),
       gatePrices: [],
@@ -229,7 +229,7 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
   JointSaleCancelled: ({ proposed: _, ...sale }) => ({ ...sale, status: 'CANCELLED' }),
 });
 
-/** Also keeps the delegates of members and, as `unconfirmed`, commands from signed papers that wait for another person. */
+/** Also keeps the delegates of members and, as `words`, commands from signed papers that wait for another person. */
 export const evolveJointSale = withUnconfirmedCommands(
   (state: JointSaleState, event: RecordedEvent<JointSaleEvent>): Sale => withDelegate(folded(state, event), event),
 );

@@ -46,7 +46,7 @@ const folded = evolveByType<RoundState, RoundEvent>({
       ...data,
       status: 'OPEN',
       openedIn: eventId,
-      unconfirmed: Map(),
+      words: Map(),
       progress: noProgress,
       baskets: Map<EnterpriseId, Basket>(),
       numbered: 0,

@@ -67,7 +67,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly status: RoundPhase;
   /** No member knows this id, so it can shift the steps of `progress`. */
   readonly openedIn: EventId;
-  readonly unconfirmed: UnconfirmedCommands;
+  readonly words: UnconfirmedCommands;
   readonly progress: Progress;
   readonly baskets: Map<EnterpriseId, Basket>;
   /** The highest number of a basket. */

@@ -63,7 +63,7 @@ describe('shares', () => {
     expect(story.does(TransferShare, gift, coordinator).events).toMatchObject([{ type: 'WordRecorded' }]);
     expect(story.asset.shares.toJS()).toEqual({ [memberId(1)]: 30 });
     const confirms = allCommands.find(({ type }) => type === 'ConfirmSharedAssetWord')!;
-    story.does(confirms, { enterpriseId: memberId(1), wordId: story.asset.unconfirmed.keySeq().first() }, treasurer);
+    story.does(confirms, { enterpriseId: memberId(1), wordId: story.asset.words.keySeq().first() }, treasurer);
     expect(story.asset.shares.toJS()).toEqual({ [memberId(2)]: 30 });
   });
 

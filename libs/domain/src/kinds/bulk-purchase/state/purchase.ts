@@ -214,7 +214,7 @@ export interface Purchase extends Accepted {
   /** The people who acted for each member. */
   readonly delegates: Delegates;
   /** Members' commands that were recorded from signed papers and wait for another person. */
-  readonly unconfirmed: UnconfirmedCommands;
+  readonly words: UnconfirmedCommands;
   /** The published step of how full the pool is. */
   readonly progress: Progress;
   readonly demandClosed: boolean;

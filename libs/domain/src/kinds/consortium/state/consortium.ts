@@ -157,7 +157,7 @@ export interface Consortium extends Statutes {
   readonly officers: Map<PersonId, Officer>;
   readonly meetings: OrderedMap<string, Meeting>;
   /** Commands from signed papers that another person still has to confirm. */
-  readonly unconfirmed: UnconfirmedCommands;
+  readonly words: UnconfirmedCommands;
 }
 
 export type ConsortiumState = { readonly status: 'ABSENT' } | Consortium;

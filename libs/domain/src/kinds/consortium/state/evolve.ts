@@ -39,7 +39,7 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
       relations: Map<EnterpriseId, Relation>(),
       officers: Map<PersonId, Officer>(),
       meetings: OrderedMap<string, Meeting>(),
-      unconfirmed: Map<string, UnconfirmedCommand>(),
+      words: Map<string, UnconfirmedCommand>(),
     }),
   },
   TitleCorrected: (consortium, { data: { title } }) => ({ ...consortium, title }),
@@ -218,7 +218,7 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
   ConsortiumDissolved: (consortium) => ({ ...consortium, status: 'DISSOLVED' }),
 });
 
-/** Also keeps, as `unconfirmed`, the commands from signed papers that another person still has to confirm. */
+/** Also keeps, as `words`, the commands from signed papers that another person still has to confirm. */
 export const evolveConsortium = withUnconfirmedCommands(folded);
 
 /** The id of the loan that a decision leads to. There is only one, so its part of the decision has a fixed name. */

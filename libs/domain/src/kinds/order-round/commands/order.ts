@@ -36,7 +36,7 @@ const ordering = {
   leftOut: optional(Type.Array(leftOutSchema, { maxItems: 300 }), 'Baskets to leave out, 300 at most.'),
 };
 
-const basketsAreBinding: RoundRule = ({ status, unconfirmed }) => {
+const basketsAreBinding: RoundRule = ({ status, words: unconfirmed }) => {
   if (status === 'OPEN') return refusal('BASKETS_STILL_OPEN');
   return unconfirmed.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
 };

@@ -81,7 +81,7 @@ export interface CorrectedUse extends Slot {
 
 /** The use that a correction changes. `wordId` names the correction; undefined if none with this id waits. */
 export function useToCorrect(asset: Asset, wordId: string, now: Instant): CorrectedUse | undefined {
-  const paper = asset.unconfirmed.get(wordId);
+  const paper = asset.words.get(wordId);
   if (paper?.command !== CorrectUse.type) return undefined;
   const correction = paper.said as unknown as Correction;
   const booking = asset.bookings.get(correction.bookingId);

@@ -202,7 +202,7 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly runs: Map<string, Run>;
   readonly delegates: Delegates;
   /** Members' commands from signed papers that another person still has to confirm. */
-  readonly unconfirmed: UnconfirmedCommands;
+  readonly words: UnconfirmedCommands;
 }
 
 export type SharedAssetState = { readonly status: 'ABSENT' } | Asset;

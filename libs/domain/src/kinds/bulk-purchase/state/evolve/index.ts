@@ -88,7 +88,7 @@ function opened({ data, occurredAt, recordedAt, eventId }: RecordedBulkPurchaseE
     invitations: Map(),
     demands: Map(),
     delegates: Map(),
-    unconfirmed: Map(),
+    words: Map(),
     progress: noProgress,
     demandClosed: false,
     baselines: Map(),

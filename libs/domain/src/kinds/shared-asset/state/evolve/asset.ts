@@ -74,7 +74,7 @@ function registered({ data, recordedAt }: RecordedSharedAssetEvent<'AssetRegiste
     costs: Map(),
     runs: Map(),
     delegates: Map(),
-    unconfirmed: Map(),
+    words: Map(),
   };
 }
 
