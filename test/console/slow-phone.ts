@@ -15,7 +15,7 @@ interface Watching {
 /** Asked from outside, a slow processor would be busy with the question longer than with the page. */
 function watch(): void {
   const look = (): void => {
-    const price = document.querySelector('.big b')?.getBoundingClientRect();
+    const price = document.querySelector('.figure b, .big b')?.getBoundingClientRect();
     requestAnimationFrame(
       price && price.bottom < innerHeight ? () => ((globalThis as Watching).seen = performance.now()) : look,
     );

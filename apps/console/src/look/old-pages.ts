@@ -2,7 +2,7 @@
 export const oldPages = `
 /* Sections, lists and forms that stand on the page by themselves look like cards. */
 main :where(section:not([class]), section.late, section.free, .rows, .sum, .todo, .agenda, form.line, form.stack, form.paste, table:not(.table)):where(:not(section *, .card *, details *, li *, td *, form *, .print *, header *)) { min-inline-size: 0; padding: var(--pad); border: 1px solid var(--line); border-radius: .75rem; background: var(--card); box-shadow: var(--lift) }
-:where(section:not([class]), section.late, section.free, form:not([class])) > :where(* + *:not([type=hidden])) { margin-block-start: .5rem }
+:where(section:not([class]), section.late, section.free, form:not([class], .card *, .sheet *)) > :where(* + *:not([type=hidden])) { margin-block-start: .5rem }
 section:empty, ul:empty { display: none }
 :root { --ground: var(--card); --ours: var(--gold); --mine: var(--plot); --alone: var(--field) }
 .button { display: inline-flex; justify-content: center; align-items: center; min-block-size: var(--control); padding: .25rem .875rem; border: 1px solid var(--rim); border-radius: .5rem; background: var(--card); color: var(--ink); font-size: .875rem; font-weight: 600; text-align: center; text-decoration: none }

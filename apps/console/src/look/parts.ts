@@ -18,7 +18,7 @@ export const parts = `
 .card > footer > small { flex: 1 1 6rem }
 .card > footer { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: .5rem 1rem; padding: .75rem var(--pad); border-block-start: 1px solid var(--line) }
 .card > .body { padding: var(--pad) }
-header + .card > .body { padding-block-start: 0 }
+.card > header + .body { padding-block-start: 0 }
 
 /* Stat card. Several small ones share a .strip. */
 .stats { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(14rem, 100%), 1fr)); gap: var(--gap) }
