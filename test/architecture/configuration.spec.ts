@@ -17,7 +17,11 @@ describe('The tools agree on the folders', () => {
   it('TypeScript and swc know each library by one name, which leads to its index', () => {
     const fromRoot = Object.entries(aliases).map(([name, [path]]) => [name, [`./${path}`]]);
     expect(json('tsconfig.json').compilerOptions.paths).toEqual(Object.fromEntries(fromRoot));
-    expect(json('.swcrc')[0].jsc.paths).toEqual(aliases);
+    const inner = Object.entries(aliases).filter(([name]) => name.split('/').length > 2);
+    expect(json('.swcrc')[0].jsc.paths).toEqual({
+      ...Object.fromEntries(inner),
+      '@jointly/*': ['libs/*/src/index.ts'],
+    });
   });
 
   it('Nest knows every app and every library', () => {

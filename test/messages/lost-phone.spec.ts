@@ -75,7 +75,7 @@ describe('The only coordinator loses her phone', () => {
     await moveClock(server, '2026-01-06T12:00:00Z');
     expect(await halfOf(otherDelegate)).toBeUndefined();
     const newPhone = await withCode(server, `${await halfOf(delegate)} ${await halfOf(treasurer)}`, origin);
-    expect(await read(newPhone, '/village')).toContain('Almaz, coordinator');
+    expect(await read(newPhone, '/village')).toMatch(/Almaz<small>coordinator/i);
   });
 
   it('Forms for messages that lack a field are answered', async () => {

@@ -14,6 +14,7 @@ async function refundsAfter(...charged: readonly number[]): Promise<number> {
       actions: async () => ({ entries: [{ id: 'purchase_1', phase: 'SETTLING' }] }),
       partsOf: async () => [part],
     },
+    orderRounds: { answersOf: async () => ({ entries: [] }) },
     bookings: { bookings: async () => ({ entries: [] }) },
   };
   const open = [credit as unknown as ItemDocument];
