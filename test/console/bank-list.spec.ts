@@ -57,6 +57,18 @@ describe('A bank’s list in the console', () => {
     expect(await page.locator('.bank td').first().innerText()).toBe('3 February');
   });
 
+  it('is read with the columns that the treasurer chooses, also the next time', async () => {
+    const list = (amount: string) => `Siku;Nani;Toka;Ingia\n2025-12-21;PRESSER 1;;${amount}\n2025-12-22;FEE;3,50;`;
+    await bring('list.csv', list('70,00'));
+    await treasurer.getByText('The columns are not clear').waitFor();
+    await treasurer.getByLabel('Column C: Toka contains').selectOption('Money paid out');
+    await treasurer.getByLabel('Column D: Ingia contains').selectOption('Money received');
+    await treasurer.getByRole('button', { name: 'Update preview' }).first().click();
+    await treasurer.getByText('1 paid out').waitFor();
+    await bring('list.csv', list('80,00'));
+    expect(await treasurer.locator('.bank .r').allInnerTexts()).toEqual(['80.00', '−3.50']);
+  });
+
   it('is not taken from a stranger, however long it is', async () => {
     const length = { 'content-length': 100 * 2 ** 20, 'content-type': 'multipart/form-data; boundary=x' };
     const sent = request(`${server.url}/village/money/bank`, {

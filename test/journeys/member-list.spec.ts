@@ -78,6 +78,53 @@ describe('A list of members', () => {
     expect(enterprises.nodes.map(({ village }: { village: string }) => village)).toEqual(['Guder', 'Holeta']);
   });
 
+  it('shows what it would change, and asks where a row may be another member', async () => {
+    const { by } = await found(server, 'hills', 0);
+    const enter = (...members: object[]) => by.coordinator.say('registerEnterprises', { members, evidence });
+    const query = `query ($members: [ListedMemberInput!]!) {
+      memberListChanges(members: $members) { outcome enterprises { id } differences { field before after } }
+    }`;
+    const preview = async (member: object) =>
+      (await by.coordinator.ask(query, { members: [member] })).memberListChanges[0];
+    const mill = { name: 'Ambo Mill', registrationNumber: '0045871', person: 'Yusuf', email: 'yusuf@example.org' };
+    const sara = { name: 'Sara Alemu', village: 'Ambo', phones: ['0911223344'] };
+    const tola = { name: 'Tola Press', registrationNumber: '7' };
+    await enter(mill, sara, tola);
+    const [{ id }] = (await preview(tola)).enterprises;
+    await by.coordinator.does('endMembership', { enterpriseId: id, reason: 'Expelled.' });
+    const outcomes: [object, string][] = [
+      [{ name: ' \u200fAmbo Mill' }, 'UNCHANGED'],
+      [{ ...mill, registrationNumber: '45871' }, 'UNCHANGED'],
+      [{ name: 'Holeta Bakery', registrationNumber: '0045871' }, 'UNCLEAR'],
+      [{ name: 'Holeta Bakery', registrationNumber: 'M-1' }, 'UNCLEAR'],
+      [{ name: 'Sara Alemu', person: 'Hawi' }, 'UNCLEAR'],
+      [{ ...sara, name: 'Sarah Alemu' }, 'UNCLEAR'],
+      [{ ...sara, name: 'Sara’s Second Shop' }, 'NEW'],
+      [tola, 'LEFT'],
+    ];
+    for (const [row, outcome] of outcomes) expect([row, (await preview(row)).outcome]).toEqual([row, outcome]);
+    expect((await preview({ ...mill, person: 'Yussuf' })).differences).toEqual([
+      { field: 'person', before: 'Yusuf', after: 'Yussuf' },
+    ]);
+    const bakery = { name: 'Holeta Bakery', registrationNumber: '0045871' };
+    expect((await enter(bakery)).userErrors).toMatchObject([{ code: 'NUMBER_OF_ANOTHER' }]);
+    expect((await enter(tola)).userErrors).toMatchObject([{ code: 'FORMER_MEMBER' }]);
+    const namesake = { name: 'Sara Alemu', village: 'Guder', isNew: true };
+    const numbered = { ...sara, registrationNumber: 'ET 9' };
+    expect((await enter(tola, numbered, namesake, { ...bakery, isNew: true })).userErrors).toEqual([]);
+    expect((await preview({ name: 'Sara Alemu', registrationNumber: 'ET9' })).outcome).toBe('UNCHANGED');
+    const { enterprises } = await by.coordinator.ask(
+      '{ enterprises(first: 9, byName: true, membership: MEMBER) { nodes { name } } }',
+    );
+    expect(enterprises.nodes.flatMap(Object.values)).toEqual([
+      'Ambo Mill',
+      'Holeta Bakery',
+      'Sara Alemu',
+      'Sara Alemu',
+    ]);
+    expect((await by.treasurer.send(query, { members: [mill] })).body.data).toEqual({ memberListChanges: null });
+  });
+
   it('gives a new mandate to a person whose mandate has expired', async () => {
     const { by, members } = await found(server, 'guder', 1);
     const enterpriseId = members[0]!.enterpriseId;

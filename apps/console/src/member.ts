@@ -6,7 +6,7 @@ import { QueryFailed, type MemberVisit, type Visit } from './visit';
 
 /** Loads the person who asks for a page, with their roles and firms in an association. */
 export async function memberOf(
-  server: Asker & Pick<Server, 'textOf' | 'tableOf'>,
+  server: Asker & Pick<Server, 'textOf' | 'tableOf'> & Partial<Pick<Server, 'keptColumns'>>,
   visit: Visit,
   association: string,
 ): Promise<MemberVisit> {
@@ -31,6 +31,7 @@ export async function memberOf(
     linkAs,
     textOf: (file) => server.textOf(file),
     tableOf: (list) => server.tableOf(list),
+    keptColumns: server.keptColumns,
     query: query as MemberVisit['query'],
   };
 }

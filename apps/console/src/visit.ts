@@ -56,6 +56,7 @@ export interface MemberVisit extends Visit {
   linkAs(firm: string | undefined, ...path: string[]): string;
   textOf: Server['textOf'];
   tableOf: Server['tableOf'];
+  readonly keptColumns?: Server['keptColumns'] | undefined;
   query<Data, Variables>(document: TadaDocumentNode<Data, Variables>, variables: Variables): Promise<Data>;
 }
 

@@ -1,5 +1,6 @@
 // Recognises rows of a bank's list that are no payments.
 import { type Cell, wordsOf, writtenDay } from '@jointly/tables';
+import { directionInCell } from './sides';
 
 /** Words for "balance", and what banks write before and behind them. */
 const balance = 'balance|solde|saldo|kontostand';
@@ -32,6 +33,16 @@ export const isIgnorable = (day: string | undefined, text: string, balanceCell: 
 
 /** Whether a status says that the payment was not carried out, or not yet. */
 export const isNotCompleted = (status: string): boolean =>
-  /^(fail|declin|cancel|revers|revert|reject|pending|expired|unsuccess|not |timed out|in progress|echou|echec|annul|refus|rejet|non |en cours|en attente|anulad|rechaz|fallid|pendiente|en proceso|.*vorgemerkt)/.test(
+  /^(fail|declin|cancel|revers|revert|reject|pending|expired|unsuccess|not |timed out|in progress|echou|echec|annul|refus|rejet|non |en cours|en attente|anulad|rechaz|fallid|pendiente|en proceso|in attesa|.*vorgemerkt)/.test(
     wordsOf(status),
   );
+
+/** Whether a status says that the payment was carried out. */
+export const isCompleted = (status: string): boolean =>
+  /^(complete[d]?|success(ful)?|succeeded|ok|done|booked|posted|cleared|settled|paid|processed|executed|confirmed|received|sent|(succes|reussi|effectue|valide|termine|comptabilise|execute|confirme|paye|recu)e?|(exitos|complet|completad|realizad|aplicad|confirmad|contabilizad|procesad|liquidad|pagad|concluid|efetuad|contabilizzat|eseguit|completat)[oa]|(umsatz )?gebucht|abgeschlossen|tamamlandi|basarili|успешно|выполнено|исполнено?|проведено)$/.test(
+    wordsOf(status),
+  );
+
+/** Whether a text is nothing but a status. */
+export const isStatus = (text: string): boolean =>
+  !directionInCell(text) && (isCompleted(text) || (isNotCompleted(text) && wordsOf(text).split(' ').length < 3));

@@ -37,26 +37,24 @@ const withCentury = (text: string): string => `20${text.trim()}`;
 
 /**
  * Finds out where a year of two digits is, since it can be first or last in "26-01-18". The right reading is the one by
- * which the list covers fewer months. If they do not decide it, it is unclear with hyphens, which are usual where the
- * year is first. Otherwise the year is last.
+ * which the list covers fewer months. If they do not decide it, it is unclear.
  */
 function placeOfYear(cells: readonly string[]): 'FIRST' | 'LAST' | 'UNCLEAR' {
   const days = cells.filter((text) => writtenDay(text));
   const shortDates = days.flatMap((text) => {
-    const [, first, mark, month, last] = /^\s*(\d\d)([-/])(\d\d)\2(\d\d)(?!\d)/.exec(text) ?? [];
+    const [, first, mark, month, last] = /^\s*(\d\d)([-/.])(\d\d)\2(\d\d)(?!\d)/.exec(text) ?? [];
     const isPossible = mark && writtenDay(withCentury(text));
-    return isPossible ? [{ mark, first: Number(first), month: Number(month), last: Number(last) }] : [];
+    return isPossible ? [{ first: Number(first), month: Number(month), last: Number(last) }] : [];
   });
-  const [firstDate] = shortDates;
-  if (!firstDate || shortDates.length < days.length) return 'LAST';
+  if (shortDates.length === 0 || shortDates.length < days.length) return 'LAST';
   const monthsWith = (year: 'first' | 'last'): number => {
     const months = new Set(shortDates.map((day) => day[year] * 12 + day.month));
     return Math.max(...months) - Math.min(...months);
   };
   const extraMonthsIfLast = monthsWith('last') - monthsWith('first');
   if (extraMonthsIfLast > 0) return 'FIRST';
-  // With hyphens, the year counts as last only if the list then covers at least a year less.
-  return extraMonthsIfLast > -12 && firstDate.mark === '-' ? 'UNCLEAR' : 'LAST';
+  // The year counts as last only if the list then covers at least a year less.
+  return extraMonthsIfLast > -12 ? 'UNCLEAR' : 'LAST';
 }
 
 export interface Figure {

@@ -3,6 +3,7 @@ import { namesMeasure, type Cell, writtenDay, writtenFigure } from '@jointly/tab
 import type { Role } from './headings';
 import { AmbiguousList } from './list';
 import { balanceFits } from './balance';
+import { isStatus } from './beside-bookings';
 import { currencyIn } from './currency-in';
 import { directionInCell } from './sides';
 
@@ -31,27 +32,57 @@ export interface Columns {
 /** The columns with a heading, by what the heading says. */
 type Headed = Readonly<Partial<Record<Role, readonly number[]>>>;
 
-/** Uses the headings if the cells below fit them, and otherwise the content of the cells. */
+/**
+ * Uses the headings if the cells below fit them, and otherwise the content of the cells.
+ * @throws AmbiguousList
+ */
 export function columnsOf(headed: Headed, lines: readonly Line[], currency: string): Columns | undefined {
   const columnsWith = searchIn(lines);
+  const { side = [], status = [], currency: currencies = [], other = [], text = [] } = headed;
+  const isUnknown = (column: number): boolean => !Object.values(headed).some((columns) => columns.includes(column));
   const days = columnsWith(isDay);
   const sums = columnsWith((cell) => isSum(cell, currency)).filter((column) => !days.includes(column));
-  const day = firstOf(headed.day, days) ?? firstOf(headed.valueDay, days) ?? days[0];
+  const day = dayColumn(
+    headed,
+    days.filter((column) => !other.includes(column)),
+    lines,
+  );
   const money = day === undefined ? undefined : moneyColumns(headed, sums, lines);
   if (day === undefined || !money) return undefined;
-  const { side = [], status = [], currency: currencies = [] } = headed;
-  const used = new Set([...days, ...Object.values(money), ...side, ...currencies, ...status]);
+  const state = status[0] ?? columnsWith((cell) => isStatus(String(cell))).find(isUnknown);
+  const used = new Set([...days, ...Object.values(money), ...side, ...currencies, ...status, state]);
   const isFree = (column: number): boolean => !used.has(column);
+  // Words below an unknown heading may name the payer.
+  const words = columnsWith((cell) => /\p{L}/u.test(String(cell))).filter((column) => !sums.includes(column));
+  const unknownSide = columnsWith(isSide).find((column) => isFree(column) && !other.includes(column));
+  const unnamed = words.filter(
+    (column) => (isUnknown(column) && column !== unknownSide) || (!headed.text && !other.includes(column)),
+  );
   return {
     day,
     ...money,
-    text: (headed.text ?? columnsWith((cell) => /\p{L}/u.test(String(cell)))).filter(isFree),
-    side: side.find((column) => !sums.includes(column)) ?? columnsWith(isSide).find(isFree),
+    text: [...new Set([...text, ...unnamed])].filter(isFree),
+    side: side.find((column) => !sums.includes(column)) ?? unknownSide,
     currency: currencies[0],
-    status: status[0],
+    status: state,
     reference: headed.reference?.[0],
   };
 }
+
+/** @throws AmbiguousList if the headings do not say which of two different days is that of the booking */
+function dayColumn(headed: Headed, days: readonly number[], lines: readonly Line[]): number | undefined {
+  const named = firstOf(headed.bookingDay, days) ?? firstOf(headed.day, days);
+  const [first, second] = days.filter((column) => !headed.valueDay?.includes(column));
+  if (named !== undefined || second === undefined || Object.keys(headed).length === 0) return named ?? first ?? days[0];
+  const dayIn = (cell: Cell = '') => JSON.stringify(writtenDay(String(cell)));
+  const differing = lines.find(({ cells }) => dayIn(cells[first!]) !== dayIn(cells[second]));
+  if (differing) throw new AmbiguousList('COLUMNS', `${differing.cells[first!]} / ${differing.cells[second]}`);
+  return first;
+}
+
+/** Banks write a dash or a zero in the column that a payment is not in. */
+const isEmpty = (cell: Cell = ''): boolean => /^[-–—]?$/.test(String(cell));
+const isNothing = (cell: Cell = ''): boolean => !/[1-9]/.test(String(cell));
 
 /** Returns a function that finds the columns in which most cells meet a condition. */
 function searchIn(lines: readonly Line[]) {
@@ -60,7 +91,7 @@ function searchIn(lines: readonly Line[]) {
   const width = Math.max(0, ...bookings.map(({ cells }) => cells.length));
   return (is: (cell: Cell) => boolean): number[] =>
     Array.from({ length: width }, (_, column) => column).filter((column) => {
-      const cells = bookings.map((line) => line.cells[column] ?? '').filter((cell) => cell !== '');
+      const cells = bookings.map((line) => line.cells[column] ?? '').filter((cell) => !isEmpty(cell) || is(cell));
       return cells.length > 0 && cells.filter(is).length >= cells.length * 0.6;
     });
 }
@@ -70,14 +101,23 @@ const firstOf = (columns: readonly number[] | undefined, among: readonly number[
 
 function moneyColumns(headed: Headed, sums: readonly number[], lines: readonly Line[]) {
   const [credit, debit, balance] = [headed.in, headed.out, headed.balance].map((columns) => firstOf(columns, sums));
-  if (credit !== undefined || debit !== undefined) return { in: credit, out: debit, balance };
+  const withoutHeading = sums.filter((column) => !Object.values(headed).some((columns) => columns.includes(column)));
+  const known = credit ?? debit;
+  if (known !== undefined) {
+    // If only one heading is known, the other direction is in the column beside it that is filled in the other rows.
+    const opposite = withoutHeading.find(
+      (column) =>
+        Math.abs(column - known) === 1 &&
+        lines.every(({ cells }) => !cells.some(isDay) || isNothing(cells[column]) || isNothing(cells[known])),
+    );
+    return { in: credit ?? opposite, out: debit ?? opposite, balance };
+  }
   // Headings such as "Value" or "Debit credit" can also stand above the amounts.
   const amount = firstOf(
     [headed.amount, headed.valueDay, headed.side].flatMap((columns) => columns ?? []),
     sums,
   );
   if (amount !== undefined) return { amount, balance };
-  const withoutHeading = sums.filter((column) => !Object.values(headed).some((columns) => columns.includes(column)));
   return moneyIn(withoutHeading, balance, lines);
 }
 
@@ -87,6 +127,8 @@ const isSide = (cell: Cell): boolean => directionInCell(String(cell)) !== undefi
 /** A figure with nothing beside it but a currency or "CR". So "MEMBER 12" is not an amount. */
 function isSum(cell: Cell, currency: string): boolean {
   if (typeof cell === 'number') return true;
+  // Only the number of a transaction or an account is that long.
+  if (/^\d{14}/.test(cell)) return false;
   const words = writtenFigure(cell)?.words;
   if (words === undefined) return false;
   return namesMeasure(words, { currency }) || currencyIn(words) !== undefined || directionInCell(words) !== undefined;

@@ -1,5 +1,7 @@
 export * from './entered';
+export { bankMeanings } from './headings';
 export * from './known-data';
 export * from './list';
 export * from './matching';
+export { bankColumns } from './read-list';
 export * from './thread';

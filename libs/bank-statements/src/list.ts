@@ -1,5 +1,5 @@
 // What is read from a bank's list.
-import type { DayOrder } from '@jointly/tables';
+import type { DayOrder, ListChoices } from '@jointly/tables';
 
 export type Direction = 'IN' | 'OUT';
 
@@ -34,7 +34,7 @@ export interface Unread extends Pick<PlacedRow, 'row'> {
 }
 
 /** `NOT_COMPLETED`: the bank reports that the payment was not carried out. */
-export type UnreadReason = 'NO_DAY' | 'NO_AMOUNT' | 'NOT_COMPLETED';
+export type UnreadReason = 'NO_DAY' | 'NO_AMOUNT' | 'NOT_COMPLETED' | 'UNKNOWN_STATUS';
 
 export interface BankList {
   readonly rows: readonly BankRow[];
@@ -49,12 +49,12 @@ export interface UncheckedList extends BankList {
 }
 
 /** What a person has answered to questions about the list. */
-export interface Answers {
+export interface Answers extends ListChoices {
   readonly dayOrder?: DayOrder | undefined;
   readonly decimalMark?: '.' | ',' | undefined;
 }
 
-/** `COLUMNS`: it is not clear which amounts were received. The person has to name the columns in the list itself. */
+/** `COLUMNS`: it is not clear what a column contains. The person has to choose. */
 export type Question = 'DAY_ORDER' | 'DECIMAL_MARK' | 'COLUMNS';
 
 /** The list can be read in two ways. Nothing is read from it until somebody says which is right. */

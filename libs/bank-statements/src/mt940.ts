@@ -4,7 +4,7 @@ import type { BankRow, PlacedRow, UncheckedList } from './list';
  * Value date, booking date, direction, amount, type, the customer's reference and the bank's reference. The customer's
  * reference may contain single slashes, and two slashes end it.
  */
-const booking = /^(\d{2})(\d{2})\d{2}(\d{4})?(R?[CD])[A-Z]?(\d+),(\d*)[A-Z][A-Z\d]{3}(?:(?!\/\/).)*(?:\/\/(.*))?/;
+const booking = /^(\d{2})(\d{2})\d{2}(\d{4})?(R?[CD])[A-Z]?(\d+)(?:,(\d*))?[A-Z][A-Z\d ]{3}(?:(?!\/\/).)*(?:\/\/(.*))?/;
 
 /** Reads MT940 and MT942 of SWIFT. Field 61 is a booking, and the field 86 after it describes it. */
 export function mt940List(text: string): UncheckedList {
@@ -57,7 +57,7 @@ function wordsOf(field: string): string {
   const plain = field.replace(/\r?\n/g, '');
   const parts = [...plain.matchAll(/\?(\d\d)([^?]*)/g)].filter(([, tag]) => /^(00|2\d|3[23]|6[0-3])$/.test(tag!));
   const joined = parts.map(([, , part]) => (part!.length === 27 ? part : `${part} `)).join('');
-  return (parts.length > 0 ? joined : field.replace(/\s+/g, ' '))
+  return (parts.length > 0 ? joined : plain.startsWith('/') ? plain : field)
     .replace(/\b(EREF|KREF|MREF)\+(NOTPROVIDED|NONREF)?/g, ' ')
     .replace(/\b(SVWZ|CRED|DEBT|ABWA|ABWE)\+/g, ' ')
     .replace(/\s+/g, ' ')

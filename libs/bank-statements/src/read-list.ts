@@ -1,6 +1,8 @@
 import { parseMoney } from '@jointly/kernel';
-import { readTable, writtenDay } from '@jointly/tables';
+import { corrected, readTable, sectionsOf, UnreadableTable, writtenDay, type ListColumn } from '@jointly/tables';
 import { camtList } from './camt';
+import { bankHeadings } from './headings';
+import { columnsIn } from './layout';
 import type { Answers, BankList, BankRow, PlacedRow, UncheckedList, Unread } from './list';
 import { messagesIn } from './messages';
 import { mt940List } from './mt940';
@@ -18,12 +20,35 @@ export async function readBankList(text: string, books: Books, answers: Answers 
 }
 
 async function listIn(text: string, books: Books, answers: Answers): Promise<UncheckedList> {
-  const start = text.slice(0, 4_000);
-  if (/<([\w-]+:)?BkToCstmr/.test(start)) return camtList(text);
-  if (/<OFX>/i.test(start)) return ofxList(text);
-  if (/^:\d\d[A-Z]?:/m.test(start) && /^:61:/m.test(text)) return mt940List(text);
+  const read = standardReader(text);
+  if (read) return read(text);
   const messages = messagesIn(text, books, answers);
-  return messages ? { ...messages, isOfMessages: true } : listOfTables((await readTable(text)).rows, books, answers);
+  if (messages) return { ...messages, isOfMessages: true };
+  return listOfTables(corrected((await readTable(text)).rows, answers), books, answers);
+}
+
+function standardReader(text: string): ((text: string) => UncheckedList) | undefined {
+  const start = text.slice(0, 4_000);
+  if (/<([\w-]+:)?BkToCstmr/.test(start)) return ending(/<\/([\w-]+:)?BkToCstmr/, camtList);
+  if (/<OFX>/i.test(start)) return ending(/<\/OFX>/i, ofxList);
+  return /^:\d\d[A-Z]?:/m.test(start) && /^:61:/m.test(text) ? mt940List : undefined;
+}
+
+/** A download that broke off lacks bookings, so nothing of it is read. */
+const ending = (end: RegExp, read: (text: string) => UncheckedList) => (text: string) => {
+  if (!end.test(text)) throw new UnreadableTable('INCOMPLETE');
+  return read(text);
+};
+
+/**
+ * The columns of a list's first table, with what each is taken for. Empty for a list that is no table. Only its
+ * beginning is read. @throws UnreadableTable
+ */
+export async function bankColumns(text: string, books: Books, answers: Answers = {}): Promise<ListColumn[]> {
+  const start = text.slice(0, 40_000);
+  if (standardReader(start) || messagesIn(start, books, { dayOrder: 'DAY_FIRST', decimalMark: '.' })) return [];
+  const [first] = sectionsOf(corrected((await readTable(start)).rows, answers), bankHeadings);
+  return columnsIn(first!.rows, books.currency, answers.columns);
 }
 
 /** Removes the currency from rows in the currency of the books, and reports rows with an impossible day or amount. */

@@ -1,6 +1,6 @@
 // Reads a list or a file in a thread of its own.
 import { parentPort, workerData } from 'node:worker_threads';
-import { readTable, textOf, UnreadableTable } from '@jointly/tables';
+import { priceListColumns, readPriceList, readTable, textOf, UnreadableTable } from '@jointly/tables';
 import { AmbiguousList } from './list';
 import { readBankList } from './read-list';
 import type { Answer, Task } from './thread';
@@ -8,7 +8,11 @@ import type { Answer, Task } from './thread';
 const task = workerData as Task;
 
 async function answerTo(): Promise<Answer> {
-  if ('file' in task) return { text: await textOf(task.file) };
+  if ('file' in task) return textOf(task.file);
+  if ('prices' in task)
+    return task.options
+      ? readPriceList(task.prices, task.options, task.choices)
+      : priceListColumns(task.prices, task.choices);
   if ('table' in task) return { rows: await readTable(task.table) };
   return { list: await readBankList(task.text, task.books, task.answers) };
 }

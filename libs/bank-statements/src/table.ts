@@ -1,9 +1,10 @@
 // Reads the bookings of a bank's list that is a table.
-import { type Cell, findTable, namesMeasure, wordsOf, writtenDay } from '@jointly/tables';
+import { type Cell, namesMeasure, wordsOf } from '@jointly/tables';
 import { dayReader, figureReader, type Figure } from './cells';
-import { isBalance, isTotal, isNotCompleted, isIgnorable } from './beside-bookings';
+import { isBalance, isCompleted, isTotal, isNotCompleted, isIgnorable } from './beside-bookings';
 import { columnsOf, type Columns, type Line } from './columns';
-import { bankHeadings, languageOfHeadings } from './headings';
+import { languageOfHeadings } from './headings';
+import { tableOf } from './layout';
 import { withDirections, type ParsedRow, type Step } from './directions';
 import { directionInSentence, directionInCell } from './sides';
 import type { Answers, Direction, UncheckedList, Unread } from './list';
@@ -27,15 +28,11 @@ export function listOfTable(
   answers: Answers,
   title: readonly Cells[],
 ): UncheckedList {
-  const table = findTable(rows, bankHeadings);
-  // A row with a date is a booking, even if its texts look like headings.
-  const isHeaded = table && !table.heading.cells.some((cell) => writtenDay(String(cell)));
-  const numbered = rows.map((cells, index) => ({ row: index + 1, cells }));
-  const lines = isHeaded ? [...table.lines] : numbered.filter(({ cells }) => cells.some((cell) => cell !== ''));
-  const columns = columnsOf(isHeaded ? table.columns : {}, lines, books.currency);
+  const { heading, headed, lines } = tableOf(rows, answers.columns);
+  const columns = columnsOf(headed, lines, books.currency);
   if (!columns) return { rows: [], unread: lines.map((line) => unread(line, 'NO_DAY')) };
-  const headings = isHeaded ? table.heading.cells.map((cell) => wordsOf(String(cell))) : [];
-  const textAboveTable = isHeaded ? [...title, ...rows.slice(0, table.heading.row - 1)].flat().join(' \n ') : '';
+  const headings = heading.cells.map((cell) => wordsOf(String(cell)));
+  const textAboveTable = heading.row > 0 ? [...title, ...rows.slice(0, heading.row - 1)].flat().join(' \n ') : '';
   const sumColumns = [columns.amount, columns.in, columns.out, columns.balance].filter(
     (column) => column !== undefined,
   );
@@ -45,7 +42,7 @@ export function listOfTable(
   return collected(lines, {
     columns,
     currency:
-      currencyIn(isHeaded ? sumColumns.map((column) => table.heading.cells[column]).join(' ') : '') ??
+      currencyIn(sumColumns.map((column) => heading.cells[column]).join(' ')) ??
       // `true` marks the text as a title, in which a code counts only beside a word for "currency".
       currencyIn(textAboveTable, true),
     books,
@@ -109,7 +106,9 @@ function readingOf(line: Line, reader: Reader): ParsedRow | OtherLine | Unread['
   if (isTotal(text) && !day) return undefined;
   if (isBalance(text)) return balancePart;
   if (!day) return 'NO_DAY';
-  if (isNotCompleted(String(cell(columns.status)))) return 'NOT_COMPLETED';
+  const status = String(cell(columns.status));
+  if (isNotCompleted(status)) return 'NOT_COMPLETED';
+  if (status !== '' && !isCompleted(status)) return 'UNKNOWN_STATUS';
   const currency = currencyIn(String(cell(columns.currency))) ?? sum.currency ?? reader.currency;
   const reference = String(cell(columns.reference)).trim();
   return {
@@ -165,6 +164,8 @@ function sumOf(
   const isTakenBack = isNegative && (amount.direction === 'IN' || hasPlainOut);
   const columnDirection =
     amount.direction && isTakenBack ? ({ IN: 'OUT', OUT: 'IN' } as const)[amount.direction] : amount.direction;
-  const direction = columnDirection ?? side ?? (isNegative ? 'OUT' : undefined);
+  // "4.50Dr" went out, whichever column it is in.
+  const marked = columnDirection && /\p{L}/u.test(words) ? directionBeside : undefined;
+  const direction = marked ?? columnDirection ?? side ?? (isNegative ? 'OUT' : undefined);
   return { value, currency, direction, isNegative };
 }

@@ -8,9 +8,9 @@ import { listOfTable, type Books } from './table';
  * @param answers what a person said about the list, such as whether its dates begin with the day or the month
  */
 export function listOfTables(rows: readonly (readonly Cell[])[], books: Books, answers: Answers): UncheckedList {
-  const lists = sectionsOf(rows, bankHeadings).map(({ rows: tableRows, start }) => {
+  const lists = sectionsOf(rows, bankHeadings).map(({ rows: tableRows, start }, index) => {
     const rowsAbove = rows.slice(0, start);
-    const list = listOfTable(tableRows, books, answers, rowsAbove);
+    const list = listOfTable(tableRows, books, index === 0 ? answers : { ...answers, columns: [] }, rowsAbove);
     const placed = <Of extends PlacedRow | Unread>(one: Of): Of => ({ ...one, row: one.row + start });
     return { rows: list.rows.map(placed), unread: list.unread.map(placed) };
   });

@@ -1,7 +1,17 @@
 // Reads lists and files in a thread of their own, since a large list takes seconds.
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { readTable, UnreadableTable, type Rows, type UnreadableReason } from '@jointly/tables';
+import {
+  readTable,
+  UnreadableTable,
+  type FileText,
+  type ListChoices,
+  type PriceListColumns,
+  type PriceListOptions,
+  type ReadPriceList,
+  type Rows,
+  type UnreadableReason,
+} from '@jointly/tables';
 import { AmbiguousList, type Answers, type BankList, type Question } from './list';
 import { readBankList } from './read-list';
 import type { Books } from './table';
@@ -14,13 +24,22 @@ interface Text {
   readonly answers: Answers;
 }
 
-/** The task for the thread: a bank's list to read, a file whose text is needed, or one whose rows are needed. */
-export type Task = Text | { readonly file: Uint8Array } | { readonly table: Uint8Array | string };
+interface Prices {
+  readonly prices: Uint8Array | string;
+  readonly choices: ListChoices;
+  /** Without them, only the columns are read. */
+  readonly options?: PriceListOptions;
+}
+
+/** The task for the thread: a bank's list or a price list to read, or a file whose text or rows are needed. */
+export type Task = Text | Prices | { readonly file: Uint8Array } | { readonly table: Uint8Array | string };
 
 /** The thread's answer: what it read, a question for the person, or why nothing can be read. */
 export type Answer =
   | { readonly list: BankList }
-  | { readonly text: string }
+  | FileText
+  | ReadPriceList
+  | PriceListColumns
   | { readonly rows: Rows }
   | { readonly question: Question; readonly example: string }
   | { readonly reason: UnreadableReason };
@@ -42,9 +61,8 @@ export async function readList(task: Text): Promise<BankList> {
 }
 
 /** The text of a file, which may be a workbook. @throws UnreadableTable */
-export async function textIn(file: Uint8Array): Promise<string> {
-  const answer = await inTurn({ file });
-  return (answer as { readonly text: string }).text;
+export async function textIn(file: Uint8Array): Promise<FileText> {
+  return (await inTurn({ file })) as FileText;
 }
 
 /** The rows of a list that somebody brings as a file or pasted. @throws UnreadableTable */
@@ -52,6 +70,12 @@ export async function tableIn(table: Uint8Array | string): Promise<Rows> {
   if (typeof table === 'string' && table.length < shortText) return readTable(table);
   return ((await inTurn({ table })) as { readonly rows: Rows }).rows;
 }
+
+/** The articles of a supplier's price list. @throws UnreadableTable */
+export const pricesIn = (task: Required<Prices>) => inTurn(task) as Promise<ReadPriceList>;
+
+/** Its columns. @throws UnreadableTable */
+export const priceColumnsIn = (task: Omit<Prices, 'options'>) => inTurn(task) as Promise<PriceListColumns>;
 
 async function inTurn(task: Task): Promise<Answer> {
   const reading = lastTask.then(() => inThread(task));

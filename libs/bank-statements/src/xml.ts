@@ -10,6 +10,8 @@ const options: X2jOptions = {
   attributeNamePrefix: '@',
   ignoreDeclaration: true,
   ignorePiTags: true,
+  // Without this, a character that is written as its number, such as &#233;, stays as it is.
+  htmlEntities: true,
 };
 
 /** Attributes are read as elements whose names begin with "@". */

@@ -1,6 +1,6 @@
 // What the console can use of the API's server.
 import type { Refusal as Sentence } from '@jointly/languages';
-import type { Rows } from '@jointly/tables';
+import type { FileText, Rows } from '@jointly/tables';
 import type { BidLink, Invitation, Receipt } from './bids';
 
 /** A refusal as the API returns it. */
@@ -69,9 +69,11 @@ export interface Server {
   /** Sends a form as the input of a mutation. `reading` converts the figures and days that people typed. */
   act(mutation: string, form: FormData, reading: FieldReader): Promise<Sent>;
   /** The text of a file with a list, or why it can't be read. */
-  textOf(file: File): Promise<string | { readonly reason: string }>;
+  textOf(file: File): Promise<FileText | { readonly reason: string }>;
   /** The rows of a list that was uploaded or pasted, or why it can't be read. */
   tableOf(list: File | string): Promise<Rows | { readonly reason: string }>;
+  /** What the person chose for the columns of earlier lists. Their browser keeps it. */
+  readonly keptColumns: { readonly text: string; keep(text: string): void };
   /** Signs in with a code. */
   enter(code: string): Promise<{ readonly association: string } | Refusal>;
   /** Signs out. */

@@ -48,3 +48,8 @@ it('An association dials from the country of its language, or else of its time z
   expect(countryOf({ timeZone: 'Africa/Abidjan', locale: 'fr' })).toBe('CI');
   expect(countryOf({ timeZone: 'UTC', locale: null })).toBeUndefined();
 });
+
+it('reads a Mexican number with its former 1, and an Ivorian one that lost its zero', () => {
+  expect(phonesIn('+52 1 55 1234 5678')).toEqual({ phones: ['+525512345678'] });
+  expect(phonesIn('707123456', 'CI')).toEqual({ phones: ['+2250707123456'] });
+});

@@ -22,6 +22,9 @@ const lostDigits = /\d[.,]?\d*E\+?\d|#{3,}/i;
 /** At least four digits that belong to no number are reported. Fewer are part of a label, as in "Tel. 2". */
 const unreadNumber = /\d(?:[\s./-]?\d){3}/;
 
+/** Until 2019, Mexican mobile numbers had a 1 behind the country's code. Many address books still have it. */
+const formerMexicanMobile = /(\+ ?52)[ -]?1(?=(?:[ ()-]{0,2}\d){10}(?!\d))/g;
+
 /**
  * The telephone numbers in a text as people write it, with blanks, brackets and several numbers in one cell. A number
  * without a country code belongs to `country`; if that is absent, only numbers with a code are read.
@@ -30,8 +33,10 @@ export function phonesIn(text: string, country?: CountryCode): PhonesRead {
   if (text.trim() === '') return { phones: [] };
   // The package reads what follows a comma or a semicolon as an extension, so these are replaced. Hyphens separate
   // numbers only if nothing else does.
-  const separatedText = text.replace(/[,;|\r\n]+/g, ' / ');
-  const readings = [separatedText, separatedText.replaceAll('-', ' / ')].map((one) => read(one, country));
+  const separatedText = text.replace(/[,;|\r\n]+/g, ' / ').replace(formerMexicanMobile, '$1');
+  // A spreadsheet drops a leading zero. In some countries, it is part of the number.
+  const withZero = /^[1-9]\d{6,10}$/.test(text.trim()) ? [`0${text.trim()}`] : [];
+  const readings = [separatedText, separatedText.replaceAll('-', ' / '), ...withZero].map((one) => read(one, country));
   const found = readings.find(({ phones, rest }) => phones.length > 0 && !unreadNumber.test(rest)) ?? readings[0]!;
   const { phones, rest } = found;
   if (phones.length > 0 && !unreadNumber.test(rest)) return { phones };

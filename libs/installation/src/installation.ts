@@ -75,6 +75,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     load,
     // Queries use the machine's clock, even if commands refuse it.
     clock: clock instanceof ControlledClock ? clock : wallClock,
+    legalIdentityKey: keys.secrets.legalIdentityKey,
     signInCode: keys.secrets.signInCode,
     contacts: Object.keys(channels) as Contact[],
     bidLink: keys.secrets.bidLink,

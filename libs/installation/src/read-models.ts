@@ -19,6 +19,7 @@ export interface ReadModels extends ReadFiles {
   /** Current states, for values that are computed and never listed. */
   readonly load: Load;
   readonly clock: Clock;
+  readonly legalIdentityKey: Secrets['legalIdentityKey'];
   readonly signInCode: Secrets['signInCode'];
   /** The kinds of contact to which this installation can send messages. */
   readonly contacts: readonly Contact[];

@@ -8,7 +8,7 @@ export interface WrittenDay {
   readonly day?: string;
   /** The reading with the month first. */
   readonly monthFirst?: string;
-  /** The reading with a year of two digits first, as in "26-01-18". Only with hyphens, and only for recent years. */
+  /** The reading with a year of two digits first, as in "26-01-18". Only for recent years. */
   readonly yearFirst?: string;
   /** Whether the day or the month is first, if the text proves it. `yearFirst` can be right all the same. */
   readonly order?: DayOrder;
@@ -64,7 +64,9 @@ export function writtenDay(text: string, language?: Language): WrittenDay | unde
   const plain = text
     .trim()
     .replace(/^\d{1,2}:\d{2}(:\d{2})?\s+/, '')
-    .replace(time, '');
+    .replace(time, '')
+    .replace(/^(\d{8})[ T]\d{4}(\d\d)?$/, '$1')
+    .replace(/(\d)\.$/, '$1');
   // The year first: "2027-01-18", "2027/1/18" or "20270118". The mark between the numbers is left out of the result.
   const [, year, month, day] =
     /^(?!\d{5,7}$)(\d{4})([-/.]?)(\d{1,2})\2(\d{1,2})$/.exec(plain)?.filter((_, at) => at !== 2) ?? [];
@@ -79,11 +81,10 @@ const clearDay = (day: string | undefined): WrittenDay | undefined => (day === u
 function inEitherOrder([, first, mark, second, year]: readonly string[]): WrittenDay | undefined {
   const day = dayOf(year!, second!, first!);
   const monthFirst = dayOf(year!, first!, second!);
+  const yearFirst = year!.length === 2 && Number(first) > 19 ? dayOf(first!, second!, year!) : undefined;
+  if (day && yearFirst && yearFirst !== day) return { day, yearFirst, order: 'DAY_FIRST' };
   if (mark === '.' || day === monthFirst) return clearDay(day);
   if (day && monthFirst) return { day, monthFirst };
-  const yearFirst =
-    mark === '-' && year!.length === 2 && Number(first) > 19 ? dayOf(first!, second!, year!) : undefined;
-  if (day && yearFirst && yearFirst !== day) return { day, yearFirst, order: 'DAY_FIRST' };
   return day ? { day, order: 'DAY_FIRST' } : { monthFirst: monthFirst!, order: 'MONTH_FIRST' };
 }
 

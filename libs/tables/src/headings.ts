@@ -1,4 +1,5 @@
 import type { Cell } from './cell';
+import { columnIndex, type ColumnChoice } from './choices';
 import { writtenDay } from './day';
 
 /** The names of each column in lists, in every language. Letter case, accents, blanks and punctuation are ignored. */
@@ -36,6 +37,11 @@ const namesIn = (headings: Headings<string>): Name<string>[] =>
 /** A cache of `namesIn`, since many rows are compared with the same headings. */
 const knownNames = new WeakMap<object, readonly Name<string>[]>();
 
+function namesOf<Column extends string>(headings: Headings<Column>): readonly Name<Column>[] {
+  if (!knownNames.has(headings)) knownNames.set(headings, namesIn(headings));
+  return knownNames.get(headings) as readonly Name<Column>[];
+}
+
 /**
  * Finds the row with the most known headings, at least two, among the first 100 rows, and the rows below it. Rows above
  * it are a title.
@@ -44,18 +50,56 @@ export function findTable<Column extends string>(
   rows: readonly (readonly Cell[])[],
   headings: Headings<Column>,
 ): Table<Column> | undefined {
-  const known = (knownNames.get(headings) ?? namesIn(headings)) as readonly Name<Column>[];
-  knownNames.set(headings, known);
+  const known = namesOf(headings);
   const found = rows.slice(0, 100).map((cells) => (hasNumber(cells) ? [] : cells.map((cell) => columnOf(cell, known))));
-  const counts = found.map((cells) => new Set(cells.flatMap((cell) => (cell ? [cell.column] : []))).size);
-  const headingIndex = counts.indexOf(Math.max(2, ...counts));
-  if (headingIndex < 0) return undefined;
+  // A row of names, such as "Village Mill", can contain as many known words. Whole headings count more.
+  const scores = found.map((cells) => (countOf(cells) < 2 ? 0 : countOf(cells) + exactIn(cells) / 2));
+  const headingIndex = scores.indexOf(Math.max(2, ...scores));
+  return headingIndex < 0 ? undefined : tableBelow(rows, headingIndex, found[headingIndex]!);
+}
+
+type Matches = readonly (Match<string> | undefined)[];
+const countOf = (cells: Matches): number => new Set(cells.flatMap((cell) => cell?.column ?? [])).size;
+const exactIn = (cells: Matches): number => countOf(cells.filter((cell) => cell?.isExact));
+
+/**
+ * The table of a list with the columns that a person chose, even if its headings are unknown. They are then in the first
+ * row with several cells, unless that has figures: a list without headings has an empty row 0 in their place.
+ */
+export function chosenTable<Column extends string>(
+  rows: readonly (readonly Cell[])[],
+  headings: Headings<Column>,
+  choices: readonly ColumnChoice[] = [],
+): Table<Column> {
+  const table = findTable(rows, headings) ?? unknownTable(rows, headings);
+  const chosen = new Map(choices.map(({ column, meaning }) => [columnIndex(column), meaning]));
+  const columns = (Object.keys(headings) as Column[]).flatMap((name) => {
+    const found = table.columns[name]?.filter((index) => !chosen.has(index)) ?? [];
+    const places = [...[...chosen.keys()].filter((index) => chosen.get(index) === name), ...found];
+    return places.length > 0 ? [[name, places] as const] : [];
+  });
+  return { ...table, columns: Object.fromEntries(columns) as unknown as Table<Column>['columns'] };
+}
+
+function unknownTable<Column extends string>(rows: readonly (readonly Cell[])[], headings: Headings<Column>) {
+  const first = rows.findIndex((cells) => cells.filter((cell) => cell !== '').length > 1);
+  const cells = rows[first] ?? [];
+  const hasFigures = hasNumber(cells) || cells.some((cell) => /^[\d.,\s-]+$/.test(`${cell}`) || writtenDay(`${cell}`));
+  const found = hasFigures ? [] : cells.map((cell) => columnOf(cell, namesOf(headings)));
+  return tableBelow(rows, hasFigures ? -1 : first, found);
+}
+
+function tableBelow<Column extends string>(
+  rows: readonly (readonly Cell[])[],
+  headingIndex: number,
+  found: readonly (Match<Column> | undefined)[],
+): Table<Column> {
   const below = rows.map((cells, index) => ({ row: index + 1, cells })).slice(headingIndex + 1);
-  const isHeading = sameAs(rows[headingIndex]!);
+  const isHeading = sameAs(rows[headingIndex] ?? []);
   const lines = below.filter(({ cells }) => cells.some((cell) => cell !== '') && !isHeading(cells));
   return {
-    heading: { row: headingIndex + 1, cells: rows[headingIndex]! },
-    columns: placesOf(found[headingIndex]!),
+    heading: { row: headingIndex + 1, cells: rows[headingIndex] ?? [] },
+    columns: placesOf(found),
     lines: lines.filter(({ cells }) => !isTotal(cells)),
     totals: lines.filter(({ cells }) => isTotal(cells)),
   };
@@ -74,6 +118,8 @@ export function sectionsOf(rows: readonly (readonly Cell[])[], headings: Heading
   const starts = [...rows.keys()].filter((index) => {
     const rowText = rows[index]!.join('|');
     if (rowText === last || /\d/.test(rowText) || !findTable([rows[index]!], headings)) return false;
+    // Below the first headings, it takes two whole ones to begin another table.
+    if (last && exactIn(rows[index]!.map((cell) => columnOf(cell, namesOf(headings)))) < 2) return false;
     last = rowText;
     return true;
   });

@@ -1,5 +1,6 @@
 // Reads what people type and bring: lists in files and pasted text, figures, and days.
 export * from './cell';
+export * from './choices';
 export * from './day';
 export * from './figure';
 export * from './headings';
@@ -9,4 +10,5 @@ export * from './text-of';
 export * from './typed-figure';
 export * from './units';
 export * from './unreadable';
+export type { Hidden } from './workbook';
 export { decodeText } from './decoded';

@@ -95,9 +95,9 @@ describe('A workbook', () => {
     const sheets = [12.125, -1250].map(
       (value) => `<row r="1"><c r="A1"><v>${value}</v></c><c r="B1"><v>1</v></c></row>`,
     );
-    expect(await textOf(workbook(sheets))).toBe('12.1250\t1\n-1250\t1');
-    expect(await textOf(workbook(['<row r="1"><c r="B1"><v>1</v></c></row>']))).toBe('\t1');
-    expect(await textOf(latin('é;1'))).toBe('é;1');
+    expect((await textOf(workbook(sheets))).text).toBe('12.1250\t1\n-1250\t1');
+    expect((await textOf(workbook(['<row r="1"><c r="B1"><v>1</v></c></row>']))).text).toBe('\t1');
+    expect((await textOf(latin('é;1'))).text).toBe('é;1');
   });
 
   it('is refused where it unpacks to more than is read, before it is unpacked', async () => {
@@ -127,7 +127,21 @@ describe('A workbook', () => {
     const packed = workbook(['', '<row r="1"><c r="A1"><v>7</v></c></row>'], {
       'xl/_rels/workbook.xml.rels': strToU8(relations),
     });
-    expect(await readTable(packed)).toEqual({ rows: [[7]], otherSheets: [] });
+    expect(await readTable(packed)).toEqual({ rows: [[7]], otherSheets: [], hidden: [] });
+  });
+
+  it('is read without what it hides, which is named, and with days that count from 1904', async () => {
+    const row = (at: number, more = '') => `<row r="${at}"${more}><c r="A${at}" s="1"><v>${at}</v></c></row>`;
+    const sheets = '<sheet name="Old" state="hidden" r:id="r1"/><sheet name="New" r:id="r2"/>';
+    const book = `<workbook xmlns:r="${office}"><workbookPr date1904="true"/><sheets>${sheets}</sheets></workbook>`;
+    const packed = workbook([row(1), row(1, ' hidden="1"') + row(2)], { 'xl/workbook.xml': strToU8(book) });
+    expect(await readTable(packed)).toMatchObject({
+      rows: [[''], ['1904-01-03']],
+      hidden: [
+        { sheet: 'Old', rows: [] },
+        { sheet: 'New', rows: [1] },
+      ],
+    });
   });
 
   it('is read if a telephone number has the format of a day', async () => {

@@ -2,13 +2,14 @@ import type { Cell } from './cell';
 import { decodeText } from './decoded';
 import { rowsOfText } from './text';
 import { UnreadableTable } from './unreadable';
-import { sheetsOf, type Sheet } from './workbook';
+import { sheetsOf, type Hidden, type Sheet } from './workbook';
 
 export interface Rows {
   /** Empty rows are kept, so the index of a row plus 1 is its number in a spreadsheet. */
   readonly rows: Cell[][];
   /** Names of other sheets of the workbook with content, which were not read. */
   readonly otherSheets: readonly string[];
+  readonly hidden: Hidden;
 }
 
 export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
@@ -16,10 +17,10 @@ export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
 /** The rows of an .xlsx file, or of text with any separator and ordinary encoding. @throws UnreadableTable */
 export async function readTable(content: Uint8Array | string): Promise<Rows> {
   requireSize(content);
-  const { rows, otherSheets } = isPacked(content) ? await firstSheet(content) : textual(content);
+  const { rows, ...notRead } = isPacked(content) ? await firstSheet(content) : textual(content);
   while (rows.at(-1)?.every((cell) => cell === '')) rows.pop();
   if (rows.length > limits.rows) throw new UnreadableTable('TOO_MANY_ROWS');
-  return { rows, otherSheets };
+  return { rows, ...notRead };
 }
 
 export function requireSize({ length }: Uint8Array | string): void {
@@ -32,11 +33,12 @@ export const isPacked = (content: Uint8Array | string): content is Uint8Array =>
 
 /** The first sheet with a table. A sheet before it may only contain a title. */
 async function firstSheet(bytes: Uint8Array): Promise<Rows> {
-  const sheets = await sheetsOf(bytes);
+  const { sheets, hidden } = await sheetsOf(bytes);
   const isTable = ({ rows }: Sheet): boolean =>
     rows.filter((row) => row.filter((cell) => cell !== '').length > 1).length > 1;
   const first = sheets.find(isTable) ?? sheets[0];
   return {
+    hidden,
     rows: first?.rows ?? [],
     otherSheets: sheets.filter((sheet) => sheet !== first).map(({ name }) => name),
   };
@@ -45,5 +47,5 @@ async function firstSheet(bytes: Uint8Array): Promise<Rows> {
 function textual(content: Uint8Array | string): Rows {
   const text = typeof content === 'string' ? content : decodeText(content);
   if (text.includes('\0') || text.startsWith('%PDF')) throw new UnreadableTable('OTHER_FORMAT');
-  return { rows: rowsOfText(text), otherSheets: [] };
+  return { rows: rowsOfText(text), otherSheets: [], hidden: [] };
 }

@@ -1,5 +1,6 @@
 import { parse } from 'papaparse';
-import type { Cell } from './cell';
+import { visibleText, type Cell } from './cell';
+import { rowsOfHtml } from './html';
 import { maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
@@ -14,9 +15,25 @@ export function rowsOfText(text: string): Cell[][] {
   // For Excel, the first line can name the separator, as in "sep=;".
   const declaration = /^sep=(.)\n/i.exec(lines);
   const rest = declaration ? lines.slice(declaration[0].length) : lines;
-  const separator = declaration?.[1] ?? separatorOf(rest);
-  const rows = separator ? split(rest, separator) : columnsBySpaces(rest.split('\n'));
+  const rows = declaration ? split(rest, declaration[1]!) : (rowsOfHtml(rest) ?? bookingsIn(rest) ?? separated(rest));
   return rows.map((row) => row.map(cellText));
+}
+
+function separated(text: string): string[][] {
+  const separator = separatorOf(text);
+  return separator ? split(text, separator) : columnsBySpaces(text.split('\n'));
+}
+
+/** A day, words and an amount with single blanks between them, as they are copied from a PDF. */
+const booking = /^(\d[\d./-]{5,9}) (\p{L}(?:[^\s;|,]| (?! )){0,200}?) ([-+−]?\d{1,3}(?:[ .,]?\d{3})*[.,]\d\d)$/u;
+
+function bookingsIn(text: string): string[][] | undefined {
+  const lines = text.split('\n').map((line) => line.trim());
+  const first = lines.filter(Boolean).slice(0, 100);
+  if (first.filter((line) => booking.test(line)).length <= first.length * 0.7) return undefined;
+  // In "Order 12 318,40", the amount may be 318,40 or 12 318,40. Such a row is not split, so it is reported.
+  const cellsOf = (line: string) => booking.exec(line)?.slice(1) ?? [line];
+  return lines.map((line) => (cellsOf(line)[2]?.includes(' ') ? [cellsOf(line)[0]!, line] : cellsOf(line)));
 }
 
 /** A quote without a closing one is part of the text. Otherwise a cell like 12" pipe would include the rows below. */
@@ -33,11 +50,14 @@ function split(text: string, delimiter: string): string[][] {
 function separatorOf(text: string): string | undefined {
   const start = text.slice(0, 100_000);
   const found = separators.map((separator) => ({ separator, share: evenness(split(start, separator)) }));
-  const clearSeparator = found.find(({ share }) => share >= 0.7);
   const filledLines = start.split('\n').filter((line) => line.trim());
-  const spacedLines = filledLines.filter((line) => isSpaced.test(line));
-  if ((!clearSeparator || clearSeparator.separator === ',') && spacedLines.length >= filledLines.length * 0.7)
-    return undefined;
+  const mostHave = (pattern: RegExp) =>
+    filledLines.filter((line) => pattern.test(line)).length >= filledLines.length * 0.7;
+  // Commas that only stand between digits are decimal marks, if another separator makes a table too.
+  const enough = /(?<!\d),|,(?!\d)/.test(start) ? 0.7 : 0.5;
+  const clearSeparator = found.find(({ separator, share }) => share >= (separator === ',' ? 0.7 : enough));
+  const isSure = clearSeparator && (clearSeparator.separator !== ',' || mostHave(/,["\p{L}]/u));
+  if (!isSure && mostHave(isSpaced)) return undefined;
   return (clearSeparator ?? found.filter(({ share }) => share >= 0.2).sort((one, other) => other.share - one.share)[0])
     ?.separator;
 }
@@ -74,7 +94,6 @@ function overlaid(lines: readonly string[]): string {
 
 /** Spreadsheets write ="0911" and '0911 so that a cell stays text. */
 const cellText = (cell: string): string =>
-  cell
-    .trim()
+  visibleText(cell)
     .replace(/^="(.*)"$/s, '$1')
-    .replace(/^'(?=[\d+])/, '');
+    .replace(/^'(?=[\d+=@-])/, '');

@@ -76,3 +76,11 @@ describe('A figure that somebody types', () => {
     );
   });
 });
+
+it('reads "3.600" bags as thousands and "1,508.000 JD" as dinars, and asks about "2.000" kg', () => {
+  expect(typedFigure('3.600', { of: { unit: 'bag' }, language: 'en' })).toEqual({ value: '3600' });
+  expect(typedFigure('2.000', { of: { unit: 'kg' }, language: 'en' })).toEqual({ either: ['2000', '2'] });
+  expect(typedFigure('1,508.000 JD', { of: { currency: 'JOD' }, decimals: 3, language: 'en' })).toEqual({
+    value: '1508',
+  });
+});

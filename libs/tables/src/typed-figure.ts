@@ -1,5 +1,5 @@
 import { decimalsIn, intendedValue, writtenFigure, type Language } from './figure';
-import { namesMeasure, usualDecimals, type Measure } from './units';
+import { isContainer, namesMeasure, usualDecimals, type Measure } from './units';
 
 /** What a field expects. */
 export interface FigureField {
@@ -33,8 +33,11 @@ export function typedFigure(text: string, field: FigureField): TypedFigure {
   const figure = writtenFigure(text);
   if (!figure || !namesMeasure(figure.words, of)) return { wrong: 'NOT_A_FIGURE' };
   if (figure.isNegative) return { wrong: 'NEGATIVE' };
-  const value = intendedValue(figure, decimals, language);
-  if (!value) return { either: [figure.values[0]!.value, figure.values[1]!.value] };
+  const unit = field.decimals === undefined && of && 'unit' in of ? of.unit : undefined;
+  const value = intendedValue(figure, unit && isContainer(unit) ? 0 : decimals, language);
+  // Few people write 2 kg as "2.000", and many write 2,000 kg so.
+  const isWholeWithZeros = unit && value && value === figure.values[1] && decimalsIn(value) === 0;
+  if (!value || isWholeWithZeros) return { either: [figure.values[0]!.value, figure.values[1]!.value] };
   const mostDecimals = field.mostDecimals ?? decimals;
   return decimalsIn(value) > mostDecimals ? { mostDecimals } : { value: value.value };
 }

@@ -17,6 +17,13 @@ export type Measure = { readonly unit: string } | { readonly currency: string } 
 /** The usual number of decimals: none for pieces, and three for everything that is weighed or measured. */
 export const usualDecimals = (unit: string): number => (namesOfUnits[0]!.has(folded(unit)) ? 0 : 3);
 
+const containers =
+  'bag sack box carton case crate bottle can tin tray bale bundle roll sac caisse boite bouteille bidon saco bolsa caja botella lata rollo';
+
+/** Whether it is a container, such as a bag. People may count half ones, but not thousandths. */
+export const isContainer = (unit: string): boolean =>
+  containers.split(' ').some((name) => [name, `${name}s`, `${name}es`].includes(folded(unit)));
+
 /** Whether it is a unit of weight, volume, length or time. */
 export const isMeasured = (unit: string): boolean =>
   !/\d/.test(unit) && namesOfUnits.slice(1).some((names) => names.has(folded(unit)));
@@ -46,6 +53,9 @@ const alsoWritten: Readonly<Record<string, string>> = {
   GHS: 'ghc',
   GNF: 'fg',
   INR: 'rs',
+  JOD: 'jd',
+  KWD: 'kd',
+  BHD: 'bd',
   KES: 'ksh ksh/= sh',
   MAD: 'dh dhs',
   MZN: 'mt',

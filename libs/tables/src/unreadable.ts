@@ -8,7 +8,9 @@ export type UnreadableReason =
   /** The file is neither text nor an .xlsx workbook, for example an .xls or .ods file, a picture or a PDF. */
   | 'OTHER_FORMAT'
   /** The .xlsx workbook can't be opened: it is incomplete or protected by a password. */
-  | 'DAMAGED';
+  | 'DAMAGED'
+  /** The end of the file is missing. */
+  | 'INCOMPLETE';
 
 const sentences: Readonly<Record<UnreadableReason, string>> = {
   TOO_LARGE: 'The file is too large. Bring it in parts of at most 20 MB.',
@@ -16,6 +18,7 @@ const sentences: Readonly<Record<UnreadableReason, string>> = {
   TOO_MANY_CELLS: 'The file has cells far below or beside the list. Copy only the list into a new file.',
   OTHER_FORMAT: 'This kind of file cannot be read. Save the list as .xlsx or .csv and bring that file.',
   DAMAGED: 'The workbook cannot be opened. Save it again as .xlsx, without a password, and bring that file.',
+  INCOMPLETE: 'The file is not complete: its end is missing. Download it again, and bring that file.',
 };
 
 export class UnreadableTable extends Error {

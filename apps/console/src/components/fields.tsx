@@ -65,6 +65,7 @@ interface InputProps extends LabelProps {
   readonly placeholder?: typeof showsNextRow | undefined;
   readonly inputMode?: 'decimal' | 'numeric';
   readonly accept?: string;
+  readonly pattern?: string;
   readonly multiple?: boolean;
   readonly list?: string;
   /** The id of its form, if it stands outside of it. */

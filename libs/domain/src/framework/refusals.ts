@@ -100,6 +100,11 @@ export const commonRefusals = {
     'The register or the list has another village or telephone number for this name. If it is the same member, add its member number. If it is another one, add a registration number.',
     'name',
   ],
+  NUMBER_OF_ANOTHER: [
+    'Another member in the register or the list has this number. Check the number. To rename that member, open its page.',
+    'registrationNumber',
+  ],
+  FORMER_MEMBER: ['This enterprise has left the association. To admit it again, open its page.', 'name'],
   LEGAL_IDENTITY_NOT_RESERVED: [
     'The registration number is not reserved for this enterprise yet. Register the enterprise again.',
     'registrationNumber',

@@ -1,5 +1,4 @@
 // Finds the columns of a supplier's price list.
-import type { Cell } from '../cell';
 import { wordsOf, type Headings, type Table } from '../headings';
 
 const names = (text: string): string[] => text.split(', ');
@@ -66,7 +65,7 @@ export function layoutOf({
   heading: { cells },
   columns,
 }: Table<Column>): Layout | 'NO_PRICES' | 'PRICES_WITH_TAX' | 'SEVERAL_PRICES' {
-  const text = (index: number): string => String(cells[index] as Cell);
+  const text = (index: number): string => String(cells[index] ?? '');
   const quantityIn = (index: number) =>
     /(\d+) ?\+/.exec(text(index))?.[1] ?? tierInHeading.exec(wordsOf(text(index)))?.[1];
   const all = [...(columns.unitPrice ?? []), ...(columns.price ?? [])].sort((one, other) => one - other);

@@ -139,3 +139,12 @@ describe('reading a price list', () => {
     expect(await problems([headings, 'Oil,4,5'])).toEqual([['1', reason, expect.any(String)]]);
   });
 });
+
+it('reads a price list with the columns and the cells that a person chose', async () => {
+  const text = 'Bidhaa;Kipimo;Bei\nSalt;kg;1.50\nSoap;piece;two';
+  const columns = ['name', 'unit', 'price'].map((meaning, index) => ({ column: 'ABC'[index]!, meaning }));
+  const options = { currency: 'EUR', taxRate: '0' };
+  expect((await readPriceList(text, options)).problems).toMatchObject([{ reason: 'NO_PRICES' }]);
+  const { articles } = await readPriceList(text, options, { columns, cells: [{ cell: 'C3', text: '2' }] });
+  expect(articles.map(({ article }) => `${article.name} ${article.tiers[0]!.price}`)).toEqual(['Salt 1.5', 'Soap 2']);
+});

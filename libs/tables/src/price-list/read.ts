@@ -1,11 +1,12 @@
 // Reads a supplier's price list from a workbook or from text. What is wrong or unclear is named, and never guessed.
 import type { Cell } from '../cell';
+import { corrected, describeColumns, type ListChoices, type ListColumn } from '../choices';
 import { writtenFigure } from '../figure';
-import { findTable, type Line, type Table } from '../headings';
+import { chosenTable, findTable, type Line, type Table } from '../headings';
 import { isPacked, limits, readTable, requireSize } from '../read-table';
 import { namesMeasure } from '../units';
 import { UnreadableTable } from '../unreadable';
-import { sheetsOf } from '../workbook';
+import { sheetsOf, type Hidden } from '../workbook';
 import { headings, layoutOf, type Column, type Layout } from './columns';
 import { Row, textIn, WrongCell, type CellReason, type ListedArticle, type PriceListOptions } from './row';
 
@@ -25,15 +26,54 @@ export interface ReadPriceList {
   readonly problems: readonly PriceListProblem[];
 }
 
-/** Reads every sheet that has a table of articles. @throws UnreadableTable */
-export async function readPriceList(content: Uint8Array | string, options: PriceListOptions): Promise<ReadPriceList> {
+/** The tables of all sheets that have prices. The person's choices apply to the first of them, or else the first sheet. */
+async function tablesIn(content: Uint8Array | string, choices: ListChoices) {
   requireSize(content);
-  const sheets = isPacked(content) ? await sheetsOf(content) : [{ name: '', rows: (await readTable(content)).rows }];
+  const { sheets, hidden } = isPacked(content)
+    ? await sheetsOf(content)
+    : { sheets: [{ name: '', rows: (await readTable(content)).rows }], hidden: [] };
   if (sheets.flatMap(({ rows }) => rows).length > limits.rows) throw new UnreadableTable('TOO_MANY_ROWS');
-  const tables = sheets.flatMap(({ name, rows }) => {
-    const table = findTable(rows, headings);
-    return table && layoutOf(table) !== 'NO_PRICES' ? { name, table } : [];
+  const hasPrices = (table: Table<Column> | undefined) => table !== undefined && layoutOf(table) !== 'NO_PRICES';
+  const main =
+    sheets.find(({ rows }) => hasPrices(findTable(rows, headings))) ??
+    sheets.find(({ rows }) => rows.length > 2) ??
+    sheets[0];
+  const shown = chosenTable(corrected(main?.rows ?? [], choices), headings, choices.columns);
+  const tables = sheets.flatMap((sheet) => {
+    const isAlike = chosenTable(sheet.rows, headings).heading.cells.join() === shown.heading.cells.join();
+    const table = sheet === main ? shown : chosenTable(sheet.rows, headings, isAlike ? choices.columns : []);
+    return hasPrices(table) ? { name: sheet.name, table } : [];
   });
+  return { shown, tables, hidden };
+}
+
+/** What a column of a price list can be taken for. */
+export const priceListMeanings = Object.keys(headings) as Column[];
+
+export interface PriceListColumns {
+  readonly columns: readonly ListColumn[];
+  readonly hidden: Hidden;
+}
+
+/** The columns of a price list with what they are taken for. @throws UnreadableTable */
+export async function priceListColumns(
+  content: Uint8Array | string,
+  choices: ListChoices = {},
+): Promise<PriceListColumns> {
+  const { shown, hidden } = await tablesIn(content, choices);
+  const columns = describeColumns(shown, (index) =>
+    priceListMeanings.find((one) => shown.columns[one]?.includes(index)),
+  );
+  return { columns, hidden };
+}
+
+/** Reads every sheet that has a table of articles. @throws UnreadableTable */
+export async function readPriceList(
+  content: Uint8Array | string,
+  options: PriceListOptions,
+  choices: ListChoices = {},
+): Promise<ReadPriceList> {
+  const { tables } = await tablesIn(content, choices);
   const lists = tables.map(({ name, table }) => listIn(table, options, tables.length > 1 ? name : undefined));
   const [articles, problems] = [lists.flatMap((list) => list.articles), lists.flatMap((list) => list.problems)];
   if (articles.length + problems.length > 0) return { articles, problems };

@@ -21,5 +21,6 @@ export function checkArguments<Args extends object>(type: Type<Args>, args: Args
     // The HTTP status is 200, since GraphQL reports errors in the body.
     throw new Fault('BAD_USER_INPUT', `${field} ${Object.values(constraints)[0]}.`, 200, { field });
   }
-  validArguments.set(key, true);
+  // A whole file is not kept.
+  if (key.length < 2_000) validArguments.set(key, true);
 }

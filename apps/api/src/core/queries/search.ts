@@ -39,7 +39,7 @@ function ethiopic(letter: string): string {
 }
 
 /** A name without what people leave out when they search: case, accents, apostrophes, hyphens and blanks. */
-const plain = (text: string): string =>
+export const plain = (text: string): string =>
   text
     .normalize('NFKD')
     .toLowerCase()
@@ -53,6 +53,17 @@ export const matchesSearch = (search: string | null | undefined, name: string | 
 
 /** Whether two names are the same apart from such details. */
 export const sameName = (one: string, other: string): boolean => plain(one) === plain(other);
+
+/** Whether two names differ by no more than a slip, as Yusuf and Yussuf do. Names with other digits are not alike. */
+export function isAlike(one: string, other: string): boolean {
+  const [a, b] = [plain(one), plain(other)];
+  if (a.replace(/\D/g, '') !== b.replace(/\D/g, '')) return false;
+  let [start, end] = [0, 0];
+  const shorter = Math.min(a.length, b.length);
+  while (start < shorter && a[start] === b[start]) start++;
+  while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;
+  return Math.max(a.length, b.length) - start - end <= (shorter > 7 ? 2 : shorter > 3 ? 1 : 0);
+}
 
 /** The number of entries that are read at once. */
 const entriesAtOnce = 100;

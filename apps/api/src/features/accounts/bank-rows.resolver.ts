@@ -5,9 +5,12 @@ import { IsOptional, MaxLength } from 'class-validator';
 import { idSchema, paymentDirectionSchema } from '@jointly/domain';
 import { currencyDigits, moneySchema, nullable, parseMoney, described, enumSchema, type Money } from '@jointly/kernel';
 import { accounts, directory, itemShape, defineDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
 import { limits, UnreadableTable } from '@jointly/tables';
 import {
   AmbiguousList,
+  bankColumns,
+  bankMeanings,
   matchBankRows,
   readList,
   referenceOf,
@@ -17,11 +20,13 @@ import {
 import { itemAt } from './account.queries';
 import { knownForRows } from './known-for-rows';
 import { enumOf } from '../../core/graphql/fields';
+import { checkedChoices, ChoicesField, listColumnShape } from '../../core/graphql/list-choices.graphql';
 import { objectType } from '../../core/graphql/output';
 import { Fault } from '../../core/http/fault';
 import { association } from '../parties/association.queries';
 import { queryField } from '../../core/queries/fields';
 import { defineQuery } from '../../core/queries/queries';
+import type { Viewer } from '../../core/queries/viewer';
 
 const dayOrderSchema = enumSchema('DayOrder', 'The order of day and month in a list.', {
   DAY_FIRST: '"02/03/2027" is 2 March.',
@@ -48,6 +53,8 @@ const unreadRow = defineDocument('UnreadBankRow', 'A row of a bank statement tha
       NO_DAY: 'It has no date, or none that is clear.',
       NO_AMOUNT: 'It has no amount, or more than one.',
       NOT_COMPLETED: 'The bank reports that it was not carried out.',
+      UNKNOWN_STATUS:
+        'Its status is not known to mean that it is booked. If it is, leave that column out in `choices`.',
     }),
     'Why it is not read.',
   ),
@@ -80,13 +87,19 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
 const tooLongMessage = 'must have 20 million characters at most';
 
 @ArgsType()
-class BankRowsArgs {
+class BankListArgs {
   @Field(() => String, {
     description: 'The bank statement: a copied or saved table, messages about mobile money, CAMT.053, MT940 or OFX.',
   })
   @MaxLength(limits.bytes, { message: tooLongMessage })
   text!: string;
 
+  @ChoicesField()
+  choices?: object | null;
+}
+
+@ArgsType()
+class BankRowsArgs extends BankListArgs {
   @Field(() => DayOrder, { nullable: true, description: 'Required only if the list does not show it.' })
   @IsOptional()
   dayOrder?: DayOrderName | null;
@@ -101,12 +114,13 @@ const questions = {
   DAY_ORDER: 'The list does not show whether the day or the month comes first. Set `dayOrder`.',
   DECIMAL_MARK: 'The list does not show its decimal mark. Set `decimalMark`.',
   COLUMNS:
-    'It is not clear which amounts were received and which were paid out. Add a first row with the names of the columns: Date, Text, Received, Paid out. Or write a minus before what was paid out.',
+    'It is not clear which column has the day of booking, the amounts received or those paid out. Say so in `choices`.',
 } as const;
 
 /** Reads the list. @throws Fault BAD_USER_INPUT if it can't be read, or can be read in several ways */
-async function listIn({ text, dayOrder, decimalMark }: BankRowsArgs, currency: string): Promise<BankList> {
+async function listIn({ text, dayOrder, decimalMark, choices }: BankRowsArgs, currency: string): Promise<BankList> {
   const answers = {
+    ...checkedChoices(choices, bankMeanings),
     dayOrder: dayOrder ?? undefined,
     decimalMark: decimalMark ? ({ DOT: '.', COMMA: ',' } as const)[decimalMark] : undefined,
   };
@@ -125,17 +139,23 @@ async function listIn({ text, dayOrder, decimalMark }: BankRowsArgs, currency: s
 const moneyOf = ({ amount, currency }: BankRow, bookCurrency: string): Money =>
   parseMoney(amount, currency ?? bookCurrency);
 
-/** For those who keep the books. @throws Fault FORBIDDEN */
+/** The currency of the books, for those who keep them. @throws Fault FORBIDDEN */
+async function currencyFor(viewer: Viewer, models: ReadModels): Promise<string> {
+  if (!viewer.seesMembers) throw new Fault('FORBIDDEN', 'Only people who keep the books can use bank statements.');
+  return (await association.answer(viewer, {}, models)).currency;
+}
+
 const readBankRows = defineQuery({
   waitsFor: [accounts.name, directory.name],
   answer: async (viewer, args: BankRowsArgs, models): Promise<object[]> => {
-    if (!viewer.seesMembers) throw new Fault('FORBIDDEN', 'Only people who keep the books can use bank statements.');
-    const { currency } = await association.answer(viewer, {}, models);
+    const currency = await currencyFor(viewer, models);
     const { rows, unread, isOfMessages: isMessage = false } = await listIn(args, currency);
     if (rows.length === 0 && unread.length > 0)
       throw new Fault(
         'BAD_USER_INPUT',
         `No row of the list can be read. The first one says: ${unread[0]!.text.slice(0, 200)}`,
+        200,
+        unread[0]!.reason === 'UNKNOWN_STATUS' ? { reason: 'UNKNOWN_STATUS' } : {},
       );
     // What the rows are compared with, and the open items by their ids.
     const { known, items } = await knownForRows(models, viewer.association, rows);
@@ -158,7 +178,26 @@ const readBankRows = defineQuery({
   },
 });
 
+const readBankColumns = defineQuery({
+  waitsFor: [directory.name],
+  answer: async (viewer, { text, choices }: BankListArgs, models) => {
+    const currency = await currencyFor(viewer, models);
+    const books = { currency, decimals: currencyDigits(currency) };
+    // `bankRows` says why a list can't be read.
+    return bankColumns(text, books, checkedChoices(choices, bankMeanings)).catch((error: unknown) => {
+      if (error instanceof UnreadableTable) return [];
+      throw error;
+    });
+  },
+});
+
 export const bankRowResolvers = [
+  queryField('bankColumns', readBankColumns, {
+    type: [objectType(listColumnShape)],
+    args: BankListArgs,
+    cost: 1_000,
+    description: `What each column of a bank statement is taken for: ${bankMeanings.join(', ')}. Empty if it is no table.`,
+  }),
   queryField('bankRows', readBankRows, {
     type: [objectType(bankRow)],
     args: BankRowsArgs,

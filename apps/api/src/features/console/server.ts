@@ -67,6 +67,7 @@ export async function serverFor(
     ask,
     act: sendingForms(http, ask, cookies, storingOnce(papers, grant)),
     ...readingLists(budget, grant),
+    keptColumns: { text: request.cookies['columns'] ?? '', keep: (text) => cookies.keepColumns(text) },
     async enter(code) {
       const entered = await sessions.enter(code);
       if ('code' in entered) return { ...userError(entered), path: null };
@@ -109,6 +110,10 @@ class Cookies {
     const forMonths = { ...this.options, maxAge: 180 * 86_400 };
     this.reply.setCookie('session', session, { ...forMonths, path: `/${id}` });
     this.reply.setCookie(copyOf(id), session, { ...forMonths, path: myDayPath });
+  }
+
+  keepColumns(text: string): void {
+    this.reply.setCookie('columns', text, { ...this.options, maxAge: 400 * 86_400 });
   }
 
   forget(): void {

@@ -15,15 +15,17 @@ import {
   type Article,
   type AssociationState,
 } from '@jointly/domain';
+import { pricesIn } from '@jointly/bank-statements';
 import { MalformedCommand } from '@jointly/event-store';
 import { enumSchema, optional, type Refusal } from '@jointly/kernel';
-import { readPriceList, UnreadableTable, type ListedArticle, type PriceListProblem } from '@jointly/tables';
+import { UnreadableTable, type ListedArticle, type PriceListProblem } from '@jointly/tables';
 import type { MutationHandler } from '../../core/commands/mutations';
+import { listChoicesSchema } from '../../core/graphql/list-choices.graphql';
 import { defineQuery } from '../../core/queries/queries';
 import { refusalNow } from '../../core/queries/refusal';
 
 /** 5,000 articles need about a quarter of this. */
-const mostCharacters = 3_000_000;
+export const mostCharacters = 3_000_000;
 const mostProblems = 50;
 
 const input = objectSchema({
@@ -36,6 +38,7 @@ const input = objectSchema({
     Type.String({ maxLength: mostCharacters, must: 'be a file of 2 MB at most, as Base64' }),
     'In place of `text`: an .xlsx or .csv file of 2 MB at most, as Base64.',
   ),
+  choices: optional(listChoicesSchema, 'What the person says about columns and cells. See `priceListColumns`.'),
   taxRate: optional(shareSchema, 'The rate of tax of rows that have none: "0.06" is 6 %.'),
   decimalMark: optional(
     enumSchema('PriceListMark', 'The decimal mark of a price list.', { DOT: '1.25', COMMA: '1,25' }),
@@ -91,8 +94,14 @@ const articleOf = ({ tiers, priceAlone, ...article }: ListedArticle, currency: s
   ...(priceAlone && { priceAlone: { amount: priceAlone, currency } }),
 });
 
+export const contentOf = ({ text, file }: Record<'text' | 'file', string | null | undefined>): Uint8Array | string =>
+  typeof file === 'string' ? Buffer.from(file, 'base64') : (text ?? '');
+
 /** @throws MalformedCommand with all that is wrong. A question about the whole list is asked once. */
-async function articlesIn({ text, file, taxRate, decimalMark, pricePer }: Input, currency: string): Promise<Article[]> {
+async function articlesIn(
+  { text, file, taxRate, decimalMark, pricePer, choices = {} }: Input,
+  currency: string,
+): Promise<Article[]> {
   const field = file === undefined ? 'text' : 'file';
   const options = {
     currency,
@@ -100,13 +109,11 @@ async function articlesIn({ text, file, taxRate, decimalMark, pricePer }: Input,
     pricePer,
     decimalMark: decimalMark && ({ DOT: '.', COMMA: ',' } as const)[decimalMark],
   };
-  const read = await readPriceList(file === undefined ? (text ?? '') : Buffer.from(file, 'base64'), options).catch(
-    (error: unknown) => {
-      if (!(error instanceof UnreadableTable)) throw error;
-      const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
-      throw new MalformedCommand([isTooLong ? tooLong(field) : refusal('PRICE_FILE_UNREADABLE', { field })]);
-    },
-  );
+  const read = await pricesIn({ prices: contentOf({ text, file }), options, choices }).catch((error: unknown) => {
+    if (!(error instanceof UnreadableTable)) throw error;
+    const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
+    throw new MalformedCommand([isTooLong ? tooLong(field) : refusal('PRICE_FILE_UNREADABLE', { field })]);
+  });
   if (read.articles.length > articleLimits.inList) throw new MalformedCommand([tooLong(field)]);
   const [codes, asked] = [new Set<string>(), new Set<string | undefined>()];
   const articles = read.articles.map(({ article }) => articleOf(article, currency));

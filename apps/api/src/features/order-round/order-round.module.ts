@@ -6,10 +6,11 @@ import { agreementsShownTo, priceListsShownTo } from './agreement.queries';
 import { roundKind } from './kind';
 import { roundMutations } from './round.mutations';
 import { roundsShownTo } from './round.queries';
+import { priceListColumns } from './price-list-columns';
 import { roundResolvers } from './round.resolver';
 
 /** Members order many articles from a supplier's price list, again and again. */
-@Module({ providers: [...roundMutations, ...roundResolvers] })
+@Module({ providers: [...roundMutations, ...roundResolvers, priceListColumns] })
 @RegisterKind(roundKind)
 @RegisterEntities(
   { type: 'PriceList', idPrefix: 'priceList', query: byIds([orderRounds], priceListsShownTo) },

@@ -28,7 +28,7 @@ import { association } from './association.queries';
 import { Association } from './association.resolver';
 import { withContacts } from './contacts';
 import { enterPerson, person, type PersonData } from './people';
-import { RegisterEnterprises } from './import-members';
+import { RegisterEnterprises } from './member-list/import-members';
 import { registrationMutations } from './registration';
 
 const theAssociation: PayloadField = {

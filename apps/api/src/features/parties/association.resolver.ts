@@ -32,6 +32,7 @@ import {
   suppliers,
 } from './association.queries';
 import { enterpriseFilters, enterpriseOrders, enterprises } from './enterprise-list';
+import { memberListChanges } from './member-list/changes.resolver';
 
 export const Association = objectType(associationShape);
 
@@ -85,6 +86,7 @@ class SuppliersArgs extends SortedPageArgs {
 }
 
 export const associationResolvers = [
+  memberListChanges,
   queryField('association', association, {
     type: Association,
     description: 'An association in which the viewer has a role or a mandate.',

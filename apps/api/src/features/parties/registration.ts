@@ -70,15 +70,22 @@ const foundAssociation: MutationHandler = async (work, { associationId: _new, co
 
 /**
  * Enters an enterprise under the record that owns its registration number. A number that is registered again leads to
- * the existing record with its history.
+ * the existing record with its history. A list of members can give an `identity` to be used in place of the number.
  */
-export const enterEnterprise: MutationHandler = async (work, { registrationNumber, isMember, delegate, ...data }) => {
+export const enterEnterprise: MutationHandler = async (
+  work,
+  { registrationNumber, identity, isMember, delegate, ...data },
+) => {
   const { send, association, actor, idempotencyKey, keys } = work;
   // The same whenever this request is sent again. The id of a new enterprise is derived from it.
   const thisRegistration = commandId(keys.secrets.hash, association, actor, RegisterEnterprise.type, idempotencyKey);
   const wanted = newId('enterprise', thisRegistration) as EnterpriseId;
   const entered = { ...(await firstClusterUnlessNamed(work, data)), ...data };
-  const legalIdentity = legalIdentityOf(work, registrationNumber as string | undefined, data['name'] as string);
+  const legalIdentity = legalIdentityOf(
+    work,
+    (identity ?? registrationNumber) as string | undefined,
+    data['name'] as string,
+  );
   const reserved = await send(ReserveLegalIdentity, { legalIdentity, enterpriseId: wanted });
   const enterpriseId = (reserved.state as LegalIdentityState).enterpriseId ?? wanted;
   const memberNumber =

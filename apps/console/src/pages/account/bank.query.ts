@@ -1,12 +1,15 @@
 // Reads a bank's list through the API.
 import type { ResultOf } from 'gql.tada';
+import type { Hidden } from '@jointly/tables';
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
+import { textIn } from '../../form-text';
+import { understood, type Understood } from '../../lists/choices';
 import { QueryFailed, type MemberVisit } from '../../visit';
 
 const document = graphql(`
-  query Bank($text: String!, $dayOrder: DayOrder, $decimalMark: DecimalMark) {
-    bankRows(text: $text, dayOrder: $dayOrder, decimalMark: $decimalMark) {
+  query Bank($text: String!, $dayOrder: DayOrder, $decimalMark: DecimalMark, $choices: ListChoicesInput) {
+    bankRows(text: $text, choices: $choices, dayOrder: $dayOrder, decimalMark: $decimalMark) {
       day
       text
       direction
@@ -68,23 +71,60 @@ export interface BankList {
   readonly rows?: readonly Row[];
   readonly question?: Question;
   readonly reason?: string;
+  readonly hidden?: Hidden;
+  readonly chosen?: Understood;
 }
 
+const columnsDocument = graphql(`
+  query BankColumns($text: String!, $choices: ListChoicesInput) {
+    bankColumns(text: $text, choices: $choices) {
+      column
+      heading
+      examples
+      meaning
+    }
+  }
+`);
+
+export const meanings = [
+  'day',
+  'text',
+  'amount',
+  'in',
+  'out',
+  'side',
+  'balance',
+  'currency',
+  'status',
+  'reference',
+] as const;
+
+/** The API finds the columns in this many characters at the beginning. */
+const startOfList = 40_000;
+
 /** Reads the list in a form: an uploaded file, or pasted text. */
-export async function readList({ query, textOf }: MemberVisit, form: FormData): Promise<BankList> {
+export async function readList(visit: MemberVisit, form: FormData): Promise<BankList> {
   const file = form.get('list');
-  const text = file instanceof File && file.size > 0 ? await textOf(file) : ((form.get('rows') as string | null) ?? '');
-  // For a file that can't be read, `textOf` returns the reason.
-  if (typeof text !== 'string') return { text: '', ...text };
-  const [dayOrder, decimalMark] = ['dayOrder', 'decimalMark'].map((name) => (form.get(name) as string | null) || null);
+  const read = file instanceof File && file.size > 0 ? await visit.textOf(file) : { text: textIn(form, 'rows') };
+  if ('reason' in read) return { text: '', ...read };
+  const text = read.text.slice(0, startOfList);
+  const columnsWith = async (choices: Understood['choices']) =>
+    (await visit.query(columnsDocument, { text, choices })).bankColumns ?? [];
+  const chosen = await understood(visit, meanings, columnsWith);
+  return { ...read, chosen, ...(await rowsIn(visit, form, read.text, chosen)) };
+}
+
+async function rowsIn({ query }: MemberVisit, form: FormData, text: string, { choices }: Understood) {
+  const [dayOrder, decimalMark] = ['dayOrder', 'decimalMark'].map((name) => textIn(form, name) || null);
   try {
-    const { bankRows } = await query(document, { text, dayOrder, decimalMark } as never);
-    return { text, rows: bankRows ?? [] };
+    const { bankRows } = await query(document, { text, choices, dayOrder, decimalMark } as never);
+    return { rows: bankRows ?? [] };
   } catch (error) {
     const { code, question, example, reason } = (error instanceof QueryFailed && error.errors[0]?.extensions) || {};
     if (code !== 'BAD_USER_INPUT') throw error;
-    if (question) return { text, question: { question, example } as Question };
-    return { text, reason: (reason as string | undefined) ?? 'NO_ROWS' };
+    return question
+      ? { question: { question, example } as Question }
+      : { reason: (reason as string | undefined) ?? 'NO_ROWS' };
   }
 }
 

@@ -2,7 +2,7 @@ import type { Page } from '../../page';
 import { addMember } from './add';
 import { codes } from './codes';
 import { firm } from './firm';
-import { importMembers } from './import';
+import { importMembers } from './import/page';
 import { lostPhone } from './lost-phone';
 import { members as allMembers } from './members';
 import { messages } from './messages';

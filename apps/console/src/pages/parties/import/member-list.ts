@@ -1,7 +1,18 @@
 // Reads members from the rows of a spreadsheet.
 import { emailPattern } from '@jointly/kernel';
 import { phonesIn, type CountryCode, type PhoneFault } from '@jointly/contacts';
-import { findTable, sectionsOf, type Cell, type Line, type Table } from '@jointly/tables';
+import {
+  chosenTable,
+  columnName,
+  corrected,
+  describeColumns,
+  sectionsOf,
+  type Cell,
+  type Line,
+  type ListChoices,
+  type ListColumn,
+  type Table,
+} from '@jointly/tables';
 import { headings, type Column } from './headings';
 import { sexReader, type Sex } from './sex-in-list';
 
@@ -33,42 +44,48 @@ export interface WrongCell {
 export interface MemberList {
   readonly members: readonly ListedMember[];
   readonly wrong: readonly WrongCell[];
-  /** The columns from which nothing was taken. */
-  readonly notTaken: readonly NotTaken[];
+  /** The columns of its first table, with what each was taken for. */
+  readonly columns: readonly ListColumn[];
 }
 
-interface NotTaken {
-  /** Empty if the column has no heading. */
-  readonly heading: string;
-  /** Its letters in a spreadsheet. */
-  readonly column: string;
-}
+/** What a person can say that a column contains. */
+export const meanings = [
+  'enterprise',
+  'name',
+  'givenName',
+  'surname',
+  'person',
+  'phone',
+  'email',
+  'village',
+  'registrationNumber',
+  'memberNumber',
+  'sex',
+  'yearOfBirth',
+] as const;
 
-/**
- * The members in the tables of a list, whose columns are known by their headings. Undefined if no column contains
- * names.
- */
+/** The members in the tables of a list. There are none if no column is known to contain names. */
 export function membersIn(
   rows: readonly (readonly Cell[])[],
   country: CountryCode | undefined,
-): MemberList | undefined {
+  choices: ListChoices = {},
+): MemberList {
   const seen = new Map<string, number>();
-  const lists = sectionsOf(rows, headings).flatMap(({ rows: sectionRows, start }) => {
-    const table = findTable(sectionRows, headings);
-    const reader = table && new Reader(table, country, { seen, start });
-    if (!reader?.hasNames) return [];
-    const members = table!.lines.flatMap((line) => reader.read(line) ?? []);
-    return [{ members, wrong: reader.wrong, notTaken: reader.notTaken(table!) }];
+  const lists = sectionsOf(corrected(rows, choices), headings).map(({ rows: sectionRows, start }, index) => {
+    const table = chosenTable(sectionRows, headings, index === 0 ? choices.columns : []);
+    const reader = new Reader(table, country, { seen, start });
+    // A row with a telephone number is no total, even if its name begins like one.
+    const withPhones = table.totals.filter(({ cells }) =>
+      cells.some((cell) => phonesIn(String(cell), country).phones.length > 0),
+    );
+    const lines = [...table.lines, ...withPhones].sort((one, other) => one.row - other.row);
+    const members = reader.hasNames ? lines.flatMap((line) => reader.read(line) ?? []) : [];
+    return { members, wrong: reader.wrong, columns: describeColumns(table, (column) => reader.meaningOf(column)) };
   });
-  if (lists.length === 0) return undefined;
   return {
     members: lists.flatMap(({ members }) => members),
     wrong: lists.flatMap(({ wrong }) => wrong),
-    notTaken: [
-      ...new Map(
-        lists.flatMap(({ notTaken }) => notTaken.map((one) => [one.heading || one.column, one] as const)),
-      ).values(),
-    ],
+    columns: lists[0]!.columns,
   };
 }
 
@@ -94,8 +111,6 @@ const comparable = (text: string): string =>
 /** Reads the lines one after the other, and finds members that are listed twice. */
 class Reader {
   readonly wrong: WrongCell[] = [];
-  /** The columns from which at least one cell was taken. */
-  private readonly taken = new Set<number>();
   private readonly sexIn: (text: string) => Sex | undefined;
   private readonly columns: Partial<Record<Column, readonly number[]>>;
 
@@ -128,12 +143,8 @@ class Reader {
     return this.nameColumn !== undefined;
   }
 
-  notTaken({ heading, lines }: Table<Column>): NotTaken[] {
-    const filled = new Set(lines.flatMap(({ cells }) => [...cells.keys()].filter((column) => cells[column] !== '')));
-    return [...filled]
-      .filter((column) => !this.taken.has(column))
-      .sort((one, other) => one - other)
-      .map((column) => ({ heading: String(heading.cells[column] ?? '').trim(), column: columnName(column) }));
+  meaningOf(column: number): string | undefined {
+    return meanings.find((meaning) => this.columns[meaning]?.includes(column));
   }
 
   read(line: Line): ListedMember | undefined {
@@ -203,7 +214,6 @@ class Reader {
     const found = (this.columns.phone ?? []).flatMap((column) => {
       // The cell is read with its line breaks, since one may separate two numbers.
       const { phones, fault } = phonesIn(String(line.cells[column] ?? ''), this.country);
-      if (phones.length > 0 || fault) this.taken.add(column);
       if (fault) this.report(line, column, fault);
       return phones;
     });
@@ -216,9 +226,7 @@ class Reader {
       const text = String(cells[column] ?? '')
         .replace(/\s+/g, ' ')
         .trim();
-      if (!text) continue;
-      this.taken.add(column);
-      return text;
+      if (text) return text;
     }
     return '';
   }
@@ -234,7 +242,3 @@ const defined = (columns: Partial<Record<Column, readonly number[] | undefined>>
   Object.fromEntries(Object.entries(columns).filter(([, places]) => places?.length)) as Partial<
     Record<Column, readonly number[]>
   >;
-
-/** The letters of a column in a spreadsheet: 0 is A, 26 is AA. */
-const columnName = (index: number): string =>
-  (index >= 26 ? columnName(Math.floor(index / 26) - 1) : '') + String.fromCharCode(65 + (index % 26));

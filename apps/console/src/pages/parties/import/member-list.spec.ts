@@ -2,9 +2,9 @@ import { readTable } from '@jointly/tables';
 import { membersIn } from './member-list';
 
 /** Each member as the list has it: name, who speaks for it, telephone numbers, village. */
-const read = async (...lines: string[]): Promise<string[] | undefined> => {
+const read = async (...lines: string[]): Promise<string[]> => {
   const list = membersIn((await readTable(lines.join('\n'))).rows, 'ET');
-  return list?.members.map(({ name, person, phones, village }) =>
+  return list.members.map(({ name, person, phones, village }) =>
     [name, person, ...phones, village].filter(Boolean).join(', '),
   );
 };
@@ -31,15 +31,15 @@ describe('A list of members', () => {
 
   it('may have e-mail addresses below a heading that names a person', async () => {
     const { rows } = await readTable('Enterprise;Person;Person email\nAmbo Mill;Joyce;joyce@ambo.example');
-    expect(membersIn(rows, 'ET')?.members).toMatchObject([{ person: 'Joyce', email: 'joyce@ambo.example' }]);
+    expect(membersIn(rows, 'ET').members).toMatchObject([{ person: 'Joyce', email: 'joyce@ambo.example' }]);
   });
 
-  it('names the columns from which nothing was taken', async () => {
+  it('says what each column was taken for', async () => {
     const lines = ['N°;Enterprise;Tipo de persona;Phone;Age;;Empty', '1;Ambo Mill;Natural;0911223344;45;x;'];
     const { rows } = await readTable(lines.join('\n'));
     expect(membersIn(rows, 'ET')).toMatchObject({
       members: [{ name: 'Ambo Mill', phones: ['+251911223344'] }],
-      notTaken: [{ heading: 'N°' }, { heading: 'Tipo de persona' }, { heading: 'Age' }, { heading: '', column: 'F' }],
+      columns: ['none', 'enterprise', 'none', 'phone', 'none', 'none', 'none'].map((meaning) => ({ meaning })),
     });
   });
 
@@ -50,13 +50,27 @@ describe('A list of members', () => {
   });
 
   it('without headings that are known is not read, and no member is taken for one', async () => {
-    expect(await read('Xa;Xb', 'Village Mill;0911223344', 'Town Press;0922334455')).toBeUndefined();
+    expect(await read('Xa;Xb', 'Village Mill;0911223344', 'Town Press;0922334455')).toEqual([]);
+  });
+
+  it('is read with the columns and the cells that a person chose, with or without headings', async () => {
+    const columns = [
+      { column: 'A', meaning: 'enterprise' },
+      { column: 'B', meaning: 'phone' },
+    ];
+    for (const headings of ['Xa;Tels.', '']) {
+      const { rows } = await readTable(`${headings}\nAmbo Mill;0911223344\nTown Press;0922`);
+      expect(membersIn(rows, 'ET', { columns, cells: [{ cell: 'B3', text: '0922334455' }] }).members).toEqual([
+        { row: 2, name: 'Ambo Mill', phones: ['+251911223344'] },
+        { row: 3, name: 'Town Press', phones: ['+251922334455'] },
+      ]);
+    }
   });
 
   describe('says who is a woman and who is a man', () => {
     const sexes = async (...cells: string[]) => {
       const { rows } = await readTable(['Name;Sex', ...cells.map((cell, index) => `Mill ${index};${cell}`)].join('\n'));
-      return membersIn(rows, 'ET')!.members.map(({ sex }) => sex);
+      return membersIn(rows, 'ET').members.map(({ sex }) => sex);
     };
 
     it.each([

@@ -1,0 +1,68 @@
+// Finds where a row of a list differs from the register. What a row leaves empty stays as it is.
+import { isAlike, sameName } from '../../../core/queries/search';
+import type { Listed } from './listed-member';
+import type { KnownDelegate, KnownMember } from './register';
+
+type Values = Readonly<Record<string, string>>;
+
+export interface Differences {
+  /** The new values of the enterprise. */
+  readonly entry: Values;
+  /** The new values of `delegate`. Without one, the details of a new person. */
+  readonly person: Values;
+  readonly delegate?: KnownDelegate | undefined;
+}
+
+export const defined = <Value>(values: Readonly<Record<string, Value | undefined>>) =>
+  Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as Record<string, Value>;
+
+export const contactsOf = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
+
+/** If the list names no person, the member's name is that of a person. */
+export function personOf({ name, person, phones = [], email, sex, yearOfBirth }: Listed): Values {
+  const [phone, ...others] = phones;
+  if (!person && !phone && !email) return {};
+  const otherPhones = others.length > 0 ? others.join(' ') : undefined;
+  return defined<string>({ name: person ?? name, phone, otherPhones, email, sex, yearOfBirth });
+}
+
+const changed = (known: object, listed: Values): Values =>
+  Object.fromEntries(Object.entries(listed).filter(([field, value]) => (known as Values)[field] !== value));
+
+export function differencesOf(row: Listed, known: KnownMember): Differences {
+  const entry = changed(known, defined({ name: row.name, village: row.village }));
+  const delegate = whoIsMeant(row, known.delegates) ?? onlyDelegate(row, known);
+  // A row with an id is an officer's own decision, and may appoint somebody again.
+  const isDismissed = !delegate && !row.id && whoIsMeant(row, known.dismissed) !== undefined;
+  if (isDismissed || namesAll(row, known)) return { entry, person: {} };
+  if (!delegate) return { entry, person: personOf(row) };
+  const { name: _, phone, otherPhones, email, ...details } = personOf(row);
+  const isNew = (contact: string): boolean => !delegate.contacts.includes(contact);
+  const listed = {
+    name: row.person,
+    ...(row.phones?.some(isNew) && { phone, otherPhones }),
+    ...(email && isNew(email) && { email }),
+  };
+  return { entry, delegate, person: changed(delegate, defined({ ...listed, ...details })) };
+}
+
+function whoIsMeant(row: Listed, people: readonly KnownDelegate[]): KnownDelegate | undefined {
+  const listed = row.person ?? row.name;
+  return (
+    people.find(({ name }) => name && sameName(name, listed)) ??
+    people.find(({ contacts }) => contactsOf(row).some((contact) => contacts.includes(contact))) ??
+    people.find(({ name }) => name && contactsOf(row).length === 0 && isAlike(name, listed))
+  );
+}
+
+/** A telephone number without a person's name is that of the only person who acts for the member. */
+const onlyDelegate = ({ person, id }: Listed, { delegates }: KnownMember): KnownDelegate | undefined =>
+  !person && !id && delegates.length === 1 ? delegates[0] : undefined;
+
+/** The downloaded list of members has all delegates in one cell. */
+function namesAll(row: Listed, { delegates }: KnownMember): boolean {
+  const names = delegates.map(({ name }) => name ?? '');
+  const isListed = (text: string) =>
+    sameName(names.join(''), text) || text.split(',').every((one) => names.includes(one.trim()));
+  return delegates.length > 1 && row.person?.includes(',') === true && isListed(row.person);
+}

@@ -1,0 +1,37 @@
+import { Type, type Static } from '@sinclair/typebox';
+import { emailSchema, enterpriseIdSchema, nameSchema, personDetails, phoneSchema, textSchema } from '@jointly/domain';
+import { named, optional, type JsonObject } from '@jointly/kernel';
+import { visibleText } from '@jointly/tables';
+import type { Ask } from '../../../core/queries/queries';
+import { withContacts } from '../contacts';
+
+/** The list has one field for all telephone numbers of a person. */
+const { otherPhones: _further, ...details } = personDetails;
+export const listedSchema = named(
+  'ListedMember',
+  'A member in the association’s own list.',
+  Type.Object({
+    id: optional(enterpriseIdSchema, 'The member, if it is in the register already and details are added.'),
+    isNew: optional(Type.Boolean(), 'True if it is another one than those in the register that it is like.'),
+    name: nameSchema,
+    registrationNumber: optional(textSchema(100), 'Its registration or tax number. Absent if it has none.'),
+    village: optional(nameSchema, 'Its village or town.'),
+    person: optional(nameSchema, 'The person who acts for it. Absent if the member’s name is the name of a person.'),
+    phones: optional(Type.Array(phoneSchema, { maxItems: 6 }), 'The telephone numbers of that person.'),
+    email: optional(emailSchema, 'The e-mail address of that person.'),
+    ...details,
+  }),
+);
+export type Listed = Static<typeof listedSchema>;
+
+export const membersSchema = Type.Array(listedSchema, { minItems: 1, maxItems: 2_000 });
+
+/** Copied cells come with blanks and invisible marks around them, and with telephone numbers in any form. */
+export function tidied(data: JsonObject, ask: Ask): Promise<JsonObject> {
+  const members = (data['members'] as readonly JsonObject[]).map((member) =>
+    Object.fromEntries(
+      Object.entries(member).map(([field, value]) => [field, typeof value === 'string' ? visibleText(value) : value]),
+    ),
+  );
+  return withContacts({ ...data, members }, ask);
+}

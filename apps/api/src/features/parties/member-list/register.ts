@@ -1,0 +1,89 @@
+// The register of enterprises, as a list of members is compared with it.
+import { legalIdentityStream, type LegalIdentityState } from '@jointly/domain';
+import type { AssociationId } from '@jointly/kernel';
+import type { EnterpriseDocument, MandateDocument, PersonDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { plain } from '../../../core/queries/search';
+import { hasEnded } from '../has-ended';
+import { nextMemberNumber } from '../member-numbers';
+
+/** A registered enterprise, with the details that a list may correct. */
+export interface KnownMember extends Pick<EnterpriseDocument, 'membership' | 'memberNumber'> {
+  readonly id: string;
+  readonly name: string | null;
+  readonly village: string | null;
+  readonly delegates: readonly KnownDelegate[];
+  /** The people whose mandates somebody ended. */
+  readonly dismissed: readonly KnownDelegate[];
+}
+
+/** A delegate of the enterprise. The mandate may still wait for confirmation. */
+export interface KnownDelegate {
+  readonly id: string;
+  readonly name: string | null;
+  readonly phone: string | null;
+  readonly otherPhones: string | null;
+  readonly email: string | null;
+  readonly sex: string | null;
+  readonly yearOfBirth: string | null;
+  /** All telephone numbers and e-mail addresses, whether they are confirmed or not. */
+  readonly contacts: readonly string[];
+}
+
+export interface Register {
+  readonly nextNumber: number;
+  withId(id: string): KnownMember | undefined;
+  /** By its member number or its registration number, or by what else it was registered under. */
+  withNumber(number: string): Promise<KnownMember | undefined>;
+  withName(name: string): readonly KnownMember[];
+  withContact(contact: string): readonly KnownMember[];
+}
+
+export async function registerOf(association: AssociationId, models: ReadModels): Promise<Register> {
+  const { entries } = await models.directory.enterprises(association, { first: 100_000 });
+  const people = new Map((await models.directory.people(association)).map((one) => [one.id, delegateOf(one, models)]));
+  const mandates = indexed(await models.directory.mandatesIn(association), ({ enterpriseId }) => [enterpriseId]);
+  const peopleOf = (id: string, fits: (mandate: MandateDocument) => boolean) =>
+    mandates(id).flatMap((mandate) => (fits(mandate) && people.get(mandate.personId)) || []);
+  const all = entries.map(({ id, membership, memberNumber, name, village }) => ({
+    ...{ id, membership, memberNumber, name: models.name(name), village: models.name(village) },
+    delegates: peopleOf(id, (mandate) => !hasEnded(mandate, models.clock.now())),
+    dismissed: peopleOf(id, ({ endedAt }) => endedAt !== null),
+  }));
+  const byId = indexed(all, ({ id }) => [id]);
+  const byNumber = indexed(all, ({ memberNumber }) => (memberNumber ? [plain(memberNumber)] : []));
+  const byName = indexed(all, ({ name }) => (name ? [plain(name)] : []));
+  return {
+    nextNumber: nextMemberNumber(entries),
+    withId: (id) => byId(id)[0],
+    withName: (name) => byName(plain(name)),
+    withContact: indexed(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
+    async withNumber(number) {
+      const stream = legalIdentityStream(association, models.legalIdentityKey(association, number));
+      return (
+        byNumber(plain(number))[0] ?? byId((await models.load<LegalIdentityState>(stream)).state.enterpriseId ?? '')[0]
+      );
+    },
+  };
+}
+
+function indexed<Entry>(all: readonly Entry[], keysOf: (entry: Entry) => readonly string[]) {
+  const index = new Map<string, Entry[]>();
+  for (const entry of all)
+    for (const key of new Set(keysOf(entry))) (index.get(key) ?? index.set(key, []).get(key)!).push(entry);
+  return (key: string): readonly Entry[] => index.get(key) ?? [];
+}
+
+function delegateOf(one: PersonDocument, { name: opened }: ReadModels): KnownDelegate {
+  const contacts = [one.phone, one.newPhone, one.otherPhones, one.email, one.newEmail];
+  return {
+    id: one.id,
+    name: opened(one.name),
+    phone: opened(one.newPhone ?? one.phone),
+    otherPhones: opened(one.otherPhones),
+    email: opened(one.newEmail ?? one.email),
+    sex: opened(one.sex),
+    yearOfBirth: opened(one.yearOfBirth),
+    contacts: contacts.flatMap((sealed) => opened(sealed)?.split(' ') ?? []),
+  };
+}

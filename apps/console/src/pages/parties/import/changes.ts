@@ -1,0 +1,57 @@
+// Asks the API what the members of a list would change, with the person's answers to "Is this the same?".
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { textIn } from '../../../form-text';
+import type { MemberVisit } from '../../../visit';
+import type { ListedMember } from './member-list';
+
+const document = graphql(`
+  query MemberListChanges($members: [ListedMemberInput!]!) {
+    memberListChanges(members: $members) {
+      outcome
+      enterprises {
+        id
+        name
+        village
+        memberNumber
+      }
+      differences {
+        field
+        before
+        after
+      }
+    }
+  }
+`);
+
+type Change = NonNullable<ResultOf<typeof document>['memberListChanges']>[number];
+
+export interface Compared extends Change {
+  readonly member: ListedMember;
+  /** The row as the API takes it. */
+  readonly input: object;
+  /** The members that it may be, if that was unclear. */
+  readonly like?: Change['enterprises'] | undefined;
+  /** The id of the member that the person said it is, or "new". Empty if they have not answered. */
+  readonly answer: string;
+}
+
+export const answerField = ({ row }: ListedMember): string => `answer.${row}`;
+
+export async function compared({ query, form }: MemberVisit, members: readonly ListedMember[]): Promise<Compared[]> {
+  if (members.length === 0) return [];
+  const ask = async (inputs: readonly object[]) =>
+    (await query(document, { members: inputs as never })).memberListChanges!;
+  const given = members.map(({ row: _, ...input }) => input);
+  const first = await ask(given);
+  const rows = members.map((member, index) => {
+    const like = first[index]!.outcome === 'UNCLEAR' ? first[index]!.enterprises : undefined;
+    // After a cell was corrected, an earlier answer may not fit any more.
+    const answer =
+      like && ['new', ...like.map(({ id }) => id)].find((one) => one === textIn(form!, answerField(member)));
+    const input = { ...given[index], ...(answer && (answer === 'new' ? { isNew: true } : { id: answer })) };
+    return { member, like, answer: answer ?? '', input };
+  });
+  const changes = rows.some(({ answer }) => answer) ? await ask(rows.map(({ input }) => input)) : first;
+  return rows.map((row, index) => ({ ...row, ...changes[index]! }));
+}

@@ -1,0 +1,64 @@
+// What a person says about a list that was not understood, and what they are shown to decide by.
+import type { Cell } from './cell';
+import type { Line } from './headings';
+
+type Rows = readonly (readonly Cell[])[];
+
+export interface ColumnChoice {
+  /** Its letters in a spreadsheet, such as "C". */
+  readonly column: string;
+  /** What it contains. A word that the kind of list does not know, such as "none", leaves the column out. */
+  readonly meaning: string;
+}
+
+export interface ListChoices {
+  /** They apply to the first table of a list. */
+  readonly columns?: readonly ColumnChoice[] | undefined;
+  /** New contents of cells, such as "C6". */
+  readonly cells?: readonly { readonly cell: string; readonly text: string }[] | undefined;
+}
+
+/** A column with what it was taken for. */
+export interface ListColumn extends ColumnChoice {
+  readonly heading: string;
+  readonly examples: readonly string[];
+}
+
+/** The letters of a column in a spreadsheet: 0 is A, 26 is AA. */
+export const columnName = (index: number): string =>
+  (index >= 26 ? columnName(Math.floor(index / 26) - 1) : '') + String.fromCharCode(65 + (index % 26));
+
+export const columnIndex = (letters: string): number =>
+  [...letters].reduce((index, letter) => index * 26 + letter.charCodeAt(0) - 64, 0) - 1;
+
+export const cellPattern = '^([A-Z]{1,2})([1-9][0-9]{0,4})$';
+
+/** The rows with the person's corrections. */
+export function corrected(rows: Rows, { cells = [] }: ListChoices): Rows {
+  const result = [...rows];
+  for (const { cell, text } of cells) {
+    const [, letters = '', number] = new RegExp(cellPattern).exec(cell) ?? [];
+    const [row, column] = [result[Number(number) - 1], columnIndex(letters)];
+    if (!row) continue;
+    const length = Math.max(row.length, column + 1);
+    result[Number(number) - 1] = Array.from({ length }, (_, at) => (at === column ? text.trim() : (row[at] ?? '')));
+  }
+  return result;
+}
+
+const mostColumns = 60;
+
+/** The columns that have a heading or content, each with its first values. */
+export function describeColumns(
+  { heading, lines }: { readonly heading: Line; readonly lines: readonly Line[] },
+  meaningOf: (index: number) => string | undefined,
+): ListColumn[] {
+  const first = lines.slice(0, 200);
+  const textIn = ({ cells }: Line, index: number): string => String(cells[index] ?? '').slice(0, 60);
+  return Array.from({ length: mostColumns }, (_, index) => ({
+    column: columnName(index),
+    heading: textIn(heading, index),
+    examples: [...new Set(first.map((line) => textIn(line, index)).filter(Boolean))].slice(0, 3),
+    meaning: meaningOf(index) ?? 'none',
+  })).filter(({ heading: text, examples }) => text !== '' || examples.length > 0);
+}

@@ -1,0 +1,38 @@
+// Reads the tables of a web page, which some banks export under a name that ends in .xls.
+import { maxCells } from './sheet-size';
+import { UnreadableTable } from './unreadable';
+
+/** The rows of all tables; undefined if the text is no web page with a table. */
+export function rowsOfHtml(text: string): string[][] | undefined {
+  if (!text.trimStart().startsWith('<') || !/<tr[\s>]/i.test(text)) return undefined;
+  const rows: string[][] = [];
+  let [cell, cells] = [-1, 0];
+  for (const [, tag = '', attributes = '', content = ''] of text.matchAll(/<(\/?\w*)([^<>]*)>?([^<]*)/g)) {
+    const name = tag.toLowerCase();
+    if (name === 'tr') rows.push([]);
+    const row = rows.at(-1);
+    if (/^(\/t[dhr]|\/table|tr)$/.test(name)) cell = -1;
+    if (row && /^t[dh]$/.test(name)) {
+      const span = Number(/colspan=["']?([1-9]\d?)/i.exec(attributes)?.[1] ?? 1);
+      cell = row.push(...Array<string>(span).fill('')) - span;
+      if ((cells += span) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
+    }
+    if (row && cell >= 0) row[cell] += `${/^(br|p|div)$/.test(name) ? ' ' : ''}${content}`;
+  }
+  return rows.map((row) => row.map((content) => unescaped(content).replace(/\s+/g, ' ')));
+}
+
+const signs = new Map(
+  Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ', euro: '€', minus: '-', szlig: 'ß' }),
+);
+const accents = new Map(
+  Object.entries({ acute: '\u0301', grave: '\u0300', circ: '\u0302', tilde: '\u0303', uml: '\u0308', cedil: '\u0327' }),
+);
+
+const unescaped = (text: string): string =>
+  text.replace(/&(#?)(\w{1,8});/g, (entity, isCode: string, name: string) => {
+    const code = Number(name.replace(/^x/i, '0x'));
+    if (isCode) return code > 0 && code <= 0x10ffff ? String.fromCodePoint(code) : entity;
+    const accent = accents.get(name.slice(1));
+    return signs.get(name) ?? (accent ? `${name[0]}${accent}`.normalize() : entity);
+  });
