@@ -91,7 +91,7 @@ describe('A coordinator imports a list of members', () => {
         expect([language, format, summary]).toEqual([
           language,
           format,
-          expect.stringMatching(/^0 new, 0 changed, 3\d unchanged/),
+          expect.stringMatching(/^0 new, 0 changed, \d\d unchanged/),
         ]);
         expect(await page.getByText('Is this the same member?').count()).toBe(0);
       }

@@ -57,6 +57,6 @@ const columns = defineQuery({
 export const priceListColumns = queryField('priceListColumns', columns, {
   type: objectType(shape),
   args: PriceListColumnsArgs,
-  cost: 10_000,
+  cost: 3_000,
   description: `What each column of a price list is taken for: ${priceListMeanings.join(', ')}. This query imports nothing.`,
 });

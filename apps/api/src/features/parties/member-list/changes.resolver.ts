@@ -90,7 +90,7 @@ const changes = defineQuery({
 export const memberListChanges = queryField('memberListChanges', changes, {
   type: [objectType(shape)],
   args: MemberListArgs,
-  cost: 5_000,
+  cost: 2_000,
   description:
     'What `registerEnterprises` would do with each row of a list, in the same order. This query enters nothing.',
 });
