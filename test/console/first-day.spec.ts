@@ -66,9 +66,9 @@ describe('The first day of an association, by two people with their list of memb
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByRole('link', { name: 'Start Enter your members' }).click();
     await coordinator.getByLabel('Your list').setInputFiles(file(list));
-    await press(coordinator, 'Preview');
+    await press(coordinator, 'Look at it');
     await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
-    expect(await coordinator.getByText(/^Cell [A-Z]/).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
+    expect(await coordinator.getByText(/^Cell /).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByLabel('What do your members do?').fill('Press oil');
     await coordinator.getByLabel('The list that they signed').setInputFiles(paper);
@@ -132,9 +132,9 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.goto(`${server.url}/adama/members/import`);
     const changed = list.replace('922000003', '922000033');
     await coordinator.getByLabel('Your list').setInputFiles(file(`${changed}\r\n62;New Press;Sara;0933 000 001;Ambo`));
-    await press(coordinator, 'Preview');
+    await press(coordinator, 'Look at it');
     await coordinator.getByLabel('The list that they signed').setInputFiles(paper);
-    await press(coordinator, 'Enter 2 members');
+    await press(coordinator, 'Enter 61 members');
     await coordinator.getByText('1 new member entered, 1 updated from your list.').waitFor();
     await coordinator.goto(`${server.url}/adama/members`);
     await coordinator.getByRole('heading', { name: '61 members' }).waitFor();
