@@ -64,7 +64,7 @@ describe('The first day of an association, by two people with their list of memb
   it('begins with the list: what can’t be read is named, the rest is entered with one button', async () => {
     await coordinator.getByRole('heading', { name: 'First steps' }).waitFor();
     expect(await flawsOf(coordinator)).toEqual([]);
-    await coordinator.getByRole('link', { name: 'Start Enter your members' }).click();
+    await coordinator.getByRole('link', { name: 'Add your members' }).click();
     await coordinator.getByLabel('Your list').setInputFiles(file(list));
     await press(coordinator, 'Look at it');
     await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
@@ -80,20 +80,20 @@ describe('The first day of an association, by two people with their list of memb
 
   it('goes on with the treasurer, who reads whom they confirm, all at once', async () => {
     await treasurer.reload();
-    await treasurer.getByRole('link', { name: 'Look at it 60 people are to get a code to sign in' }).click();
-    await treasurer.getByRole('button', { name: 'Agree' }).waitFor();
+    await treasurer.getByRole('link', { name: 'Approve sign-in codes for 60 people' }).click();
+    await treasurer.getByRole('button', { name: 'Approve codes' }).waitFor();
     await treasurer.goto(`${server.url}/adama`);
-    await treasurer.getByRole('link', { name: 'Look at it Confirm 60 people' }).click();
-    await treasurer.getByRole('heading', { name: '60 people are to speak for members' }).waitFor();
-    const row = treasurer.getByRole('listitem').filter({ hasText: 'Al-Hassan Press' }).first();
+    await treasurer.getByRole('link', { name: 'Confirm 60 people' }).click();
+    await treasurer.getByRole('heading', { name: 'Approve 60 contact persons' }).waitFor();
+    const row = treasurer.getByRole('row').filter({ hasText: 'Al-Hassan Press' }).first();
     expect(await row.innerText()).toMatch(/Żaneta Łoś[^]*\+251922000003/);
     expect(await flawsOf(treasurer)).toEqual([]);
-    await press(treasurer, 'Confirm the selected');
-    await treasurer.getByText('60 people are to speak for members').waitFor({ state: 'detached' });
-    await press(treasurer, 'Agree');
+    await press(treasurer, 'Approve selected');
+    await treasurer.getByText('Approve 60 contact persons').waitFor({ state: 'detached' });
+    await press(treasurer, 'Approve codes');
     await treasurer.getByRole('heading', { name: 'Send your half of each code' }).waitFor();
     await treasurer.goto(`${server.url}/adama`);
-    await treasurer.getByRole('link', { name: 'Look at it Send your half of each code' }).click();
+    await treasurer.getByRole('link', { name: 'Send your half of each code' }).click();
     await treasurer.getByRole('link', { name: 'WhatsApp' }).first().waitFor();
     expect(await flawsOf(treasurer)).toEqual([]);
   });
@@ -224,7 +224,7 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.getByRole('link', { name: 'WhatsApp' }).first().waitFor();
     const halves = await halvesFor('Sara');
     await treasurer.goto(`${server.url}/adama/people`);
-    await roles.getByRole('button', { name: 'Confirm the selected' }).click();
+    await roles.getByRole('button', { name: 'Approve selected' }).click();
     await treasurer.getByText('You have no role in this association at present.').waitFor();
     await coordinator.goto(`${server.url}/adama/people`);
     const officers = coordinator.getByRole('listitem').filter({ hasText: 'treasurer' });

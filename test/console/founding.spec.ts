@@ -27,7 +27,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     await send(coordinator, 'Save', { 'What we paid for it': '85,000', 'Years that it will last': '10' });
     await coordinator.getByText('What it cost waits for a second person.').waitFor();
     await openTask(treasurer, 'Is this what it cost?');
-    await send(treasurer, 'It is');
+    await send(treasurer, 'Approve');
     await openTask(coordinator, 'Let members book it');
     await send(coordinator, 'Save', { 'Price for members': '120' });
     await send(coordinator, 'Members can book it');
@@ -63,7 +63,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     await coordinator.goto(company);
     await send(coordinator, 'Save', { Shares: '1' });
     await treasurer.goto(company);
-    await send(treasurer, 'It is');
+    await send(treasurer, 'Approve');
   });
 
   it('proposes a company in another currency, and corrects its rate', async () => {

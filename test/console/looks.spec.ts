@@ -100,7 +100,7 @@ describeInBrowser('The console', () => {
       (count) => count > 0,
     );
     await toDo.click();
-    await page.getByRole('button', { name: 'It is' }).click();
+    await page.getByRole('button', { name: 'Approve', exact: true }).click();
     await page.getByRole('heading', { name: 'Credited to me so far' }).waitFor();
     expect(await page.locator('.big b').first().innerText()).toBe('600.00');
   });

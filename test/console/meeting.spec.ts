@@ -140,9 +140,9 @@ describe('A meeting', () => {
 
     await chair.goto(coordinator.url());
     for (const count of ['For 1', 'Against 2', 'Abstained 1']) await chair.getByText(count).first().waitFor();
-    await chair.getByRole('button', { name: 'It is' }).first().click();
+    await chair.getByRole('button', { name: 'Approve', exact: true }).first().click();
     await chair.getByText('Passed', { exact: true }).waitFor();
-    await chair.getByRole('button', { name: 'It is' }).click();
+    await chair.getByRole('button', { name: 'Approve', exact: true }).click();
     await chair.getByText('Not passed').waitFor();
     expect(await chair.getByRole('link', { name: 'The list that all have signed' }).count()).toBe(2);
 

@@ -35,7 +35,7 @@ describe('An agent’s day', () => {
     await page.getByRole('link', { name: 'My day' }).click();
     expect(await page.getByRole('link', { name: 'Almaz' }).first().getAttribute('href')).toBe('tel:+251911223344');
     const text = await page.getByRole('main').innerText();
-    expect(text).toMatch(/Seed for north, Village, since[^]*Seed for south, Village, since/);
+    expect(text).toMatch(/Since[^]*Seed for north, Village[^]*Seed for south, Village/);
     expect(text).toMatch(/Totals of a quarter[^]*There are no totals/);
     await page.goBack();
     await page.locator('.account summary').click();

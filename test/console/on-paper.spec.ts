@@ -102,9 +102,9 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     await save();
 
     await treasurer.goto(`${server.url}/village/purchases/${purchaseId}`);
-    await treasurer.getByRole('button', { name: 'It is' }).first().waitFor();
-    expect(await treasurer.getByRole('checkbox').count()).toBe(2);
-    await treasurer.getByRole('button', { name: 'It is' }).first().click();
+    await treasurer.getByRole('button', { name: 'Approve selected' }).waitFor();
+    expect(await treasurer.locator('tbody').getByRole('checkbox').count()).toBe(2);
+    await treasurer.getByRole('button', { name: 'Approve selected' }).click();
     const expected = [
       'Presser 0: JOINED 300',
       'Presser 1: DECLINED -',
@@ -118,9 +118,9 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     await typeIn({ 'Presser 0': '0' });
     await save();
     await treasurer.goto(`${server.url}/village/purchases/${purchaseId}`);
-    await treasurer.locator('summary', { hasText: /^No$/ }).click();
+    await treasurer.locator('summary', { hasText: 'Reject…' }).click();
     await treasurer.getByLabel('Why').fill('The paper says 500 kg.');
-    await treasurer.getByRole('button', { name: 'No' }).click();
+    await treasurer.getByRole('button', { name: 'Reject request' }).click();
     await treasurer.getByText('The paper says 500 kg.').waitFor();
     await coordinator.goto(`${server.url}/village/purchases/${purchaseId}`);
     const refused = coordinator.locator('section', { hasText: 'refused by a second person' });
@@ -134,7 +134,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     expect(await participants()).toContain('Presser 0: JOINED 300');
     await treasurer.goto(`${server.url}/village/purchases/${purchaseId}`);
     await treasurer.getByText('The member takes its order back').waitFor();
-    await treasurer.getByRole('button', { name: 'It is' }).click();
+    await treasurer.getByRole('button', { name: 'Approve', exact: true }).click();
     await member.goto(`${server.url}/village/purchases/${purchaseId}`);
     await member.getByText('Not this time').first().click();
     await member.getByRole('button', { name: 'Not this time' }).click();

@@ -171,7 +171,7 @@ describe('A cluster’s plan', () => {
     await treasurer.goto(`${server.url}/village/people`);
     const question = { has: treasurer.getByRole('heading', { name: 'Has the cluster reached this stage?' }) };
     expect(await treasurer.locator('section', question).innerText()).toContain('Performing cluster');
-    await treasurer.getByRole('button', { name: 'It has' }).click();
+    await treasurer.getByRole('button', { name: 'Approve', exact: true }).click();
     await treasurer.locator('section', question).waitFor({ state: 'detached' });
     await coordinator.goto(`${server.url}/village/clusters`);
     await coordinator.getByRole('link', { name: 'Performing cluster' }).waitFor();

@@ -33,7 +33,7 @@ describe('A quality mark, in the pages of two officers and a member', () => {
     await send(member, 'Apply for these products', { '1.': 'Niger seed oil' });
     await openTask(treasurer, 'Record a check of products');
     await send(treasurer, 'Save', { 'What was found': 'No additives.' });
-    await openTask(coordinator, 'Decide this about the quality mark?');
+    await openTask(coordinator, 'Approve this decision on the quality mark?');
     await coordinator.getByText('Presser 0, give the mark').waitFor();
     await send(coordinator, 'Yes');
     expect(await standing()).toMatch(/Niger seed oil[^]*valid[^]*Until 5 January 2027/);

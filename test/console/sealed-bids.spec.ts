@@ -42,7 +42,7 @@ describe('Sealed bids from phones', () => {
     });
     expect(await halves(coordinator)).toEqual([]);
     await approver.goto(purchase);
-    await send(approver, 'Invite them');
+    await send(approver, 'Approve');
     const [first, second] = [await halves(coordinator), await halves(approver)];
     expect([first.length, second.length]).toEqual([4, 4]);
     await coordinator.goto(`${server.url}/village`);
@@ -119,7 +119,7 @@ describe('Sealed bids from phones', () => {
     await send(coordinator, 'Save', { 'ETB a kg': '1,000', 'Good until': '2026-03-01' });
     await approver.goto(purchase);
     await approver.getByText('Wollo Seed, 0: 1000 ETB').waitFor();
-    await send(approver, 'It is');
+    await send(approver, 'Approve');
   });
 
   it('are opened by two officers and ranked by what members pay, and a reason is needed for the dearest', async () => {
@@ -145,7 +145,7 @@ describe('Sealed bids from phones', () => {
     await coordinator.getByLabel('Offer').selectOption({ index: 0 });
     await send(coordinator, 'Propose it');
     await approver.goto(purchase);
-    await send(approver, 'Take it');
+    await send(approver, 'Approve');
     const results = await Promise.all(
       suppliers.map(async (phone) => {
         await phone.reload();

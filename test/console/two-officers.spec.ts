@@ -83,8 +83,8 @@ describe('A coordinator and a treasurer, with nobody else', () => {
       'ETB a kg': '100',
       'Where the price is from': 'Merkato',
     });
-    await openTask(treasurer, 'Is this what it costs alone?');
-    await send(treasurer, 'It is');
+    await openTask(treasurer, 'Verify the shop price');
+    await send(treasurer, 'Approve');
     await coordinator.reload();
     await send(coordinator, 'Take no more answers');
     const phone = { id: village.supplierId, phone: '+251911000009' };
@@ -111,8 +111,8 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await openTask(coordinator, 'Choose an offer');
     await send(coordinator, 'Propose it', { Why: 'The only one.' });
     await coordinator.getByText('Proposed: Seed Union').waitFor();
-    await openTask(treasurer, 'Take this offer?');
-    await send(treasurer, 'Take it');
+    await openTask(treasurer, 'Accept this offer?');
+    await send(treasurer, 'Approve');
   });
 
   it('order, and check what comes', async () => {
@@ -141,7 +141,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     expect(proposals).toEqual([{ evidence: { path: null } }]);
     await openTask(treasurer, 'Is this what the paper says?');
     for (const line of ['Quantity 200 kg', 'Highest price per unit 90 ETB']) await treasurer.getByText(line).waitFor();
-    await send(treasurer, 'It is');
+    await send(treasurer, 'Approve');
     await openTask(coordinator, 'Confirm that it goes ahead');
     await send(coordinator, 'It goes ahead');
     await coordinator.getByRole('heading', { name: 'Send the order to Seed Union' }).waitFor();
@@ -185,7 +185,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await treasurer.getByText('100-7, Dashen, Village').waitFor();
     await treasurer.getByText(/ can confirm it\.$/).waitFor();
     await openTask(coordinator, 'Do members pay to this account?');
-    await send(coordinator, 'They do');
+    await send(coordinator, 'Approve');
     await member.goto(`${server.url}/village`);
     await member.getByText('100-7').waitFor();
     await member.getByText('Store 4, Monday from 9').waitFor();

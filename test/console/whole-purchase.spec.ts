@@ -75,7 +75,7 @@ describe('A whole purchase from the console alone', () => {
       'Date of the price': '2026-01-04',
     });
     await at(verifier);
-    await send(verifier, 'It is');
+    await send(verifier, 'Approve');
     await at(coordinator);
     await send(coordinator, 'Take no more answers');
     await send(coordinator, 'Save', {
@@ -104,12 +104,12 @@ describe('A whole purchase from the console alone', () => {
     await at(approver);
     await approver.getByText('It costs 11,700 ETB more than the offer of').waitFor();
     await approver.getByText('It costs 3,000 ETB more than buying alone').waitFor();
-    await send(approver, 'No', { Why: 'The freight makes it expensive.' });
+    await send(approver, 'Reject request', { Why: 'The freight makes it expensive.' });
     await at(coordinator);
     await send(coordinator, 'Propose it');
     await at(approver);
     expect(await approver.locator('.alert').count()).toBe(0);
-    await send(approver, 'Take it');
+    await send(approver, 'Approve');
     expect(await stage(approver)).toContain('Buy');
   });
 
@@ -177,7 +177,7 @@ describe('A whole purchase from the console alone', () => {
     await openTask(approver, 'A dispute waits for an answer');
     await send(approver, 'Propose it', { Why: 'The inspector weighed them dry.' });
     await openTask(cashier, 'Is this how the dispute ends?');
-    await send(cashier, 'It is');
+    await send(cashier, 'Approve');
     await member.reload();
     await member.getByText('It is decided.').waitFor();
     await member.getByText('Nothing changes').waitFor();

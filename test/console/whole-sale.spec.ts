@@ -60,7 +60,7 @@ describe('A whole joint sale from the console alone', () => {
     expect(shown).toContain('1 EUR = 100 ETB, National Bank');
     await send(coordinator, 'Propose it', { Why: 'It pays most.' });
     await at(approver);
-    await send(approver, 'Take it');
+    await send(approver, 'Approve');
   });
 
   it('is weighed and graded, sent to the buyer, and judged by it', async () => {
@@ -70,7 +70,7 @@ describe('A whole joint sale from the console alone', () => {
       await inspector.getByLabel('Member').selectOption({ label: `Presser ${place}` });
       await send(inspector, 'Save', { 'Weighs, kg': '400' });
       await openTask(page, 'Cocoa');
-      await send(page, 'It is');
+      await send(page, 'Approve');
     }
     await at(coordinator);
     await send(coordinator, 'It is on its way', { 'Waybill, number': '17' });
@@ -138,7 +138,7 @@ describe('A whole joint sale from the console alone', () => {
     await members[0]!.getByRole('heading', { name: 'Credited to me so far' }).waitFor();
     expect(await members[0]!.locator('.big b').first().innerText()).toBe('1,200.00');
     await at(verifier);
-    await send(verifier, 'It is');
+    await send(verifier, 'Approve');
     expect(await verifier.locator('.steps .done').count()).toBe(4);
   });
 });

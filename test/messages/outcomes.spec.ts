@@ -42,7 +42,7 @@ describe('Members who took part are told', () => {
     await book(waiting!, true);
     await moveClock(server, '2026-01-05T11:00:00.000Z');
     await first!.by.does('releaseBooking', { bookingId });
-    await receivers.told(phone, 'Presser 0: Filter press. Confirm the booking until 5 January');
+    await receivers.told(phone, 'Presser 0: Filter press. Confirm the booking by 5 January');
   });
 
   it('that the money for equipment did not come together', async () => {

@@ -61,7 +61,7 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
 
   it('invites all, who say how much they want', async () => {
     ({ purchaseId } = await inviteAll(village, {}));
-    await areTold(all, 'Say how much until 20 January', '2026-01-06T05:00:00.000Z');
+    await areTold(all, 'Send your answer by 20 January', '2026-01-06T05:00:00.000Z');
     for (const { to, parts } of receivers.posts.slice()) {
       const link = new URL(parts['link']!);
       enterprises.set(to, link.searchParams.get('for')!);
@@ -71,7 +71,7 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
   });
 
   it('reminds those who have not answered on the day before the deadline', async () => {
-    await areTold([...atMeeting, ...byCall], 'Say how much until', '2026-01-19T05:00:00.000Z');
+    await areTold([...atMeeting, ...byCall], 'Send your answer by', '2026-01-19T05:00:00.000Z');
     await enter('registerDemand', {});
     await village.by.coordinator.does('closeDemand', { purchaseId });
   });
@@ -91,7 +91,7 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
     );
     const award = await coordinator.does('awardDirectly', { offerId, reason: 'The only offer.' }, proposals);
     await approver.does('decide', verdict(award));
-    await areTold(all, 'See my price until', '2026-01-20T05:00:00.000Z');
+    await areTold(all, 'Check your price by', '2026-01-20T05:00:00.000Z');
     for (const phone of online) await phones.get(phone)!.takes('10');
     await enter('makeCommitment', { maximumLandedUnitPrice: birr('11') });
   });
@@ -105,7 +105,7 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
     await inspector.does('inspectDelivery', { deliveryId, accepted: kg(600), rejected: kg(0) });
     const lines = [{ kind: 'GOODS', amount: birr('6000') }];
     await treasurer.does('recordInvoice', { purchaseId, supplierId: village.supplierId, number: '1', lines, evidence });
-    await areTold(all, 'Pay it until', '2026-02-12T05:00:00.000Z');
+    await areTold(all, 'Pay it by', '2026-02-12T05:00:00.000Z');
   });
 
   it('is closed when all have paid, and nobody is told anything more', async () => {
@@ -124,6 +124,6 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
     const last = all.at(-1)!;
     const enterpriseIds = [enterprises.get(last)];
     await coordinator.does('inviteEnterprises', { purchaseId: another['purchaseId'], enterpriseIds });
-    await areTold([last], 'Say how much until 10 March', '2026-02-13T05:00:00.000Z');
+    await areTold([last], 'Send your answer by 10 March', '2026-02-13T05:00:00.000Z');
   });
 });

@@ -44,7 +44,7 @@ describe('People are told what waits for them', () => {
       to: '+251911000001',
       parts: { person: 'Delegate of Presser 0' },
     });
-    expect(post!.text).toContain('Presser 0: Oilseed for spring. Say how much until 20 January');
+    expect(post!.text).toContain('Presser 0: Oilseed for spring. Send your answer by 20 January');
     expect(mail).toMatchObject({ to: 'other@example.org', subject: 'Village: something waits for you' });
     expect(mail!.text).toContain(`http://127.0.0.1:4310/village/purchases/${purchaseId}?for=${enterpriseIds[1]}`);
   });

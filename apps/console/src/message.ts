@@ -46,6 +46,7 @@ const pages: Readonly<Record<string, string>> = {
 const withoutAmounts: Partial<Record<Key, Key>> = {
   'home.tasks.pay': 'message.billTask',
   'home.tasks.paySupplier': 'message.paySupplierTask',
+  'home.tasks.payCost': 'message.payCostTask',
   'home.tasks.howToPay': 'message.payAction',
 };
 
@@ -76,11 +77,10 @@ export async function messageOf(server: Asker, { association, origin, to, stop, 
   const notices = lostPhoneToDos(member, waiting.lostPhones?.filter(({ status }) => status === 'CONFIRMED') ?? []);
   const toDos = [...notices, ...outcomes, ...toDosOf(member, waiting.me?.toDo ?? [])];
   if (toDos.length === 0) return undefined;
-  // Such as "Abebe Coffee: Fertiliser. Say how much until 9 February".
+  // Such as "Abebe Coffee: Fertiliser. Send your answer by 9 February".
   const lines = toDos.slice(0, mostTasks).map(({ as: firmName, title, go, due }) => {
     const until = due && t('message.deadline', { day: member.format.lastDay(due) });
-    // "Look at it" is the label of a button, and says nothing in a message.
-    const what = [go !== t('home.tasks.view') && go, until].filter(Boolean).join(' ');
+    const what = [go, until].filter(Boolean).join(' ');
     return oneLine([firmName, [title, what].filter(Boolean).join('. ')].filter(Boolean).join(': '));
   });
   const tasks = [...lines, ...(toDos.length > mostTasks ? ['…'] : [])].join('\n');

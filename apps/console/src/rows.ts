@@ -49,6 +49,7 @@ const unknownParty = 'party.kind=MEMBER&party.id=unknown';
  * - `each.payments.3.` is what the person chose for this row, as a query string such as `partyId=…&obligationId=…`, or
  *   `=…` for a plain value such as an id. Rows without a choice are left out. If no row has one, the rest of the form
  *   is sent, and the API refuses it.
+ * - `each.payments.*.` is such a choice without a number. It can repeat, as the tick boxes of a table do.
  * - `each.payments.3.with` has further fields of the row, also as a query string. It must precede the fields that a
  *   person fills in, since it replaces earlier ones.
  * - `each.payments.3.who` is a name that the person typed. It is looked up in the field `parties`.
@@ -70,7 +71,8 @@ export function requestsIn(sent: FormData): FormData[] {
     field === '' ? value : field === 'who' ? value && (parties[value.trim()] ?? unknownParty) : undefined;
   const rows = new Map<string, Row>();
   const shared: Field[] = [];
-  for (const [name, value] of form) {
+  for (const [place, [sentName, value]] of [...form].entries()) {
+    const name = sentName.replace(/^(each\.\w+)\.\*\.$/, `$1.${place}.`);
     const [, list, row, field] = /^each\.([\w.]*?)\.(\d+)\.(.*)$/.exec(name) ?? [];
     if (list === undefined || row === undefined) {
       if (name !== 'parties') shared.push([name, value]);

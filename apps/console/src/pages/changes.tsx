@@ -1,111 +1,89 @@
 // What a proposal changes. Every page on which somebody decides shows this list whole.
 import type { ResultOf } from 'gql.tada';
-import { graphql } from '../api/graphql';
-import { joinWithCommas } from '../texts/join-with-commas';
+import { groupBy } from '@jointly/kernel';
+import { BeforeAndAfter, Facts, Notice, Table, type Column } from '../components';
 import { useVisit, type Visit } from '../visit';
+import { labelOf, valuesInWords, type Change, type changeFields, type Value } from './change-words';
 
-const valueFields = graphql(`
-  fragment ChangeValueFields on ChangeValue {
-    field
-    label
-    type
-    text
-    at
-    money {
-      amount
-      currency
-    }
-    unitPrice {
-      amount
-      currency
-    }
-    quantity {
-      value
-      unit
-    }
-  }
-`);
+export { changeFields } from './change-words';
 
-export const changeFields = graphql(
-  `
-    fragment ChangeFields on Proposal {
-      changes {
-        field
-        label
-        before {
-          ...ChangeValueFields
-        }
-        after {
-          ...ChangeValueFields
-        }
-      }
-    }
-  `,
-  [valueFields],
-);
-
-type Value = ResultOf<typeof valueFields>;
-
-/** "scope.end" has a label of its own, and "motion.amount" has that of "amount". */
-const labelOf = ({ t }: Visit, { field, label }: Pick<Value, 'field' | 'label'>): string =>
-  t.optional(`change.field.${field.replace('.', '_')}`) ??
-  t.optional(`change.field.${field.split('.').at(-1)}`) ??
-  label;
-
-/** Most codes have their words already, on the pages where they are entered. */
-const codeInWords = ({ t }: Visit, field: string, code: string): string =>
-  t.optional(`change.code.${field}.${code}`) ??
-  (field === 'role' ? t.optional(`role.${code}`) : undefined) ??
-  t.optional(`change.code.${code}`) ??
-  t.optional(`approval.action.${code}`) ??
-  t.optional(`approval.scopes.${code}`) ??
-  t.optional(`programme.clusterStages.${code}`) ??
-  t.optional(`money.difference.places.${code}`) ??
-  t.optional(`money.confirm.accounts.${code}`) ??
-  code.toLowerCase().replaceAll('_', ' ');
-
-const namesParty = /(person|enterprise|supplier|buyer|predecessor|holder|seller)Ids?$|^(party|payer)$/;
-
-/** Undefined for a thing without a name, since an id says nothing to people. */
-function valueInWords(visit: Visit, value: Value): string | undefined {
-  const { t, format } = visit;
-  const { field, type, text, at, money, unitPrice, quantity } = value;
-  if (at) return `${format.day(at)}, ${format.time(at)}`;
-  if (money ?? unitPrice) return format.money((money ?? unitPrice)!);
-  if (quantity) return format.quantity(quantity);
-  if (text === null) return type === 'TEXT' || namesParty.test(field) ? t('common.erasedName') : undefined;
-  if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
-  if (type === 'SHARE') return format.number(text, { style: 'percent' });
-  return type === 'NUMBER' ? format.number(text) : text;
+interface ChangesProps {
+  readonly of: ResultOf<typeof changeFields>;
 }
 
-/** The parts of a row have labels of their own, except names. */
-function valuesInWords(visit: Visit, field: string, values: readonly Value[]): string {
-  const parts = values.map((one) => {
-    const words = valueInWords(visit, one);
-    const needsLabel = one.field !== field && !['TEXT', 'CODE', 'REFERENCE'].includes(one.type);
-    return words && needsLabel ? visit.t('change.part', { label: labelOf(visit, one), value: words }) : words;
-  });
-  return joinWithCommas(...parts);
-}
-
-/** Each field that takes effect, with its new value and the one that it replaces. */
-export function Changes({ of: { changes } }: { readonly of: ResultOf<typeof changeFields> }) {
+/** Each field that takes effect, with its new value and the one that it replaces. Lists of rows are tables. */
+export function Changes({ of: { changes } }: ChangesProps) {
   const visit = useVisit();
-  const { t } = visit;
-  if (!changes) return <p class="small">{t('change.withheld')}</p>;
+  if (!changes) return <Notice>{visit.t('change.withheld')}</Notice>;
+  const fields = [...groupBy(changes, ({ field }) => field).values()];
+  const single = fields.flatMap((rows) => (rows.length === 1 ? rows : []));
+  const comparison = comparisonIn(visit, single);
+  const rest = single.filter((one) => !comparison?.shows.includes(one));
   return (
-    <div class="wide">
-      {changes.map((change) => {
-        const [before, after] = [change.before, change.after].map((side) => valuesInWords(visit, change.field, side));
-        if (!before && !after) return null;
-        return (
-          <div>
-            <span class="small">{labelOf(visit, change)}</span> {after || t('change.none')}
-            {before && before !== after && ` ${t('change.before', { before })}`}
-          </div>
-        );
-      })}
-    </div>
+    <>
+      {comparison && <BeforeAndAfter {...comparison} />}
+      {rest.length > 0 && (
+        <Facts of={rest.map((change) => [labelOf(visit, change), oldAndNew(visit, change.field, change)])} />
+      )}
+      {fields.map((rows) => rows.length > 1 && <Rows rows={rows} />)}
+    </>
   );
+}
+
+/** The same in a few lines, for a row of a table. */
+export function ChangesInBrief({ of: { changes } }: ChangesProps) {
+  const visit = useVisit();
+  if (!changes) return <>{visit.t('change.withheld')}</>;
+  return changes.map((change) => {
+    const values = oldAndNew(visit, change.field, change);
+    return values && <div>{visit.t.rich('change.line', { label: labelOf(visit, change), value: values })}</div>;
+  });
+}
+
+type Sides = Pick<Change, 'before' | 'after'>;
+
+/** Undefined if there is nothing to read on either side. */
+function oldAndNew(visit: Visit, field: string, sides: Sides) {
+  const [before, after] = [sides.before, sides.after].map((side) => valuesInWords(visit, field, side));
+  if (!before || before === after) return after || undefined;
+  return (
+    <>
+      <b>{after || visit.t('change.none')}</b> {visit.t('change.before', { before })}
+    </>
+  );
+}
+
+/** The figure that the decision is about: a sum beside what was agreed, or the only amount that is replaced. */
+function comparisonIn(visit: Visit, changes: readonly Change[]) {
+  const { t } = visit;
+  const inWords = (change: Change, side: keyof Sides = 'after') => valuesInWords(visit, change.field, change[side]);
+  const labelled = (change: Change) => [labelOf(visit, change), inWords(change)] as const;
+  const find = (name: string) => changes.find(({ field, before }) => field === name && before.length === 0);
+  const [agreed, invoiced, difference] = ['agreed', 'invoiced', 'difference'].map(find);
+  if (agreed && invoiced && difference) {
+    const shows = [agreed, invoiced, difference];
+    return { shows, before: labelled(agreed), after: labelled(invoiced), difference: labelled(difference) };
+  }
+  const replaced = changes.filter((one) => one.before.length > 0 && inWords(one, 'before') !== inWords(one));
+  const [only] = replaced;
+  if (!only || replaced.length > 1 || only.after.length !== 1 || !only.after[0]!.money) return undefined;
+  return { shows: replaced, before: [t('change.now'), inWords(only, 'before')] as const, after: labelled(only) };
+}
+
+/** A field that is a list of rows, such as the lines of an invoice. The approver has to see all, so it has no pages. */
+function Rows({ rows }: { readonly rows: readonly Change[] }) {
+  const visit = useVisit();
+  const parts = groupBy(
+    rows.flatMap(({ after, before }) => [...after, ...before]),
+    ({ field }) => field,
+  );
+  const columnOf = (part: Value): Column<Change> => {
+    const own = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
+    return {
+      label: labelOf(visit, part),
+      cell: ({ before, after }) => oldAndNew(visit, part.field, { before: own(before), after: own(after) }),
+    };
+  };
+  const columns = Object.fromEntries([...parts].map(([field, [part]]) => [field, columnOf(part!)]));
+  return <Table name={labelOf(visit, rows[0]!)} rows={rows} columns={columns} pageSize={Infinity} isBare />;
 }

@@ -39,7 +39,11 @@ const change = (field: string, after: object[], before: object[] = []) => {
 };
 const waiting = (kind: Proposal['kind'], changes: object[] | null) =>
   proposal(kind, { proposedAt: '2026-01-06T08:00:00Z', person: { name: 'Saba' }, changes });
-const textOf = (html: string): string => html.replaceAll('</div>', '|').replaceAll(/<[^>]*>/g, '');
+const textOf = (html: string): string =>
+  html
+    .replaceAll('</dt>', ' ')
+    .replaceAll('</div>', '|')
+    .replaceAll(/<[^>]*>/g, '');
 
 function page(...all: Proposal[]): string {
   const visit = visitBy([]);
@@ -62,8 +66,8 @@ describe('Whoever decides on a proposal', () => {
         change('unknownToPages', [value('FLAG', { text: 'true' })]),
       ]),
     );
-    expect(text.replace('Change these rules?', '').split('|').slice(0, 8)).toEqual([
-      'Costs without a second person, up to 5,000.00 ETB (before: 1,000.00 ETB)',
+    for (const line of [
+      'Now 1,000.00 ETB|Costs without a second person, up to 5,000.00 ETB',
       'Invoices may exceed the agreed sum by 2.5%',
       'May do this orders, votes',
       'Line freight, Amount: 30.00 ETB',
@@ -71,13 +75,23 @@ describe('Whoever decides on a proposal', () => {
       'Number 1000',
       'Name (name erased)',
       'A field of tomorrow yes',
-    ]);
+    ])
+      expect(text).toContain(`|${line}|`);
+  });
+
+  it('reads every row of a long list, each cell beside the value that it replaces', () => {
+    const row = (place: number, amount: string) => [
+      value('TEXT', { text: `A${place}` }, 'article'),
+      birr(amount, 'amount'),
+    ];
+    const rows = Array.from({ length: 70 }, (_, place) => change('lines', row(place, '6.00'), row(place, '5.00')));
+    expect(page(waiting('INVOICE', rows)).match(/A\d+6.00 ETB \(before: 5.00 ETB\)/g)).toHaveLength(70);
   });
 
   it('reads them also in a list of answers from paper', () => {
     const answer = waiting('WORD', [change('bill', [birr('400.00')], [birr('800.00')])]);
-    const [list] = page(answer, { ...answer, id: 'another' }).split('It is');
-    expect(list!.match(/Bill 400.00 ETB \(before: 800.00 ETB\)/g)).toHaveLength(2);
+    const [list] = page(answer, { ...answer, id: 'another' }).split('Approve selected');
+    expect(list!.match(/Bill: 400.00 ETB \(before: 800.00 ETB\)/g)).toHaveLength(2);
   });
 
   it('reads both contacts that are confirmed with a role', async () => {
@@ -86,8 +100,8 @@ describe('Whoever decides on a proposal', () => {
       'ROLE',
       Object.entries(contacts).map(([field, text]) => change(field, [value('TEXT', { text })])),
     );
-    const answer = () => ({ association: { roles: [] }, proposals: [role] });
-    expect(textOf(await shown(visitBy(['TREASURER'], answer), 'people'))).toContain(
+    const answer = () => ({ proposals: [role] });
+    expect(textOf(await shown(visitBy(['TREASURER'], answer), 'tasks'))).toContain(
       'Phone number +251911000001|E-mail address almaz@example.org|',
     );
   });

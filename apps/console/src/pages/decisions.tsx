@@ -1,10 +1,12 @@
 import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren } from 'preact';
 import { graphql } from '../api/graphql';
-import { Field, MutationForm } from '../forms';
+import { Approval, Card, Field, FoldedForm, PaperLink, Row, SelectField, Table } from '../components';
+import { groupBy } from '@jointly/kernel';
 import { useVisit, type MemberVisit } from '../visit';
-import { joinWithCommas } from '../texts/join-with-commas';
-import { changeFields, Changes } from './changes';
+import { changeFields, Changes, ChangesInBrief } from './changes';
+
+export { termsInWords } from './terms-in-words';
 
 /** What another person needs to know of a proposal to decide on it. */
 export const proposalFields = graphql(
@@ -13,7 +15,12 @@ export const proposalFields = graphql(
       id
       kind
       subject {
+        __typename
         id
+      }
+      amount {
+        amount
+        currency
       }
       proposedAt
       proposedBy {
@@ -40,6 +47,9 @@ export const proposalFields = graphql(
       campaign {
         id
       }
+      round {
+        id
+      }
       mark {
         id
       }
@@ -56,15 +66,26 @@ export const proposalFields = graphql(
   [changeFields],
 );
 
-type Proposal = ResultOf<typeof proposalFields>;
+export type Proposal = ResultOf<typeof proposalFields>;
 
-/** The joint action or dispute of a proposal; null if it is about a person, a payment or a code. */
-export const actionOf = ({ kind, subject, purchase, sale, consortium, asset, campaign, mark }: Proposal) =>
-  purchase ?? sale ?? consortium ?? asset ?? campaign ?? mark ?? (kind === 'DISPUTE' ? subject : null);
+/** Whether it is a version of a supply agreement: a price list with its terms. */
+export const isSupplyTerms = ({ subject }: { readonly subject: { readonly __typename: string } | null }): boolean =>
+  subject?.__typename === 'SupplyAgreement';
+
+/** The joint action, agreement or dispute of a proposal; null if it is about a person, a payment or a code. */
+export function actionOf(proposal: Proposal) {
+  const { kind, subject, purchase, round, sale, consortium, asset, campaign, mark } = proposal;
+  const isOwnPage = kind === 'DISPUTE' || isSupplyTerms(proposal);
+  return purchase ?? round ?? sale ?? consortium ?? asset ?? campaign ?? mark ?? (isOwnPage ? subject : null);
+}
+
+type Asked = Pick<Proposal, 'kind'> & Parameters<typeof isSupplyTerms>[0] & { readonly asset: object | null };
 
 /** The key of the question in the texts. Assets have no agreed price with which an invoice could be compared. */
-export const questionOf = ({ kind, asset }: { readonly kind: Proposal['kind']; readonly asset: object | null }) =>
-  kind === 'INVOICE' && asset ? 'COST' : kind;
+export function questionOf(proposal: Asked) {
+  if (proposal.kind === 'AWARD' && isSupplyTerms(proposal)) return 'SUPPLY_TERMS';
+  return proposal.kind === 'INVOICE' && proposal.asset ? 'COST' : proposal.kind;
+}
 
 /** The proposals about this joint action or dispute. */
 export const proposalsAbout = (id: string, all: readonly Proposal[] | null): Proposal[] =>
@@ -82,143 +103,123 @@ interface RefuseProps {
 export function RejectForm({ id, title, button, children }: RefuseProps) {
   const { t } = useVisit();
   return (
-    <details class="plain">
-      <summary>{title}</summary>
-      <MutationForm
-        mutation="decide"
-        class="line"
-        values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'AGAINST' }}
-      >
-        {children}
-        <Field name="decisions.0.reason" label={t('common.reason')} required />
-        <button>{button ?? t('approval.reject')}</button>
-      </MutationForm>
-    </details>
+    <FoldedForm
+      title={title}
+      mutation="decide"
+      values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'AGAINST' }}
+      submit={button ?? t('decision.rejectRequest')}
+      look="danger"
+      done={t('decision.rejected')}
+    >
+      {children}
+      <Field name="decisions.0.reason" label={t('common.reason')} required />
+    </FoldedForm>
   );
 }
 
-interface DecisionsProps {
-  readonly visit: MemberVisit;
-  readonly all: readonly Proposal[];
+type Listed = Pick<Proposal, 'id' | 'proposedAt' | 'proposedBy' | 'evidence' | 'changes'>;
+
+interface TogetherProps<One> {
+  readonly all: readonly One[];
+  readonly title: string;
+  readonly nameOf: (one: One) => string | null | undefined;
+  /** Above the table, such as a link to what it is about. */
+  readonly children?: ComponentChildren;
 }
 
-/**
- * One term of a proposal in words. Its `value` is a text, a code or a date. The version of the terms is left out, since
- * its number says nothing to people. So are ids of bookings, and `declines`, since the sentence already says that the
- * member withdraws.
- */
-function termInWords(
-  { t, format }: MemberVisit,
-  { field, value }: Proposal['terms'][number],
-  all: Proposal['terms'],
-): string {
-  if (field === 'termsVersion' || field === 'bookingId' || field === 'declines') return '';
-  if (field === 'scopes')
-    return joinWithCommas(...value.split(', ').map((scope) => t(`approval.scopes.${scope as 'BOOK'}`)));
-  if (field === 'most') return t('approval.maximumPrice', { price: value });
-  const [start, end] = ['start', 'end'].map((name) => all.find((term) => term.field === name)?.value);
-  // The hours of a booking are one term in words.
-  if (start && end && field === 'end') return '';
-  if (start && end && field === 'start') return `${format.day(start)}, ${format.span({ start, end })}`;
-  if (field === 'maximumLandedUnitPrice') {
-    // The unit follows the number, as in "20 kg".
-    const unit = all.find((term) => term.field === 'quantity')?.value.replace(/^\S+ /, '');
-    return t('approval.maximumPrice', { price: unit ? t('common.currencyPerUnit', { currency: value, unit }) : value });
-  }
-  if (field === 'corrects') return t('sale.replacesEarlier');
-  // `value` can be any stage, role or count. The casts name one of each, since the types need a key of the texts.
-  if (field === 'stage') return t(`programme.clusterStages.${value as 'PERFORMING'}`);
-  if (field === 'role') return t(`role.${value as 'COORDINATOR'}`);
-  const counted = t.optional(`meeting.counts.${field}`);
-  if (counted) return `${value} ${counted}`;
-  if (field === 'command' || field === 'outcome' || field === 'decision')
-    return t.optional(`approval.action.${value}`) ?? value;
-  return /^\d{4}-\d\d-\d\dT/.test(value) ? format.day(value) : value;
-}
-
-/** A proposal in a few words, for lists of what waits. Whoever decides sees `Changes` instead. */
-export const termsInWords = (visit: MemberVisit, terms: Proposal['terms']): string =>
-  joinWithCommas(...terms.map((term) => termInWords(visit, term, terms)));
-
-/** Members' answers from one signed list. The viewer compares them with the list and confirms them together. */
-function AnswersFromPaper({ visit, all }: DecisionsProps) {
-  const { t } = visit;
-  const papers = new Set(all.flatMap(({ evidence }) => evidence?.path ?? []));
-  // Each ticked box adds a decision to the list `decisions`. See `requestsIn` for such field names.
+/** Proposals that one person entered from one list. The viewer compares them with it, and approves the ticked ones. */
+export function ApproveTogether<One extends Listed>({ all, title, children, ...props }: TogetherProps<One>) {
+  const { t, format } = useVisit();
+  const nameOf = (one: One) => props.nameOf(one) ?? t('common.erasedName');
+  const { proposedBy, proposedAt, evidence } = all[0]!;
+  const from = t('decision.from', {
+    name: proposedBy?.name ?? t('common.erasedName'),
+    day: format.shortDay(proposedAt),
+  });
+  const names = Object.fromEntries(all.map((one) => [one.id, nameOf(one)]));
   return (
-    <section>
-      <h2>{t('approval.question.WORD')}</h2>
-      {[...papers].map((path) => (
-        <p>
-          <a href={path}>{t('approval.viewPaper')}</a>
-        </p>
-      ))}
-      <MutationForm mutation="decide">
-        <ul class="rows">
-          {all.map((one, place) => (
-            <li>
-              <label>
-                <input
-                  type="checkbox"
-                  name={`each.decisions.${place}.`}
-                  value={`proposalId=${one.id}&verdict=FOR`}
-                  checked
-                />{' '}
-                {(one.enterprise ?? one.supplier)?.name ?? t('common.erasedName')}
-              </label>
-              <Changes of={one} />
-            </li>
-          ))}
-        </ul>
-        <button class="do">{t('approval.approve.WORD')}</button>
-      </MutationForm>
-    </section>
+    <Card
+      title={title}
+      note={from}
+      action={
+        <Row>
+          {children}
+          {evidence?.path && <PaperLink href={evidence.path}>{t('approval.signedList')}</PaperLink>}
+        </Row>
+      }
+      isFlush
+      footer={
+        <RejectForm title={t('approval.rejectOne')}>
+          <SelectField name="decisions.0.proposalId" label={t('people.name')} options={{ '': '', ...names }} required />
+        </RejectForm>
+      }
+    >
+      <Table
+        name={title}
+        rows={all}
+        pageSize={Infinity}
+        isBare
+        select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: true }}
+        form={{ mutation: 'decide', done: t('approval.approvedSelected') }}
+        buttons={<button class="primary">{t('approval.approveSelected')}</button>}
+        columns={{
+          name: { label: t('people.name'), value: nameOf },
+          changes: { label: t('approval.details'), cell: (one) => <ChangesInBrief of={one} />, place: 'full' },
+        }}
+      />
+    </Card>
   );
 }
 
+/** The proposals that one person entered from one paper about one thing. */
+export const enteredTogether = <One extends Proposal>(all: readonly One[]) => [
+  ...groupBy(all, (one) => [one.kind, one.proposedBy?.name, one.evidence?.path, actionOf(one)?.id].join()).values(),
+];
+
+interface DecisionsProps<One> {
+  readonly visit: MemberVisit;
+  readonly all: readonly One[];
+  /** Beside a proposal, such as a link to its joint action. */
+  readonly asideOf?: (one: One) => ComponentChildren;
+}
+
 /**
- * The proposals that wait for the viewer: who made them, what they say, and a button for each decision. A proposal of
- * the kind WORD is a member's answer that was recorded from a signed paper.
+ * The proposals that wait for the viewer: who asks, all that takes effect, and the papers. A proposal of the kind WORD
+ * is a member's answer or a supplier's bid that was recorded from a signed paper.
  */
-export function ProposalsToDecide({ visit, all }: DecisionsProps) {
-  const { t, format } = visit;
-  const answers = all.filter(({ kind }) => kind === 'WORD');
-  const areMany = answers.length > 1;
-  const section = (one: Proposal) => {
-    const { id, proposedBy, proposedAt, evidence } = one;
-    return (
-      <section>
-        <h2>{t(`approval.question.${questionOf(one)}`)}</h2>
-        <Changes of={one} />
-        <p class="small">
-          {t('approval.enteredBy', { name: proposedBy?.name ?? t('common.erasedName'), day: format.day(proposedAt) })}
-        </p>
-        {evidence?.path && (
-          <p>
-            <a href={evidence.path}>{t('approval.viewPaper')}</a>
-          </p>
-        )}
-        <div class="line">
-          <MutationForm mutation="decide" values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'FOR' }}>
-            <button class="do">{t(`approval.approve.${questionOf(one)}`)}</button>
-          </MutationForm>
-          <RejectForm id={id} title={t('approval.reject')} />
-        </div>
-      </section>
-    );
-  };
+export function ProposalsToDecide<One extends Proposal>({ visit, all, asideOf }: DecisionsProps<One>) {
+  const { t } = visit;
+  const lists = enteredTogether(all.filter(({ kind }) => kind === 'WORD')).filter((list) => list.length > 1);
+  const listed = new Set(lists.flat());
   return (
     <>
-      {areMany && (
-        <>
-          <AnswersFromPaper visit={visit} all={answers} />
-          <details class="plain">
-            <summary>{t('approval.reject')}</summary>
-            {answers.map(section)}
-          </details>
-        </>
-      )}
-      {(areMany ? all.filter(({ kind }) => kind !== 'WORD') : all).map(section)}
+      {lists.map((list) => (
+        <ApproveTogether
+          all={list}
+          title={t('approval.question.WORD')}
+          nameOf={(one) => (one.enterprise ?? one.supplier)?.name}
+        >
+          {asideOf?.(list[0]!)}
+        </ApproveTogether>
+      ))}
+      {all.map((one) => !listed.has(one) && <Decide proposal={one} aside={asideOf?.(one)} />)}
     </>
+  );
+}
+
+function Decide({ proposal, aside }: { readonly proposal: Proposal; readonly aside: ComponentChildren }) {
+  const { t, format } = useVisit();
+  const { kind, amount, changes } = proposal;
+  const difference = changes?.find(({ field }) => field === 'difference')?.after[0]?.money;
+  return (
+    <Approval
+      proposal={proposal}
+      title={t(`approval.question.${questionOf(proposal)}`)}
+      aside={aside}
+      isDoubtful={Number(difference?.amount) > 0}
+      {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}
+    >
+      <Changes of={proposal} />
+    </Approval>
   );
 }

@@ -14,12 +14,14 @@ import { clusters } from './programme';
 import { purchase } from './bulk-purchase';
 import { results } from './results';
 import { sale } from './joint-sale';
+import { tasks } from './tasks';
 import { why } from './why';
 
 /** Pages by the first part of their path within an association. */
 export const pages: Readonly<Record<string, Page>> = {
   home,
   actions, // the rare commands on a joint action
+  tasks,
   purchases: purchase,
   sales: sale,
   meetings: meeting, // of consortia

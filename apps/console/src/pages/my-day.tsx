@@ -1,12 +1,13 @@
 import type { Server } from '@jointly/console-contract';
 import { graphql } from '../api/graphql';
-import { PageHeader, type PageContent } from '../frame';
+import { Card, PageHeader, Task, Tasks } from '../components';
+import type { PageContent } from '../frame';
 import { memberOf } from '../member';
 import { takesPart, type Visit } from '../visit';
 import { dayIn, Totals } from './totals';
 import { toDosOf } from './to-do';
 import { toDoFields } from './to-do.query';
-import { joinWithCommas } from '../texts/join-with-commas';
+import { othersTaskFields, OthersTasks, othersTasksIn } from './tasks/of-others';
 
 const document = graphql(
   `
@@ -25,17 +26,11 @@ const document = graphql(
         }
       }
       stuck {
-        ...ToDoFields
-        beganAt
-        persons {
-          id
-          name
-          phone
-        }
+        ...OthersTaskFields
       }
     }
   `,
-  [toDoFields],
+  [othersTaskFields, toDoFields],
 );
 
 /**
@@ -43,7 +38,7 @@ const document = graphql(
  * in which this browser is signed in.
  */
 export async function myDay(visit: Visit, server: Server): Promise<PageContent> {
-  const { t, format } = visit;
+  const { t } = visit;
   // Any moment in the quarter selects it.
   const quarter = `${dayIn(visit)}T12:00:00Z`;
   const members = await Promise.all(
@@ -54,57 +49,26 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
       return { member, name: member.who.association?.name, ...(await member.query(document, { quarter })) };
     }),
   );
-  const stuckTasks = groups
-    .flatMap(({ member, name, stuck }) =>
-      (stuck ?? []).flatMap((task) => toDosOf(member, [task]).map((toDo) => ({ ...task, ...toDo, name }))),
-    )
-    .sort((one, other) => ((one.beganAt ?? '') < (other.beganAt ?? '') ? -1 : 1))
-    // Payments that wait are one task, which began with the first of them.
-    .filter(
-      (one, place, all) => all.findIndex(({ title, href }) => title === one.title && href === one.href) === place,
-    );
-  return {
-    title: t('myDay.title'),
-    body: (
-      <>
-        <PageHeader title={t('myDay.title')} />
-        <section>
-          <h2>{stuckTasks.length > 0 ? t('myDay.waitingForOthers') : t('myDay.nothingWaitingForOthers')}</h2>
-          <ul class="rows">
-            {stuckTasks.map(({ title, as: about, href, beganAt, persons, name: association }) => (
-              <li class="item">
-                <span>
-                  <a href={href}>{title}</a>
-                  <small>
-                    {joinWithCommas(
-                      about,
-                      association,
-                      beganAt && t('myDay.waitingSince', { day: format.day(beganAt) }),
-                    )}
-                  </small>
-                </span>
-                <span>
-                  {persons.map((one) => (
-                    <small>{one.phone ? <a href={`tel:${one.phone}`}>{one.name}</a> : one.name}</small>
-                  ))}
-                </span>
-              </li>
-            ))}
-          </ul>
-        </section>
-        <section>
-          <ul class="rows">
-            {groups.map(({ member, name: association, me }) => (
-              <li>
-                <a href={member.linkTo()}>{association}</a>
-                <span>{t('myDay.taskCount', { count: toDosOf(member, me?.toDo ?? []).length })}</span>
-              </li>
-            ))}
-          </ul>
-          <a href="/enter">{t('myDay.signInElsewhere')}</a>
-        </section>
-        <Totals visit={visit} groups={groups} />
-      </>
-    ),
-  };
+  const ofOthers = groups.flatMap(({ member, name: association, stuck }) =>
+    othersTasksIn(member, stuck).map((task) => ({ ...task, association })),
+  );
+  const body = (
+    <>
+      <PageHeader title={t('myDay.title')} />
+      <Card title={t('myDay.associations')} action={<a href="/enter">{t('myDay.signInElsewhere')}</a>} isFlush>
+        <Tasks>
+          {groups.map(({ member, name, me }) => (
+            <Task
+              title={name}
+              href={member.linkTo()}
+              note={t('myDay.taskCount', { count: toDosOf(member, me?.toDo ?? []).length })}
+            />
+          ))}
+        </Tasks>
+      </Card>
+      <OthersTasks title={t('tasks.ofOthers')} all={ofOthers} />
+      <Totals visit={visit} groups={groups} />
+    </>
+  );
+  return { title: t('myDay.title'), body };
 }

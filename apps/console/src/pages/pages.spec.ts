@@ -177,13 +177,18 @@ it('The home page shows each bill of a supplier as a task of its own, and refund
   const toDo = [
     { ...task, dueAt: '2026-03-29T00:00:00Z', subject: item('Supplier', 'Seed Union') },
     { ...task, dueAt: null, subject: item('Enterprise', 'Mill') },
+    { ...task, dueAt: null, subject: { ...item('Supplier', ''), party: { __typename: 'Supplier', name: null } } },
   ];
   const home = await shown(
     visitBy(['TREASURER'], () => ({ me: { toDo } })),
     'home',
   );
-  expect(home.match(/Pay [^<]*/g)).toEqual(['Pay 100.00 ETB to Seed Union', 'Pay 1 refund']);
-  expect(home).toContain('27 days left');
+  expect(home.match(/Pay [^<]*/g)).toEqual([
+    'Pay 100.00 ETB to Seed Union',
+    'Pay a cost of 100.00 ETB',
+    'Pay 1 refund',
+  ]);
+  expect(home).toContain('Due Mar 28');
 });
 
 it('The home page asks to send codes only while somebody has not signed in', async () => {
@@ -196,9 +201,11 @@ it('The home page asks to send codes only while somebody has not signed in', asy
   expect(await home(true, true)).not.toContain('Send your half of each code');
 });
 
-it('Officers are asked for new codes when they ran out before people signed in', async () => {
-  const expiredSignInCodes = { expiredAt: '2026-02-20T08:00:00Z', persons: [{ id: 'person_1' }, { id: 'person_2' }] };
+it('Officers are asked for new codes for a week when they ran out before people signed in', async () => {
+  const expiredSignInCodes = { expiredAt: '2026-02-25T08:00:00Z', persons: [{ id: 'person_1' }, { id: 'person_2' }] };
   const visit = visitBy(['TREASURER'], () => ({ expiredSignInCodes }));
   expect(await shown(visit, 'home')).toContain('Make new codes for 2 people');
-  expect(await shown(visit, 'people', 'codes')).toContain('The codes of 2 people ran out on February 20');
+  expect(await shown(visit, 'people', 'codes')).toContain('The codes of 2 people ran out on February 25');
+  expiredSignInCodes.expiredAt = '2026-02-20T08:00:00Z';
+  expect(await shown(visit, 'home')).not.toContain('Make new codes');
 });

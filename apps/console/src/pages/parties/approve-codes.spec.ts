@@ -19,16 +19,24 @@ function pageFor(phone: string | null): string {
   const sheet: Sheet = {
     expiresAt: null,
     preparedBy: { id: 'person_2', name: 'Hana' },
-    proposal: { id: 'proposal_1', proposedAt: now },
+    proposal: { id: 'proposal_1' },
     persons: [{ id: 'person_1', name: 'Abebe', phone, confirmedContacts: [] }],
     mandates: [],
     codes: null,
   };
-  const children = h(ApproveCodes, { visit, sheets: [sheet] });
+  const email = { field: 'email', type: 'TEXT', text: 'abebe@example.org' };
+  const changes = [{ field: 'email', before: [], after: [email] }];
+  const terms = [{ field: 'people', value: '1' }];
+  const all = [{ id: 'proposal_1', kind: 'SIGN_IN', proposedAt: now, terms, changes }] as never;
+  const children = h(ApproveCodes, { visit, all, sheets: [sheet] });
   return renderToString(h(VisitContext.Provider, { value: visit, children }));
 }
 
 describe('Codes to approve', () => {
+  it('show what the proposal changes', () => {
+    expect(pageFor(null)).toContain('abebe@example.org');
+  });
+
   it('ask to compare unchecked telephone numbers only if there are any', () => {
     expect(pageFor('+251911000000')).toContain(t('people.uncheckedContact'));
     expect(pageFor(null)).not.toContain(t('people.uncheckedContact'));

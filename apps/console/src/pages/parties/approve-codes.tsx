@@ -1,9 +1,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { MutationForm } from '../../forms';
+import { Approval, Checks } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { RejectForm } from '../decisions';
-import { tellApart } from './tell-apart';
+import { Changes } from '../changes';
+import type { Proposal } from '../decisions';
 
 /** People who will get a code each, and the viewer's half of every code. */
 export const sheetFields = graphql(`
@@ -15,7 +15,6 @@ export const sheetFields = graphql(`
     }
     proposal {
       id
-      proposedAt
     }
     persons {
       id
@@ -53,53 +52,40 @@ export const representedBy = ({ mandates }: Sheet, id: string | undefined) =>
 
 interface ApproveCodesProps {
   readonly visit: MemberVisit;
+  /** The proposals that wait for the viewer. */
+  readonly all: readonly Proposal[];
   readonly sheets: readonly Sheet[];
 }
 
-/**
- * Codes that another person asked for. The viewer checks who will get one and agrees. After that, the viewer sends the
- * other halves.
- */
-export const ApproveCodes = ({ visit: { t, format, linkTo, who }, sheets }: ApproveCodesProps) => (
-  <>
-    {sheets.map((sheet) => {
-      const { proposal, preparedBy, persons } = sheet;
-      if (!proposal || preparedBy?.id === who.me?.person?.id) return null;
-      const unchecked = persons.filter(({ phone, confirmedContacts }) => phone && !confirmedContacts.includes('PHONE'));
-      const areAllUnchecked = unchecked.length > 0 && unchecked.length === persons.filter(({ phone }) => phone).length;
-      return (
-        <section>
-          <h2>{t('people.confirm.kinds.SIGN_IN', { count: persons.length })}</h2>
-          <p class="small">
-            {t('people.confirm.codesRequestedBy', {
-              name: preparedBy?.name ?? t('common.erasedName'),
-              day: format.day(proposal.proposedAt),
-            })}
-          </p>
-          {areAllUnchecked && <p class="small">{t('people.uncheckedContact')}</p>}
-          <ul class="rows large">
-            {persons.map((person) => (
-              <li>
-                <span>
-                  {person.name ?? t('common.erasedName')}
-                  <small>{tellApart(t, { name: person.name }, representedBy(sheet, person.id))}</small>
-                  {!areAllUnchecked && unchecked.includes(person) && <small>{t('people.uncheckedContact')}</small>}
-                </span>
-                <span>{person.phone}</span>
-              </li>
-            ))}
-          </ul>
-          <MutationForm
-            mutation="decide"
-            class="foot"
-            values={{ 'decisions.0.proposalId': proposal.id, 'decisions.0.verdict': 'FOR' }}
-            then={linkTo('people', 'codes')}
-          >
-            <button class="do">{t('people.confirm.approveCodes')}</button>
-          </MutationForm>
-          <RejectForm id={proposal.id} title={t('people.confirm.reject')} />
-        </section>
-      );
-    })}
-  </>
-);
+/** Codes that another person asked for. The viewer checks who will get one, approves, and sends the other halves. */
+export function ApproveCodes({ visit, all, sheets }: ApproveCodesProps) {
+  const { t, linkTo } = visit;
+  return all.map((proposal) => {
+    if (proposal.kind !== 'SIGN_IN') return null;
+    const sheet = sheets.find((one) => one.proposal?.id === proposal.id);
+    const count = Number(proposal.terms.find(({ field }) => field === 'people')?.value);
+    const warning = sheet && aboutUnchecked(visit, sheet);
+    return (
+      <Approval
+        proposal={proposal}
+        title={t('people.confirm.kinds.SIGN_IN', { count })}
+        approve={t('people.confirm.approveCodes')}
+        then={linkTo('people', 'codes')}
+        aside={<Checks of={[warning && { tone: 'bad', text: warning }, { text: t('people.codes.twoPeopleHelp') }]} />}
+      >
+        <Changes of={proposal} />
+      </Approval>
+    );
+  });
+}
+
+/** Names the people whose telephone numbers no second person has checked, unless that holds for all. */
+function aboutUnchecked({ t, format }: MemberVisit, { persons }: Sheet): string | undefined {
+  const withPhone = persons.filter(({ phone }) => phone);
+  const unchecked = withPhone.filter(({ confirmedContacts }) => !confirmedContacts.includes('PHONE'));
+  if (unchecked.length === 0) return undefined;
+  const names = format.list(unchecked.map(({ name }) => name ?? t('common.erasedName')));
+  return unchecked.length === withPhone.length
+    ? t('people.uncheckedContact')
+    : t('people.uncheckedContactOf', { names });
+}

@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { MutationForm } from '../../forms';
 import { PageHeader, type PageContent } from '../../frame';
 import { keepsBooks, type MemberVisit } from '../../visit';
-import { ApproveCodes, representedBy, sheetFields, type Sheet } from './approve-codes';
+import { representedBy, sheetFields, type Sheet } from './approve-codes';
 import { currentMandates } from './current-mandates';
 import { AllOrNone, NextNames, Search } from './search';
 import { Send } from './send';
@@ -96,7 +96,6 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
             <b>{t('people.codes.awaitingApproval', { count: persons.length })}</b>
           </p>
         ))}
-        <ApproveCodes visit={visit} sheets={sheets} />
         {sheets.map((sheet) => sheet.codes && <Halves visit={visit} sheet={sheet} />)}
         {sheets.length === 0 && !keepsBooks(visit) && <p>{t('people.codes.empty')}</p>}
         {keepsBooks(visit) && <Prepare visit={visit} data={data} sheets={sheets} />}

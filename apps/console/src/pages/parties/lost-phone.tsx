@@ -65,7 +65,7 @@ export const lostPhoneToDos = (visit: MemberVisit, all: readonly Report[] | null
     .map((report) => ({
       title: reportInWords(visit, report),
       href: visit.linkTo('people', 'lost-phone'),
-      go: visit.t('home.tasks.view'),
+      icon: 'phone',
     }));
 
 export async function lostPhone(visit: MemberVisit): Promise<PageContent> {

@@ -3,9 +3,6 @@ import { graphql } from '../../api/graphql';
 import { SelectField, Field, FoldedForm, MutationForm } from '../../forms';
 import { PageHeader, type PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { actionOf, ProposalsToDecide, proposalFields } from '../decisions';
-import { ApproveCodes, sheetFields } from './approve-codes';
-import { Confirm, waitingFields } from './confirm';
 import { currentMandates } from './current-mandates';
 import { Search } from './search';
 import { joinWithCommas } from '../../texts/join-with-commas';
@@ -23,66 +20,56 @@ const grantedRoles = [
   'PROGRAMME',
 ] as const;
 
-const document = graphql(
-  `
-    query People($search: String) {
-      association {
-        roles {
-          role
-          awaits
+const document = graphql(`
+  query People($search: String) {
+    association {
+      roles {
+        role
+        awaits
+        end
+        clusters {
+          name
+        }
+        actions {
+          title
+        }
+        person {
+          id
+          name
+          phone
+        }
+      }
+    }
+    members: enterprises(first: 1, membership: MEMBER) {
+      totalCount
+    }
+    enterprises(first: 100, membership: MEMBER, byName: true, search: $search) {
+      nodes {
+        name
+        mandates {
           end
-          clusters {
-            name
-          }
-          actions {
-            title
-          }
+          endedAt
           person {
             id
             name
-            phone
           }
         }
-      }
-      members: enterprises(first: 1, membership: MEMBER) {
-        totalCount
-      }
-      enterprises(first: 100, membership: MEMBER, byName: true, search: $search) {
-        nodes {
-          name
-          mandates {
-            end
-            endedAt
-            person {
-              id
-              name
-            }
-          }
-        }
-      }
-      clusters(first: 100) {
-        nodes {
-          id
-          name
-        }
-      }
-      jointActions(first: 100) {
-        nodes {
-          id
-          title
-        }
-      }
-      proposals {
-        ...ProposalFields
-        ...WaitingFields
-      }
-      signInSheets {
-        ...SheetFields
       }
     }
-  `,
-  [proposalFields, waitingFields, sheetFields],
-);
+    clusters(first: 100) {
+      nodes {
+        id
+        name
+      }
+    }
+    jointActions(first: 100) {
+      nodes {
+        id
+        title
+      }
+    }
+  }
+`);
 
 const formerDocument = graphql(`
   query FormerOfficer($id: ID!) {
@@ -101,17 +88,12 @@ interface Parts {
   readonly former: ResultOf<typeof formerDocument>['person'];
 }
 
-/** The kinds of proposals that `Confirm` and `ApproveCodes` show. */
-const confirmedInGroups = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION', 'SIGN_IN'];
-
 /** The officers, what a second person has to confirm about people, and links to the other pages about people. */
 export async function officers(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const data = await visit.query(document, { search: address.searchParams.get('q') });
   const id = address.searchParams.get('former');
   const former = id ? (await visit.query(formerDocument, { id })).person : null;
-  // Proposals about joint actions, disputes and payments are decided on pages of their own.
-  const waiting = (data.proposals ?? []).filter((one) => !actionOf(one) && one.kind !== 'PAYMENT');
   return {
     title: t('people.title'),
     body: (
@@ -141,9 +123,6 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
               ))}
           </ul>
           <div>
-            <Confirm visit={visit} all={waiting} sheets={data.signInSheets ?? []} />
-            <ApproveCodes visit={visit} sheets={data.signInSheets ?? []} />
-            <ProposalsToDecide visit={visit} all={waiting.filter(({ kind }) => !confirmedInGroups.includes(kind))} />
             <Roles visit={visit} data={data} former={former} />
           </div>
         </div>

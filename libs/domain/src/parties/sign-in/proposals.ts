@@ -1,3 +1,4 @@
+import { contactsOf } from '../../framework/changes';
 import type { SignInEvent } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
@@ -16,6 +17,13 @@ export const signInProposals: ProposalsOf<SignInEvent> = {
       reject: 'RejectSignInSheet',
       data: { sheetId: id },
     }),
+  },
+  changes: {
+    // The halves of a code are sent to these contacts.
+    SignInSheetPrepared: {
+      leftOut: ['personIds'],
+      adds: ({ personIds }) => ({ people: personIds.map((id) => ({ personId: id, ...contactsOf(id) })) }),
+    },
   },
   approved: {
     SignInSheetApproved: 'sheetId',

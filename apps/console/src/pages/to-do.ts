@@ -1,10 +1,11 @@
 import type { ResultOf } from 'gql.tada';
 import { groupBy } from '@jointly/kernel';
-import { questionOf } from './decisions';
+import type { IconName } from '../components';
+import { isSupplyTerms, questionOf } from './decisions';
 import type { MemberVisit } from '../visit';
-import type { toDoFields } from './to-do.query';
+import type { proposalTaskFields, toDoFields } from './to-do.query';
 
-type Waiting = ResultOf<typeof toDoFields>;
+export type Waiting = ResultOf<typeof toDoFields>;
 
 /** Something that the viewer has to do, with a link to its page. */
 export interface ToDo {
@@ -13,49 +14,9 @@ export interface ToDo {
   readonly as?: string | null | undefined;
   readonly title: string | undefined;
   readonly href: string;
-  /** The text of its button. */
-  readonly go: string;
-}
-
-interface ToDosProps {
-  readonly visit: MemberVisit;
-  readonly all: readonly ToDo[];
-}
-
-/** Everything that the viewer has to do, each with one button. */
-export function ToDos({ visit: { t, format }, all }: ToDosProps) {
-  if (all.length === 0)
-    return (
-      <section>
-        <h2>{t('home.nothingToDo')}</h2>
-      </section>
-    );
-  return (
-    <section>
-      <ol class="todo">
-        {all.map(({ due, as, title, href, go }, index) => (
-          <li>
-            <div>
-              <p class="small">
-                <b>{due ? t('common.daysLeft', { days: format.daysLeft(due) }) : t('home.waiting')}</b>
-                {as && `, ${as}`}
-              </p>
-              <h2 id={`do-${index}`}>{title}</h2>
-            </div>
-            <a
-              id={`go-${index}`}
-              // "Look at it" says nothing in a list of links, so the label includes the task.
-              aria-labelledby={`go-${index} do-${index}`}
-              class={index === 0 ? 'button do' : 'button'}
-              href={href}
-            >
-              {go}
-            </a>
-          </li>
-        ))}
-      </ol>
-    </section>
-  );
+  /** What a member is asked to do, if the title only names the joint action. */
+  readonly go?: string | undefined;
+  readonly icon?: IconName | undefined;
 }
 
 const isPayment = ({ subject }: Waiting): boolean => subject?.__typename === 'Proposal' && subject.kind === 'PAYMENT';
@@ -85,26 +46,26 @@ export function toDosOf(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
   const payments = all.filter(isPayment);
   const codes = all.reduce((sum, one) => sum + codesIn(one), 0);
   const groups = [
-    { count: all.filter(isPerson).length, title: 'people.confirm.task', href: linkTo('people') },
-    { count: codes, title: 'people.confirm.kinds.SIGN_IN', href: linkTo('people', 'codes') },
+    { count: all.filter(isPerson).length, title: 'people.confirm.task', href: linkTo('tasks'), icon: 'people' },
+    { count: codes, title: 'people.confirm.kinds.SIGN_IN', href: linkTo('tasks'), icon: 'phone' },
     {
       count: payments.filter((one) => !isTakenBack(one)).length,
       title: 'home.tasks.confirmPayments',
       href: linkTo('money', 'confirm'),
+      icon: 'money',
     },
     {
       count: payments.filter(isTakenBack).length,
       title: 'home.tasks.confirmReversals',
       href: linkTo('money', 'confirm'),
+      icon: 'money',
     },
-    { count: all.filter(isRefund).length, title: 'home.tasks.payRefunds', href: linkTo('money') },
+    { count: all.filter(isRefund).length, title: 'home.tasks.payRefunds', href: linkTo('money'), icon: 'money' },
   ] as const;
   const isGrouped = (one: Waiting) => isPayment(one) || isRefund(one) || isPerson(one) || codesIn(one) > 0;
   return [
     ...withoutRepeats(all.filter((one) => !isGrouped(one)).flatMap((one) => toDoOf(visit, one))),
-    ...groups.flatMap(({ count, title, href }) =>
-      count > 0 ? [{ title: t(title, { count }), href, go: t('home.tasks.view') }] : [],
-    ),
+    ...groups.flatMap(({ count, title, ...rest }) => (count > 0 ? [{ title: t(title, { count }), ...rest }] : [])),
   ];
 }
 
@@ -116,12 +77,42 @@ function withoutRepeats(all: readonly ToDo[]): ToDo[] {
   );
 }
 
-type Proposal = Extract<Waiting['subject'], { __typename: 'Proposal' }>;
+type Proposal = ResultOf<typeof proposalTaskFields>;
 
-/** The path of the page on which a proposal is decided: of its joint action, mark or dispute, or else `people`. */
-function pathOf({ kind, purchase, sale, consortium, campaign, asset, mark, subject }: Proposal): readonly string[] {
+/** The joint action or quality mark that a proposal is about. */
+export const titleAbout = ({ purchase, round, sale, consortium, campaign, asset, mark }: Proposal) =>
+  (purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark)?.title;
+
+const icons: Readonly<Partial<Record<string, IconName>>> = {
+  AccountItem: 'money',
+  Booking: 'equipment',
+  BulkPurchase: 'truck',
+  Campaign: 'campaign',
+  Consortium: 'building',
+  Dispute: 'warning',
+  JointSale: 'tag',
+  Meeting: 'people',
+  OrderRound: 'basket',
+  Proposal: 'paper',
+  QualityMark: 'audit',
+  SharedAsset: 'equipment',
+};
+
+/** The path of the page on which a proposal is decided: of its joint action, mark or dispute, or else `tasks`. */
+export function pathOf({
+  kind,
+  purchase,
+  round,
+  sale,
+  consortium,
+  campaign,
+  asset,
+  mark,
+  subject,
+}: Proposal): readonly string[] {
   const subjectsByPage = {
     purchases: purchase,
+    rounds: round ?? (isSupplyTerms({ subject }) ? subject : null),
     sales: sale,
     consortia: consortium,
     campaigns: campaign,
@@ -129,7 +120,7 @@ function pathOf({ kind, purchase, sale, consortium, campaign, asset, mark, subje
     equipment: asset,
     disputes: kind === 'DISPUTE' ? subject : null,
   };
-  const [path = ['people']] = Object.entries(subjectsByPage).flatMap(([page, one]) => (one ? [[page, one.id]] : []));
+  const [path = ['tasks']] = Object.entries(subjectsByPage).flatMap(([page, one]) => (one ? [[page, one.id]] : []));
   return path;
 }
 
@@ -139,17 +130,16 @@ function pathOf({ kind, purchase, sale, consortium, campaign, asset, mark, subje
  */
 function toDoOf({ t, format, linkAs }: MemberVisit, { command, dueAt: due, enterprise, subject }: Waiting): ToDo | [] {
   const page = (...path: string[]): string => linkAs(enterprise?.id, ...path);
-  const toDo = { due, as: enterprise?.name, go: t('home.tasks.view') };
+  const toDo = { due, as: enterprise?.name, icon: icons[subject?.__typename ?? ''] };
   /** An officer's step has a name of its own. A member is asked for an answer. */
   const stepOr = (textsAt: string, title: string) => {
     const step = enterprise ? undefined : t.optional(`${textsAt}.${command}.title`);
     return step ? { ...toDo, as: title, title: step } : { ...toDo, title, go: t('home.tasks.enterDemand') };
   };
   if (command === 'enterPayments' && subject?.__typename === 'AccountItem') {
-    const title = t('home.tasks.paySupplier', {
-      amount: format.money(subject.open),
-      supplier: subject.party?.name ?? t('common.erasedName'),
-    });
+    // A cost can be recorded without a supplier.
+    const [amount, supplier] = [format.money(subject.open), subject.party?.name];
+    const title = supplier ? t('home.tasks.paySupplier', { amount, supplier }) : t('home.tasks.payCost', { amount });
     return { ...toDo, as: subject.action?.title, title, href: page('money') };
   }
   if (command === 'enterPayments')
@@ -182,6 +172,11 @@ function toDoOf({ t, format, linkAs }: MemberVisit, { command, dueAt: due, enter
         href: page('equipment', id),
       };
     }
+    case 'OrderRound': {
+      const step = t.optional(`round.steps.${command}.title`);
+      const texts = enterprise || !step ? { title: subject.title, go: step } : { as: subject.title, title: step };
+      return { ...toDo, ...texts, href: page('rounds', subject.id) };
+    }
     case 'JointSale':
       return { ...stepOr('sale.steps', subject.title), href: page('sales', subject.id) };
     case 'Campaign':
@@ -200,16 +195,15 @@ function toDoOf({ t, format, linkAs }: MemberVisit, { command, dueAt: due, enter
       return { ...toDo, as: enterprise?.name ?? subject.title, title, href: page('marks', subject.id) };
     }
     case 'Meeting': {
-      const go = command === 'castBallot' ? t('home.tasks.vote') : toDo.go;
+      const go = command === 'castBallot' ? t('home.tasks.vote') : undefined;
       return { ...toDo, title: subject.title, href: page('meetings', subject.id), go };
     }
     case 'Dispute':
       return { ...toDo, as: subject.action?.title, title: t('dispute.task'), href: page('disputes', subject.id) };
     case 'Proposal': {
-      const { purchase, sale, consortium, campaign, asset, mark } = subject;
       return {
         ...toDo,
-        as: (purchase ?? sale ?? consortium ?? campaign ?? asset ?? mark)?.title,
+        as: titleAbout(subject),
         title: t(`approval.question.${questionOf(subject)}`),
         href: page(...pathOf(subject)),
       };

@@ -1,5 +1,6 @@
 import { graphql } from '../../api/graphql';
-import type { MemberVisit } from '../../visit';
+import { Card, Task, Tasks } from '../../components';
+import { useVisit, type MemberVisit } from '../../visit';
 
 /** What the association has already. */
 const document = graphql(`
@@ -24,7 +25,7 @@ const document = graphql(`
         status
       }
     }
-    bulkPurchases(first: 1) {
+    jointActions(first: 1) {
       nodes {
         id
       }
@@ -57,7 +58,7 @@ export async function firstSteps({ t, linkTo, query, who }: MemberVisit): Promis
       href: linkTo('people', 'suppliers'),
     },
     {
-      isDone: Boolean(has.bulkPurchases?.nodes.length),
+      isDone: Boolean(has.jointActions?.nodes.length),
       title: t('firstSteps.purchase'),
       href: linkTo('purchases', 'new'),
     },
@@ -70,33 +71,16 @@ export async function firstSteps({ t, linkTo, query, who }: MemberVisit): Promis
   return steps.filter(({ isDone }) => !isDone);
 }
 
-interface FirstStepsProps {
-  readonly visit: MemberVisit;
-  readonly steps: readonly Step[];
-}
-
-export function FirstSteps({ visit: { t }, steps }: FirstStepsProps) {
+export function FirstSteps({ steps }: { readonly steps: readonly Step[] }) {
+  const { t } = useVisit();
   if (steps.length === 0) return null;
   return (
-    <section>
-      <h2>{t('firstSteps.title')}</h2>
-      <ol class="todo">
-        {steps.map(({ title, href }, index) => (
-          <li>
-            <div>
-              <h3 id={`first-${index}`}>{title}</h3>
-            </div>
-            <a
-              id={`start-${index}`}
-              aria-labelledby={`start-${index} first-${index}`}
-              class={index === 0 ? 'button do' : 'button'}
-              href={href}
-            >
-              {t('firstSteps.start')}
-            </a>
-          </li>
+    <Card title={t('firstSteps.title')} count={steps.length} isFlush>
+      <Tasks>
+        {steps.map(({ title, href }) => (
+          <Task title={title} href={href} icon="add" />
         ))}
-      </ol>
-    </section>
+      </Tasks>
+    </Card>
   );
 }

@@ -1,0 +1,91 @@
+// Puts the fields and values of a proposal's changes into words.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../api/graphql';
+import { joinWithCommas } from '../texts/join-with-commas';
+import type { Visit } from '../visit';
+
+const valueFields = graphql(`
+  fragment ChangeValueFields on ChangeValue {
+    field
+    label
+    type
+    text
+    at
+    money {
+      amount
+      currency
+    }
+    unitPrice {
+      amount
+      currency
+    }
+    quantity {
+      value
+      unit
+    }
+  }
+`);
+
+export const changeFields = graphql(
+  `
+    fragment ChangeFields on Proposal {
+      changes {
+        field
+        label
+        before {
+          ...ChangeValueFields
+        }
+        after {
+          ...ChangeValueFields
+        }
+      }
+    }
+  `,
+  [valueFields],
+);
+
+export type Change = NonNullable<ResultOf<typeof changeFields>['changes']>[number];
+export type Value = ResultOf<typeof valueFields>;
+
+/** "scope.end" has a label of its own, and "motion.amount" has that of "amount". */
+export const labelOf = ({ t }: Visit, { field, label }: Pick<Value, 'field' | 'label'>): string =>
+  t.optional(`change.field.${field.replace('.', '_')}`) ??
+  t.optional(`change.field.${field.split('.').at(-1)}`) ??
+  label;
+
+/** Most codes have their words already, on the pages where they are entered. */
+const codeInWords = ({ t }: Visit, field: string, code: string): string =>
+  t.optional(`change.code.${field}.${code}`) ??
+  (field === 'role' ? t.optional(`role.${code}`) : undefined) ??
+  t.optional(`change.code.${code}`) ??
+  t.optional(`approval.action.${code}`) ??
+  t.optional(`approval.scopes.${code}`) ??
+  t.optional(`programme.clusterStages.${code}`) ??
+  t.optional(`money.difference.places.${code}`) ??
+  t.optional(`money.confirm.accounts.${code}`) ??
+  code.toLowerCase().replaceAll('_', ' ');
+
+const namesParty = /(person|enterprise|supplier|buyer|predecessor|holder|seller)Ids?$|^(party|payer)$/;
+
+/** Undefined for a thing without a name, since an id says nothing to people. */
+export function valueInWords(visit: Visit, value: Value): string | undefined {
+  const { t, format } = visit;
+  const { field, type, text, at, money, unitPrice, quantity } = value;
+  if (at) return `${format.day(at)}, ${format.time(at)}`;
+  if (money ?? unitPrice) return format.money((money ?? unitPrice)!);
+  if (quantity) return format.quantity(quantity);
+  if (text === null) return type === 'TEXT' || namesParty.test(field) ? t('common.erasedName') : undefined;
+  if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
+  if (type === 'SHARE') return format.number(text, { style: 'percent' });
+  return type === 'NUMBER' ? format.number(text) : text;
+}
+
+/** The parts of a row have labels of their own, except names. */
+export function valuesInWords(visit: Visit, field: string, values: readonly Value[]): string {
+  const parts = values.map((one) => {
+    const words = valueInWords(visit, one);
+    const needsLabel = one.field !== field && !['TEXT', 'CODE', 'REFERENCE'].includes(one.type);
+    return words && needsLabel ? visit.t('change.part', { label: labelOf(visit, one), value: words }) : words;
+  });
+  return joinWithCommas(...parts);
+}

@@ -1,0 +1,172 @@
+// A member's home: what to do, what it owes, what it saved, and its record.
+import { Decimal } from 'decimal.js';
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Card, Facts, Figure, LinkButton, Meter, PageHeader, Row } from '../../components';
+import type { PageContent } from '../../frame';
+import type { Firm, MemberVisit } from '../../visit';
+import { cashierFields, PayTo } from '../account/pay-to';
+import { isOtherGain, provenSaving, savingsIn, stageFields } from '../gain';
+import { ownTasks } from '../tasks/own';
+import type { ToDo, Waiting } from '../to-do';
+import { FirstSteps, firstSteps } from './first-steps';
+import { OwnTasks } from './own-tasks';
+
+const document = graphql(
+  `
+    query MemberHome($firm: ID!) {
+      association {
+        ...CashierFields
+      }
+      jointActions(first: 20) {
+        nodes {
+          __typename
+          id
+          title
+          savings(enterpriseId: $firm) {
+            basis
+            class
+            realised {
+              ...StageFields
+            }
+          }
+        }
+      }
+      bulkPurchases(first: 20, phases: [DELIVERING, SETTLING]) {
+        nodes {
+          id
+          title
+          collection
+          part(enterpriseId: $firm) {
+            commitment {
+              status
+            }
+          }
+        }
+      }
+      enterprise(id: $firm) {
+        savings {
+          basis
+          class
+          realised {
+            ...StageFields
+          }
+        }
+        participation {
+          obligations {
+            k
+            n
+          }
+          paymentsOnTime {
+            k
+            n
+          }
+        }
+      }
+    }
+  `,
+  [cashierFields, stageFields],
+);
+
+interface Props {
+  readonly visit: MemberVisit;
+  readonly firm: Firm;
+  readonly data: ResultOf<typeof document>;
+}
+
+export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageContent> {
+  const { format } = visit;
+  const [data, { toDos, waiting }, steps] = await Promise.all([
+    visit.query(document, { firm: firm.id }),
+    ownTasks(visit),
+    firstSteps(visit),
+  ]);
+  const props = { visit, firm, data };
+  const body = (
+    <>
+      <PageHeader title={firm.name} note={format.weekday(format.now)} />
+      <FirstSteps steps={steps} />
+      <OwnTasks visit={visit} all={[...toDos, ...toCollect(props)]} />
+      <Owed {...props} waiting={waiting} />
+      <Saved {...props} />
+      <Record {...props} />
+    </>
+  );
+  return { title: firm.name, body, isNarrow: true };
+}
+
+/** Where and when to collect what the member ordered. */
+const toCollect = ({ visit: { t, linkAs }, firm, data }: Props): ToDo[] =>
+  (data.bulkPurchases?.nodes ?? [])
+    .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING')
+    .map(({ id, title, collection }) => ({
+      title: t('home.tasks.collect', { title }),
+      as: collection,
+      href: linkAs(firm.id, 'purchases', id),
+      icon: 'truck',
+    }));
+
+/** An officer's tasks about payments have a command. A consortium's bill is paid to its own account. */
+function Owed({ visit, firm, data, waiting }: Props & { readonly waiting: readonly Waiting[] }) {
+  const { t, linkAs } = visit;
+  const bills = waiting.flatMap(({ command, subject, enterprise }) =>
+    !command && subject?.__typename === 'AccountItem' && !subject.book && enterprise?.id === firm.id ? [subject] : [],
+  );
+  if (bills.length === 0) return null;
+  const { amount, currency } = bills[0]!.open;
+  const sum = Decimal.sum(...bills.map(({ open }) => open.amount)).toFixed(amount.split('.')[1]?.length ?? 0);
+  return (
+    <>
+      <Card title={t('home.youOwe')}>
+        <Figure value={{ amount: sum, currency }} />
+        <Row>
+          <LinkButton href={linkAs(firm.id, 'money')}>{t('home.seeBills', { count: bills.length })}</LinkButton>
+        </Row>
+      </Card>
+      <PayTo visit={visit} bills={bills} association={data.association} />
+    </>
+  );
+}
+
+/** What was saved by buying together. Other gains have a line each and are never added to it. */
+function Saved({ visit: { t, format, linkAs }, firm, data }: Props) {
+  const proven = <Figure extends { basis: string; class: string }>(all: readonly Figure[] | null | undefined) =>
+    provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)));
+  const total = proven(data.enterprise?.savings)?.realised;
+  const { others } = savingsIn(t, data.enterprise?.savings);
+  const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename, id, title, savings }) => {
+    const saving = proven(savings)?.realised?.saving;
+    const href = linkAs(firm.id, __typename === 'Campaign' ? 'campaigns' : 'why', id);
+    return saving && Number(saving.amount) > 0 ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
+  });
+  const gains = others.map(({ what, saving }) => [what, format.money(saving)] as const);
+  return (
+    <Card title={t('home.youSaved')}>
+      {!total && gains.length === 0 && <small>{t('home.noSavingsYet')}</small>}
+      {total && (
+        <>
+          <Figure value={total.saving} />
+          <Meter value={Number(total.saving.amount)} of={Number(total.baselineCost.amount)} tone="gold" isThick />
+          <small>
+            {t('home.paidAndAlone', { paid: format.money(total.jointCost), alone: format.money(total.baselineCost) })}
+          </small>
+        </>
+      )}
+      {byAction.length + gains.length > 0 && <Facts of={[...byAction, ...gains]} />}
+    </Card>
+  );
+}
+
+function Record({ visit: { t }, data }: Props) {
+  const { obligations, paymentsOnTime } = data.enterprise?.participation ?? {};
+  if (!obligations?.n) return null;
+  return (
+    <Card title={t('home.yourRecord')}>
+      <Figure value={obligations.k} unit={t('home.commitmentsKept', { all: obligations.n })} />
+      <Meter value={obligations.k} of={obligations.n} isThick />
+      {paymentsOnTime && paymentsOnTime.n > 0 && (
+        <small>{t('home.paymentsOnTime', { kept: paymentsOnTime.k, all: paymentsOnTime.n })}</small>
+      )}
+    </Card>
+  );
+}

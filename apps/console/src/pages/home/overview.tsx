@@ -1,0 +1,132 @@
+// The officers' home: their tasks, what runs now, what the association has achieved, and its money.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import {
+  Badge,
+  Card,
+  Columns,
+  EmptyState,
+  LinkButton,
+  Notice,
+  PageHeader,
+  Stat,
+  Stats,
+  Task,
+  Tasks,
+} from '../../components';
+import type { PageContent } from '../../frame';
+import { keepsBooks, type MemberVisit } from '../../visit';
+import { balanceFields } from '../balance';
+import { ownTasks } from '../tasks/own';
+import { Achievements, achievementsOf } from './achievements';
+import { FirstSteps, firstSteps } from './first-steps';
+import { OwnTasks } from './own-tasks';
+
+const document = graphql(
+  `
+    query Overview($keepsBooks: Boolean!) {
+      association {
+        foundedAt
+      }
+      balanceSheet @include(if: $keepsBooks) {
+        ...BalanceFields
+      }
+      running: jointActions(first: 8, stages: [PREPARING, GATHERING, RUNNING, SETTLING]) {
+        nodes {
+          __typename
+          id
+          title
+          stage
+          dueAt
+        }
+      }
+    }
+  `,
+  [balanceFields],
+);
+
+type Data = ResultOf<typeof document>;
+type Running = NonNullable<Data['running']>['nodes'];
+
+const pagesByKind = {
+  BulkPurchase: 'purchases',
+  Campaign: 'campaigns',
+  Consortium: 'consortia',
+  JointSale: 'sales',
+  OrderRound: 'rounds',
+  SharedAsset: 'equipment',
+} as const satisfies Record<Running[number]['__typename'], string>;
+
+export async function overview(visit: MemberVisit): Promise<PageContent> {
+  const { t, format, who, linkTo } = visit;
+  const [data, { toDos }, steps] = await Promise.all([
+    visit.query(document, { keepsBooks: keepsBooks(visit) }),
+    ownTasks(visit),
+    firstSteps(visit),
+  ]);
+  const achievements = keepsBooks(visit) && data.association && (await achievementsOf(visit, data.association));
+  const title = who.association?.name ?? '';
+  const start = who.me?.roles.includes('COORDINATOR') && steps.length === 0 && (
+    <LinkButton href={linkTo('purchases', 'new')} look="primary" icon="add">
+      {t('jointActions.start.purchases')}
+    </LinkButton>
+  );
+  const body = (
+    <>
+      <PageHeader title={title} note={format.weekday(format.now)} actions={start} />
+      <FirstSteps steps={steps} />
+      <Columns>
+        <OwnTasks visit={visit} all={toDos} />
+        <RunningNow visit={visit} all={unlessWithheld(() => data.running?.nodes) ?? []} />
+      </Columns>
+      {achievements && <Achievements visit={visit} of={achievements} />}
+      {data.balanceSheet && <Money visit={visit} of={data.balanceSheet} />}
+    </>
+  );
+  return { title, body };
+}
+
+function RunningNow({ visit: { t, format, linkTo }, all }: { readonly visit: MemberVisit; readonly all: Running }) {
+  const row = ({ __typename: kind, id, title, stage, dueAt }: Running[number]) => {
+    const page = pagesByKind[kind];
+    const deadline = dueAt && dueAt > format.now && t('home.nextDeadline', { day: format.lastDay(dueAt) });
+    return (
+      <Task
+        title={title}
+        href={linkTo(page, id)}
+        note={[t(`navigation.to.${page}`), deadline].filter(Boolean).join(' · ')}
+      >
+        <Badge tone={stage === 'GATHERING' || stage === 'RUNNING' ? 'good' : 'wait'}>
+          {t(`home.stages.${stage as 'RUNNING'}`)}
+        </Badge>
+      </Task>
+    );
+  };
+  return (
+    <Card title={t('home.running')} isFlush>
+      {all.length > 0 ? <Tasks>{all.map(row)}</Tasks> : <EmptyState icon="truck" title={t('home.nothingRunning')} />}
+    </Card>
+  );
+}
+
+function Money({
+  visit: { t, linkTo },
+  of,
+}: {
+  readonly visit: MemberVisit;
+  readonly of: ResultOf<typeof balanceFields>;
+}) {
+  return (
+    <>
+      <Stats>
+        {(['money', 'receivables', 'payables'] as const).map((name) => (
+          <Stat label={t(`home.balance.${name}`)} value={of[name]} href={linkTo('money')} />
+        ))}
+      </Stats>
+      {Number(of.money.amount) < 0 && (
+        <Notice tone="bad">{t('money.negativeBalance', { form: t('money.difference.surplus') })}</Notice>
+      )}
+    </>
+  );
+}

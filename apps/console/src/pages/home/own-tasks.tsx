@@ -1,0 +1,24 @@
+import { Card, EmptyState } from '../../components';
+import type { MemberVisit } from '../../visit';
+import { ToDos } from '../tasks/rows';
+import type { ToDo } from '../to-do';
+
+const mostShown = 8;
+
+/** The most urgent tasks, and a link to all. */
+export const OwnTasks = ({
+  visit: { t, linkTo },
+  all,
+}: {
+  readonly visit: MemberVisit;
+  readonly all: readonly ToDo[];
+}) => (
+  <Card
+    title={t('home.yourTasks')}
+    count={all.length || undefined}
+    action={all.length > 0 && <a href={linkTo('tasks')}>{t('home.allTasks')}</a>}
+    isFlush
+  >
+    {all.length > 0 ? <ToDos all={all.slice(0, mostShown)} /> : <EmptyState icon="check" title={t('tasks.none')} />}
+  </Card>
+);

@@ -1,0 +1,75 @@
+// Requests that no longer wait, the latest first.
+import { graphql } from '../../api/graphql';
+import { Badge, pageOf, Table } from '../../components';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import type { MemberVisit } from '../../visit';
+import { questionOf } from '../decisions';
+import { pathOf, titleAbout } from '../to-do';
+import { proposalTaskFields } from '../to-do.query';
+
+const document = graphql(
+  `
+    query Decided($first: Int!, $after: String, $mine: Boolean) {
+      allProposals(first: $first, after: $after, mine: $mine, statuses: [ACCEPTED, REJECTED, LAPSED]) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...ProposalTaskFields
+          status
+          proposedAt
+          proposedBy {
+            name
+          }
+          amount {
+            amount
+            currency
+          }
+          person {
+            name
+          }
+          enterprise {
+            name
+          }
+          supplier {
+            name
+          }
+        }
+      }
+    }
+  `,
+  [proposalTaskFields],
+);
+
+const tones = { ACCEPTED: 'good', REJECTED: 'bad', LAPSED: undefined, OPEN: 'wait' } as const;
+
+export async function decidedRequests(visit: MemberVisit) {
+  const { t, linkTo } = visit;
+  const rows = await pageOf(visit, async ({ first, after }, { show }) => {
+    return (await visit.query(document, { first, after, mine: show === 'mine' })).allProposals;
+  });
+  return (
+    <Table
+      name={t('tasks.done')}
+      rows={rows}
+      filters={{ all: { label: t('tasks.allRequests') }, mine: { label: t('tasks.yourRequests') } }}
+      columns={{
+        request: {
+          label: t('tasks.request'),
+          value: (one) => t(`approval.question.${questionOf(one)}`),
+          href: (one) => (pathOf(one).length > 1 ? linkTo(...pathOf(one)) : undefined),
+          note: (one) => joinWithCommas(titleAbout(one), (one.person ?? one.enterprise ?? one.supplier)?.name),
+        },
+        by: { label: t('tasks.requestedBy'), value: (one) => one.proposedBy?.name ?? t('common.erasedName') },
+        at: { label: t('tasks.requestedOn'), value: (one) => ({ at: one.proposedAt }) },
+        amount: { label: t('change.field.amount'), value: (one) => one.amount },
+        status: {
+          label: t('change.field.outcome'),
+          cell: ({ status }) => <Badge tone={tones[status]}>{t(`tasks.statuses.${status}`)}</Badge>,
+          place: 'key',
+        },
+      }}
+    />
+  );
+}

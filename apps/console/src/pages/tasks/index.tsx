@@ -1,0 +1,160 @@
+// `/tasks`: what the viewer has to approve, their other tasks, and what others have to do.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import { Card, EmptyState, Facts, LinkButton, PageHeader, Tabs } from '../../components';
+import type { PageContent } from '../../frame';
+import type { Page } from '../../page';
+import { useVisit, type MemberVisit } from '../../visit';
+import { isSupplyTerms, proposalFields, ProposalsToDecide } from '../decisions';
+import { ApproveCodes, sheetFields } from '../parties/approve-codes';
+import { ApprovePeople, isAboutPerson } from '../parties/approve-people';
+import { pathOf, titleAbout, type Waiting } from '../to-do';
+import { decidedRequests } from './decided';
+import { othersTaskFields, OthersTasks, othersTasksIn } from './of-others';
+import { ownTasks } from './own';
+import { ToDos } from './rows';
+
+const document = graphql(
+  `
+    query Approvals {
+      proposals {
+        ...ProposalFields
+        person {
+          id
+          name
+        }
+        supplier {
+          record {
+            orders
+            onTime
+            priceHeld
+          }
+        }
+      }
+      signInSheets {
+        ...SheetFields
+      }
+    }
+  `,
+  [proposalFields, sheetFields],
+);
+
+const othersDocument = graphql(
+  `
+    query TasksOfOthers {
+      stuck {
+        ...OthersTaskFields
+      }
+    }
+  `,
+  [othersTaskFields],
+);
+
+type Proposal = NonNullable<ResultOf<typeof document>['proposals']>[number];
+
+export const tasks: Page = async (visit, part) => {
+  if (part === undefined) return forViewer(visit);
+  if (part === 'done') return done(visit);
+  return part === 'others' ? ofOthers(visit) : undefined;
+};
+
+/** Payments are compared with the bank's list, and supply terms with the earlier prices. Both have pages for that. */
+const isDecidedHere = (one: Proposal): boolean => one.kind !== 'PAYMENT' && !isSupplyTerms(one);
+
+async function forViewer(visit: MemberVisit): Promise<PageContent> {
+  const { t } = visit;
+  const { proposals, signInSheets } = await visit.query(document, {});
+  const all = (proposals ?? []).filter(isDecidedHere);
+  const shown = new Set(all.map(({ id }) => id));
+  const { toDos, waiting } = await ownTasks(visit, ({ subject }) => !shown.has(subject?.id ?? ''));
+  const sheets = signInSheets ?? [];
+  const body = (
+    <>
+      <Header visit={visit} note={t('tasks.summary', { approvals: all.length, others: toDos.length })} />
+      <ApprovePeople visit={visit} all={all.filter(isAboutPerson)} sheets={sheets} />
+      <ApproveCodes visit={visit} all={all} sheets={sheets} />
+      <ProposalsToDecide
+        visit={visit}
+        all={all.filter((one) => !isAboutPerson(one) && one.kind !== 'SIGN_IN')}
+        asideOf={(one) => <About visit={visit} proposal={one} waiting={waiting} />}
+      />
+      {(toDos.length > 0 || all.length === 0) && (
+        <Card title={all.length > 0 && t('tasks.others')} isFlush>
+          {toDos.length > 0 ? <ToDos all={toDos} /> : <EmptyState icon="check" title={t('tasks.none')} />}
+        </Card>
+      )}
+    </>
+  );
+  return { title: t('navigation.to.tasks'), body };
+}
+
+async function ofOthers(visit: MemberVisit): Promise<PageContent> {
+  const { stuck } = await visit.query(othersDocument, {});
+  const body = (
+    <>
+      <Header visit={visit} note={visit.t('tasks.ofOthersHelp')} />
+      <OthersTasks all={othersTasksIn(visit, stuck)} />
+    </>
+  );
+  return { title: visit.t('tasks.ofOthers'), body };
+}
+
+async function done(visit: MemberVisit): Promise<PageContent> {
+  const body = (
+    <>
+      <Header visit={visit} note={visit.t('tasks.doneHelp')} />
+      {await decidedRequests(visit)}
+    </>
+  );
+  return { title: visit.t('tasks.done'), body };
+}
+
+function Header({ visit: { t, linkTo, who }, note }: { readonly visit: MemberVisit; readonly note: string }) {
+  const tabs = [
+    { href: linkTo('tasks'), label: t('tasks.forYou') },
+    { href: linkTo('tasks', 'others'), label: t('tasks.ofOthers') },
+    { href: linkTo('tasks', 'done'), label: t('tasks.done') },
+  ];
+  return (
+    <>
+      <PageHeader title={t('navigation.to.tasks')} note={note} />
+      {Boolean(who.me?.roles.length) && <Tabs label={t('navigation.to.tasks')} tabs={tabs} />}
+    </>
+  );
+}
+
+interface AboutProps {
+  readonly visit: MemberVisit;
+  readonly proposal: Proposal;
+  readonly waiting: readonly Waiting[];
+}
+
+/** A link to the joint action, and how the supplier did before. */
+function About({ visit: { t, linkTo }, proposal, waiting }: AboutProps) {
+  const task = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
+  const path = task?.__typename === 'Proposal' ? pathOf(task) : [];
+  return (
+    <>
+      {task?.__typename === 'Proposal' && path.length > 1 && (
+        <LinkButton href={linkTo(...path)}>{titleAbout(task) ?? t('tasks.open')}</LinkButton>
+      )}
+      <SupplierRecord of={proposal.supplier} />
+    </>
+  );
+}
+
+function SupplierRecord({ of: supplier }: { readonly of: Proposal['supplier'] }) {
+  const { t, format } = useVisit();
+  const record = unlessWithheld(() => supplier?.record);
+  if (!record?.orders) return null;
+  return (
+    <Facts
+      of={[
+        [t('tasks.record.orders'), format.number(record.orders)],
+        [t('tasks.record.onTime'), record.onTime && format.percent(record.onTime)],
+        [t('tasks.record.priceHeld'), record.priceHeld && format.percent(record.priceHeld)],
+      ]}
+    />
+  );
+}

@@ -1,0 +1,59 @@
+// What other officers have to do, since when, and whom to call.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { EmptyState, Table } from '../../components';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { useVisit, type MemberVisit } from '../../visit';
+import { toDosOf } from '../to-do';
+import { toDoFields } from '../to-do.query';
+
+export const othersTaskFields = graphql(
+  `
+    fragment OthersTaskFields on ToDo {
+      ...ToDoFields
+      beganAt
+      persons {
+        id
+        name
+        phone
+      }
+    }
+  `,
+  [toDoFields],
+);
+
+/** Payments that wait are one task, which began with the first of them. */
+export const othersTasksIn = (visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) =>
+  (all ?? [])
+    .flatMap((task) => toDosOf(visit, [task]).map((toDo) => ({ ...task, ...toDo })))
+    .filter(
+      (one, place, rows) => rows.findIndex(({ title, href }) => title === one.title && href === one.href) === place,
+    );
+
+type Row = ReturnType<typeof othersTasksIn>[number] & { readonly association?: string | undefined };
+
+export function OthersTasks({ all, title }: { readonly all: readonly Row[]; readonly title?: string }) {
+  const { t } = useVisit();
+  const whom = ({ persons }: Row) =>
+    persons.map(({ name, phone }) => <div>{phone ? <a href={`tel:${phone}`}>{name}</a> : name}</div>);
+  return (
+    <Table
+      name={t('tasks.ofOthers')}
+      title={title}
+      rows={all}
+      sort="since"
+      sortable={['since']}
+      columns={{
+        task: {
+          label: t('tasks.task'),
+          value: (one) => one.title,
+          href: (one) => one.href,
+          note: (one) => joinWithCommas(one.as, one.association),
+        },
+        persons: { label: t('tasks.waitingFor'), cell: whom },
+        since: { label: t('tasks.since'), value: ({ beganAt }) => (beganAt ? { at: beganAt } : null) },
+      }}
+      empty={<EmptyState icon="check" title={t('tasks.noneOfOthers')} />}
+    />
+  );
+}
