@@ -65,8 +65,7 @@ export const Facts = ({ of, total }: { readonly of: Some<Fact>; readonly total?:
       .filter(([, value]) => value === 0 || Boolean(value))
       .map((fact) => (
         <div class={fact === total ? 'total' : undefined}>
-          <dt>{fact[0]}</dt>
-          <dd>{fact[1]}</dd>
+          <dt>{fact[0]}</dt> <dd>{fact[1]}</dd>
         </div>
       ))}
   </dl>

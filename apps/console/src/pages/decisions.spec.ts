@@ -41,7 +41,7 @@ const waiting = (kind: Proposal['kind'], changes: object[] | null) =>
   proposal(kind, { proposedAt: '2026-01-06T08:00:00Z', person: { name: 'Saba' }, changes });
 const textOf = (html: string): string =>
   html
-    .replaceAll('</dt>', ' ')
+    
     .replaceAll('</div>', '|')
     .replaceAll(/<[^>]*>/g, '');
 
@@ -67,7 +67,7 @@ describe('Whoever decides on a proposal', () => {
       ]),
     );
     for (const line of [
-      'Now 1,000.00 ETB|Costs without a second person, up to 5,000.00 ETB',
+      'Costs without a second person, up to 5,000.00 ETB (before: 1,000.00 ETB)',
       'Invoices may exceed the agreed sum by 2.5%',
       'May do this orders, votes',
       'Line freight, Amount: 30.00 ETB',
