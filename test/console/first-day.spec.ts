@@ -148,10 +148,10 @@ describe('The first day of an association, by two people with their list of memb
     expect(await phone()).toBe('+251922000003');
     await coordinator.getByRole('link', { name: 'Al-Hassan Press' }).click();
     await coordinator.getByText('+251922000033 waits for a second person.').waitFor();
-    await treasurer.goto(`${server.url}/adama/people`);
-    await treasurer.getByRole('heading', { name: '1 new phone number' }).waitFor();
-    await press(treasurer, 'Confirm 1 person');
-    await treasurer.getByRole('heading', { name: '1 new phone number' }).waitFor({ state: 'detached' });
+    await treasurer.goto(`${server.url}/adama/tasks`);
+    await treasurer.getByRole('heading', { name: 'Change this phone number' }).waitFor();
+    await treasurer.locator('article', { hasText: '+251922000033' }).getByRole('button', { name: 'Approve' }).click();
+    await treasurer.getByRole('heading', { name: 'Change this phone number' }).waitFor({ state: 'detached' });
     expect(await phone()).toBe('+251922000033');
   });
 
@@ -185,9 +185,14 @@ describe('The first day of an association, by two people with their list of memb
       .filter({ hasText: 'Almaz' })
       .getByText('waits for a second person')
       .waitFor();
-    await treasurer.goto(`${server.url}/adama/people`);
-    const mandate = treasurer.locator('section', { hasText: /Almaz\s*Member Late Press/ });
-    await mandate.getByRole('button', { name: /^Confirm/ }).click();
+    await treasurer.goto(`${server.url}/adama/tasks`);
+    const mandate = treasurer
+      .locator('section, article', { hasText: /Almaz/ })
+      .filter({ hasText: /Member:? Late Press/ });
+    await mandate
+      .getByRole('button', { name: /^Approve/ })
+      .first()
+      .click();
     await mandate.waitFor({ state: 'detached' });
     await coordinator.goto(`${server.url}/adama`);
     await coordinator.getByRole('heading', { name: 'Oil Pressers of Adama' }).waitFor();
@@ -213,17 +218,17 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.getByLabel('Who hands it over to them').first().selectOption({ label: 'Bekele' });
     await press(coordinator, 'Give the role');
     await coordinator.getByText('treasurer, waits for a second person').waitFor();
-    await treasurer.goto(`${server.url}/adama/people`);
-    const roles = treasurer.locator('section', { hasText: '2 people are to have a role' });
-    await roles.getByText('In place of Bekele').waitFor();
+    await treasurer.goto(`${server.url}/adama/tasks`);
+    const roles = treasurer.locator('section', { hasText: 'Approve 2 new roles' });
+    await roles.getByText('In place of: Bekele').waitFor();
     await roles.getByText('First ask for a code for Sara').waitFor();
     await roles.getByRole('button', { name: 'Ask for their codes' }).click();
     await treasurer.getByText('1 code waits for a second person.').waitFor();
-    await coordinator.goto(`${server.url}/adama/people`);
-    await press(coordinator, 'Agree');
+    await coordinator.goto(`${server.url}/adama/tasks`);
+    await press(coordinator, 'Approve codes');
     await coordinator.getByRole('link', { name: 'WhatsApp' }).first().waitFor();
     const halves = await halvesFor('Sara');
-    await treasurer.goto(`${server.url}/adama/people`);
+    await treasurer.goto(`${server.url}/adama/tasks`);
     await roles.getByRole('button', { name: 'Approve selected' }).click();
     await treasurer.getByText('You have no role in this association at present.').waitFor();
     await coordinator.goto(`${server.url}/adama/people`);
@@ -237,7 +242,7 @@ describe('The first day of an association, by two people with their list of memb
   });
 
   it('finds out at home whose codes ran out, and asks for new ones', async () => {
-    await moveClock(server, '2026-03-01T08:00:00Z');
+    await moveClock(server, '2026-01-11T08:00:00Z');
     const renew = coordinator.getByRole('link', { name: /Make new codes for \d+ people who could not sign in yet/ });
     await eventually(
       () => coordinator.goto(`${server.url}/adama`).then(() => renew.count()),

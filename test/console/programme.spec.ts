@@ -168,11 +168,11 @@ describe('A cluster’s plan', () => {
     await form.getByLabel('Photo or PDF').setInputFiles(paper);
     await form.getByRole('button', { name: 'Save' }).click();
     await coordinator.getByText('Performing cluster, waits for a second person').waitFor();
-    await treasurer.goto(`${server.url}/village/people`);
+    await treasurer.goto(`${server.url}/village/tasks`);
     const question = { has: treasurer.getByRole('heading', { name: 'Has the cluster reached this stage?' }) };
-    expect(await treasurer.locator('section', question).innerText()).toContain('Performing cluster');
+    expect(await treasurer.locator('article', question).innerText()).toContain('Performing cluster');
     await treasurer.getByRole('button', { name: 'Approve', exact: true }).click();
-    await treasurer.locator('section', question).waitFor({ state: 'detached' });
+    await treasurer.locator('article', question).waitFor({ state: 'detached' });
     await coordinator.goto(`${server.url}/village/clusters`);
     await coordinator.getByRole('link', { name: 'Performing cluster' }).waitFor();
   });

@@ -138,7 +138,7 @@ describe('Sealed bids from phones', () => {
       '940.00 ETB a kg',
       '1,000.00 ETB a kg',
     ]);
-    expect(await costs.getByText('Look at the paper').count()).toBe(2);
+    expect(await costs.getByText('View the document').count()).toBe(2);
     await coordinator.getByLabel('Offer').selectOption({ index: 1 });
     await coordinator.getByRole('button', { name: 'Propose it' }).click();
     await coordinator.getByRole('alert').getByText('Another offer costs less').waitFor();
@@ -174,9 +174,9 @@ describe('Sealed bids from phones', () => {
     expect(await amount()).toBe('100,000');
     await send(coordinator, 'Save', { 'sealed bids above': '500,000' });
     expect(await amount()).toBe('100,000');
-    await approver.goto(`${server.url}/village/people`);
-    await approver.getByText('500000.00 ETB').waitFor();
-    await send(approver, 'Yes');
+    await approver.goto(`${server.url}/village/tasks`);
+    await approver.getByText('500,000.00 ETB').waitFor();
+    await send(approver, 'Approve');
     expect(await amount()).toBe('500,000');
   });
 

@@ -139,7 +139,7 @@ describe('a campaign', () => {
     const headers = await enters(village.members[0]!.by);
     const home = await (await fetch(`${server.url}/village`, { headers })).text();
     const text = home.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
-    expect(text).toContain('Presser 0 saved by acting together 300.00 ETB');
+    expect(text).toContain('You saved 300.00 ETB');
     expect(text).toContain('as we reported it: 5,000.00 ETB');
   });
 

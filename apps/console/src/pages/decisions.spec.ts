@@ -41,7 +41,7 @@ const waiting = (kind: Proposal['kind'], changes: object[] | null) =>
   proposal(kind, { proposedAt: '2026-01-06T08:00:00Z', person: { name: 'Saba' }, changes });
 const textOf = (html: string): string =>
   html
-    
+
     .replaceAll('</div>', '|')
     .replaceAll(/<[^>]*>/g, '');
 
