@@ -32,6 +32,7 @@ export async function sendForm(
     const ownMutation = mutationsFor(member).find((known) => known === one.get('do')) ?? mutation;
     const { refused, listed, ...sent } = await server.act(ownMutation, one, format.reading);
     awaitsApproval ||= sent.awaitsApproval ?? false;
+    if (sent.createdId) form.set('then', textIn(form, 'then').replace('{id}', sent.createdId));
     const then = form.get('then');
     if (listed && typeof then === 'string' && then.includes('?'))
       form.set('then', `${then}&${new URLSearchParams(listed as never)}`);

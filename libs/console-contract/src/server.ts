@@ -51,6 +51,8 @@ export interface Answer {
 export interface Sent {
   /** Empty if everything was done. */
   readonly refused: readonly Refusal[];
+  /** The id of what it created. */
+  readonly createdId?: string | null | undefined;
   /** Whether a second person has to approve it. */
   readonly awaitsApproval?: boolean;
   /** How many members a list added and changed. */

@@ -11,7 +11,7 @@ export interface MutationFormProps {
   readonly mutation: Mutation;
   /** Values that the person does not fill in, by their paths in the mutation's input. */
   readonly values?: Readonly<Record<string, string | number | undefined>>;
-  /** The page to show afterwards; absent for the same page. */
+  /** The page to show afterwards; absent for the same page. `{id}` in it stands for what the form creates. */
   readonly then?: string | undefined;
   /**
    * What the next page says: what happened, and what comes next. Without it, it says the text `done.<mutation>`, or else

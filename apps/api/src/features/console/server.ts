@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { coerceInputValue, type GraphQLInputObjectType } from 'graphql';
+import { coerceInputValue, getNamedType, type GraphQLInputObjectType, type GraphQLObjectType } from 'graphql';
 import { bidSchema, type Evidence } from '@jointly/domain';
 import type { Clock, JsonObject } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
@@ -143,6 +143,12 @@ function storingOnce(papers: ConsoleParts['papers'], grant: SessionGrant | undef
 const inputTypeOf = (http: FastifyInstance, mutation: string) =>
   http.graphql.schema.getType(`${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`) as GraphQLInputObjectType;
 
+/** The field of a mutation's answer that has the id of what it created, if there is one. */
+const createdIdOf = (http: FastifyInstance, mutation: string): string | undefined => {
+  const payload = getNamedType(http.graphql.schema.getMutationType()!.getFields()[mutation]!.type) as GraphQLObjectType;
+  return Object.values(payload.getFields()).find(({ type }) => String(type) === 'ID')?.name;
+};
+
 /** Sends forms as mutations. */
 const sendingForms =
   (
@@ -162,17 +168,18 @@ const sendingForms =
     if (unclear.length > 0) return { refused: unclear };
     // Only this mutation reads a list of members, and returns how many it added and changed.
     const counts = mutation === 'registerEnterprises' ? 'listed{entered updated}' : '';
-    const document = `mutation($input:${type.name}!){done:${mutation}(input:$input){consistencyToken ${counts} proposals{status} userErrors{code message path values{name text}}}}`;
+    const created = createdIdOf(http, mutation)?.replace(/^/, 'createdId:') ?? '';
+    const document = `mutation($input:${type.name}!){done:${mutation}(input:$input){consistencyToken ${counts} ${created} proposals{status} userErrors{code message path values{name text}}}}`;
     const { data, errors } = (await ask(document, { input }).catch(incomplete)) as Written;
     if (!data)
       return {
         refused: (errors ?? []).map(({ message, extensions: { code } }) => ({ code, message, path: null, values: [] })),
       };
-    const { consistencyToken, userErrors, listed } = data.done;
+    const { consistencyToken, userErrors, listed, createdId } = data.done;
     const refused = userErrors.map((one) => inForm(one, fieldOf));
     if (consistencyToken) cookies.noteWrite(consistencyToken);
     const awaitsApproval = mutation !== 'decide' && data.done.proposals.some(({ status }) => status === 'OPEN');
-    return { refused, awaitsApproval, listed: counts ? { entered: 0, updated: 0, ...listed } : null };
+    return { refused, awaitsApproval, createdId, listed: counts ? { entered: 0, updated: 0, ...listed } : null };
   };
 
 /** Reads lists. The work counts against the budget of the person who sent them. */
@@ -244,6 +251,7 @@ function incomplete(error: unknown): Written {
 }
 
 interface Done {
+  readonly createdId?: string | null;
   readonly proposals: readonly { readonly status: string }[];
   readonly consistencyToken: string | null;
   readonly userErrors: readonly UserError[];
