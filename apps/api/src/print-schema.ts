@@ -1,15 +1,5 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { operationsPage } from './schema/operations-page';
+// Writes schema.graphql. Part of `npm run generated`.
+import { writeFileSync } from 'node:fs';
 import { schemaText } from './schema/schema';
 
-const page = 'docs/graphql.md';
-
-/** Writes schema.graphql and the list of operations in docs/graphql.md. Part of `npm run generated`. */
-async function main(): Promise<void> {
-  const schema = await schemaText();
-  writeFileSync('schema.graphql', schema);
-  const text = readFileSync(page, 'utf8');
-  writeFileSync(page, text.slice(0, text.indexOf('## Operations\n')) + operationsPage(schema));
-}
-
-void main();
+void schemaText().then((schema) => writeFileSync('schema.graphql', schema));

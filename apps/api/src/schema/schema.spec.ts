@@ -10,7 +10,6 @@ import {
   type GraphQLObjectType,
 } from 'graphql';
 import { allCommands } from '@jointly/domain';
-import { operationsPage } from './operations-page';
 
 const committed = (): string => readFileSync(resolve(__dirname, '../../../../schema.graphql'), 'utf8');
 
@@ -21,11 +20,6 @@ describe('schema.graphql', () => {
 
   it('is what the code says; `npm run generated` writes it', () => {
     expect(actual).toBe(committed());
-  });
-
-  it('is listed in docs/graphql.md, with who may do what', () => {
-    const page = readFileSync(resolve(__dirname, '../../../../docs/graphql.md'), 'utf8');
-    expect(page.slice(page.indexOf('## Operations\n'))).toBe(operationsPage(actual));
   });
 
   it('has a row for each operation in docs/permissions.md; `npm run permissions` tries them all and writes it', () => {
