@@ -1,5 +1,5 @@
 // Finds out what each column of a bank's list contains.
-import { namesMeasure, type Cell, writtenDay, writtenFigure } from '@jointly/tables';
+import { namesMeasure, type Cell, withPlainDigits, writtenDay, writtenFigure } from '@jointly/tables';
 import type { Role } from './headings';
 import { AmbiguousList } from './list';
 import { balanceFits } from './balance';
@@ -82,7 +82,7 @@ function dayColumn(headed: Headed, days: readonly number[], lines: readonly Line
 
 /** Banks write a dash or a zero in the column that a payment is not in. */
 const isEmpty = (cell: Cell = ''): boolean => /^[-–—]?$/.test(String(cell));
-const isNothing = (cell: Cell = ''): boolean => !/[1-9]/.test(String(cell));
+const isNothing = (cell: Cell = ''): boolean => !/[1-9]/.test(withPlainDigits(String(cell)));
 
 /** Returns a function that finds the columns in which most cells meet a condition. */
 function searchIn(lines: readonly Line[]) {

@@ -27,6 +27,7 @@ describe('A bank statement', () => {
       'long numbers beside the amounts',
       '2026-04-14;Mill;2026041400000000001;52\n2026-04-16;Fees;2026041600000000002;-3.5',
     ],
+    ['Arabic and full-width digits', 'Date;Text;Amount\n٢٠٢٦-٠٤-١٤;Mill;٥٢\n2026-04-16;Fees;-３．５０'],
     ['single blanks between columns', '14/04/2026 Mill 52,00\n16/04/2026 Fees -3,50'],
     ['short forms of MT940', mt940(':61:260414C52NTRFNONREF\n:86:Mill', ':61:260416D3,50S   NONREF\n:86:Fees')],
     [

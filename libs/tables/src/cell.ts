@@ -7,3 +7,11 @@ export type Cell = string | number;
 /** A text without blanks around it, and without the invisible marks of direction that come with copied text. */
 export const visibleText = (text: string): string =>
   text.replace(/[\u061c\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g, '').trim();
+
+/** The text with 0 to 9 in place of Arabic, Persian and full-width digits, and with plain marks between them. */
+export const withPlainDigits = (text: string): string =>
+  text
+    .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => `${digit.charCodeAt(0) % 16}`)
+    .replace(/[\uff0b-\uff19]/g, (sign) => sign.normalize('NFKC'))
+    .replaceAll('\u066b', '.')
+    .replaceAll('\u066c', ' ');

@@ -1,3 +1,4 @@
+import { withPlainDigits } from './cell';
 import type { Language } from './marks';
 
 export type DayOrder = 'DAY_FIRST' | 'MONTH_FIRST' | 'YEAR_FIRST';
@@ -61,7 +62,7 @@ const time =
 /** The day in a text that contains a day and nothing else. A time before or after it is ignored. */
 export function writtenDay(text: string, language?: Language): WrittenDay | undefined {
   if (text.length > 60) return undefined;
-  const plain = text
+  const plain = withPlainDigits(text)
     .trim()
     .replace(/^\d{1,2}:\d{2}(:\d{2})?\s+/, '')
     .replace(time, '')

@@ -1,3 +1,4 @@
+import { withPlainDigits } from './cell';
 import { marksOf, type Language } from './marks';
 
 export type { Language };
@@ -28,7 +29,7 @@ const blank = /[\s'’`´]/;
 export function writtenFigure(text: string): WrittenFigure | undefined {
   // A longer text is not meant as a figure.
   if (text.length > 60) return undefined;
-  const plain = text
+  const plain = withPlainDigits(text)
     .trim()
     // "12.-" and "12,--" mean that there are no cents.
     .replace(/(\d)[.,][-\u2010-\u2015]+/g, '$1')

@@ -96,8 +96,8 @@ function listIn(table: Table<Column>, given: PriceListOptions, sheet: string | u
     const [row, { cells }] = [placeOf(line), line];
     try {
       const title = titleIn(cells, layout);
-      if (title !== undefined) section = title;
-      else articles.push({ row, article: new Row(cells, layout, options).article(section) });
+      if (title === undefined) articles.push({ row, article: new Row(cells, layout, options).article(section) });
+      else if (/[\p{L}\p{N}]/u.test(title)) section = title;
     } catch (error) {
       if (!(error instanceof WrongCell)) throw error;
       const [column, text] = [table.heading.cells, cells].map((of) => textIn(of[error.column ?? -1]).slice(0, 60));

@@ -118,7 +118,7 @@ async function rowsIn({ query }: MemberVisit, form: FormData, text: string, { ch
   const [dayOrder, decimalMark] = ['dayOrder', 'decimalMark'].map((name) => textIn(form, name) || null);
   try {
     const { bankRows } = await query(document, { text, choices, dayOrder, decimalMark } as never);
-    return { rows: bankRows ?? [] };
+    return bankRows?.length ? { rows: bankRows } : { reason: 'NO_ROWS' };
   } catch (error) {
     const { code, question, example, reason } = (error instanceof QueryFailed && error.errors[0]?.extensions) || {};
     if (code !== 'BAD_USER_INPUT') throw error;

@@ -43,6 +43,11 @@ describe('A list of members', () => {
     });
   });
 
+  it('keeps namesakes that differ, and leaves out a repeated row and one without a name', async () => {
+    const list = ['Name;Village', 'Sara;Ambo', 'Sara;Holeta', 'SARA;Ambo', '---'];
+    expect(await read(...list)).toEqual(['Sara, Ambo', 'Sara, Holeta']);
+  });
+
   it('may have several tables, with other columns', async () => {
     const men = ['Men;;', 'Name;Phone;Village', 'Abebe;0911223344;Ambo'];
     const women = ['Women;;', 'Name;Village;Phone', 'Sara;Holeta;0922334455'];

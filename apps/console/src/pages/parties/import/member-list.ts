@@ -151,20 +151,22 @@ class Reader {
     const { seen, start } = this.place;
     const row = line.row + start;
     const name = this.nameIn(line);
-    if (!name) return this.report(line, this.nameColumn!, 'NO_NAME');
+    if (!comparable(name)) return this.report(line, this.nameColumn!, 'NO_NAME');
     // In a list without registration numbers, the member numbers tell firms apart.
     const numbers = this.columns.registrationNumber ?? this.columns.memberNumber;
     const registrationNumber = this.text(line, numbers);
     if (lostDigits.test(registrationNumber)) return this.report(line, numbers![0]!, 'NUMBER_LOST_DIGITS');
     const hasNumber = comparable(registrationNumber) !== '';
-    // Two firms can have the same name. They can only be told apart by their numbers.
-    const key = hasNumber ? `number ${comparable(registrationNumber)}` : `name ${comparable(name)}`;
+    // Two firms can have the same name. Without numbers, a village or a telephone number has to tell them apart.
+    const [phone] = phonesIn(this.text(line, this.columns.phone), this.country).phones;
+    const nameKey = `name ${comparable(name)} ${comparable(this.text(line, this.columns.village))} ${phone}`;
+    const key = hasNumber ? `number ${comparable(registrationNumber)}` : nameKey;
     const sameAs = seen.get(key);
     const keyColumn = hasNumber ? numbers![0]! : this.nameColumn!;
     if (sameAs !== undefined) return this.report(line, keyColumn, hasNumber ? 'SAME_NUMBER' : 'SAME_NAME', sameAs);
     seen.set(key, row);
     // The name is kept beside the number, since a later row with this name and no number may be about the same firm.
-    seen.set(`name ${comparable(name)}`, seen.get(`name ${comparable(name)}`) ?? row);
+    seen.set(nameKey, seen.get(nameKey) ?? row);
     if (!hasNumber && numbers) this.report(line, numbers[0]!, 'NO_NUMBER');
     return { row, name, ...(hasNumber && { registrationNumber }), ...this.personIn(line), ...this.detailsIn(line) };
   }
