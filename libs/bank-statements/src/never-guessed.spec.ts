@@ -1,3 +1,4 @@
+import { enteredAmong } from './entered';
 import type { Answers } from './list';
 import { bankColumns, readBankList } from './read-list';
 
@@ -77,6 +78,12 @@ describe('A bank statement', () => {
       'Toka out',
       'Ingia in',
     ]);
+  });
+
+  it('has a row marked as entered, once, although more of its columns are read now', () => {
+    const row = { day: '2026-04-14', amount: '52', direction: 'IN', text: 'Salt Mill 12' } as const;
+    const isEntered = enteredAmong(['Salt', 'Mill 1'].map((reference) => ({ ...row, reference, partyId: 'mill' })));
+    expect([isEntered(row), isEntered(row)]).toEqual([true, false]);
   });
 
   it('is refused if its end is missing, and has letters that are written as numbers', async () => {
