@@ -1,0 +1,71 @@
+// A list of products with quantities, and its total at the foot of the screen. They stand in one form. Buttons named
+// `ask` only show the page again, with what was typed.
+import type { ComponentChildren } from 'preact';
+import type { Money } from '../texts/formatter';
+import { useVisit } from '../visit';
+import { Figure } from './figures';
+import { classes, Icon } from './icon';
+import type { WithChildren } from './layout';
+
+/** The button that a changed quantity presses. */
+export const updateButtonId = 'update';
+
+interface ProductProps extends WithChildren {
+  /** What the buttons send after "less:" or "more:". */
+  readonly id: string;
+  readonly title: string;
+  /** The field of the quantity. */
+  readonly name: string;
+  readonly quantity: string;
+  readonly amount?: string | undefined;
+  readonly error?: string | undefined;
+}
+
+/** A row in a card that `isFlush`. The children describe the product. */
+export function Product({ id, title, name, quantity, amount, error, children }: ProductProps) {
+  const { t } = useVisit();
+  const field = `product-${encodeURIComponent(id)}`;
+  const step = (way: 'less' | 'more') => (
+    <button id={`${field}-${way}`} name="ask" value={`${way}:${id}`} aria-label={t(`checkout.${way}`, { name: title })}>
+      <Icon name={way === 'less' ? 'less' : 'add'} />
+    </button>
+  );
+  return (
+    <div class={classes('product', Boolean(amount) && 'chosen')}>
+      <div>
+        <label for={field}>{title}</label>
+        {children}
+        {error && <p class="error" id={`${field}-error`}>{error}</p>}
+      </div>
+      <div>
+        <div class="stepper">
+          {step('less')}
+          <input id={field} name={name} value={quantity} placeholder="0" inputMode="decimal" autocomplete="off" data-now={updateButtonId} {...(error && { 'aria-invalid': true, 'aria-describedby': `${field}-error` })} />
+          {step('more')}
+        </div>
+        {amount && <small>{amount}</small>}
+      </div>
+    </div>
+  );
+}
+
+interface CheckoutProps extends WithChildren {
+  readonly label: string;
+  /** Unknown while a quantity is wrong. */
+  readonly total: Money | undefined;
+  readonly saving?: ComponentChildren;
+}
+
+/** The children are its buttons. */
+export const Checkout = ({ label, total, saving, children }: CheckoutProps) => (
+  <div class="checkout">
+    <div class="row ends">
+      <div>
+        <small>{label}</small>
+        <Figure value={total ?? '–'} />
+      </div>
+      {saving && <p class="saving">{saving}</p>}
+    </div>
+    {children}
+  </div>
+);

@@ -1,0 +1,52 @@
+// A basket that is being filled. It travels in the form, so that searching and paging lose nothing.
+import { Decimal } from 'decimal.js';
+import { textIn } from '../../../form-text';
+import type { Formatter } from '../../../texts/formatter';
+import type { Unclear } from '../../../texts/typed';
+
+/** Both figures are as they were typed. */
+export interface DraftLine {
+  readonly quantity: string;
+  readonly most: string;
+}
+
+/** By the codes of the articles. */
+export type Draft = ReadonlyMap<string, DraftLine>;
+
+type SavedLine = { readonly article: { readonly code: string }; readonly quantity: string; readonly most: string };
+
+export const draftOf = (lines: readonly SavedLine[], format: Formatter): Draft =>
+  new Map(lines.map(({ article, quantity, most }) => [article.code, { quantity: format.typed(quantity), most: most === quantity ? '' : format.typed(most) }]));
+
+const isZero = (typed: string): boolean => /^0*$/.test(typed);
+
+export function draftIn(form: FormData): Draft {
+  const rows = [...form.keys()].flatMap((name) => /^(lines\.\d+)\.article$/.exec(name)?.[1] ?? []);
+  const lines = rows.map((row) => {
+    const [quantity, most] = [textIn(form, `${row}.quantity`).trim(), textIn(form, `${row}.most`).trim()];
+    return [textIn(form, `${row}.article`), { quantity, most }] as const;
+  });
+  return new Map(lines.filter(([, { quantity, most }]) => !isZero(quantity) || !isZero(most)));
+}
+
+/** The line for the API, or why one of its figures is unclear. */
+export function readLine(line: DraftLine, format: Formatter): { quantity: string; most: string } | Unclear {
+  const quantity = format.read(line.quantity || '0', {});
+  const most = line.most ? format.read(line.most, {}) : quantity;
+  if (typeof quantity !== 'string') return quantity;
+  return typeof most === 'string' ? { quantity, most } : most;
+}
+
+/** The draft after the button "more:F1" or "less:F1". It moves to the next whole step. */
+export function stepped(draft: Draft, button: string, stepOf: (code: string) => string | undefined, format: Formatter): Draft {
+  const [, way, code = ''] = /^(less|more):(.*)$/s.exec(button) ?? [];
+  const [step, line] = [way && stepOf(code), readLine(draft.get(code) ?? { quantity: '', most: '' }, format)];
+  if (!step || 'code' in line) return draft;
+  const steps = new Decimal(line.quantity).div(step);
+  const quantity = (way === 'more' ? steps.floor().plus(1) : steps.ceil().minus(1)).times(step);
+  const keepsMost = line.most !== line.quantity && quantity.lt(line.most);
+  const changed = new Map(draft);
+  if (quantity.lte(0)) changed.delete(code);
+  else changed.set(code, { quantity: format.typed(quantity.toFixed()), most: keepsMost ? format.typed(line.most) : '' });
+  return changed;
+}

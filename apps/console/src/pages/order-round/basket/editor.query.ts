@@ -1,0 +1,86 @@
+// Loads what the form of a basket shows: a page of articles, and the draft with its price.
+import { graphql } from '../../../api/graphql';
+import { textIn } from '../../../form-text';
+import type { MemberVisit } from '../../../visit';
+import { articleFields } from '../fields.query';
+import { draftIn, readLine, stepped, type Draft } from './draft';
+
+const articlesDocument = graphql(
+  `
+  query BasketArticles($id: ID!, $after: String, $search: String, $section: String, $chosen: [BasketLineInput!]!) {
+    orderRound(id: $id) {
+      sections { name }
+      articles(first: 30, after: $after, search: $search, section: $section) {
+        totalCount
+        pageInfo { hasNextPage endCursor }
+        nodes { ...ArticleFields }
+      }
+      basketQuote(lines: $chosen) { lines { article { ...ArticleFields } } }
+    }
+  }
+`,
+  [articleFields],
+);
+
+const quoteDocument = graphql(`
+  query BasketQuote($id: ID!, $lines: [BasketLineInput!]!) {
+    orderRound(id: $id) {
+      basketQuote(lines: $lines) {
+        limitWithTax { amount currency }
+        savingOnGoods { amount currency }
+        lines { article { code } amount { amount currency } }
+        refusal { code message path values { name text } }
+      }
+    }
+  }
+`);
+
+/** The most lines that the API prices at once. */
+const mostLines = 200;
+
+/** The search and the page. Another search begins on the first page. */
+function placeIn(form = new FormData()) {
+  const [search, section] = [textIn(form, 'q').trim(), textIn(form, 'section')];
+  const key = JSON.stringify([search, section]);
+  const [, turnedTo] = /^page:(.*)$/.exec(textIn(form, 'ask')) ?? [];
+  return { search, section, key, after: textIn(form, 'searched') === key ? (turnedTo ?? textIn(form, 'after')) : '' };
+}
+
+async function articlesFor({ query }: MemberVisit, id: string, draft: Draft, { search, section, after }: ReturnType<typeof placeIn>) {
+  const codes = [...draft.keys()];
+  const ask = async (start: number) => {
+    const chosen = codes.slice(start, start + mostLines).map((article) => ({ article, quantity: '0' }));
+    return (await query(articlesDocument, { id, chosen, search: search || null, section: section || null, after: after || null })).orderRound!;
+  };
+  // A draft that is too long keeps its lines, so that the member can choose which to remove.
+  const answers = [await ask(0), ...(codes.length > mostLines ? [await ask(mostLines)] : [])];
+  return { ...answers[0]!, chosen: answers.flatMap(({ basketQuote }) => basketQuote.lines.map(({ article }) => article)) };
+}
+
+async function priceOf({ query, format, t }: MemberVisit, id: string, draft: Draft) {
+  const errors = new Map<string, string>();
+  const lines = [...draft].flatMap(([article, typed]) => {
+    const line = readLine(typed, format);
+    if ('code' in line) errors.set(article, t.refusal(line));
+    return 'code' in line ? [] : { article, ...line };
+  });
+  if (lines.length > mostLines) return { errors, problem: t('round.basket.tooLong', { most: mostLines }) };
+  const quote = (await query(quoteDocument, { id, lines })).orderRound!.basketQuote;
+  const problem = quote.refusal ? t.refusal(quote.refusal) : [...errors.values()][0];
+  const wrong = lines[Number(/^lines\.(\d+)/.exec(quote.refusal?.path ?? '')?.[1])];
+  if (wrong) errors.set(wrong.article, problem!);
+  return { errors, problem, quote };
+}
+
+export type Editing = Awaited<ReturnType<typeof editingOf>>;
+
+/** @param start the draft until the form is sent */
+export async function editingOf(visit: MemberVisit, id: string, start: Draft) {
+  const form = visit.form?.has('searched') ? visit.form : undefined;
+  const [typed, place] = [form ? draftIn(form) : start, placeIn(form)];
+  const { articles, sections, chosen } = await articlesFor(visit, id, typed, place);
+  const stepOf = (code: string) => [...articles.nodes, ...chosen].find((one) => one.code === code)?.step;
+  const draft = form ? stepped(typed, textIn(form, 'ask'), stepOf, visit.format) : typed;
+  const elsewhere = chosen.filter(({ code }) => draft.has(code) && !articles.nodes.some((one) => one.code === code));
+  return { draft, place, articles, sections, elsewhere, ...(await priceOf(visit, id, draft)) };
+}

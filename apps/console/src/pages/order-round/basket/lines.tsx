@@ -1,0 +1,36 @@
+import { Table } from '../../../components';
+import { useVisit } from '../../../visit';
+import type { Basket } from '../fields.query';
+import { priced, quantityOf } from '../words';
+
+interface LinesProps {
+  readonly lines: Basket['lines'];
+  readonly title?: string;
+  readonly isBare?: boolean;
+}
+
+/** What a member wants and, after the order, what it gets. */
+export function BasketLines({ lines, ...look }: LinesProps) {
+  const { t, format } = useVisit();
+  const isOrdered = lines.some(({ taken }) => taken !== null);
+  return (
+    <Table
+      {...look}
+      name={look.title ?? t('round.basket.title')}
+      rows={lines}
+      pageSize={Infinity}
+      columns={{
+        article: { label: t('round.article'), value: ({ article }) => article.name, note: ({ article }) => article.code },
+        price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
+        wanted: {
+          label: t('round.wanted'),
+          value: (one) => quantityOf(one.quantity, one.article),
+          note: ({ most, quantity }) => most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
+          place: 'brief',
+        },
+        taken: isOrdered && { label: t('round.toCollect'), value: (one) => quantityOf(one.taken, one.article), place: 'brief' },
+        amount: { label: t('round.amount'), value: (one) => one.amount, total: true, place: 'key' },
+      }}
+    />
+  );
+}

@@ -1,0 +1,58 @@
+import type { ResultOf } from 'gql.tada';
+import { allOf } from '../../../api/all';
+import { graphql } from '../../../api/graphql';
+import type { MemberVisit } from '../../../visit';
+import { waitingFields } from '../decisions';
+import { termsFields } from '../fields.query';
+
+const agreementFields = graphql(
+  `
+  fragment AgreementFields on SupplyAgreement {
+    id code hasEnded endReason
+    supplier { id name }
+    nextRound { number closesAt deliveryAt pickUp cluster { id name } refusal { code message values { name text } } }
+    versions {
+      version status proposedAt rejection
+      proposedBy { name }
+      approvedBy { name }
+      evidence { path }
+      priceList { id }
+      terms { ...SupplyTermsFields }
+    }
+  }
+`,
+  [termsFields],
+);
+export type Agreement = ResultOf<typeof agreementFields>;
+
+const listDocument = graphql(
+  `
+  query SupplyAgreements($after: String) {
+    supplyAgreements(first: 25, after: $after) {
+      pageInfo { hasNextPage endCursor }
+      nodes { ...AgreementFields }
+    }
+  }
+`,
+  [agreementFields],
+);
+
+export const allAgreements = ({ query }: MemberVisit): Promise<Agreement[]> =>
+  allOf(async (after) => (await query(listDocument, { after })).supplyAgreements);
+
+export const agreementDocument = graphql(
+  `
+  query SupplyAgreement($id: ID!) {
+    supplyAgreement(id: $id) {
+      ...AgreementFields
+      ceiling { ceiling { amount currency } ordered { amount currency } }
+      viewerActions { command refusal { code } }
+    }
+    proposals { subject { id } ...RoundProposalFields }
+  }
+`,
+  [agreementFields, waitingFields],
+);
+
+export const versionWith = ({ versions }: Agreement, status: 'CURRENT' | 'PROPOSED') =>
+  versions.find((version) => version.status === status);

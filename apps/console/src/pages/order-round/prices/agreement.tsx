@@ -1,0 +1,121 @@
+// The agreement with one supplier: the version to approve, the terms in force, and its rounds.
+import type { ResultOf } from 'gql.tada';
+import { maySend } from '../../../api/mutations';
+import { unlessWithheld } from '../../../api/withheld';
+import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, PageHeader, Timeline } from '../../../components';
+import type { Page } from '../../../page';
+import { useVisit, type MemberVisit } from '../../../visit';
+import { Decision } from '../decisions';
+import { isCoordinator, roundsTable } from '../list';
+import { dotted, nameOf } from '../words';
+import { agreementDocument, versionWith, type Agreement } from './agreement.query';
+import { changesOf, changesTable, ChangeSummary } from './changes';
+import { openPage } from './open';
+import { articlesTable } from './price-list';
+import { TermsFacts } from './terms';
+
+type Answer = ResultOf<typeof agreementDocument>;
+type Props = { readonly visit: MemberVisit; readonly agreement: NonNullable<Answer['supplyAgreement']> };
+
+export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
+  const { t, format } = useVisit();
+  const current = versionWith(agreement, 'CURRENT');
+  if (versionWith(agreement, 'PROPOSED')) return <Badge tone="wait">{t('round.version.PROPOSED')}</Badge>;
+  if (!current) return <Badge>{t(agreement.hasEnded ? 'round.agreement.ended' : 'round.version.REJECTED')}</Badge>;
+  const { expiresAt } = current.terms;
+  if (Date.parse(expiresAt) <= Date.parse(format.now)) return <Badge tone="bad">{t('round.agreement.expired')}</Badge>;
+  return <Badge tone="good">{t('round.agreement.until', { day: format.lastDay(expiresAt) })}</Badge>;
+}
+
+/** The version that waits, with every price that it changes, or with all articles of a first list. */
+async function proposedVersion({ visit, agreement }: Props, proposals: Answer['proposals']) {
+  const { t } = visit;
+  const priceListId = versionWith(agreement, 'PROPOSED')?.priceList?.id;
+  if (!priceListId) return null;
+  const proposal = proposals?.find(({ subject }) => subject?.id === agreement.id);
+  const changes = await changesOf(visit, priceListId);
+  const title = t('round.agreement.proposed', { supplier: nameOf(visit, agreement.supplier) });
+  return (
+    <>
+      {proposal ? (
+        <Decision visit={visit} proposal={proposal} title={title}>
+          {changes && <ChangeSummary of={changes} />}
+        </Decision>
+      ) : (
+        <Notice tone="wait" title={`${title}.`}>
+          {t('round.agreement.waits')}
+        </Notice>
+      )}
+      {await (changes ? changesTable : articlesTable)(visit, priceListId)}
+    </>
+  );
+}
+
+function CurrentTerms({ visit: { t, format, linkTo }, agreement }: Props) {
+  const { terms, priceList } = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
+  const used = unlessWithheld(() => agreement.ceiling);
+  return (
+    <Card title={t('round.terms.title')} note={t('round.withoutTax')} action={priceList && <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.prices')}</a>}>
+      <TermsFacts terms={terms} />
+      {used && (
+        <div>
+          <p>{t('round.agreement.used', { ordered: format.money(used.ordered), ceiling: format.money(used.ceiling) })}</p>
+          <Meter value={Number(used.ordered.amount)} of={Number(used.ceiling.amount)} />
+        </div>
+      )}
+      {maySend(agreement, 'endSupplyAgreement') && <FormWithReason title={t('round.agreement.end')} mutation="endSupplyAgreement" values={{ agreementId: agreement.id }} />}
+    </Card>
+  );
+}
+
+function Versions({ visit, agreement }: Props) {
+  const { t, format, linkTo } = visit;
+  const entries = agreement.versions.map(({ version, status, priceList, evidence, approvedBy, ...one }) => ({
+    at: one.proposedAt,
+    text: (
+      <>
+        <a href={priceList ? linkTo('rounds', priceList.id) : undefined}>{t('round.agreement.version', { version })}</a>
+        {` · ${t(`round.version.${status}`)} · `}
+        <a href={evidence.path ?? undefined}>{t('round.propose.offer')}</a>
+      </>
+    ),
+    note: dotted(
+      nameOf(visit, one.proposedBy),
+      approvedBy.length > 0 && t('round.agreement.approvedBy', { names: format.list(approvedBy.map((person) => nameOf(visit, person))) }),
+      one.rejection,
+    ),
+  }));
+  return (
+    <Card title={t('round.agreement.versions')}>
+      <Timeline entries={entries} />
+    </Card>
+  );
+}
+
+export const agreementPage: Page = async (visit, id = '', part) => {
+  const { t, linkTo } = visit;
+  const answer = await visit.query(agreementDocument, { id });
+  const agreement = answer.supplyAgreement;
+  if (!agreement) return undefined;
+  if (part) return part === 'open' ? openPage(visit, agreement) : undefined;
+  const title = nameOf(visit, agreement.supplier);
+  const actions = isCoordinator(visit) && (
+    <>
+      <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>{t('round.import.title')}</LinkButton>
+      {versionWith(agreement, 'CURRENT') && <LinkButton href={linkTo('rounds', id, 'open')} look="primary">{t('round.open.title')}</LinkButton>}
+    </>
+  );
+  const body = (
+    <>
+      <PageHeader title={title} note={dotted(t('round.agreement.title'), agreement.code)} badge={<StatusBadge agreement={agreement} />} back={[linkTo('rounds', 'prices'), t('round.prices.title')]} actions={actions} />
+      {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
+      {await proposedVersion({ visit, agreement }, unlessWithheld(() => answer.proposals) ?? null)}
+      <Columns>
+        <CurrentTerms visit={visit} agreement={agreement} />
+        <Versions visit={visit} agreement={agreement} />
+      </Columns>
+      {agreement.nextRound.number > 1 && (await roundsTable(visit, id))}
+    </>
+  );
+  return { title, body };
+};

@@ -1,0 +1,108 @@
+// What a price list changes against the approved one.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { Badge, BeforeAndAfter, pageOf, Table } from '../../../components';
+import { useVisit, type MemberVisit, type Visit } from '../../../visit';
+import { articleFields, type Article } from '../fields.query';
+import { dotted, listPriceOf, packOf, priced } from '../words';
+
+const summaryDocument = graphql(`
+  query PriceChanges($id: ID!) {
+    priceList(id: $id) {
+      changes {
+        added changed cheaper dearer removed
+        priceList { id }
+        round { reference }
+        lastOrderBefore { total { amount currency } }
+        lastOrderAfter { total { amount currency } missingArticles }
+      }
+    }
+  }
+`);
+type Summary = NonNullable<ResultOf<typeof summaryDocument>['priceList']>['changes'];
+
+const document = graphql(
+  `
+  query ChangedArticles($id: ID!, $first: Int!, $after: String, $kind: ArticleChangeKind) {
+    priceList(id: $id) {
+      changedArticles(first: $first, after: $after, kind: $kind) {
+        totalCount
+        pageInfo { hasNextPage endCursor }
+        nodes { kind before { ...ArticleFields } after { ...ArticleFields } }
+      }
+    }
+  }
+`,
+  [articleFields],
+);
+
+/** Undefined for a supplier's first list. */
+export async function changesOf({ query }: MemberVisit, id: string): Promise<Summary | undefined> {
+  const changes = (await query(summaryDocument, { id })).priceList?.changes;
+  return changes?.priceList ? changes : undefined;
+}
+
+/** The last order at the old and the new prices, and how many articles changed. */
+export function ChangeSummary({ of: changes }: { readonly of: Summary }) {
+  const { t, format } = useVisit();
+  const { round, lastOrderBefore: before, lastOrderAfter: after, dearer, cheaper, added, removed, changed } = changes;
+  return (
+    <>
+      {round && before && after && (
+        <BeforeAndAfter
+          before={[t('round.changes.lastOrder', { reference: round.reference }), format.money(before.total)]}
+          after={[t('round.changes.atNewPrices'), format.money(after.total)]}
+        />
+      )}
+      <p>{t('round.changes.counts', { dearer, cheaper, added, removed, changed })}</p>
+      {after && after.missingArticles.length > 0 && <p>{t('round.changes.missing', { codes: format.list(after.missingArticles) })}</p>}
+    </>
+  );
+}
+
+/** "from 8: 90.00" for each lower price. */
+export const tiersOf = ({ t, format }: Visit, { tiers }: Article): string =>
+  dotted(...tiers.slice(1).map(({ from, unitPrice }) => t('round.tier', { from: format.number(from), price: format.exact(priced(unitPrice)) })));
+
+/** All that can differ beside the list price. */
+function detailsOf(visit: Visit, article: Article | null): string | undefined {
+  const { t, format } = visit;
+  if (!article) return undefined;
+  const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
+  return dotted(packOf(visit, article), `${t('round.tax')} ${format.percent(article.taxRate)}`, tiersOf(visit, article), alone);
+}
+
+const tones = { DEARER: 'bad', CHEAPER: 'good', ADDED: undefined, REMOVED: undefined, CHANGED: 'wait' } as const;
+const kinds = Object.keys(tones) as (keyof typeof tones)[];
+
+export async function changesTable(visit: MemberVisit, id: string) {
+  const { t, query } = visit;
+  const rows = await pageOf(
+    visit,
+    async ({ first, after }, { show }) =>
+      (await query(document, { id, first, after, kind: kinds.find((kind) => kind === show) ?? null })).priceList?.changedArticles,
+    'changes',
+  );
+  const side = (label: string, name: 'before' | 'after') => ({
+    label,
+    value: (one: (typeof rows.nodes)[number]) => one[name] && listPriceOf(one[name]),
+    note: (one: (typeof rows.nodes)[number]) => detailsOf(visit, one[name]),
+  });
+  const filters = Object.fromEntries(kinds.map((kind) => [kind, { label: t(`round.change.${kind}`) }]));
+  return (
+    <Table
+      id="changes"
+      name={t('round.changes.title')}
+      title={t('round.changes.title')}
+      rows={rows}
+      filters={{ all: { label: t('round.changes.all') }, ...filters }}
+      hasDownload
+      columns={{
+        article: { label: t('round.article'), value: (one) => (one.after ?? one.before)!.name },
+        kind: { label: t('round.changes.kind'), value: ({ kind }) => t(`round.change.${kind}`), cell: ({ kind }) => <Badge tone={tones[kind]}>{t(`round.change.${kind}`)}</Badge>, place: 'key' },
+        before: side(t('round.changes.before'), 'before'),
+        after: side(t('round.changes.after'), 'after'),
+      }}
+    />
+  );
+}

@@ -1,0 +1,101 @@
+// What the same goods cost by several price lists.
+import { graphql } from '../../../api/graphql';
+import { Badge, Card, Checkbox, Notice, PageHeader, Row, SelectField, Table } from '../../../components';
+import type { Page } from '../../../page';
+import type { MemberVisit } from '../../../visit';
+import { dotted, momentOf, nameOf } from '../words';
+import { allPriceLists } from './list';
+
+const roundsDocument = graphql(`
+  query RoundsToCompare {
+    orderRounds(first: 20, phases: [ORDERED, RECEIVED, BILLED]) { nodes { id reference } }
+  }
+`);
+
+const document = graphql(`
+  query ComparePriceLists($ids: [ID!]!, $roundId: ID) {
+    comparePriceLists(priceListIds: $ids, roundId: $roundId) {
+      articleCount missingArticles
+      priceList { id importedAt supplier { name } }
+      goods { amount currency }
+      freight { amount currency }
+      total { amount currency }
+    }
+  }
+`);
+
+const mostLists = 5;
+/** Older lists are not offered. */
+const mostOffered = 30;
+
+async function comparison(visit: MemberVisit, ids: string[], roundId: string | null) {
+  const { t, format, linkTo } = visit;
+  if (ids.length < 2 || ids.length > mostLists) return <Notice>{t('round.compare.choose', { most: mostLists })}</Notice>;
+  const rows = (await visit.query(document, { ids, roundId })).comparePriceLists ?? [];
+  const count = rows[0]?.articleCount ?? 0;
+  if (count === 0) return <Notice tone="bad">{t('round.compare.nothingShared')}</Notice>;
+  // A list without terms has no freight yet, so its total would look too good.
+  const isFair = rows.every(({ freight }) => freight);
+  const lowest = Math.min(...rows.map(({ total }) => Number(total.amount)));
+  const lacking = (codes: readonly string[]) => codes.length > 0 && t('round.compare.lacks', { count: codes.length, codes: format.list(codes.slice(0, 5)) });
+  return (
+    <Table
+      name={t('round.compare.title')}
+      title={t('round.compare.result', { count })}
+      note={t('round.withoutTax')}
+      rows={rows}
+      sort="total"
+      hasDownload
+      columns={{
+        list: {
+          label: t('round.supplier'),
+          value: (one) => nameOf(visit, one.priceList?.supplier),
+          href: (one) => linkTo('rounds', one.priceList!.id),
+          note: (one) => dotted(momentOf(visit, one.priceList!.importedAt), lacking(one.missingArticles)),
+        },
+        goods: { label: t('round.goods'), value: (one) => one.goods, place: 'brief' },
+        freight: { label: t('round.freight'), value: (one) => one.freight ?? t('round.compare.noTerms'), place: 'brief' },
+        total: {
+          label: t('round.total'),
+          value: (one) => one.total,
+          note: (one) => isFair && Number(one.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
+          place: 'key',
+        },
+      }}
+    />
+  );
+}
+
+export const comparisonPage: Page = async (visit) => {
+  const { t, linkTo, address } = visit;
+  const lists = (await allPriceLists(visit)).sort((a, b) => b.importedAt.localeCompare(a.importedAt)).slice(0, mostOffered);
+  const rounds = (await visit.query(roundsDocument, {})).orderRounds?.nodes ?? [];
+  const isChosen = address.searchParams.has('round');
+  const ids = lists.map(({ id }) => id).filter((id, place) => (isChosen ? address.searchParams.getAll('list').includes(id) : place < 2));
+  const roundId = (isChosen ? rounds.find(({ id }) => id === address.searchParams.get('round')) : rounds[0])?.id ?? null;
+  const quantities = { ...Object.fromEntries(rounds.map(({ id, reference }) => [id, reference])), '': t('round.compare.oneOfEach') };
+  const title = t('round.compare.title');
+  const body = (
+    <>
+      <PageHeader title={title} back={[linkTo('rounds', 'prices'), t('round.prices.title')]} />
+      {await comparison(visit, ids, roundId)}
+      <Card>
+        <form class="form">
+          <fieldset>
+            <legend>{t('round.prices.lists')}</legend>
+            {lists.map(({ id, supplier, importedAt }) => (
+              <Checkbox name="list" value={id} checked={ids.includes(id)}>
+                {dotted(nameOf(visit, supplier), momentOf(visit, importedAt))}
+              </Checkbox>
+            ))}
+          </fieldset>
+          <SelectField name="round" label={t('round.compare.quantities')} options={quantities} value={roundId ?? ''} />
+          <Row>
+            <button class="primary">{t('round.compare.submit')}</button>
+          </Row>
+        </form>
+      </Card>
+    </>
+  );
+  return { title, body };
+};

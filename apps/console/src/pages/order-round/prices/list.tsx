@@ -1,0 +1,66 @@
+// The supply agreements, and all price lists that were imported.
+import { graphql } from '../../../api/graphql';
+import { allOf } from '../../../api/all';
+import { Badge, EmptyState, LinkButton, Table } from '../../../components';
+import type { Page } from '../../../page';
+import type { MemberVisit } from '../../../visit';
+import { RoundsHeader } from '../list';
+import { momentOf, nameOf } from '../words';
+import { StatusBadge } from './agreement';
+import { allAgreements, versionWith } from './agreement.query';
+
+const document = graphql(`
+  query PriceLists($after: String) {
+    priceLists(first: 100, after: $after) {
+      pageInfo { hasNextPage endCursor }
+      nodes { id importedAt articleCount isComplete supplier { name } }
+    }
+  }
+`);
+
+export const allPriceLists = async ({ query }: MemberVisit) =>
+  (await allOf(async (after) => (await query(document, { after })).priceLists)).filter((one) => one.isComplete);
+
+export const pricesPage: Page = async (visit) => {
+  const { t, linkTo } = visit;
+  const [agreements, lists] = await Promise.all([allAgreements(visit), allPriceLists(visit)]);
+  const statusOf = (id: string) => agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id)?.status;
+  const body = (
+    <>
+      <RoundsHeader visit={visit} isFirst />
+      {agreements.length > 0 && (
+        <Table
+          id="agreements"
+          name={t('round.agreement.list')}
+          title={t('round.agreement.list')}
+          rows={agreements}
+          columns={{
+            supplier: { label: t('round.supplier'), value: (one) => nameOf(visit, one.supplier), href: (one) => linkTo('rounds', one.id), note: (one) => one.code },
+            status: { label: t('round.status'), cell: (one) => <StatusBadge agreement={one} />, place: 'key' },
+            ceiling: { label: t('round.terms.ceiling'), value: (one) => versionWith(one, 'CURRENT')?.terms.ceiling, place: 'brief' },
+          }}
+        />
+      )}
+      <Table
+        name={t('round.prices.lists')}
+        title={t('round.prices.lists')}
+        action={lists.length > 1 && <LinkButton href={linkTo('rounds', 'compare')}>{t('round.compare.title')}</LinkButton>}
+        rows={lists}
+        hasSearch={lists.length > 8}
+        sort="-importedAt"
+        columns={{
+          supplier: { label: t('round.supplier'), value: (one) => nameOf(visit, one.supplier), href: (one) => linkTo('rounds', one.id) },
+          status: { label: t('round.status'), cell: (one) => <Badge>{t(`round.version.${statusOf(one.id) ?? 'NONE'}`)}</Badge>, place: 'key' },
+          importedAt: { label: t('round.prices.imported'), value: (one) => ({ at: one.importedAt }), cell: (one) => momentOf(visit, one.importedAt), place: 'brief' },
+          articles: { label: t('round.articles'), value: (one) => one.articleCount, place: 'brief' },
+        }}
+        empty={
+          <EmptyState icon="tag" title={t('round.prices.empty')}>
+            {t('round.prices.about')}
+          </EmptyState>
+        }
+      />
+    </>
+  );
+  return { title: t('round.prices.title'), body };
+};

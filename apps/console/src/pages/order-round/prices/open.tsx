@@ -1,0 +1,50 @@
+// Opens the next round of an agreement: as last time with one button, or with other details.
+import { allOf } from '../../../api/all';
+import { graphql } from '../../../api/graphql';
+import { Card, DateTimeField, Field, Form, PageHeader, SelectByName } from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { MemberVisit } from '../../../visit';
+import { nameOf, typedMoment } from '../words';
+import type { Agreement } from './agreement.query';
+
+const document = graphql(`
+  query ClustersOfRound($after: String) {
+    clusters(first: 100, after: $after) {
+      pageInfo { hasNextPage endCursor }
+      nodes { id name }
+    }
+  }
+`);
+
+function formFor({ t, linkTo }: MemberVisit, { id, code, nextRound: { number } }: Agreement, values = {}) {
+  const submit = t('round.open.submit', { reference: `${code}-${number}` });
+  return { mutation: 'openOrderRound', submit, then: linkTo('rounds', '{id}'), values: { agreementId: id, number, ...values } } as const;
+}
+
+export function OpenAsUsual({ visit, agreement }: { readonly visit: MemberVisit; readonly agreement: Agreement }) {
+  const { closesAt, deliveryAt, pickUp, cluster } = agreement.nextRound;
+  const usual = { closesAt, deliveryAt: deliveryAt ?? undefined, pickUp: pickUp ?? undefined, clusterId: cluster?.id };
+  return <Form {...formFor(visit, agreement, usual)} />;
+}
+
+export async function openPage(visit: MemberVisit, agreement: Agreement): Promise<PageContent> {
+  const { t, linkTo, query } = visit;
+  const { closesAt, deliveryAt, pickUp, cluster } = agreement.nextRound;
+  const clusters = await allOf(async (after) => (await query(document, { after })).clusters);
+  const [title, back] = [t('round.open.title'), linkTo('rounds', agreement.id)];
+  const body = (
+    <>
+      <PageHeader title={title} back={[back, nameOf(visit, agreement.supplier)]} />
+      <Card>
+        <Form {...formFor(visit, agreement, clusters.length > 1 ? {} : { clusterId: cluster?.id })} cancel={back}>
+          <Field name="title" label={t('round.open.name')} hint={t('round.open.nameHint')} />
+          {clusters.length > 1 && <SelectByName name="clusterId" label={t('round.open.cluster')} of={clusters} value={cluster?.id} />}
+          <DateTimeField name="closesAt" label={t('round.deadline')} value={typedMoment(visit, closesAt)} required />
+          <DateTimeField name="deliveryAt" label={t('round.open.deliveryAt')} value={deliveryAt ? typedMoment(visit, deliveryAt) : undefined} />
+          <Field name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={pickUp ?? undefined} />
+        </Form>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}

@@ -1,0 +1,88 @@
+// One price list: what it changes, and its articles.
+import { graphql } from '../../../api/graphql';
+import { Card, LinkButton, PageHeader, pageOf, Table } from '../../../components';
+import type { Page } from '../../../page';
+import type { MemberVisit } from '../../../visit';
+import { articleFields } from '../fields.query';
+import { isCoordinator } from '../list';
+import { dotted, listPriceOf, momentOf, nameOf, priced } from '../words';
+import { allAgreements } from './agreement.query';
+import { changesOf, changesTable, ChangeSummary, tiersOf } from './changes';
+import { proposePage } from './terms';
+
+const document = graphql(`
+  query PriceList($id: ID!) {
+    priceList(id: $id) { id importedAt articleCount supplier { id name } }
+  }
+`);
+
+const articlesDocument = graphql(
+  `
+  query ListedArticles($id: ID!, $first: Int!, $after: String, $search: String) {
+    priceList(id: $id) {
+      articles(first: $first, after: $after, search: $search) {
+        totalCount
+        pageInfo { hasNextPage endCursor }
+        nodes { ...ArticleFields }
+      }
+    }
+  }
+`,
+  [articleFields],
+);
+
+export async function articlesTable(visit: MemberVisit, id: string) {
+  const { t, format, query } = visit;
+  const rows = await pageOf(visit, async (asked) => (await query(articlesDocument, { id, ...asked })).priceList?.articles, 'articles');
+  return (
+    <Table
+      id="articles"
+      name={t('round.articles')}
+      title={t('round.articles')}
+      note={t('round.withoutTax')}
+      rows={rows}
+      hasSearch
+      hasDownload
+      columns={{
+        name: { label: t('round.article'), value: (one) => one.name, note: (one) => one.section },
+        code: { label: t('round.code'), value: (one) => one.code, place: 'brief' },
+        unit: { label: t('round.unit'), value: (one) => one.unit, place: 'brief' },
+        case: { label: t('round.case'), value: (one) => Number(one.caseSize), place: 'brief' },
+        tax: { label: t('round.tax'), value: (one) => format.percent(one.taxRate), place: 'brief' },
+        alone: { label: t('round.shopPrice'), value: (one) => one.priceAlone && priced(one.priceAlone), place: 'brief' },
+        price: { label: t('round.price'), value: listPriceOf, note: (one) => tiersOf(visit, one), place: 'key' },
+      }}
+    />
+  );
+}
+
+export const priceListPage: Page = async (visit, id = '', part) => {
+  const { t, linkTo } = visit;
+  const { priceList } = await visit.query(document, { id });
+  if (!priceList?.supplier) return undefined;
+  const { supplier, articleCount, importedAt } = priceList;
+  const agreement = (await allAgreements(visit)).find((one) => one.supplier?.id === supplier.id);
+  if (part) return part === 'propose' ? proposePage(visit, id, supplier, agreement) : undefined;
+  const changes = await changesOf(visit, id);
+  const title = t('round.prices.of', { supplier: nameOf(visit, supplier) });
+  const actions = (
+    <>
+      {agreement && <LinkButton href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</LinkButton>}
+      {isCoordinator(visit) && <LinkButton href={linkTo('rounds', id, 'propose')} look="primary">{t('round.propose.title')}</LinkButton>}
+    </>
+  );
+  const note = dotted(t('round.articleCount', { count: articleCount }), `${t('round.prices.imported')} ${momentOf(visit, importedAt)}`);
+  const body = (
+    <>
+      <PageHeader title={title} note={note} back={[linkTo('rounds', 'prices'), t('round.prices.title')]} actions={actions} />
+      {changes && (
+        <Card>
+          <ChangeSummary of={changes} />
+        </Card>
+      )}
+      {changes && (await changesTable(visit, id))}
+      {await articlesTable(visit, id)}
+    </>
+  );
+  return { title, body };
+};

@@ -1,0 +1,94 @@
+// The terms of an agreement: to read, and to propose with a price list.
+import { Card, Checkbox, DateField, EvidenceField, Facts, Field, FieldGroup, Form, MoneyField, PageHeader, PercentField, SelectField } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { useVisit, type MemberVisit } from '../../../visit';
+import type { Terms } from '../fields.query';
+import { nameOf } from '../words';
+import { versionWith, type Agreement } from './agreement.query';
+
+export function TermsFacts({ terms }: { readonly terms: Terms }) {
+  const { t, format } = useVisit();
+  return (
+    <Facts
+      of={[
+        [t('round.terms.expiresAt'), format.lastDay(terms.expiresAt)],
+        [t('round.terms.ceiling'), format.money(terms.ceiling)],
+        [t('round.terms.minimumOrder'), terms.minimumOrder && format.money(terms.minimumOrder)],
+        [t('round.freight'), format.money(terms.freight)],
+        [t('round.terms.freeFrom'), terms.freeFrom && format.money(terms.freeFrom)],
+        [t('round.terms.freightTaxRate'), format.percent(terms.freightTaxRate)],
+        [t('round.terms.freightBy'), t(`round.terms.by.${terms.freightBy}`)],
+        [t('round.terms.fillFrom'), format.percent(terms.fillFrom)],
+        [t('round.terms.payment'), t(`round.terms.pay.${terms.payment}`)],
+        terms.paidAhead && [t('round.terms.paidAhead'), t('round.terms.yes')],
+      ]}
+    />
+  );
+}
+
+/** Terms last a year at most, and the form sends the end of the day. */
+const usualValidity = 363 * 86_400_000;
+
+function TermsFields({ visit: { t, format, who }, terms }: { readonly visit: MemberVisit; readonly terms: Terms | undefined }) {
+  const money = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom') => ({
+    name: `terms.${name}`,
+    currency: who.association!.currency,
+    value: terms?.[name] ? format.typed(terms[name].amount) : undefined,
+  });
+  const now = Date.parse(format.now);
+  const lastMoment = terms && Date.parse(terms.expiresAt) > now ? Date.parse(terms.expiresAt) - 1 : now + usualValidity;
+  const payments = t.labels('round.terms.pay', ['BEFORE_LOADING', 'ON_DELIVERY', 'IN_30_DAYS', 'IN_60_DAYS']);
+  return (
+    <>
+      <MoneyField {...money('ceiling')} label={t('round.terms.ceiling')} hint={t('round.terms.ceilingHint')} size={14} required />
+      <DateField name="terms.expiresAt" sentMoment="end" label={t('round.terms.expiresAt')} value={format.field(new Date(lastMoment).toISOString())} required />
+      <MoneyField {...money('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} required />
+      <SelectField name="terms.payment" label={t('round.terms.payment')} options={payments} value={terms?.payment ?? 'IN_30_DAYS'} />
+      <FieldGroup label={t('round.terms.optional')}>
+        <MoneyField {...money('minimumOrder')} label={t('round.terms.minimumOrder')} />
+        <MoneyField {...money('freeFrom')} label={t('round.terms.freeFrom')} />
+        <PercentField name="terms.freightTaxRate" label={t('round.terms.freightTaxRate')} value={terms?.freightTaxRate ?? '0'} />
+        <SelectField name="terms.freightBy" label={t('round.terms.freightBy')} options={t.labels('round.terms.by', ['VALUE', 'WEIGHT'])} value={terms?.freightBy} />
+      </FieldGroup>
+      <PercentField name="terms.fillFrom" label={t('round.terms.fillFrom')} hint={t('round.terms.fillFromHint')} value={terms?.fillFrom ?? '1'} />
+      <Checkbox name="terms.paidAhead" checked={terms?.paidAhead ?? false}>
+        {t('round.terms.paidAhead')}
+      </Checkbox>
+    </>
+  );
+}
+
+/** "Adama Mill" gives ADAMA. */
+const codeFor = (name: string): string | undefined => /[A-Z][A-Z0-9]{1,11}/.exec(name.normalize('NFKD').replace(/\p{M}/gu, '').toUpperCase())?.[0];
+
+export function proposePage(
+  visit: MemberVisit,
+  priceListId: string,
+  supplier: { readonly id: string; readonly name: string | null },
+  agreement: Agreement | undefined,
+): PageContent {
+  const { t, linkTo, who } = visit;
+  const [title, back] = [t('round.propose.title'), linkTo('rounds', priceListId)];
+  const version = agreement && (versionWith(agreement, 'CURRENT') ?? agreement.versions[0]);
+  const values = { priceListId, supplierId: supplier.id, code: agreement?.code };
+  const body = (
+    <>
+      <PageHeader title={title} note={t('round.propose.about', { currency: who.association!.currency })} back={[back, t('round.prices.of', { supplier: nameOf(visit, supplier) })]} />
+      <Card>
+        <Form mutation="proposeSupplyTerms" values={values} submit={t('round.propose.submit')} then={linkTo('rounds', '{id}')} cancel={back}>
+          {!agreement && (
+            <Field name="code" label={t('round.propose.code')} hint={t('round.propose.codeHint')} value={codeFor(supplier.name ?? '')} size={12} autocapitalize="characters" required />
+          )}
+          <TermsFields visit={visit} terms={version?.terms} />
+          <EvidenceField label={t('round.propose.offer')} required />
+          <Field name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
+          <FieldGroup label={t('round.propose.shopPrices')}>
+            <EvidenceField name="pricesAlone.evidence" label={t('round.propose.shopProof')} />
+            <DateField name="pricesAlone.quotedAt" sentMoment="start" label={t('round.propose.shopDay')} />
+          </FieldGroup>
+        </Form>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}

@@ -1,0 +1,36 @@
+// Where a round stands.
+import { Badge, Notice, Steps } from '../../components';
+import { useVisit } from '../../visit';
+import type { Round } from './fields.query';
+import { momentOf } from './words';
+
+export const isCalledOff = ({ phase }: Pick<Round, 'phase'>): boolean => phase === 'CANCELLED' || phase === 'FAILED';
+
+const tones = { OPEN: 'good', CLOSED: 'wait', ORDERED: 'wait', RECEIVED: 'wait', BILLED: undefined, CANCELLED: 'bad', FAILED: 'bad' } as const;
+
+export const PhaseBadge = ({ phase }: Pick<Round, 'phase'>) => (
+  <Badge tone={tones[phase]}>{useVisit().t(`round.phase.${phase}`)}</Badge>
+);
+
+/** The steps of a round, or why it ended early. */
+export function Progress({ round }: { readonly round: Round }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { phase, closesAt, orderedAt, deliveryAt, receivedAt, billedAt, cancelReason, nextStep } = round;
+  if (isCalledOff(round))
+    return (
+      <Notice tone="bad" title={t(phase === 'FAILED' ? 'round.failed' : 'round.cancelled')}>
+        {cancelReason}
+      </Notice>
+    );
+  const day = (at: string | null) => at && format.shortDay(at);
+  const orderBy = phase === 'CLOSED' && nextStep?.dueAt && t('round.due', { day: format.shortDay(nextStep.dueAt) });
+  const expected = deliveryAt && t('round.expected', { day: format.shortDay(deliveryAt) });
+  const steps = [
+    { label: t('round.baskets'), note: t(phase === 'OPEN' ? 'round.closes' : 'round.closed', { time: momentOf(visit, closesAt) }) },
+    { label: t('round.order'), note: day(orderedAt) ?? orderBy },
+    { label: t('round.delivery'), note: day(receivedAt) ?? expected },
+    { label: t('round.billing'), note: day(billedAt) },
+  ];
+  return <Steps steps={steps} current={['OPEN', 'CLOSED', 'ORDERED', 'RECEIVED', 'BILLED'].indexOf(phase)} />;
+}

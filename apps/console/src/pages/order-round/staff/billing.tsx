@@ -1,0 +1,69 @@
+// What members are billed for a round, beside the supplier's invoices.
+import { maySend } from '../../../api/mutations';
+import { Badge, Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { keepsBooks } from '../../../visit';
+import { isViewersStep, tabOf } from './head';
+import { invoiceOf } from './invoice';
+import type { StaffProps } from './query';
+
+export function BillingCard({ visit, round }: StaffProps) {
+  const { t, format, linkTo } = visit;
+  const { id, billing, billedAt, nextStep, viewerActions } = round;
+  if (!billing) return null;
+  const parts = (['goods', 'freight', 'fee', 'tax'] as const).map((part) => [t(`round.${part}`), format.money(billing[part])] as const);
+  const isDue = nextStep?.command === 'billRound' && isViewersStep(round, 'billRound');
+  const refusal = isDue && viewerActions.find(({ command }) => command === 'billRound')?.refusal;
+  const borne = Number(billing.borne.amount);
+  const submit = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount: format.money(billing.total) });
+  return (
+    <Card title={t(billing.isBilled ? 'round.figures.billed' : 'round.steps.billRound.title')} note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}>
+      <Facts of={parts} total={[t('round.total'), format.money(billing.total)]} />
+      {borne !== 0 && <Notice>{t(borne > 0 ? 'round.bill.borne' : 'round.bill.gain', { amount: format.money({ ...billing.borne, amount: billing.borne.amount.replace('-', '') }) })}</Notice>}
+      {refusal && <Notice tone="bad">{t.refusal(refusal)}</Notice>}
+      <Row>
+        {isDue && !refusal && <Form mutation="billRound" values={{ roundId: id }} submit={submit} then={linkTo('rounds', id, 'billing')} />}
+        {billedAt && keepsBooks(visit) && <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">{t('round.bill.invoices')}</LinkButton>}
+      </Row>
+    </Card>
+  );
+}
+
+const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
+
+function SupplierInvoices({ visit: { t, linkTo }, round }: StaffProps) {
+  const { id, invoices } = round;
+  if (!invoices) return null;
+  const last = invoices.findLast(({ status }) => status !== 'VOIDED');
+  const record = maySend(round, 'recordRoundInvoice') || (isViewersStep(round, 'recordRoundInvoice') && last?.status === 'OWED');
+  const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) => `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
+  return (
+    <Card
+      title={t('round.invoice.list')}
+      action={record && <LinkButton href={linkTo('rounds', id, 'invoice')}>{t(invoiceOf(round) ? 'round.credit.title' : 'round.invoice.submit')}</LinkButton>}
+      footer={last && maySend(round, 'voidRoundInvoice') && <FormWithReason title={t('round.invoice.void', { name: nameOf(last) })} mutation="voidRoundInvoice" values={{ invoiceId: last.id }} />}
+      isFlush
+    >
+      <Table
+        name={t('round.invoice.list')}
+        rows={invoices}
+        isBare
+        columns={{
+          number: { label: t('invoices.number'), value: nameOf, href: (one) => one.evidence.path ?? undefined },
+          status: { label: t('round.status'), cell: ({ status }) => <Badge tone={tones[status]}>{t(`round.invoice.status.${status}`)}</Badge>, place: 'brief' },
+          day: { label: t('round.invoice.day'), value: (one) => ({ at: one.invoicedAt }), place: 'brief' },
+          total: { label: t('round.total'), value: (one) => one.total, place: 'key' },
+        }}
+      />
+    </Card>
+  );
+}
+
+export const billingPage = (props: StaffProps): PageContent =>
+  tabOf(
+    props,
+    <>
+      <BillingCard {...props} />
+      <SupplierInvoices {...props} />
+    </>,
+  );

@@ -1,0 +1,85 @@
+// What the tabs of a round share: its title, steps and main figures.
+import type { ComponentChildren } from 'preact';
+import { maySend, type Mutation } from '../../../api/mutations';
+import { LinkButton, Menu, PageHeader, present, Stat, Stats, Tabs } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { isCalledOff, Progress } from '../progress';
+import { dotted, isPositive, nameOf } from '../words';
+import type { StaffProps } from './query';
+
+function Figures({ visit: { t, format }, round: { order, billing, orderedAt, terms, billedAt } }: StaffProps) {
+  if (!order) return null;
+  const saving = billing ? billing.saving : order.savingOnGoods;
+  const unfilled = order.lines.filter(({ toFillCase }) => isPositive(toFillCase)).length;
+  const minimum = !orderedAt && terms.minimumOrder && t('round.figures.minimum', { goods: format.exact(order.goods), minimum: format.exact(terms.minimumOrder) });
+  return (
+    <Stats>
+      {billing?.isBilled ? <Stat label={t('round.figures.billed')} value={billing.total} /> : <Stat label={t(orderedAt ? 'round.ordered' : 'round.figures.soFar')} value={order.total} note={minimum} />}
+      {saving && <Stat label={t(billedAt ? 'round.figures.saved' : 'round.figures.willSave')} value={saving} note={!billing && t('round.basket.beforeCosts')} isSaved />}
+      <Stat label={t('round.figures.members')} value={order.basketCount} />
+      {!orderedAt && <Stat label={t('round.figures.unfilled')} value={unfilled} />}
+    </Stats>
+  );
+}
+
+/** Whether the step is the viewer's, also if something has to be corrected before it. */
+export const isViewersStep = ({ viewerActions }: StaffProps['round'], mutation: Mutation): boolean =>
+  viewerActions.some(({ command, refusal }) => command === mutation && refusal?.remedy !== 'ASK_SOMEBODY');
+
+function Actions({ visit: { t, linkTo }, round }: StaffProps) {
+  const { id, phase, orderedAt, receivedAt, agreement, deliveryNote, order } = round;
+  const link = (part: string, text: string) => <a href={linkTo('rounds', id, part)}>{text}</a>;
+  const isOrdered = orderedAt && !isCalledOff(round);
+  const more = present([
+    isOrdered && order && phase !== 'ORDERED' && link('order', t('round.purchaseOrder.title')),
+    isOrdered && phase !== 'RECEIVED' && link('slips', t('round.slips.title')),
+    receivedAt && maySend(round, 'recordRoundReceipt') && link('receipt', t('round.receipt.correct')),
+    deliveryNote?.path && <a href={deliveryNote.path}>{t('round.receipt.note')}</a>,
+    agreement && <a href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</a>,
+  ]);
+  return (
+    <>
+      {more.length > 0 && <Menu label={t('round.more')}>{more}</Menu>}
+      {phase === 'OPEN' && maySend(round, 'changeRoundDeadline') && <LinkButton href={linkTo('rounds', id, 'meeting')} icon="people">{t('round.meeting.title')}</LinkButton>}
+      {phase === 'ORDERED' && order && <LinkButton href={linkTo('rounds', id, 'order')} icon="print">{t('round.purchaseOrder.title')}</LinkButton>}
+      {phase === 'RECEIVED' && <LinkButton href={linkTo('rounds', id, 'slips')} icon="print">{t('round.slips.title')}</LinkButton>}
+    </>
+  );
+}
+
+export function tabOf({ visit, round }: StaffProps, content: ComponentChildren): PageContent {
+  const { t, linkTo } = visit;
+  const { id, title, reference, phase, order, billing } = round;
+  const tabs = [
+    { href: linkTo('rounds', id), label: t('round.overview') },
+    { href: linkTo('rounds', id, 'baskets'), label: t('round.baskets'), count: order?.basketCount },
+    phase === 'OPEN' && { href: linkTo('rounds', id, 'no-answer'), label: t('round.answer.NO_ANSWER') },
+    billing && { href: linkTo('rounds', id, 'billing'), label: t('round.billing') },
+  ];
+  const body = (
+    <>
+      <PageHeader
+        title={title}
+        note={dotted(title !== reference && reference, nameOf(visit, round.supplier), round.pickUp)}
+        back={[linkTo('rounds'), t('navigation.to.rounds')]}
+        actions={<Actions visit={visit} round={round} />}
+      />
+      <Progress round={round} />
+      {!isCalledOff(round) && <Figures visit={visit} round={round} />}
+      <Tabs label={title} tabs={tabs} />
+      {content}
+    </>
+  );
+  return { title, body };
+}
+
+/** A page below the round, with the way back to it. */
+export function partOf({ visit, round }: StaffProps, header: Omit<Parameters<typeof PageHeader>[0], 'title'> & { title: string }, content: ComponentChildren): PageContent {
+  const body = (
+    <>
+      <PageHeader back={[visit.linkTo('rounds', round.id), round.title]} {...header} />
+      {content}
+    </>
+  );
+  return { title: `${header.title} · ${round.title}`, body };
+}

@@ -1,0 +1,31 @@
+// The pages of one round for officers.
+import type { PageContent } from '../../../frame';
+import type { Page } from '../../../page';
+import { basketsPage, silentPage } from './baskets';
+import { billingPage } from './billing';
+import { invoicePage } from './invoice';
+import { meetingPage } from './meeting';
+import { memberPage } from './member';
+import { overviewPage } from './overview';
+import { purchaseOrderPage, slipsPage } from './papers';
+import { roundFor, type StaffProps } from './query';
+import { receiptPage } from './receipt';
+
+type Shown = PageContent | undefined;
+
+const parts = new Map<string, (props: StaffProps, id?: string) => Shown | Promise<Shown>>([
+  ['baskets', basketsPage],
+  ['no-answer', silentPage],
+  ['meeting', meetingPage],
+  ['members', memberPage],
+  ['order', purchaseOrderPage],
+  ['receipt', receiptPage],
+  ['slips', slipsPage],
+  ['invoice', invoicePage],
+  ['billing', billingPage],
+]);
+
+export const staffPage: Page = async (visit, id = '', part, ...rest) => {
+  const round = await roundFor(visit, id);
+  return round && (parts.get(part ?? '') ?? overviewPage)({ visit, round }, ...rest);
+};

@@ -1,0 +1,54 @@
+// One member's part of a round, for officers: its basket from paper, or what it really took.
+import { maySend } from '../../../api/mutations';
+import { Card, EmptyState, EvidenceField, Form, Hidden, NumberField } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { draftOf } from '../basket/draft';
+import { BasketEditor } from '../basket/editor';
+import { editingOf } from '../basket/editor.query';
+import { BasketLines } from '../basket/lines';
+import type { Basket } from '../fields.query';
+import { isCoordinator } from '../list';
+import { isPositive, nameOf } from '../words';
+import { partOf } from './head';
+import { OtherArticles } from './other-articles';
+import { basketDocument, type StaffProps } from './query';
+
+function HandOutForm({ visit: { t, format, linkTo }, round, basket: { lines, enterprise } }: StaffProps & { readonly basket: Basket }) {
+  const arrived = round.order?.lines.filter(({ received }) => isPositive(received)).map(({ article }) => article);
+  const others = arrived?.filter(({ code }) => !lines.some(({ article }) => article.code === code));
+  const values = { roundId: round.id, 'members.0.enterpriseId': enterprise?.id };
+  return (
+    <Card title={t('round.handOut.title')} note={t('round.handOut.about')}>
+      <Form mutation="recordRoundHandOut" values={values} submit={t('round.handOut.submit')} then={linkTo('rounds', round.id, 'baskets')}>
+        {lines.map(({ article: { code, name, unit }, taken }, row) => (
+          <>
+            <Hidden values={{ [`members.0.lines.${row}.article`]: code }} />
+            <NumberField name={`members.0.lines.${row}.quantity`} label={`${name} (${unit})`} value={format.typed(taken ?? '0')} required />
+          </>
+        ))}
+        <OtherArticles title={t('round.handOut.other')} list="members.0.lines" start={lines.length} articles={others} />
+        <EvidenceField label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />
+      </Form>
+    </Card>
+  );
+}
+
+export async function memberPage(props: StaffProps, enterpriseId = ''): Promise<PageContent | undefined> {
+  const { visit, round } = props;
+  const { t, format, linkTo } = visit;
+  const basket = (await visit.query(basketDocument, { id: round.id, enterpriseId })).orderRound?.basket;
+  if (!basket?.enterprise) return undefined;
+  const isFromPaper = round.phase === 'OPEN' && isCoordinator(visit);
+  const editing = isFromPaper && (await editingOf(visit, round.id, draftOf(basket.lines, format)));
+  const note = isFromPaper ? t('round.paper.about') : t(`round.answer.${basket.status}`);
+  const content = editing ? (
+    <BasketEditor visit={visit} editing={editing} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />
+  ) : (
+    <>
+      {basket.lines.length > 0 ? <BasketLines lines={basket.lines} /> : <EmptyState icon="basket" title={t(`round.answer.${basket.status}`)} />}
+      {basket.status === 'FILLED' && maySend(round, 'recordRoundHandOut') && <HandOutForm {...props} basket={basket} />}
+    </>
+  );
+  const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;
+  return { ...partOf(props, { title: nameOf(visit, basket.enterprise), note, back }, content), isNarrow: true };
+}

@@ -1,0 +1,30 @@
+import { Field, FieldGroup, NumberField, SelectField } from '../../../components';
+import { useVisit } from '../../../visit';
+
+interface OtherArticlesProps {
+  readonly title: string;
+  /** The path of the list in the mutation's input, and the number of its rows so far. */
+  readonly list: string;
+  readonly start: number;
+  /** Without them, the person types the code. */
+  readonly articles: readonly { readonly code: string; readonly name: string }[] | undefined;
+}
+
+/** Folded rows for articles that a form does not list, such as replacements. */
+export function OtherArticles({ title, list, start, articles }: OtherArticlesProps) {
+  const { t, refused } = useVisit();
+  const rows = [0, 1, 2].map((row) => `${list}.${start + row}`);
+  const options = articles && { '': '', ...Object.fromEntries(articles.map(({ code, name }) => [code, `${name} (${code})`])) };
+  if (articles?.length === 0) return null;
+  return (
+    <details open={rows.some((row) => refused?.form.get(`${row}.article`))}>
+      <summary>{title}</summary>
+      {rows.map((row, place) => (
+        <FieldGroup label={`${place + 1}.`}>
+          {options ? <SelectField name={`${row}.article`} label={t('round.article')} options={options} value="" /> : <Field name={`${row}.article`} label={t('round.code')} size={10} />}
+          <NumberField name={`${row}.quantity`} label={t('round.quantity')} />
+        </FieldGroup>
+      ))}
+    </details>
+  );
+}

@@ -1,0 +1,106 @@
+// A round's first tab: the next step, and the articles.
+import { maySend } from '../../../api/mutations';
+import { Card, DateTimeField, EmptyState, FoldedForm, Form, FormWithReason, Meter, Notice, Table, Timeline } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { useVisit } from '../../../visit';
+import { RoundDecisions } from '../decisions';
+import { comesInCases, isPositive, nameOf, packOf, priced, quantityOf, typedMoment } from '../words';
+import { BillingCard } from './billing';
+import { isViewersStep, tabOf } from './head';
+import { InvoiceForm } from './invoice';
+import { PlaceOrder } from './place-order';
+import type { OrderLine, StaffProps } from './query';
+import { ReceiptForm } from './receipt';
+
+function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: OrderLine }) {
+  const { t, format } = useVisit();
+  const size = Number(article.caseSize);
+  if (!comesInCases(article)) return <>{t('round.cases.single')}</>;
+  return (
+    <>
+      {t('round.cases.full', { count: Number(cases) })}
+      {isPositive(rest) && <small>{t('round.cases.rest', { quantity: format.quantity({ value: rest, unit: article.unit }) })}</small>}
+      {isPositive(toFillCase) && <small>{t('round.cases.toFill', { quantity: format.number(toFillCase) })}</small>}
+      {isPositive(toFillCase) && <Meter value={size - Number(toFillCase)} of={size} tone="gold" />}
+    </>
+  );
+}
+
+function Articles({ visit, round: { order, receivedAt, orderedAt, reference } }: StaffProps) {
+  const { t } = visit;
+  if (!order) return null;
+  const quantity = (label: string, name: 'wanted' | 'quantity' | 'received' | 'taken') =>
+    ({ label, value: (one: OrderLine) => quantityOf(one[name], one.article), place: 'brief' }) as const;
+  return (
+    <Table
+      name={reference}
+      title={t('round.articles')}
+      note={t(orderedAt ? 'round.withoutTax' : 'round.cases.about')}
+      rows={order.lines}
+      hasSearch={order.lines.length > 12}
+      hasDownload
+      columns={{
+        article: { label: t('round.article'), value: (one) => one.article.name, note: (one) => packOf(visit, one.article) },
+        price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },
+        wanted: quantity(t('round.wanted'), 'wanted'),
+        ordered: quantity(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
+        cases: !orderedAt && { label: t('round.cases.title'), cell: (one) => <Cases line={one} /> },
+        received: receivedAt !== null && quantity(t('round.received'), 'received'),
+        taken: receivedAt !== null && quantity(t('round.taken'), 'taken'),
+        amount: { label: t('round.amount'), value: (one) => one.amount, total: true, place: 'key' },
+      }}
+      empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
+    />
+  );
+}
+
+const forms = { placeRoundOrder: PlaceOrder, recordRoundReceipt: ReceiptForm, recordRoundInvoice: InvoiceForm, billRound: BillingCard };
+
+/** The form of the next step for those who take it. Others read whose step it is. */
+function NextStep({ visit, round }: StaffProps) {
+  const { t } = visit;
+  const { nextStep } = round;
+  if (nextStep?.command === null) return <Notice tone="wait">{t('round.busy')}</Notice>;
+  const command = (Object.keys(forms) as (keyof typeof forms)[]).find((one) => one === nextStep?.command);
+  if (!command) return null;
+  const StepForm = forms[command];
+  return isViewersStep(round, command) ? <StepForm visit={visit} round={round} /> : <Notice tone="wait">{t(`round.steps.${command}.waits`)}</Notice>;
+}
+
+function ChangeRound({ visit, round }: StaffProps) {
+  const { t } = visit;
+  const [mayMove, mayCancel] = [maySend(round, 'changeRoundDeadline'), maySend(round, 'cancelOrderRound')];
+  const [values, isOpen] = [{ roundId: round.id }, round.phase === 'OPEN'];
+  if (!mayMove && !mayCancel) return null;
+  return (
+    <Card title={t('round.edit.title')}>
+      {mayMove && isOpen && <Form mutation="changeRoundDeadline" values={{ ...values, closes: 'now' }} submit={t('round.edit.close')} look="plain" done={t('round.edit.closed')} />}
+      {mayMove && (
+        <FoldedForm title={t(isOpen ? 'round.edit.deadline' : 'round.edit.reopen')} mutation="changeRoundDeadline" values={{ ...values, closes: 'later' }} submit={t('round.edit.saveDeadline')}>
+          <DateTimeField name="closesAt" label={t('round.deadline')} value={isOpen ? typedMoment(visit, round.closesAt) : undefined} required />
+        </FoldedForm>
+      )}
+      {mayCancel && <FormWithReason title={t('round.edit.cancel')} mutation="cancelOrderRound" values={values} />}
+    </Card>
+  );
+}
+
+export function overviewPage(props: StaffProps): PageContent {
+  const { visit, round } = props;
+  const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
+  const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({ text: nameOf(visit, enterprise), note: reason, at: proposedAt }));
+  return tabOf(
+    props,
+    <>
+      <RoundDecisions visit={visit} all={round.proposals} />
+      <NextStep {...props} />
+      {!isCounting && <Articles {...props} />}
+      {!round.orderedAt && rejected.length > 0 && (
+        <Card title={visit.t('round.paper.rejected')}>
+          <Timeline entries={rejected} />
+        </Card>
+      )}
+      <ChangeRound {...props} />
+    </>,
+  );
+}

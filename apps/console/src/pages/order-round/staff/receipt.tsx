@@ -1,0 +1,49 @@
+// Counts what arrived, or corrects the count.
+import { Card, EvidenceField, Hidden, MutationForm, NumberField, Row, Stack, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { isPositive, packOf, quantityOf } from '../words';
+import { partOf } from './head';
+import { OtherArticles } from './other-articles';
+import type { OrderLine, StaffProps } from './query';
+
+export function ReceiptForm({ visit, round: { id, order, articles, receivedAt } }: StaffProps) {
+  const { t, format, linkTo } = visit;
+  if (!order) return null;
+  const lines = order.lines.filter(({ quantity, received }) => isPositive(quantity) || isPositive(received));
+  const others = articles.nodes.filter(({ code }) => !lines.some(({ article }) => article.code === code));
+  const field = (line: OrderLine, at = `lines.${lines.indexOf(line)}`) => (
+    <>
+      <Hidden values={{ [`${at}.article`]: line.article.code }} />
+      <NumberField name={`${at}.quantity`} label={`${t('round.received')}: ${line.article.name}`} value={format.typed(line.received ?? line.quantity)} isLabelHidden size={5} required />
+    </>
+  );
+  const footer = (
+    <Stack isTight>
+      <OtherArticles title={t('round.receipt.replacement')} list="lines" start={lines.length} articles={articles.pageInfo.hasNextPage ? undefined : others} />
+      <EvidenceField label={t('round.receipt.photo')} />
+      <Row>
+        <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>
+      </Row>
+    </Stack>
+  );
+  return (
+    <MutationForm mutation="recordRoundReceipt" values={{ roundId: id }} then={linkTo('rounds', id)}>
+      <Card title={t('round.steps.recordRoundReceipt.title')} note={t('round.receipt.about')} footer={footer} isFlush>
+        <Table
+          name={t('round.delivery')}
+          rows={lines}
+          pageSize={Infinity}
+          isBare
+          columns={{
+            article: { label: t('round.article'), value: (one) => one.article.name, note: (one) => packOf(visit, one.article) },
+            ordered: { label: t('round.ordered'), value: (one) => quantityOf(one.quantity, one.article), place: 'brief' },
+            received: { label: t('round.received'), cell: (one) => field(one), place: 'key' },
+          }}
+        />
+      </Card>
+    </MutationForm>
+  );
+}
+
+export const receiptPage = (props: StaffProps): PageContent | undefined =>
+  props.round.orderedAt ? partOf(props, { title: props.visit.t('round.receipt.correct') }, <ReceiptForm {...props} />) : undefined;
