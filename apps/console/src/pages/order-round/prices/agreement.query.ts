@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
-import { waitingFields } from '../decisions';
+import { proposalFields } from '../../decisions';
 import { termsFields } from '../fields.query';
 
 const agreementFields = graphql(
@@ -46,12 +46,13 @@ export const agreementDocument = graphql(
     supplyAgreement(id: $id) {
       ...AgreementFields
       ceiling { ceiling { amount currency } ordered { amount currency } }
+      interests { reason person { id name } }
       viewerActions { command refusal { code } }
     }
-    proposals { subject { id } ...RoundProposalFields }
+    proposals { ...ProposalFields }
   }
 `,
-  [agreementFields, waitingFields],
+  [agreementFields, proposalFields],
 );
 
 export const versionWith = ({ versions }: Agreement, status: 'CURRENT' | 'PROPOSED') =>

@@ -5,11 +5,12 @@ import { unlessWithheld } from '../../../api/withheld';
 import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, PageHeader, Timeline } from '../../../components';
 import type { Page } from '../../../page';
 import { useVisit, type MemberVisit } from '../../../visit';
-import { Decision } from '../decisions';
+import { ProposalsToDecide } from '../../decisions';
 import { isCoordinator, roundsTable } from '../list';
 import { dotted, nameOf } from '../words';
 import { agreementDocument, versionWith, type Agreement } from './agreement.query';
 import { changesOf, changesTable, ChangeSummary } from './changes';
+import { Interests } from './interests';
 import { openPage } from './open';
 import { articlesTable } from './price-list';
 import { TermsFacts } from './terms';
@@ -37,10 +38,13 @@ async function proposedVersion({ visit, agreement }: Props, proposals: Answer['p
   const title = t('round.agreement.proposed', { supplier: nameOf(visit, agreement.supplier) });
   return (
     <>
+      {changes && (
+        <Card title={title}>
+          <ChangeSummary of={changes} />
+        </Card>
+      )}
       {proposal ? (
-        <Decision visit={visit} proposal={proposal} title={title}>
-          {changes && <ChangeSummary of={changes} />}
-        </Decision>
+        <ProposalsToDecide visit={visit} all={[proposal]} />
       ) : (
         <Notice tone="wait" title={`${title}.`}>
           {t('round.agreement.waits')}
@@ -114,6 +118,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
         <CurrentTerms visit={visit} agreement={agreement} />
         <Versions visit={visit} agreement={agreement} />
       </Columns>
+      <Interests visit={visit} agreement={agreement} />
       {agreement.nextRound.number > 1 && (await roundsTable(visit, id))}
     </>
   );
