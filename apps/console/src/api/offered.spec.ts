@@ -16,10 +16,6 @@ const withoutPage: Readonly<Record<string, string>> = {
   'The pages do the same with a list of one, or with a file': 'registerEnterprise importPriceList',
   'The pages enter a person together with a role or a mandate': 'registerPerson',
   'A use is billed by itself when its review period ends': 'billBooking',
-  'Order rounds have no pages yet': `billRound cancelOrderRound changeRoundDeadline endSupplierInterest
-    endSupplyAgreement importPriceListFile openOrderRound placeRoundOrder proposeSupplyTerms recordRoundHandOut
-    recordRoundInvoice recordRoundReceipt setBasket setBaskets setBuyerDetails setSellerDetails stateSupplierInterest
-    voidRoundInvoice`,
   'The association has no page for it yet': `createCluster dismissLeader electLeader eraseEntry formNetwork joinNetwork
     leaveNetwork writeOff writeRulePack`,
   'The joint action has no page for it yet': `declareHireBaseline makeOfficerDecision openBulkPurchaseAgain openCampaign

@@ -64,7 +64,7 @@ const all: readonly Section[] = [
   { page: 'campaigns', icon: 'campaign', group: 'actions' },
   { page: 'consortia', icon: 'building', group: 'actions', also: ['meetings'] },
   { page: 'marks', icon: 'audit', group: 'actions' },
-  { page: 'money', icon: 'money', group: 'start' },
+  { page: 'money', icon: 'money', group: 'start', also: ['invoices'] },
   { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
   { page: 'results', icon: 'chart', group: 'association', isFor: keepsBooks },
   { page: 'clusters', icon: 'flag', group: 'association' },

@@ -4,19 +4,18 @@ import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
 import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, PageHeader, Timeline } from '../../../components';
 import type { Page } from '../../../page';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../decisions';
 import { isCoordinator, roundsTable } from '../list';
 import { dotted, nameOf } from '../words';
 import { agreementDocument, versionWith, type Agreement } from './agreement.query';
 import { changesOf, changesTable, ChangeSummary } from './changes';
-import { Interests } from './interests';
+import { Interests, type AgreementProps } from './interests';
 import { openPage } from './open';
 import { articlesTable } from './price-list';
 import { TermsFacts } from './terms';
 
 type Answer = ResultOf<typeof agreementDocument>;
-type Props = { readonly visit: MemberVisit; readonly agreement: NonNullable<Answer['supplyAgreement']> };
 
 export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
   const { t, format } = useVisit();
@@ -29,7 +28,7 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
 }
 
 /** The version that waits, with every price that it changes, or with all articles of a first list. */
-async function proposedVersion({ visit, agreement }: Props, proposals: Answer['proposals']) {
+async function proposedVersion({ visit, agreement }: AgreementProps, proposals: Answer['proposals']) {
   const { t } = visit;
   const priceListId = versionWith(agreement, 'PROPOSED')?.priceList?.id;
   if (!priceListId) return null;
@@ -55,7 +54,7 @@ async function proposedVersion({ visit, agreement }: Props, proposals: Answer['p
   );
 }
 
-function CurrentTerms({ visit: { t, format, linkTo }, agreement }: Props) {
+function CurrentTerms({ visit: { t, format, linkTo }, agreement }: AgreementProps) {
   const { terms, priceList } = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
   const used = unlessWithheld(() => agreement.ceiling);
   return (
@@ -72,7 +71,7 @@ function CurrentTerms({ visit: { t, format, linkTo }, agreement }: Props) {
   );
 }
 
-function Versions({ visit, agreement }: Props) {
+function Versions({ visit, agreement }: AgreementProps) {
   const { t, format, linkTo } = visit;
   const entries = agreement.versions.map(({ version, status, priceList, evidence, approvedBy, ...one }) => ({
     at: one.proposedAt,

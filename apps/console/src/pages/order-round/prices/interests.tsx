@@ -1,0 +1,34 @@
+// The officers who take no part in agreeing terms with this supplier.
+import type { ResultOf } from 'gql.tada';
+import { maySend } from '../../../api/mutations';
+import { Card, FormWithReason } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+import { nameOf } from '../words';
+import type { agreementDocument } from './agreement.query';
+
+export interface AgreementProps {
+  readonly visit: MemberVisit;
+  readonly agreement: NonNullable<ResultOf<typeof agreementDocument>['supplyAgreement']>;
+}
+
+export function Interests({ visit, agreement }: AgreementProps) {
+  const { t, who } = visit;
+  const { id: agreementId, interests } = agreement;
+  const mayState = maySend(agreement, 'stateSupplierInterest');
+  if (!mayState && interests.length === 0) return null;
+  return (
+    <Card title={t('round.interest.title')} note={t('round.interest.about')}>
+      {interests.map(({ person, reason }) => (
+        <div>
+          <p>
+            <b>{nameOf(visit, person)}</b> {reason}
+          </p>
+          {person?.id !== who.me?.person?.id && maySend(agreement, 'endSupplierInterest') && (
+            <FormWithReason title={t('round.interest.end')} mutation="endSupplierInterest" values={{ agreementId, personId: person?.id }} />
+          )}
+        </div>
+      ))}
+      {mayState && <FormWithReason title={t('round.interest.state')} mutation="stateSupplierInterest" values={{ agreementId }} />}
+    </Card>
+  );
+}
