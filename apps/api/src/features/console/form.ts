@@ -101,6 +101,7 @@ async function valueOf(
   if (isNonNullType(type)) return valueOf(field, type.ofType, filled, reading, place);
   if (isListType(type)) return listOf(field, type.ofType, filled, reading, place);
   const files = [filled].flat();
+  if (filled instanceof File && type.name === 'String') return Buffer.from(await filled.arrayBuffer()).toString('base64');
   if (files.every((one) => one instanceof File)) return reading.keep(files);
   if (!isInputObjectType(type)) return scalarOf(type.name, filled as string | Tree, reading, place);
   const object = await objectOf(type, filled as Tree, reading, place.path);
@@ -112,6 +113,10 @@ const costs = ['OfferChargeInput', 'InvoiceLineInput'];
 const isFree = (type: GraphQLInputType, row: unknown): boolean =>
   costs.includes(getNamedType(type).name) &&
   Number((row as { readonly amount?: { readonly amount?: string } }).amount?.amount) === 0;
+
+/** A member's row on a list of baskets says nothing if it has no quantity. Without lines, it would empty the basket. */
+const isUnanswered = (type: GraphQLInputType, row: unknown): boolean =>
+  getNamedType(type).name === 'ListedBasketInput' && (row as { readonly lines: readonly unknown[] }).lines.length === 0;
 
 /** Rows that were left empty are left out. */
 async function listOf(
@@ -127,7 +132,7 @@ async function listOf(
   const values = await Promise.all(
     rows.map(([key, one]) => valueOf(row, type, one, reading, { ...place, path: `${place.path}.${key}` })),
   );
-  const isFilled = (value: unknown): boolean => value !== undefined && !isFree(type, value);
+  const isFilled = (value: unknown): boolean => value !== undefined && !isFree(type, value) && !isUnanswered(type, value);
   const filledRows = rows.filter((_, index) => isFilled(values[index]));
   for (const [index, [key]] of filledRows.entries()) reading.rows.set(`${place.path}.${index}`, `${place.path}.${key}`);
   return values.filter(isFilled);

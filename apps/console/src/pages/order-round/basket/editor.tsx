@@ -1,7 +1,8 @@
 // The form in which a member fills its basket, or a coordinator copies one from paper.
 import { groupBy } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
-import { Card, Checkout, EmptyState, EvidenceField, Field, Hidden, MutationForm, Notice, NumberField, Product, Row, SelectField, updateButtonId } from '../../../components';
+import { Card, EmptyState, EvidenceField, Field, Hidden, MutationForm, Notice, NumberField, Row, SelectField } from '../../../components';
+import { Checkout, Product, updateButtonId } from '../../../components/checkout';
 import { useVisit, VisitContext, type MemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
 import { tiersOf } from '../prices/changes';

@@ -77,9 +77,9 @@ function Versions({ visit, agreement }: AgreementProps) {
     at: one.proposedAt,
     text: (
       <>
-        <a href={priceList ? linkTo('rounds', priceList.id) : undefined}>{t('round.agreement.version', { version })}</a>
-        {` · ${t(`round.version.${status}`)} · `}
-        <a href={evidence.path ?? undefined}>{t('round.propose.offer')}</a>
+        <a href={linkTo('rounds', priceList!.id)}>{t('round.agreement.version', { version })}</a>
+        {` · ${t(`round.version.${status}`)} `}
+        {evidence.path && <a href={evidence.path}>{t('round.propose.offer')}</a>}
       </>
     ),
     note: dotted(
