@@ -44,7 +44,11 @@ describe('Order rounds in the pages', () => {
 
   it('an approver sees the articles and approves the terms', async () => {
     await link(coordinator, 'Propose these prices').click();
-    await send(coordinator, 'Send for approval', { 'Short code': 'MILL', 'Yearly limit': '50000', 'Freight for one': '30' });
+    await send(coordinator, 'Send for approval', {
+      'Short code': 'MILL',
+      'Yearly limit': '50000',
+      'Freight for one': '30',
+    });
     expect(await text(coordinator)).toContain('Another officer has to approve them');
     await approver.goto(coordinator.url());
     expect(await row(approver, 'Salt')).toContain('5.00');
@@ -96,7 +100,9 @@ describe('Order rounds in the pages', () => {
     await send(coordinator, 'Place order for 962.00 ETB', { Why: 'Has not paid' });
     expect(await row(coordinator, 'White flour')).toMatch(/8 bags\s+2\s+100.00\s+800.00/);
     expect(await text(coordinator)).not.toMatch(/Presser|120.00/);
-    expect(decodeURIComponent((await link(coordinator, 'WhatsApp').getAttribute('href'))!)).toContain('F1 White flour: 8 bags');
+    expect(decodeURIComponent((await link(coordinator, 'WhatsApp').getAttribute('href'))!)).toContain(
+      'F1 White flour: 8 bags',
+    );
   });
 
   it('an inspector counts a shortage, prints the slips, and records what a member really took', async () => {
@@ -121,7 +127,11 @@ describe('Order rounds in the pages', () => {
     await send(ama, 'Save details', { 'Legal name': 'Ama Oils plc' });
     await openTask(treasurer, 'Record the supplier’s invoice');
     await link(treasurer, 'The invoice differs').click();
-    await send(treasurer, 'Record invoice', { 'Invoice number': 'A-17', 'Price: White flour': '110', 'Total with tax': '929' });
+    await send(treasurer, 'Record invoice', {
+      'Invoice number': 'A-17',
+      'Price: White flour': '110',
+      'Total with tax': '929',
+    });
     await coordinator.goto(round);
     await button(coordinator, /^Approve/).click();
     await treasurer.goto(round);
@@ -136,7 +146,11 @@ describe('Order rounds in the pages', () => {
 
   it('a treasurer records a credit note, and bills the difference', async () => {
     await link(treasurer, 'Record a credit note').click();
-    await send(treasurer, 'Record credit note', { 'Credit note number': 'C-1', 'Price: White flour': '90', 'Amount credited': '154' });
+    await send(treasurer, 'Record credit note', {
+      'Credit note number': 'C-1',
+      'Price: White flour': '90',
+      'Amount credited': '154',
+    });
     await send(treasurer, 'Bill the differences');
     await caughtUp(server);
     await link(treasurer, 'Members’ invoices').click();
@@ -175,7 +189,10 @@ describe('Order rounds in the pages', () => {
 
   it('a coordinator sees what a new list changes, and compares it with the old one', async () => {
     await open(coordinator, 'rounds/import');
-    await send(coordinator, 'Import price list', { 'Or paste the cells': prices.replace('100.00', '110.00'), 'Tax rate': '0' });
+    await send(coordinator, 'Import price list', {
+      'Or paste the cells': prices.replace('100.00', '110.00'),
+      'Tax rate': '0',
+    });
     expect(await text(coordinator)).toMatch(/882.00 ETB[^]*962.00 ETB[^]*Higher prices: 1\./);
     await open(coordinator, 'rounds/prices');
     await link(coordinator, 'Compare price lists').click();

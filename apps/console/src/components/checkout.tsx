@@ -35,12 +35,25 @@ export function Product({ id, title, name, quantity, amount, error, children }: 
       <div>
         <label for={field}>{title}</label>
         {children}
-        {error && <p class="error" id={`${field}-error`}>{error}</p>}
+        {error && (
+          <p class="error" id={`${field}-error`}>
+            {error}
+          </p>
+        )}
       </div>
       <div>
         <div class="stepper">
           {step('less')}
-          <input id={field} name={name} value={quantity} placeholder="0" inputMode="decimal" autocomplete="off" data-now={updateButtonId} {...(error && { 'aria-invalid': true, 'aria-describedby': `${field}-error` })} />
+          <input
+            id={field}
+            name={name}
+            value={quantity}
+            placeholder="0"
+            inputMode="decimal"
+            autocomplete="off"
+            data-now={updateButtonId}
+            {...(error && { 'aria-invalid': true, 'aria-describedby': `${field}-error` })}
+          />
           {step('more')}
         </div>
         {amount && <small>{amount}</small>}

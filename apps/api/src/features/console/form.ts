@@ -101,7 +101,8 @@ async function valueOf(
   if (isNonNullType(type)) return valueOf(field, type.ofType, filled, reading, place);
   if (isListType(type)) return listOf(field, type.ofType, filled, reading, place);
   const files = [filled].flat();
-  if (filled instanceof File && type.name === 'String') return Buffer.from(await filled.arrayBuffer()).toString('base64');
+  if (filled instanceof File && type.name === 'String')
+    return Buffer.from(await filled.arrayBuffer()).toString('base64');
   if (files.every((one) => one instanceof File)) return reading.keep(files);
   if (!isInputObjectType(type)) return scalarOf(type.name, filled as string | Tree, reading, place);
   const object = await objectOf(type, filled as Tree, reading, place.path);
@@ -132,7 +133,8 @@ async function listOf(
   const values = await Promise.all(
     rows.map(([key, one]) => valueOf(row, type, one, reading, { ...place, path: `${place.path}.${key}` })),
   );
-  const isFilled = (value: unknown): boolean => value !== undefined && !isFree(type, value) && !isUnanswered(type, value);
+  const isFilled = (value: unknown): boolean =>
+    value !== undefined && !isFree(type, value) && !isUnanswered(type, value);
   const filledRows = rows.filter((_, index) => isFilled(values[index]));
   for (const [index, [key]] of filledRows.entries()) reading.rows.set(`${place.path}.${index}`, `${place.path}.${key}`);
   return values.filter(isFilled);

@@ -7,11 +7,26 @@ import { membersByName } from '../parties/members-by-name';
 import type { Invoice } from './sheet';
 
 export const sellerDocument = graphql(`
-  query SellerDetails($book: ID) { sellerDetails(book: $book) { name address taxNumber } }
+  query SellerDetails($book: ID) {
+    sellerDetails(book: $book) {
+      name
+      address
+      taxNumber
+    }
+  }
 `);
 
 const buyerDocument = graphql(`
-  query BuyerDetails($id: ID!) { enterprise(id: $id) { name buyerDetails { name address taxNumber } } }
+  query BuyerDetails($id: ID!) {
+    enterprise(id: $id) {
+      name
+      buyerDetails {
+        name
+        address
+        taxNumber
+      }
+    }
+  }
 `);
 
 interface DetailsProps {
@@ -23,9 +38,19 @@ interface DetailsProps {
 
 const DetailsForm = ({ visit: { t, address }, title, details, form }: DetailsProps) => (
   <Card title={title}>
-    <Form {...form} submit={t('invoices.details.submit')} then={address.pathname + address.search} done={t('invoices.details.done')}>
+    <Form
+      {...form}
+      submit={t('invoices.details.submit')}
+      then={address.pathname + address.search}
+      done={t('invoices.details.done')}
+    >
       <Field name="legalName" label={t('invoices.details.name')} value={details.name ?? undefined} />
-      <LongTextField name="address" label={t('invoices.details.address')} value={details.address ?? undefined} required={false} />
+      <LongTextField
+        name="address"
+        label={t('invoices.details.address')}
+        value={details.address ?? undefined}
+        required={false}
+      />
       <Field name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber ?? undefined} />
     </Form>
   </Card>
@@ -35,7 +60,14 @@ async function buyerForm(visit: MemberVisit, enterpriseId: string) {
   const { enterprise } = await visit.query(buyerDocument, { id: enterpriseId });
   if (!enterprise?.buyerDetails) return null;
   const title = enterprise.name ?? visit.t('common.erasedName');
-  return <DetailsForm visit={visit} title={title} details={enterprise.buyerDetails} form={{ mutation: 'setBuyerDetails', values: { enterpriseId } }} />;
+  return (
+    <DetailsForm
+      visit={visit}
+      title={title}
+      details={enterprise.buyerDetails}
+      form={{ mutation: 'setBuyerDetails', values: { enterpriseId } }}
+    />
+  );
 }
 
 async function sellerForm(visit: MemberVisit, book: string | null) {
@@ -43,7 +75,14 @@ async function sellerForm(visit: MemberVisit, book: string | null) {
   const { sellerDetails } = await visit.query(sellerDocument, { book });
   return (
     <>
-      {sellerDetails && <DetailsForm visit={visit} title={t('invoices.details.seller')} details={sellerDetails} form={{ mutation: 'setSellerDetails', values: { book: book ?? undefined } }} />}
+      {sellerDetails && (
+        <DetailsForm
+          visit={visit}
+          title={t('invoices.details.seller')}
+          details={sellerDetails}
+          form={{ mutation: 'setSellerDetails', values: { book: book ?? undefined } }}
+        />
+      )}
       {!book && (
         <Card title={t('invoices.details.buyers')}>
           <form class="form">

@@ -9,21 +9,31 @@ import { invoiceFields, InvoiceSheet, lastMomentOf, type Invoice } from './sheet
 
 const listDocument = graphql(
   `
-  query MemberInvoices($first: Int!, $after: String, $actionId: ID, $enterpriseId: ID, $book: ID) {
-    memberInvoices(first: $first, after: $after, actionId: $actionId, enterpriseId: $enterpriseId, book: $book) {
-      totalCount
-      pageInfo { hasNextPage endCursor }
-      nodes { ...MemberInvoiceFields }
+    query MemberInvoices($first: Int!, $after: String, $actionId: ID, $enterpriseId: ID, $book: ID) {
+      memberInvoices(first: $first, after: $after, actionId: $actionId, enterpriseId: $enterpriseId, book: $book) {
+        totalCount
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...MemberInvoiceFields
+        }
+      }
     }
-  }
-`,
+  `,
   [invoiceFields],
 );
 
 const document = graphql(
   `
-  query MemberInvoice($id: ID!) { node(id: $id) { __typename ...MemberInvoiceFields } }
-`,
+    query MemberInvoice($id: ID!) {
+      node(id: $id) {
+        __typename
+        ...MemberInvoiceFields
+      }
+    }
+  `,
   [invoiceFields],
 );
 
@@ -31,7 +41,12 @@ function sheetsPage({ t, linkTo }: MemberVisit, title: string, all: readonly Inv
   const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
   const body = (
     <>
-      <PageHeader title={title} note={t('invoices.howToPrint')} back={[linkTo('invoices'), t('invoices.title')]} actions={actions} />
+      <PageHeader
+        title={title}
+        note={t('invoices.howToPrint')}
+        back={[linkTo('invoices'), t('invoices.title')]}
+        actions={actions}
+      />
       {all.map((invoice) => (
         <InvoiceSheet invoice={invoice} />
       ))}
@@ -46,16 +61,33 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
   const book = address.searchParams.get('book');
   const firm = book ? undefined : firmShown(visit);
   const only = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
-  const rows = await pageOf(visit, async ({ first, after }) => (await query(listDocument, { first, after, ...only })).memberInvoices);
+  const rows = await pageOf(
+    visit,
+    async ({ first, after }) => (await query(listDocument, { first, after, ...only })).memberInvoices,
+  );
   const { nodes, pageInfo } = rows;
   const title = t('invoices.title');
-  if (address.searchParams.has('print') || (firm && actionId && nodes.length > 0 && !address.searchParams.has('download')))
-    return sheetsPage(visit, title, nodes, pageInfo.hasNextPage ? withParameter(visit, 'after', pageInfo.endCursor!) : undefined);
-  const details = book ? `${linkAs(undefined, 'invoices', 'details')}?${new URLSearchParams({ book })}` : linkTo('invoices', 'details');
+  if (
+    address.searchParams.has('print') ||
+    (firm && actionId && nodes.length > 0 && !address.searchParams.has('download'))
+  )
+    return sheetsPage(
+      visit,
+      title,
+      nodes,
+      pageInfo.hasNextPage ? withParameter(visit, 'after', pageInfo.endCursor!) : undefined,
+    );
+  const details = book
+    ? `${linkAs(undefined, 'invoices', 'details')}?${new URLSearchParams({ book })}`
+    : linkTo('invoices', 'details');
   const actions = (
     <>
       <LinkButton href={details}>{t('invoices.details.title')}</LinkButton>
-      {nodes.length > 0 && <LinkButton href={withParameter(visit, 'print', '1')} icon="print">{t('invoices.print', { count: nodes.length })}</LinkButton>}
+      {nodes.length > 0 && (
+        <LinkButton href={withParameter(visit, 'print', '1')} icon="print">
+          {t('invoices.print', { count: nodes.length })}
+        </LinkButton>
+      )}
     </>
   );
   const body = (
@@ -66,14 +98,30 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
         rows={rows}
         hasDownload
         columns={{
-          number: { label: t('invoices.number'), value: (one) => `${t(`invoices.kind.${one.kind}`)} ${one.number}`, href: (one) => linkTo('invoices', one.id) },
-          member: !firm && { label: t('round.member'), value: (one) => one.buyer.name ?? t('common.erasedName'), place: 'full' },
+          number: {
+            label: t('invoices.number'),
+            value: (one) => `${t(`invoices.kind.${one.kind}`)} ${one.number}`,
+            href: (one) => linkTo('invoices', one.id),
+          },
+          member: !firm && {
+            label: t('round.member'),
+            value: (one) => one.buyer.name ?? t('common.erasedName'),
+            place: 'full',
+          },
           action: { label: t('invoices.for'), value: (one) => one.action?.title, place: 'brief' },
           issued: { label: t('invoices.issued'), value: (one) => ({ at: one.issuedAt }), place: 'brief' },
-          due: { label: t('invoices.due'), value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentOf(one.dueAt) } : null), place: 'brief' },
+          due: {
+            label: t('invoices.due'),
+            value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentOf(one.dueAt) } : null),
+            place: 'brief',
+          },
           total: { label: t('round.total'), value: (one) => one.total, place: 'key' },
         }}
-        empty={<EmptyState icon="paper" title={t('invoices.empty')}>{t('invoices.about')}</EmptyState>}
+        empty={
+          <EmptyState icon="paper" title={t('invoices.empty')}>
+            {t('invoices.about')}
+          </EmptyState>
+        }
       />
     </>
   );
@@ -85,5 +133,7 @@ export const invoices: Page = async (visit, id, actionId) => {
   if (!id || id === 'for') return listPage(visit, actionId ?? visit.address.searchParams.get('action'));
   if (id === 'details') return detailsPage(visit);
   const { node } = await visit.query(document, { id });
-  return node?.__typename === 'MemberInvoice' ? sheetsPage(visit, `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`, [node]) : undefined;
+  return node?.__typename === 'MemberInvoice'
+    ? sheetsPage(visit, `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`, [node])
+    : undefined;
 };

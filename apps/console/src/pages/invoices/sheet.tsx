@@ -7,14 +7,59 @@ import { priced } from '../order-round/words';
 
 export const invoiceFields = graphql(`
   fragment MemberInvoiceFields on MemberInvoice {
-    id kind number correctsNumber issuedAt deliveredAt dueAt
-    action { id title }
-    seller { name address taxNumber }
-    buyer { name address taxNumber }
-    lines { kind code name quantity unit unitPrice taxRate amount { amount currency } }
-    taxes { rate net { amount currency } tax { amount currency } }
-    total { amount currency }
-    prepaid { amount currency }
+    id
+    kind
+    number
+    correctsNumber
+    issuedAt
+    deliveredAt
+    dueAt
+    action {
+      id
+      title
+    }
+    seller {
+      name
+      address
+      taxNumber
+    }
+    buyer {
+      name
+      address
+      taxNumber
+    }
+    lines {
+      kind
+      code
+      name
+      quantity
+      unit
+      unitPrice
+      taxRate
+      amount {
+        amount
+        currency
+      }
+    }
+    taxes {
+      rate
+      net {
+        amount
+        currency
+      }
+      tax {
+        amount
+        currency
+      }
+    }
+    total {
+      amount
+      currency
+    }
+    prepaid {
+      amount
+      currency
+    }
   }
 `);
 export type Invoice = ResultOf<typeof invoiceFields>;
@@ -44,10 +89,27 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
       pageSize={Infinity}
       isBare
       columns={{
-        name: { label: t('invoices.description'), value: ({ name, kind }) => name ?? t(`invoices.line.${kind}`), note: (one) => one.code },
-        quantity: { label: t('round.quantity'), value: ({ quantity, unit }) => (quantity === null ? null : { value: quantity, unit: unit ?? '' }), place: 'brief' },
-        price: { label: t('round.price'), value: ({ unitPrice }) => (unitPrice === null ? null : priced({ amount: unitPrice, currency: total.currency })), place: 'brief' },
-        tax: taxes.length > 0 && { label: t('round.tax'), value: ({ taxRate }) => taxRate && format.percent(taxRate), place: 'brief' },
+        name: {
+          label: t('invoices.description'),
+          value: ({ name, kind }) => name ?? t(`invoices.line.${kind}`),
+          note: (one) => one.code,
+        },
+        quantity: {
+          label: t('round.quantity'),
+          value: ({ quantity, unit }) => (quantity === null ? null : { value: quantity, unit: unit ?? '' }),
+          place: 'brief',
+        },
+        price: {
+          label: t('round.price'),
+          value: ({ unitPrice }) =>
+            unitPrice === null ? null : priced({ amount: unitPrice, currency: total.currency }),
+          place: 'brief',
+        },
+        tax: taxes.length > 0 && {
+          label: t('round.tax'),
+          value: ({ taxRate }) => taxRate && format.percent(taxRate),
+          place: 'brief',
+        },
         amount: { label: t('round.amount'), value: (one) => one.amount, place: 'key' },
       }}
     />
@@ -59,10 +121,19 @@ export const lastMomentOf = (dueAt: string): string => new Date(Date.parse(dueAt
 
 export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
   const { t, format } = useVisit();
-  const { kind, number, seller, buyer, issuedAt, deliveredAt, dueAt, correctsNumber, action, taxes, total, prepaid } = invoice;
-  const taxLines = taxes.map(({ rate, net, tax }) => [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), format.money(tax)] as const);
+  const { kind, number, seller, buyer, issuedAt, deliveredAt, dueAt, correctsNumber, action, taxes, total, prepaid } =
+    invoice;
+  const taxLines = taxes.map(
+    ({ rate, net, tax }) =>
+      [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), format.money(tax)] as const,
+  );
   return (
-    <PrintSheet from={<Party of={seller} />} title={`${t(`invoices.kind.${kind}`)} ${number}`} details={<Party of={buyer} />} footer={prepaid && t('invoices.prepaid', { amount: format.money(prepaid) })}>
+    <PrintSheet
+      from={<Party of={seller} />}
+      title={`${t(`invoices.kind.${kind}`)} ${number}`}
+      details={<Party of={buyer} />}
+      footer={prepaid && t('invoices.prepaid', { amount: format.money(prepaid) })}
+    >
       <Facts
         of={[
           [t('invoices.for'), action?.title],

@@ -8,11 +8,14 @@ import { nameOf } from './words';
 
 export const waitingFields = graphql(
   `
-  fragment RoundProposalFields on Proposal {
-    waitsFor { id name }
-    ...ProposalFields
-  }
-`,
+    fragment RoundProposalFields on Proposal {
+      waitsFor {
+        id
+        name
+      }
+      ...ProposalFields
+    }
+  `,
   [proposalFields],
 );
 type Proposal = ResultOf<typeof waitingFields>;
@@ -23,7 +26,8 @@ export function RoundDecisions({ visit, all }: { readonly visit: MemberVisit; re
   const isOwn = ({ waitsFor }: Proposal) => waitsFor.some(({ id }) => id === who.me?.person?.id);
   const others = all.filter((one) => !isOwn(one));
   const names = format.either(others[0]?.waitsFor.map((person) => nameOf(visit, person)) ?? []);
-  const what = others[0]?.kind === 'WORD' ? t('round.paper.waiting', { count: others.length }) : t('round.invoice.waiting');
+  const what =
+    others[0]?.kind === 'WORD' ? t('round.paper.waiting', { count: others.length }) : t('round.invoice.waiting');
   return (
     <>
       <ProposalsToDecide visit={visit} all={all.filter(isOwn)} />

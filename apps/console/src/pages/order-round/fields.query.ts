@@ -4,26 +4,73 @@ import { graphql } from '../../api/graphql';
 
 export const articleFields = graphql(`
   fragment ArticleFields on Article {
-    code name section unit step caseSize taxRate
-    priceAlone { amount currency }
-    tiers { from unitPrice { amount currency } }
+    code
+    name
+    section
+    unit
+    step
+    caseSize
+    taxRate
+    priceAlone {
+      amount
+      currency
+    }
+    tiers {
+      from
+      unitPrice {
+        amount
+        currency
+      }
+    }
   }
 `);
 export type Article = ResultOf<typeof articleFields>;
 
 export const basketFields = graphql(`
   fragment BasketFields on Basket {
-    number status paperWaits leftOutReason isPaidAhead
-    enterprise { id name }
-    credit { amount currency }
-    goods { amount currency }
-    limitWithTax { amount currency }
-    savingOnGoods { amount currency }
+    number
+    status
+    paperWaits
+    leftOutReason
+    isPaidAhead
+    enterprise {
+      id
+      name
+    }
+    credit {
+      amount
+      currency
+    }
+    goods {
+      amount
+      currency
+    }
+    limitWithTax {
+      amount
+      currency
+    }
+    savingOnGoods {
+      amount
+      currency
+    }
     lines {
-      quantity most planned taken
-      article { code name unit }
-      unitPrice { amount currency }
-      amount { amount currency }
+      quantity
+      most
+      planned
+      taken
+      article {
+        code
+        name
+        unit
+      }
+      unitPrice {
+        amount
+        currency
+      }
+      amount {
+        amount
+        currency
+      }
     }
   }
 `);
@@ -31,21 +78,62 @@ export type Basket = ResultOf<typeof basketFields>;
 
 export const roundFields = graphql(`
   fragment RoundFields on OrderRound {
-    id title reference phase currency closesAt deliveryAt pickUp orderedAt receivedAt billedAt cancelReason
-    supplier { name }
-    nextStep { command dueAt isCorrection }
-    terms { paidAhead payment minimumOrder { amount currency } }
+    id
+    title
+    reference
+    phase
+    currency
+    closesAt
+    deliveryAt
+    pickUp
+    orderedAt
+    receivedAt
+    billedAt
+    cancelReason
+    supplier {
+      name
+    }
+    nextStep {
+      command
+      dueAt
+      isCorrection
+    }
+    terms {
+      paidAhead
+      payment
+      minimumOrder {
+        amount
+        currency
+      }
+    }
   }
 `);
 export type Round = ResultOf<typeof roundFields>;
 
 export const termsFields = graphql(`
   fragment SupplyTermsFields on SupplyTerms {
-    expiresAt fillFrom freightBy freightTaxRate paidAhead payment
-    ceiling { amount currency }
-    freight { amount currency }
-    freeFrom { amount currency }
-    minimumOrder { amount currency }
+    expiresAt
+    fillFrom
+    freightBy
+    freightTaxRate
+    paidAhead
+    payment
+    ceiling {
+      amount
+      currency
+    }
+    freight {
+      amount
+      currency
+    }
+    freeFrom {
+      amount
+      currency
+    }
+    minimumOrder {
+      amount
+      currency
+    }
   }
 `);
 export type Terms = ResultOf<typeof termsFields>;

@@ -13,8 +13,24 @@ const document = graphql(`
   query OrderRounds($first: Int!, $after: String, $agreementId: ID, $phases: [OrderRoundPhase!]) {
     orderRounds(first: $first, after: $after, agreementId: $agreementId, phases: $phases) {
       totalCount
-      pageInfo { hasNextPage endCursor }
-      nodes { id title reference phase closesAt supplier { name } orderTotal { amount currency } }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        title
+        reference
+        phase
+        closesAt
+        supplier {
+          name
+        }
+        orderTotal {
+          amount
+          currency
+        }
+      }
     }
   }
 `);
@@ -25,7 +41,10 @@ export const isCoordinator = (visit: MemberVisit): boolean =>
 /** The table of all rounds, or of those under one agreement. */
 export async function roundsTable(visit: MemberVisit, agreementId?: string) {
   const { t, linkTo, query } = visit;
-  const rows = await pageOf(visit, async ({ first, after }) => (await query(document, { first, after, agreementId: agreementId ?? null })).orderRounds);
+  const rows = await pageOf(
+    visit,
+    async ({ first, after }) => (await query(document, { first, after, agreementId: agreementId ?? null })).orderRounds,
+  );
   const seesTotals = isStaff(visit) && unlessWithheld(() => rows.nodes.map((one) => one.orderTotal));
   return (
     <Table
@@ -40,7 +59,12 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
           href: (one) => linkTo('rounds', one.id),
           note: (one) => dotted(one.title !== one.reference && one.reference, nameOf(visit, one.supplier)),
         },
-        phase: { label: t('round.status'), value: (one) => t(`round.phase.${one.phase}`), cell: (one) => <PhaseBadge phase={one.phase} />, place: 'key' },
+        phase: {
+          label: t('round.status'),
+          value: (one) => t(`round.phase.${one.phase}`),
+          cell: (one) => <PhaseBadge phase={one.phase} />,
+          place: 'key',
+        },
         closesAt: { label: t('round.deadline'), value: (one) => ({ at: one.closesAt }), place: 'brief' },
         total: seesTotals && { label: t('round.total'), value: (one) => one.orderTotal, place: 'brief' },
       }}
@@ -83,7 +107,8 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const agreements = isCoordinator(visit) ? await allAgreements(visit) : [];
   const ready = agreements.filter(({ nextRound }) => !nextRound.refusal);
-  const open = ready.length > 0 ? (await visit.query(document, { first: 100, phases: ['OPEN'] })).orderRounds?.nodes : [];
+  const open =
+    ready.length > 0 ? (await visit.query(document, { first: 100, phases: ['OPEN'] })).orderRounds?.nodes : [];
   // While a supplier's round is open, a second one is seldom meant. It can be opened from the agreement.
   const next = ready.filter(({ code }) => !open?.some(({ reference }) => reference.startsWith(`${code}-`)));
   const body = (
@@ -98,7 +123,11 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
                 title={nameOf(visit, agreement.supplier)}
                 note={
                   <>
-                    {dotted(t('round.closes', { time: momentOf(visit, agreement.nextRound.closesAt) }), agreement.nextRound.cluster?.name, agreement.nextRound.pickUp)}
+                    {dotted(
+                      t('round.closes', { time: momentOf(visit, agreement.nextRound.closesAt) }),
+                      agreement.nextRound.cluster?.name,
+                      agreement.nextRound.pickUp,
+                    )}
                     {' · '}
                     <a href={linkTo('rounds', agreement.id, 'open')}>{t('round.open.edit')}</a>
                   </>

@@ -6,7 +6,15 @@ import { momentOf } from './words';
 
 export const isCalledOff = ({ phase }: Pick<Round, 'phase'>): boolean => phase === 'CANCELLED' || phase === 'FAILED';
 
-const tones = { OPEN: 'good', CLOSED: 'wait', ORDERED: 'wait', RECEIVED: 'wait', BILLED: undefined, CANCELLED: 'bad', FAILED: 'bad' } as const;
+const tones = {
+  OPEN: 'good',
+  CLOSED: 'wait',
+  ORDERED: 'wait',
+  RECEIVED: 'wait',
+  BILLED: undefined,
+  CANCELLED: 'bad',
+  FAILED: 'bad',
+} as const;
 
 export const PhaseBadge = ({ phase }: Pick<Round, 'phase'>) => (
   <Badge tone={tones[phase]}>{useVisit().t(`round.phase.${phase}`)}</Badge>
@@ -27,7 +35,10 @@ export function Progress({ round }: { readonly round: Round }) {
   const orderBy = phase === 'CLOSED' && nextStep?.dueAt && t('round.due', { day: format.shortDay(nextStep.dueAt) });
   const expected = deliveryAt && t('round.expected', { day: format.shortDay(deliveryAt) });
   const steps = [
-    { label: t('round.baskets'), note: t(phase === 'OPEN' ? 'round.closes' : 'round.closed', { time: momentOf(visit, closesAt) }) },
+    {
+      label: t('round.baskets'),
+      note: t(phase === 'OPEN' ? 'round.closes' : 'round.closed', { time: momentOf(visit, closesAt) }),
+    },
     { label: t('round.order'), note: day(orderedAt) ?? orderBy },
     { label: t('round.delivery'), note: day(receivedAt) ?? expected },
     { label: t('round.billing'), note: day(billedAt) },

@@ -26,7 +26,11 @@ export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(case
 
 /** "F1 · bag · case of 4" */
 export const packOf = ({ t, format }: Visit, article: Packed): string =>
-  dotted(article.code, article.unit, comesInCases(article) && t('round.caseOf', { size: format.number(article.caseSize) }));
+  dotted(
+    article.code,
+    article.unit,
+    comesInCases(article) && t('round.caseOf', { size: format.number(article.caseSize) }),
+  );
 
 export const nameOf = ({ t }: Visit, party: { readonly name: string | null } | null | undefined): string =>
   party?.name ?? t('common.erasedName');

@@ -16,7 +16,12 @@ export type Draft = ReadonlyMap<string, DraftLine>;
 type SavedLine = { readonly article: { readonly code: string }; readonly quantity: string; readonly most: string };
 
 export const draftOf = (lines: readonly SavedLine[], format: Formatter): Draft =>
-  new Map(lines.map(({ article, quantity, most }) => [article.code, { quantity: format.typed(quantity), most: most === quantity ? '' : format.typed(most) }]));
+  new Map(
+    lines.map(({ article, quantity, most }) => [
+      article.code,
+      { quantity: format.typed(quantity), most: most === quantity ? '' : format.typed(most) },
+    ]),
+  );
 
 const isZero = (typed: string): boolean => /^0*$/.test(typed);
 
@@ -38,7 +43,12 @@ export function readLine(line: DraftLine, format: Formatter): { quantity: string
 }
 
 /** The draft after the button "more:F1" or "less:F1". It moves to the next whole step. */
-export function stepped(draft: Draft, button: string, stepOf: (code: string) => string | undefined, format: Formatter): Draft {
+export function stepped(
+  draft: Draft,
+  button: string,
+  stepOf: (code: string) => string | undefined,
+  format: Formatter,
+): Draft {
   const [, way, code = ''] = /^(less|more):(.*)$/s.exec(button) ?? [];
   const [step, line] = [way && stepOf(code), readLine(draft.get(code) ?? { quantity: '', most: '' }, format)];
   if (!step || 'code' in line) return draft;
@@ -47,6 +57,7 @@ export function stepped(draft: Draft, button: string, stepOf: (code: string) => 
   const keepsMost = line.most !== line.quantity && quantity.lt(line.most);
   const changed = new Map(draft);
   if (quantity.lte(0)) changed.delete(code);
-  else changed.set(code, { quantity: format.typed(quantity.toFixed()), most: keepsMost ? format.typed(line.most) : '' });
+  else
+    changed.set(code, { quantity: format.typed(quantity.toFixed()), most: keepsMost ? format.typed(line.most) : '' });
   return changed;
 }

@@ -7,18 +7,31 @@ import { draftIn, readLine, stepped, type Draft } from './draft';
 
 const articlesDocument = graphql(
   `
-  query BasketArticles($id: ID!, $after: String, $search: String, $section: String, $chosen: [BasketLineInput!]!) {
-    orderRound(id: $id) {
-      sections { name }
-      articles(first: 30, after: $after, search: $search, section: $section) {
-        totalCount
-        pageInfo { hasNextPage endCursor }
-        nodes { ...ArticleFields }
+    query BasketArticles($id: ID!, $after: String, $search: String, $section: String, $chosen: [BasketLineInput!]!) {
+      orderRound(id: $id) {
+        sections {
+          name
+        }
+        articles(first: 30, after: $after, search: $search, section: $section) {
+          totalCount
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
+          nodes {
+            ...ArticleFields
+          }
+        }
+        basketQuote(lines: $chosen) {
+          lines {
+            article {
+              ...ArticleFields
+            }
+          }
+        }
       }
-      basketQuote(lines: $chosen) { lines { article { ...ArticleFields } } }
     }
-  }
-`,
+  `,
   [articleFields],
 );
 
@@ -26,10 +39,32 @@ const quoteDocument = graphql(`
   query BasketQuote($id: ID!, $lines: [BasketLineInput!]!) {
     orderRound(id: $id) {
       basketQuote(lines: $lines) {
-        limitWithTax { amount currency }
-        savingOnGoods { amount currency }
-        lines { article { code } amount { amount currency } }
-        refusal { code message path values { name text } }
+        limitWithTax {
+          amount
+          currency
+        }
+        savingOnGoods {
+          amount
+          currency
+        }
+        lines {
+          article {
+            code
+          }
+          amount {
+            amount
+            currency
+          }
+        }
+        refusal {
+          code
+          message
+          path
+          values {
+            name
+            text
+          }
+        }
       }
     }
   }
@@ -46,15 +81,31 @@ function placeIn(form = new FormData()) {
   return { search, section, key, after: textIn(form, 'searched') === key ? (turnedTo ?? textIn(form, 'after')) : '' };
 }
 
-async function articlesFor({ query }: MemberVisit, id: string, draft: Draft, { search, section, after }: ReturnType<typeof placeIn>) {
+async function articlesFor(
+  { query }: MemberVisit,
+  id: string,
+  draft: Draft,
+  { search, section, after }: ReturnType<typeof placeIn>,
+) {
   const codes = [...draft.keys()];
   const ask = async (start: number) => {
     const chosen = codes.slice(start, start + mostLines).map((article) => ({ article, quantity: '0' }));
-    return (await query(articlesDocument, { id, chosen, search: search || null, section: section || null, after: after || null })).orderRound!;
+    return (
+      await query(articlesDocument, {
+        id,
+        chosen,
+        search: search || null,
+        section: section || null,
+        after: after || null,
+      })
+    ).orderRound!;
   };
   // A draft that is too long keeps its lines, so that the member can choose which to remove.
   const answers = [await ask(0), ...(codes.length > mostLines ? [await ask(mostLines)] : [])];
-  return { ...answers[0]!, chosen: answers.flatMap(({ basketQuote }) => basketQuote.lines.map(({ article }) => article)) };
+  return {
+    ...answers[0]!,
+    chosen: answers.flatMap(({ basketQuote }) => basketQuote.lines.map(({ article }) => article)),
+  };
 }
 
 async function priceOf({ query, format, t }: MemberVisit, id: string, draft: Draft) {

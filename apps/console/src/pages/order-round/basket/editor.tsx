@@ -1,7 +1,18 @@
 // The form in which a member fills its basket, or a coordinator copies one from paper.
 import { groupBy } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
-import { Card, EmptyState, EvidenceField, Field, Hidden, MutationForm, Notice, NumberField, Row, SelectField } from '../../../components';
+import {
+  Card,
+  EmptyState,
+  EvidenceField,
+  Field,
+  Hidden,
+  MutationForm,
+  Notice,
+  NumberField,
+  Row,
+  SelectField,
+} from '../../../components';
 import { Checkout, Product, updateButtonId } from '../../../components/checkout';
 import { useVisit, VisitContext, type MemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
@@ -11,7 +22,11 @@ import type { Editing } from './editor.query';
 
 type Props = { readonly editing: Editing };
 
-function Line({ editing: { draft, errors, quote }, article, row }: Props & { readonly article: Article; readonly row: number }) {
+function Line({
+  editing: { draft, errors, quote },
+  article,
+  row,
+}: Props & { readonly article: Article; readonly row: number }) {
   const visit = useVisit();
   const { t, format } = visit;
   const { code, name, priceAlone, step, unit } = article;
@@ -19,17 +34,40 @@ function Line({ editing: { draft, errors, quote }, article, row }: Props & { rea
   const saving = priceAlone && new Decimal(priceAlone.amount).minus(price.amount).toFixed();
   const amount = quote?.lines.find((one) => one.article.code === code)?.amount;
   return (
-    <Product id={code} title={name} name={`${at}.quantity`} quantity={line?.quantity ?? ''} amount={amount && format.money(amount)} error={errors.get(code)}>
+    <Product
+      id={code}
+      title={name}
+      name={`${at}.quantity`}
+      quantity={line?.quantity ?? ''}
+      amount={amount && format.money(amount)}
+      error={errors.get(code)}
+    >
       <Hidden values={{ [`${at}.article`]: code, [`else.${at}.quantity`]: line && '0' }} />
-      <small>{dotted(packOf(visit, article), step !== '1' && t('round.basket.step', { step: format.quantity({ value: step, unit }) }))}</small>
+      <small>
+        {dotted(
+          packOf(visit, article),
+          step !== '1' && t('round.basket.step', { step: format.quantity({ value: step, unit }) }),
+        )}
+      </small>
       <small>
         <b>{format.exact(price)}</b>{' '}
-        {dotted(saving && isPositive(saving) && t('round.basket.less', { amount: format.exact(priced({ ...price, amount: saving })) }), tiersOf(visit, article))}
+        {dotted(
+          saving &&
+            isPositive(saving) &&
+            t('round.basket.less', { amount: format.exact(priced({ ...price, amount: saving })) }),
+          tiersOf(visit, article),
+        )}
       </small>
       {line && (comesInCases(article) || line.most) && (
         // Rows are numbered anew each time, so the field must not take its text from a refused form.
         <VisitContext.Provider value={{ ...visit, refused: undefined }}>
-          <NumberField name={`${at}.most`} label={<small>{t('round.basket.most')}</small>} value={line.most} size={4} data-now={updateButtonId} />
+          <NumberField
+            name={`${at}.most`}
+            label={<small>{t('round.basket.most')}</small>}
+            value={line.most}
+            size={4}
+            data-now={updateButtonId}
+          />
         </VisitContext.Provider>
       )}
     </Product>
@@ -40,13 +78,23 @@ function Line({ editing: { draft, errors, quote }, article, row }: Props & { rea
 function Search({ editing: { place, sections, articles } }: Props) {
   const { t } = useVisit();
   const isLong = articles.pageInfo.hasNextPage || place.after || place.search || place.section;
-  const options = { '': t('round.basket.allSections'), ...Object.fromEntries(sections.map(({ name }) => [name, name])) };
+  const options = {
+    '': t('round.basket.allSections'),
+    ...Object.fromEntries(sections.map(({ name }) => [name, name])),
+  };
   const button = { id: updateButtonId, name: 'ask', value: 'update' };
-  if (!isLong) return <button {...button} class="hide" tabIndex={-1}>{t('round.basket.update')}</button>;
+  if (!isLong)
+    return (
+      <button {...button} class="hide" tabIndex={-1}>
+        {t('round.basket.update')}
+      </button>
+    );
   return (
     <div class="inline" role="search">
       <Field name="q" label={t('round.basket.search')} value={place.search} size={14} />
-      {sections.length > 1 && <SelectField name="section" label={t('round.basket.section')} options={options} value={place.section} />}
+      {sections.length > 1 && (
+        <SelectField name="section" label={t('round.basket.section')} options={options} value={place.section} />
+      )}
       <button {...button}>{t('table.search')}</button>
     </div>
   );
@@ -66,12 +114,24 @@ function Articles({ editing }: Props) {
   const { hasNextPage, endCursor } = articles.pageInfo;
   return (
     <>
-      {[...groupBy(articles.nodes, ({ section }) => section ?? t('round.articles'))].map(([title, some]) => card(title, some))}
+      {[...groupBy(articles.nodes, ({ section }) => section ?? t('round.articles'))].map(([title, some]) =>
+        card(title, some),
+      )}
       {articles.nodes.length === 0 && <EmptyState icon="search" title={t('table.noMatch')} />}
       <Row>
-        {place.after && <button name="ask" value="page:">{t('table.first')}</button>}
-        {hasNextPage && <button name="ask" value={`page:${endCursor}`}>{t('round.basket.moreArticles')}</button>}
-        <button name="ask" value="update" class="quiet">{t('round.basket.update')}</button>
+        {place.after && (
+          <button name="ask" value="page:">
+            {t('table.first')}
+          </button>
+        )}
+        {hasNextPage && (
+          <button name="ask" value={`page:${endCursor}`}>
+            {t('round.basket.moreArticles')}
+          </button>
+        )}
+        <button name="ask" value="update" class="quiet">
+          {t('round.basket.update')}
+        </button>
       </Row>
       {elsewhere.length > 0 && card(t('round.basket.elsewhere'), elsewhere)}
     </>
@@ -85,21 +145,35 @@ interface EditorProps extends Props {
   readonly isFromPaper?: boolean;
 }
 
-export function BasketEditor({ visit: { t, format, linkTo, refused }, editing, roundId, enterpriseId, isFromPaper }: EditorProps) {
+export function BasketEditor({
+  visit: { t, format, linkTo, refused },
+  editing,
+  roundId,
+  enterpriseId,
+  isFromPaper,
+}: EditorProps) {
   const { place, quote, problem } = editing;
   const saving = quote?.savingOnGoods;
-  const next = isFromPaper ? { then: linkTo('rounds', roundId, 'baskets'), done: t('done.setBaskets') } : { then: linkTo('rounds', roundId) };
+  const next = isFromPaper
+    ? { then: linkTo('rounds', roundId, 'baskets'), done: t('done.setBaskets') }
+    : { then: linkTo('rounds', roundId) };
   return (
     <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} class="stack" {...next}>
       <Hidden values={{ searched: place.key, after: place.after }} />
-      {problem && !refused && <Notice tone="bad" role="alert">{problem}</Notice>}
+      {problem && !refused && (
+        <Notice tone="bad" role="alert">
+          {problem}
+        </Notice>
+      )}
       <Search editing={editing} />
       <Articles editing={editing} />
       {isFromPaper && <EvidenceField label={t('round.paper.signed')} hint={t('round.paper.attachLast')} />}
       <Checkout
         label={t(isFromPaper ? 'round.atMost' : 'round.basket.youPayAtMost')}
         total={problem ? undefined : quote?.limitWithTax}
-        saving={!problem && saving && isPositive(saving.amount) && t('round.basket.youSave', { amount: format.exact(saving) })}
+        saving={
+          !problem && saving && isPositive(saving.amount) && t('round.basket.youSave', { amount: format.exact(saving) })
+        }
       >
         <button class="primary">{t('round.basket.save')}</button>
       </Checkout>

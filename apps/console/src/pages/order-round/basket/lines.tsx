@@ -20,7 +20,11 @@ export function BasketLines({ lines, ...look }: LinesProps) {
       rows={lines}
       pageSize={Infinity}
       columns={{
-        article: { label: t('round.article'), value: ({ article }) => article.name, note: ({ article }) => article.code },
+        article: {
+          label: t('round.article'),
+          value: ({ article }) => article.name,
+          note: ({ article }) => article.code,
+        },
         price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
         wanted: {
           label: t('round.wanted'),
@@ -28,7 +32,11 @@ export function BasketLines({ lines, ...look }: LinesProps) {
           note: ({ most, quantity }) => most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
           place: 'brief',
         },
-        taken: isOrdered && { label: t('round.toCollect'), value: (one) => quantityOf(one.taken, one.article), place: 'brief' },
+        taken: isOrdered && {
+          label: t('round.toCollect'),
+          value: (one) => quantityOf(one.taken, one.article),
+          place: 'brief',
+        },
         amount: { label: t('round.amount'), value: (one) => one.amount, total: true, place: 'key' },
       }}
     />

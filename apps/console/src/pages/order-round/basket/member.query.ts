@@ -4,30 +4,69 @@ import { basketFields, roundFields } from '../fields.query';
 
 export const memberDocument = graphql(
   `
-  query RoundOfMember($id: ID!, $enterpriseId: ID!) {
-    orderRound(id: $id) {
-      ...RoundFields
-      progress
-      viewerActions(enterpriseId: $enterpriseId) { command refusal { code message values { name text } } }
-      basket(enterpriseId: $enterpriseId) {
-        ...BasketFields
-        bill {
-          goods { amount currency }
-          freight { amount currency }
-          fee { amount currency }
-          tax { amount currency }
-          total { amount currency }
-          saving { amount currency }
+    query RoundOfMember($id: ID!, $enterpriseId: ID!) {
+      orderRound(id: $id) {
+        ...RoundFields
+        progress
+        viewerActions(enterpriseId: $enterpriseId) {
+          command
+          refusal {
+            code
+            message
+            values {
+              name
+              text
+            }
+          }
+        }
+        basket(enterpriseId: $enterpriseId) {
+          ...BasketFields
+          bill {
+            goods {
+              amount
+              currency
+            }
+            freight {
+              amount
+              currency
+            }
+            fee {
+              amount
+              currency
+            }
+            tax {
+              amount
+              currency
+            }
+            total {
+              amount
+              currency
+            }
+            saving {
+              amount
+              currency
+            }
+          }
+        }
+        lastBasket(enterpriseId: $enterpriseId) {
+          missingArticles
+          limitWithTax {
+            amount
+            currency
+          }
+          lines {
+            quantity
+            most
+            article {
+              code
+              name
+              unit
+            }
+          }
         }
       }
-      lastBasket(enterpriseId: $enterpriseId) {
-        missingArticles
-        limitWithTax { amount currency }
-        lines { quantity most article { code name unit } }
-      }
     }
-  }
-`,
+  `,
   [roundFields, basketFields],
 );
 

@@ -17,20 +17,35 @@ interface Props {
 }
 
 const basketForm = ({ visit, round }: Props, values: object) =>
-  ({ mutation: 'setBasket', then: visit.linkTo('rounds', round.id), values: { roundId: round.id, enterpriseId: visit.firm!.id, ...values } }) as const;
+  ({
+    mutation: 'setBasket',
+    then: visit.linkTo('rounds', round.id),
+    values: { roundId: round.id, enterpriseId: visit.firm!.id, ...values },
+  }) as const;
 
 function SameAsLastTime({ visit, round }: Props) {
   const { t, format, linkTo } = visit;
   const last = round.lastBasket;
   if (!last?.lines.length) return null;
   const fields = last.lines.flatMap(({ article, quantity, most }, row) =>
-    Object.entries({ article: article.code, quantity: format.typed(quantity), most: format.typed(most) }).map(([name, value]) => [`lines.${row}.${name}`, value] as const),
+    Object.entries({ article: article.code, quantity: format.typed(quantity), most: format.typed(most) }).map(
+      ([name, value]) => [`lines.${row}.${name}`, value] as const,
+    ),
   );
   const wanted = ({ quantity, most, article: { unit } }: (typeof last.lines)[number]) =>
-    dotted(format.quantity({ value: quantity, unit }), most !== quantity && t('round.basket.upTo', { most: format.number(most) }));
+    dotted(
+      format.quantity({ value: quantity, unit }),
+      most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
+    );
   return (
-    <Card title={t('round.last.title')} note={last.missingArticles.length > 0 && t('round.last.missing', { codes: format.list(last.missingArticles) })}>
-      <Facts of={last.lines.map((line) => [line.article.name, wanted(line)])} total={[t('round.basket.youPayAtMost'), format.money(last.limitWithTax)]} />
+    <Card
+      title={t('round.last.title')}
+      note={last.missingArticles.length > 0 && t('round.last.missing', { codes: format.list(last.missingArticles) })}
+    >
+      <Facts
+        of={last.lines.map((line) => [line.article.name, wanted(line)])}
+        total={[t('round.basket.youPayAtMost'), format.money(last.limitWithTax)]}
+      />
       <Row>
         <Form {...basketForm({ visit, round }, Object.fromEntries(fields))} submit={t('round.last.submit')} />
         <LinkButton href={linkTo('rounds', round.id, 'again')}>{t('round.last.change')}</LinkButton>
@@ -50,14 +65,25 @@ function WhatHappensNext({ visit, round }: Props) {
       <Checks
         of={[
           isOpen && { tone: 'good', text: t('round.next.change', { time: momentOf(visit, closesAt) }) },
-          deliveryAt && phase !== 'RECEIVED' && { tone: 'good', text: t('round.next.delivery', { day: format.day(deliveryAt) }) },
+          deliveryAt &&
+            phase !== 'RECEIVED' && { tone: 'good', text: t('round.next.delivery', { day: format.day(deliveryAt) }) },
           pickUp && { tone: 'good', text: t('round.next.pickUp', { place: pickUp }) },
-          { tone: 'good', text: t(terms.paidAhead && (isOpen || phase === 'CLOSED') ? 'round.next.payAhead' : 'round.next.invoice') },
+          {
+            tone: 'good',
+            text: t(terms.paidAhead && (isOpen || phase === 'CLOSED') ? 'round.next.payAhead' : 'round.next.invoice'),
+          },
           (isOpen || phase === 'CLOSED') && { text: t('round.next.cases') },
           isBelowMinimum && { text: t('round.next.minimum', { amount: format.money(terms.minimumOrder!) }) },
         ]}
       />
-      {mayDecline && <Form {...basketForm({ visit, round }, { declines: 'true' })} submit={t('round.basket.decline')} look="plain" done={t('round.basket.declined')} />}
+      {mayDecline && (
+        <Form
+          {...basketForm({ visit, round }, { declines: 'true' })}
+          submit={t('round.basket.decline')}
+          look="plain"
+          done={t('round.basket.declined')}
+        />
+      )}
     </Card>
   );
 }
@@ -71,9 +97,16 @@ function Bill({ visit: { t, format, linkTo }, round: { id, basket } }: Props) {
         {saving && <Stat label={t('round.basket.youSaved')} value={saving} isSaved />}
       </Stats>
       <Card>
-        <Facts of={(['goods', 'freight', 'fee', 'tax'] as const).map((part) => [t(`round.${part}`), format.money(parts[part])])} />
+        <Facts
+          of={(['goods', 'freight', 'fee', 'tax'] as const).map((part) => [
+            t(`round.${part}`),
+            format.money(parts[part]),
+          ])}
+        />
         <Row>
-          <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">{t('round.basket.viewInvoice')}</LinkButton>
+          <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">
+            {t('round.basket.viewInvoice')}
+          </LinkButton>
           <LinkButton href={linkTo('money')}>{t('round.basket.viewAccount')}</LinkButton>
         </Row>
       </Card>
@@ -85,19 +118,31 @@ function Bill({ visit: { t, format, linkTo }, round: { id, basket } }: Props) {
 function Standing({ visit, round }: Props) {
   const { t, format, linkTo } = visit;
   const { basket, orderedAt } = round;
-  if (basket?.status === 'LEFT_OUT') return <Notice tone="bad" title={t('round.basket.leftOut')}>{basket.leftOutReason}</Notice>;
+  if (basket?.status === 'LEFT_OUT')
+    return (
+      <Notice tone="bad" title={t('round.basket.leftOut')}>
+        {basket.leftOutReason}
+      </Notice>
+    );
   if (basket?.bill) return <Bill visit={visit} round={round} />;
   if (basket?.status !== 'FILLED') return <Notice>{t('round.basket.none')}</Notice>;
   const { limitWithTax, savingOnGoods, goods, isPaidAhead, credit } = basket;
   return (
     <>
       <Stats>
-        {orderedAt ? <Stat label={t('round.basket.yourGoods')} value={goods} note={t('round.basket.beforeCosts')} /> : <Stat label={t('round.basket.youPayAtMost')} value={limitWithTax} note={t('round.basket.withCosts')} />}
-        {savingOnGoods && isPositive(savingOnGoods.amount) && <Stat label={t('round.basket.saving')} value={savingOnGoods} note={t('round.basket.beforeCosts')} isSaved />}
+        {orderedAt ? (
+          <Stat label={t('round.basket.yourGoods')} value={goods} note={t('round.basket.beforeCosts')} />
+        ) : (
+          <Stat label={t('round.basket.youPayAtMost')} value={limitWithTax} note={t('round.basket.withCosts')} />
+        )}
+        {savingOnGoods && isPositive(savingOnGoods.amount) && (
+          <Stat label={t('round.basket.saving')} value={savingOnGoods} note={t('round.basket.beforeCosts')} isSaved />
+        )}
       </Stats>
       {isPaidAhead === false && credit && (
         <Notice tone="wait">
-          {t('round.basket.payAhead', { amount: format.money(limitWithTax), credit: format.money(credit) })} <a href={linkTo('money')}>{t('round.basket.viewAccount')}</a>
+          {t('round.basket.payAhead', { amount: format.money(limitWithTax), credit: format.money(credit) })}{' '}
+          <a href={linkTo('money')}>{t('round.basket.viewAccount')}</a>
         </Notice>
       )}
     </>
@@ -132,8 +177,14 @@ export const memberPage: Page = async (visit, id = '', part) => {
   const isEditing = mayChange && (isNew || part === 'basket' || part === 'again');
   const start = draftOf((part === 'again' ? lastBasket : basket)?.lines ?? [], format);
   const editing = isEditing ? await editingOf(visit, id, start) : undefined;
-  const note = editing ? t('round.basket.orderBy', { time: momentOf(visit, round.closesAt), currency: round.currency }) : nameOf(visit, round.supplier);
-  const change = mayChange && !editing && <LinkButton href={linkTo('rounds', id, 'basket')} look="primary">{t('round.basket.change')}</LinkButton>;
+  const note = editing
+    ? t('round.basket.orderBy', { time: momentOf(visit, round.closesAt), currency: round.currency })
+    : nameOf(visit, round.supplier);
+  const change = mayChange && !editing && (
+    <LinkButton href={linkTo('rounds', id, 'basket')} look="primary">
+      {t('round.basket.change')}
+    </LinkButton>
+  );
   const body = (
     <>
       <PageHeader title={title} note={note} back={[linkTo('rounds'), t('navigation.to.rounds')]} actions={change} />

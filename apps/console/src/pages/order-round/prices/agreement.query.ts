@@ -7,33 +7,74 @@ import { termsFields } from '../fields.query';
 
 const agreementFields = graphql(
   `
-  fragment AgreementFields on SupplyAgreement {
-    id code hasEnded endReason
-    supplier { id name }
-    nextRound { number closesAt deliveryAt pickUp cluster { id name } refusal { code message values { name text } } }
-    versions {
-      version status proposedAt rejection
-      proposedBy { name }
-      approvedBy { name }
-      evidence { path }
-      priceList { id }
-      terms { ...SupplyTermsFields }
+    fragment AgreementFields on SupplyAgreement {
+      id
+      code
+      hasEnded
+      endReason
+      supplier {
+        id
+        name
+      }
+      nextRound {
+        number
+        closesAt
+        deliveryAt
+        pickUp
+        cluster {
+          id
+          name
+        }
+        refusal {
+          code
+          message
+          values {
+            name
+            text
+          }
+        }
+      }
+      versions {
+        version
+        status
+        proposedAt
+        rejection
+        proposedBy {
+          name
+        }
+        approvedBy {
+          name
+        }
+        evidence {
+          path
+        }
+        priceList {
+          id
+        }
+        terms {
+          ...SupplyTermsFields
+        }
+      }
     }
-  }
-`,
+  `,
   [termsFields],
 );
 export type Agreement = ResultOf<typeof agreementFields>;
 
 const listDocument = graphql(
   `
-  query SupplyAgreements($after: String) {
-    supplyAgreements(first: 25, after: $after) {
-      pageInfo { hasNextPage endCursor }
-      nodes { ...AgreementFields }
+    query SupplyAgreements($after: String) {
+      supplyAgreements(first: 25, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...AgreementFields
+        }
+      }
     }
-  }
-`,
+  `,
   [agreementFields],
 );
 
@@ -42,16 +83,38 @@ export const allAgreements = ({ query }: MemberVisit): Promise<Agreement[]> =>
 
 export const agreementDocument = graphql(
   `
-  query SupplyAgreement($id: ID!) {
-    supplyAgreement(id: $id) {
-      ...AgreementFields
-      ceiling { ceiling { amount currency } ordered { amount currency } }
-      interests { reason person { id name } }
-      viewerActions { command refusal { code } }
+    query SupplyAgreement($id: ID!) {
+      supplyAgreement(id: $id) {
+        ...AgreementFields
+        ceiling {
+          ceiling {
+            amount
+            currency
+          }
+          ordered {
+            amount
+            currency
+          }
+        }
+        interests {
+          reason
+          person {
+            id
+            name
+          }
+        }
+        viewerActions {
+          command
+          refusal {
+            code
+          }
+        }
+      }
+      proposals {
+        ...ProposalFields
+      }
     }
-    proposals { ...ProposalFields }
-  }
-`,
+  `,
   [agreementFields, proposalFields],
 );
 

@@ -2,7 +2,17 @@
 import type { ResultOf } from 'gql.tada';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
-import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, PageHeader, Timeline } from '../../../components';
+import {
+  Badge,
+  Card,
+  Columns,
+  FormWithReason,
+  LinkButton,
+  Meter,
+  Notice,
+  PageHeader,
+  Timeline,
+} from '../../../components';
 import type { Page } from '../../../page';
 import { useVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../decisions';
@@ -58,15 +68,27 @@ function CurrentTerms({ visit: { t, format, linkTo }, agreement }: AgreementProp
   const { terms, priceList } = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
   const used = unlessWithheld(() => agreement.ceiling);
   return (
-    <Card title={t('round.terms.title')} note={t('round.withoutTax')} action={priceList && <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.prices')}</a>}>
+    <Card
+      title={t('round.terms.title')}
+      note={t('round.withoutTax')}
+      action={priceList && <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.prices')}</a>}
+    >
       <TermsFacts terms={terms} />
       {used && (
         <div>
-          <p>{t('round.agreement.used', { ordered: format.money(used.ordered), ceiling: format.money(used.ceiling) })}</p>
+          <p>
+            {t('round.agreement.used', { ordered: format.money(used.ordered), ceiling: format.money(used.ceiling) })}
+          </p>
           <Meter value={Number(used.ordered.amount)} of={Number(used.ceiling.amount)} />
         </div>
       )}
-      {maySend(agreement, 'endSupplyAgreement') && <FormWithReason title={t('round.agreement.end')} mutation="endSupplyAgreement" values={{ agreementId: agreement.id }} />}
+      {maySend(agreement, 'endSupplyAgreement') && (
+        <FormWithReason
+          title={t('round.agreement.end')}
+          mutation="endSupplyAgreement"
+          values={{ agreementId: agreement.id }}
+        />
+      )}
     </Card>
   );
 }
@@ -84,7 +106,8 @@ function Versions({ visit, agreement }: AgreementProps) {
     ),
     note: dotted(
       nameOf(visit, one.proposedBy),
-      approvedBy.length > 0 && t('round.agreement.approvedBy', { names: format.list(approvedBy.map((person) => nameOf(visit, person))) }),
+      approvedBy.length > 0 &&
+        t('round.agreement.approvedBy', { names: format.list(approvedBy.map((person) => nameOf(visit, person))) }),
       one.rejection,
     ),
   }));
@@ -104,13 +127,25 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   const title = nameOf(visit, agreement.supplier);
   const actions = isCoordinator(visit) && (
     <>
-      <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>{t('round.import.title')}</LinkButton>
-      {versionWith(agreement, 'CURRENT') && <LinkButton href={linkTo('rounds', id, 'open')} look="primary">{t('round.open.title')}</LinkButton>}
+      <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
+        {t('round.import.title')}
+      </LinkButton>
+      {versionWith(agreement, 'CURRENT') && (
+        <LinkButton href={linkTo('rounds', id, 'open')} look="primary">
+          {t('round.open.title')}
+        </LinkButton>
+      )}
     </>
   );
   const body = (
     <>
-      <PageHeader title={title} note={dotted(t('round.agreement.title'), agreement.code)} badge={<StatusBadge agreement={agreement} />} back={[linkTo('rounds', 'prices'), t('round.prices.title')]} actions={actions} />
+      <PageHeader
+        title={title}
+        note={dotted(t('round.agreement.title'), agreement.code)}
+        badge={<StatusBadge agreement={agreement} />}
+        back={[linkTo('rounds', 'prices'), t('round.prices.title')]}
+        actions={actions}
+      />
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
       {await proposedVersion({ visit, agreement }, unlessWithheld(() => answer.proposals) ?? null)}
       <Columns>

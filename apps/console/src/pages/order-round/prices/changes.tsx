@@ -10,11 +10,30 @@ const summaryDocument = graphql(`
   query PriceChanges($id: ID!) {
     priceList(id: $id) {
       changes {
-        added changed cheaper dearer removed
-        priceList { id }
-        round { reference }
-        lastOrderBefore { total { amount currency } }
-        lastOrderAfter { total { amount currency } missingArticles }
+        added
+        changed
+        cheaper
+        dearer
+        removed
+        priceList {
+          id
+        }
+        round {
+          reference
+        }
+        lastOrderBefore {
+          total {
+            amount
+            currency
+          }
+        }
+        lastOrderAfter {
+          total {
+            amount
+            currency
+          }
+          missingArticles
+        }
       }
     }
   }
@@ -23,16 +42,27 @@ type Summary = NonNullable<ResultOf<typeof summaryDocument>['priceList']>['chang
 
 const document = graphql(
   `
-  query ChangedArticles($id: ID!, $first: Int!, $after: String, $kind: ArticleChangeKind) {
-    priceList(id: $id) {
-      changedArticles(first: $first, after: $after, kind: $kind) {
-        totalCount
-        pageInfo { hasNextPage endCursor }
-        nodes { kind before { ...ArticleFields } after { ...ArticleFields } }
+    query ChangedArticles($id: ID!, $first: Int!, $after: String, $kind: ArticleChangeKind) {
+      priceList(id: $id) {
+        changedArticles(first: $first, after: $after, kind: $kind) {
+          totalCount
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
+          nodes {
+            kind
+            before {
+              ...ArticleFields
+            }
+            after {
+              ...ArticleFields
+            }
+          }
+        }
       }
     }
-  }
-`,
+  `,
   [articleFields],
 );
 
@@ -55,21 +85,34 @@ export function ChangeSummary({ of: changes }: { readonly of: Summary }) {
         />
       )}
       <p>{t('round.changes.counts', { dearer, cheaper, added, removed, changed })}</p>
-      {after && after.missingArticles.length > 0 && <p>{t('round.changes.missing', { codes: format.list(after.missingArticles) })}</p>}
+      {after && after.missingArticles.length > 0 && (
+        <p>{t('round.changes.missing', { codes: format.list(after.missingArticles) })}</p>
+      )}
     </>
   );
 }
 
 /** "from 8: 90.00" for each lower price. */
 export const tiersOf = ({ t, format }: Visit, { tiers }: Article): string =>
-  dotted(...tiers.slice(1).map(({ from, unitPrice }) => t('round.tier', { from: format.number(from), price: format.exact(priced(unitPrice)) })));
+  dotted(
+    ...tiers
+      .slice(1)
+      .map(({ from, unitPrice }) =>
+        t('round.tier', { from: format.number(from), price: format.exact(priced(unitPrice)) }),
+      ),
+  );
 
 /** All that can differ beside the list price. */
 function detailsOf(visit: Visit, article: Article | null): string | undefined {
   const { t, format } = visit;
   if (!article) return undefined;
   const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
-  return dotted(packOf(visit, article), `${t('round.tax')} ${format.percent(article.taxRate)}`, tiersOf(visit, article), alone);
+  return dotted(
+    packOf(visit, article),
+    `${t('round.tax')} ${format.percent(article.taxRate)}`,
+    tiersOf(visit, article),
+    alone,
+  );
 }
 
 const tones = { DEARER: 'bad', CHEAPER: 'good', ADDED: undefined, REMOVED: undefined, CHANGED: 'wait' } as const;
@@ -80,7 +123,8 @@ export async function changesTable(visit: MemberVisit, id: string) {
   const rows = await pageOf(
     visit,
     async ({ first, after }, { show }) =>
-      (await query(document, { id, first, after, kind: kinds.find((kind) => kind === show) ?? null })).priceList?.changedArticles,
+      (await query(document, { id, first, after, kind: kinds.find((kind) => kind === show) ?? null })).priceList
+        ?.changedArticles,
     'changes',
   );
   const side = (label: string, name: 'before' | 'after') => ({
@@ -99,7 +143,12 @@ export async function changesTable(visit: MemberVisit, id: string) {
       hasDownload
       columns={{
         article: { label: t('round.article'), value: (one) => (one.after ?? one.before)!.name },
-        kind: { label: t('round.changes.kind'), value: ({ kind }) => t(`round.change.${kind}`), cell: ({ kind }) => <Badge tone={tones[kind]}>{t(`round.change.${kind}`)}</Badge>, place: 'key' },
+        kind: {
+          label: t('round.changes.kind'),
+          value: ({ kind }) => t(`round.change.${kind}`),
+          cell: ({ kind }) => <Badge tone={tones[kind]}>{t(`round.change.${kind}`)}</Badge>,
+          place: 'key',
+        },
         before: side(t('round.changes.before'), 'before'),
         after: side(t('round.changes.after'), 'after'),
       }}

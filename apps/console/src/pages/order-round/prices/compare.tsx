@@ -8,18 +8,39 @@ import { allPriceLists } from './list';
 
 const roundsDocument = graphql(`
   query RoundsToCompare {
-    orderRounds(first: 20, phases: [ORDERED, RECEIVED, BILLED]) { nodes { id reference } }
+    orderRounds(first: 20, phases: [ORDERED, RECEIVED, BILLED]) {
+      nodes {
+        id
+        reference
+      }
+    }
   }
 `);
 
 const document = graphql(`
   query ComparePriceLists($ids: [ID!]!, $roundId: ID) {
     comparePriceLists(priceListIds: $ids, roundId: $roundId) {
-      articleCount missingArticles
-      priceList { id importedAt supplier { name } }
-      goods { amount currency }
-      freight { amount currency }
-      total { amount currency }
+      articleCount
+      missingArticles
+      priceList {
+        id
+        importedAt
+        supplier {
+          name
+        }
+      }
+      goods {
+        amount
+        currency
+      }
+      freight {
+        amount
+        currency
+      }
+      total {
+        amount
+        currency
+      }
     }
   }
 `);
@@ -30,14 +51,16 @@ const mostOffered = 30;
 
 async function comparison(visit: MemberVisit, ids: string[], roundId: string | null) {
   const { t, format, linkTo } = visit;
-  if (ids.length < 2 || ids.length > mostLists) return <Notice>{t('round.compare.choose', { most: mostLists })}</Notice>;
+  if (ids.length < 2 || ids.length > mostLists)
+    return <Notice>{t('round.compare.choose', { most: mostLists })}</Notice>;
   const rows = (await visit.query(document, { ids, roundId })).comparePriceLists ?? [];
   const count = rows[0]?.articleCount ?? 0;
   if (count === 0) return <Notice tone="bad">{t('round.compare.nothingShared')}</Notice>;
   // A list without terms has no freight yet, so its total would look too good.
   const isFair = rows.every(({ freight }) => freight);
   const lowest = Math.min(...rows.map(({ total }) => Number(total.amount)));
-  const lacking = (codes: readonly string[]) => codes.length > 0 && t('round.compare.lacks', { count: codes.length, codes: format.list(codes.slice(0, 5)) });
+  const lacking = (codes: readonly string[]) =>
+    codes.length > 0 && t('round.compare.lacks', { count: codes.length, codes: format.list(codes.slice(0, 5)) });
   return (
     <Table
       name={t('round.compare.title')}
@@ -54,11 +77,16 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
           note: (one) => dotted(momentOf(visit, one.priceList!.importedAt), lacking(one.missingArticles)),
         },
         goods: { label: t('round.goods'), value: (one) => one.goods, place: 'brief' },
-        freight: { label: t('round.freight'), value: (one) => one.freight ?? t('round.compare.noTerms'), place: 'brief' },
+        freight: {
+          label: t('round.freight'),
+          value: (one) => one.freight ?? t('round.compare.noTerms'),
+          place: 'brief',
+        },
         total: {
           label: t('round.total'),
           value: (one) => one.total,
-          note: (one) => isFair && Number(one.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
+          note: (one) =>
+            isFair && Number(one.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
           place: 'key',
         },
       }}
@@ -68,12 +96,20 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
 
 export const comparisonPage: Page = async (visit) => {
   const { t, linkTo, address } = visit;
-  const lists = (await allPriceLists(visit)).sort((a, b) => b.importedAt.localeCompare(a.importedAt)).slice(0, mostOffered);
+  const lists = (await allPriceLists(visit))
+    .sort((a, b) => b.importedAt.localeCompare(a.importedAt))
+    .slice(0, mostOffered);
   const rounds = (await visit.query(roundsDocument, {})).orderRounds?.nodes ?? [];
   const isChosen = address.searchParams.has('round');
-  const ids = lists.map(({ id }) => id).filter((id, place) => (isChosen ? address.searchParams.getAll('list').includes(id) : place < 2));
-  const roundId = (isChosen ? rounds.find(({ id }) => id === address.searchParams.get('round')) : rounds[0])?.id ?? null;
-  const quantities = { ...Object.fromEntries(rounds.map(({ id, reference }) => [id, reference])), '': t('round.compare.oneOfEach') };
+  const ids = lists
+    .map(({ id }) => id)
+    .filter((id, place) => (isChosen ? address.searchParams.getAll('list').includes(id) : place < 2));
+  const roundId =
+    (isChosen ? rounds.find(({ id }) => id === address.searchParams.get('round')) : rounds[0])?.id ?? null;
+  const quantities = {
+    ...Object.fromEntries(rounds.map(({ id, reference }) => [id, reference])),
+    '': t('round.compare.oneOfEach'),
+  };
   const title = t('round.compare.title');
   const body = (
     <>

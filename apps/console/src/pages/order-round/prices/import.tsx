@@ -1,7 +1,19 @@
 // Imports a supplier's price list from a file or from pasted cells.
 import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import { Card, EmptyState, Field, Form, Hidden, LinkButton, LongTextField, PageHeader, PercentField, RadioField, SelectByName } from '../../../components';
+import {
+  Card,
+  EmptyState,
+  Field,
+  Form,
+  Hidden,
+  LinkButton,
+  LongTextField,
+  PageHeader,
+  PercentField,
+  RadioField,
+  SelectByName,
+} from '../../../components';
 import { textIn } from '../../../form-text';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
@@ -9,8 +21,15 @@ import type { MemberVisit } from '../../../visit';
 const document = graphql(`
   query SuppliersOfPrices($after: String) {
     suppliers(first: 100, after: $after) {
-      pageInfo { hasNextPage endCursor }
-      nodes { id name status }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+        status
+      }
     }
   }
 `);
@@ -27,12 +46,27 @@ async function keptFile({ refused }: MemberVisit): Promise<string | undefined> {
 
 /** What the list does not show is asked once the import needs it. Answers stay in the form. */
 function Questions({ visit: { t, refused } }: { readonly visit: MemberVisit }) {
-  const isAsked = (name: string) => refused && (refused.reasons.some(({ path }) => path === name) || textIn(refused.form, name));
+  const isAsked = (name: string) =>
+    refused && (refused.reasons.some(({ path }) => path === name) || textIn(refused.form, name));
   return (
     <>
       <PercentField name="taxRate" label={t('round.import.taxRate')} hint={t('round.import.taxRateHint')} />
-      {isAsked('decimalMark') && <RadioField name="decimalMark" label={t('round.import.decimalMark')} options={{ DOT: '1,250.50', COMMA: '1.250,50' }} required />}
-      {isAsked('pricePer') && <RadioField name="pricePer" label={t('round.import.pricePer')} options={t.labels('round.import.per', ['UNIT', 'CASE'])} required />}
+      {isAsked('decimalMark') && (
+        <RadioField
+          name="decimalMark"
+          label={t('round.import.decimalMark')}
+          options={{ DOT: '1,250.50', COMMA: '1.250,50' }}
+          required
+        />
+      )}
+      {isAsked('pricePer') && (
+        <RadioField
+          name="pricePer"
+          label={t('round.import.pricePer')}
+          options={t.labels('round.import.per', ['UNIT', 'CASE'])}
+          required
+        />
+      )}
     </>
   );
 }
@@ -42,7 +76,11 @@ export const importPage: Page = async (visit) => {
   const all = await allOf(async (after) => (await query(document, { after })).suppliers);
   const suppliers = all.filter(({ status }) => status === 'ACTIVE');
   const [title, back, file] = [t('round.import.title'), linkTo('rounds', 'prices'), await keptFile(visit)];
-  const addSupplier = <LinkButton href={linkTo('people', 'suppliers')} look="primary">{t('round.import.addSupplier')}</LinkButton>;
+  const addSupplier = (
+    <LinkButton href={linkTo('people', 'suppliers')} look="primary">
+      {t('round.import.addSupplier')}
+    </LinkButton>
+  );
   const body = (
     <>
       <PageHeader title={title} back={[back, t('round.prices.title')]} note={t('round.import.about')} />
@@ -50,8 +88,18 @@ export const importPage: Page = async (visit) => {
         {suppliers.length === 0 ? (
           <EmptyState icon="truck" title={t('round.import.noSupplier')} action={addSupplier} />
         ) : (
-          <Form mutation="importPriceListFile" submit={t('round.import.submit')} then={linkTo('rounds', '{id}')} cancel={back}>
-            <SelectByName name="supplierId" label={t('round.supplier')} of={suppliers} value={address.searchParams.get('supplier') ?? undefined} />
+          <Form
+            mutation="importPriceListFile"
+            submit={t('round.import.submit')}
+            then={linkTo('rounds', '{id}')}
+            cancel={back}
+          >
+            <SelectByName
+              name="supplierId"
+              label={t('round.supplier')}
+              of={suppliers}
+              value={address.searchParams.get('supplier') ?? undefined}
+            />
             {file ? (
               <>
                 <Hidden values={{ file }} />
@@ -59,7 +107,13 @@ export const importPage: Page = async (visit) => {
               </>
             ) : (
               <>
-                <Field type="file" name="file" accept=".xlsx,.csv,.tsv,.txt" label={t('round.import.file')} hint={t('round.import.columns')} />
+                <Field
+                  type="file"
+                  name="file"
+                  accept=".xlsx,.csv,.tsv,.txt"
+                  label={t('round.import.file')}
+                  hint={t('round.import.columns')}
+                />
                 <LongTextField name="text" label={t('round.import.text')} required={false} />
               </>
             )}

@@ -24,11 +24,17 @@ export function Interests({ visit, agreement }: AgreementProps) {
             <b>{nameOf(visit, person)}</b> {reason}
           </p>
           {person?.id !== who.me?.person?.id && maySend(agreement, 'endSupplierInterest') && (
-            <FormWithReason title={t('round.interest.end')} mutation="endSupplierInterest" values={{ agreementId, personId: person?.id }} />
+            <FormWithReason
+              title={t('round.interest.end')}
+              mutation="endSupplierInterest"
+              values={{ agreementId, personId: person?.id }}
+            />
           )}
         </div>
       ))}
-      {mayState && <FormWithReason title={t('round.interest.state')} mutation="stateSupplierInterest" values={{ agreementId }} />}
+      {mayState && (
+        <FormWithReason title={t('round.interest.state')} mutation="stateSupplierInterest" values={{ agreementId }} />
+      )}
     </Card>
   );
 }

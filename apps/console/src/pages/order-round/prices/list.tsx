@@ -12,8 +12,19 @@ import { allAgreements, versionWith } from './agreement.query';
 const document = graphql(`
   query PriceLists($after: String) {
     priceLists(first: 100, after: $after) {
-      pageInfo { hasNextPage endCursor }
-      nodes { id importedAt articleCount isComplete supplier { name } }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        importedAt
+        articleCount
+        isComplete
+        supplier {
+          name
+        }
+      }
     }
   }
 `);
@@ -24,7 +35,8 @@ export const allPriceLists = async ({ query }: MemberVisit) =>
 export const pricesPage: Page = async (visit) => {
   const { t, linkTo } = visit;
   const [agreements, lists] = await Promise.all([allAgreements(visit), allPriceLists(visit)]);
-  const statusOf = (id: string) => agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id)?.status;
+  const statusOf = (id: string) =>
+    agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id)?.status;
   const body = (
     <>
       <RoundsHeader visit={visit} isFirst />
@@ -35,23 +47,47 @@ export const pricesPage: Page = async (visit) => {
           title={t('round.agreement.list')}
           rows={agreements}
           columns={{
-            supplier: { label: t('round.supplier'), value: (one) => nameOf(visit, one.supplier), href: (one) => linkTo('rounds', one.id), note: (one) => one.code },
+            supplier: {
+              label: t('round.supplier'),
+              value: (one) => nameOf(visit, one.supplier),
+              href: (one) => linkTo('rounds', one.id),
+              note: (one) => one.code,
+            },
             status: { label: t('round.status'), cell: (one) => <StatusBadge agreement={one} />, place: 'key' },
-            ceiling: { label: t('round.terms.ceiling'), value: (one) => versionWith(one, 'CURRENT')?.terms.ceiling, place: 'brief' },
+            ceiling: {
+              label: t('round.terms.ceiling'),
+              value: (one) => versionWith(one, 'CURRENT')?.terms.ceiling,
+              place: 'brief',
+            },
           }}
         />
       )}
       <Table
         name={t('round.prices.lists')}
         title={t('round.prices.lists')}
-        action={lists.length > 1 && <LinkButton href={linkTo('rounds', 'compare')}>{t('round.compare.title')}</LinkButton>}
+        action={
+          lists.length > 1 && <LinkButton href={linkTo('rounds', 'compare')}>{t('round.compare.title')}</LinkButton>
+        }
         rows={lists}
         hasSearch={lists.length > 8}
         sort="-importedAt"
         columns={{
-          supplier: { label: t('round.supplier'), value: (one) => nameOf(visit, one.supplier), href: (one) => linkTo('rounds', one.id) },
-          status: { label: t('round.status'), cell: (one) => <Badge>{t(`round.version.${statusOf(one.id) ?? 'NONE'}`)}</Badge>, place: 'key' },
-          importedAt: { label: t('round.prices.imported'), value: (one) => ({ at: one.importedAt }), cell: (one) => momentOf(visit, one.importedAt), place: 'brief' },
+          supplier: {
+            label: t('round.supplier'),
+            value: (one) => nameOf(visit, one.supplier),
+            href: (one) => linkTo('rounds', one.id),
+          },
+          status: {
+            label: t('round.status'),
+            cell: (one) => <Badge>{t(`round.version.${statusOf(one.id) ?? 'NONE'}`)}</Badge>,
+            place: 'key',
+          },
+          importedAt: {
+            label: t('round.prices.imported'),
+            value: (one) => ({ at: one.importedAt }),
+            cell: (one) => momentOf(visit, one.importedAt),
+            place: 'brief',
+          },
           articles: { label: t('round.articles'), value: (one) => one.articleCount, place: 'brief' },
         }}
         empty={

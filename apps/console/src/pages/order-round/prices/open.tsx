@@ -10,15 +10,26 @@ import type { Agreement } from './agreement.query';
 const document = graphql(`
   query ClustersOfRound($after: String) {
     clusters(first: 100, after: $after) {
-      pageInfo { hasNextPage endCursor }
-      nodes { id name }
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+      }
     }
   }
 `);
 
 function formFor({ t, linkTo }: MemberVisit, { id, code, nextRound: { number } }: Agreement, values = {}) {
   const submit = t('round.open.submit', { reference: `${code}-${number}` });
-  return { mutation: 'openOrderRound', submit, then: linkTo('rounds', '{id}'), values: { agreementId: id, number, ...values } } as const;
+  return {
+    mutation: 'openOrderRound',
+    submit,
+    then: linkTo('rounds', '{id}'),
+    values: { agreementId: id, number, ...values },
+  } as const;
 }
 
 export function OpenAsUsual({ visit, agreement }: { readonly visit: MemberVisit; readonly agreement: Agreement }) {
@@ -38,10 +49,21 @@ export async function openPage(visit: MemberVisit, agreement: Agreement): Promis
       <Card>
         <Form {...formFor(visit, agreement, clusters.length > 1 ? {} : { clusterId: cluster?.id })} cancel={back}>
           <Field name="title" label={t('round.open.name')} hint={t('round.open.nameHint')} />
-          {clusters.length > 1 && <SelectByName name="clusterId" label={t('round.open.cluster')} of={clusters} value={cluster?.id} />}
+          {clusters.length > 1 && (
+            <SelectByName name="clusterId" label={t('round.open.cluster')} of={clusters} value={cluster?.id} />
+          )}
           <DateTimeField name="closesAt" label={t('round.deadline')} value={typedMoment(visit, closesAt)} required />
-          <DateTimeField name="deliveryAt" label={t('round.open.deliveryAt')} value={deliveryAt ? typedMoment(visit, deliveryAt) : undefined} />
-          <Field name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={pickUp ?? undefined} />
+          <DateTimeField
+            name="deliveryAt"
+            label={t('round.open.deliveryAt')}
+            value={deliveryAt ? typedMoment(visit, deliveryAt) : undefined}
+          />
+          <Field
+            name="pickUp"
+            label={t('round.pickUp')}
+            hint={t('round.open.pickUpHint')}
+            value={pickUp ?? undefined}
+          />
         </Form>
       </Card>
     </>

@@ -12,28 +12,45 @@ import { proposePage } from './terms';
 
 const document = graphql(`
   query PriceList($id: ID!) {
-    priceList(id: $id) { id importedAt articleCount supplier { id name } }
+    priceList(id: $id) {
+      id
+      importedAt
+      articleCount
+      supplier {
+        id
+        name
+      }
+    }
   }
 `);
 
 const articlesDocument = graphql(
   `
-  query ListedArticles($id: ID!, $first: Int!, $after: String, $search: String) {
-    priceList(id: $id) {
-      articles(first: $first, after: $after, search: $search) {
-        totalCount
-        pageInfo { hasNextPage endCursor }
-        nodes { ...ArticleFields }
+    query ListedArticles($id: ID!, $first: Int!, $after: String, $search: String) {
+      priceList(id: $id) {
+        articles(first: $first, after: $after, search: $search) {
+          totalCount
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
+          nodes {
+            ...ArticleFields
+          }
+        }
       }
     }
-  }
-`,
+  `,
   [articleFields],
 );
 
 export async function articlesTable(visit: MemberVisit, id: string) {
   const { t, format, query } = visit;
-  const rows = await pageOf(visit, async (asked) => (await query(articlesDocument, { id, ...asked })).priceList?.articles, 'articles');
+  const rows = await pageOf(
+    visit,
+    async (asked) => (await query(articlesDocument, { id, ...asked })).priceList?.articles,
+    'articles',
+  );
   return (
     <Table
       id="articles"
@@ -49,7 +66,11 @@ export async function articlesTable(visit: MemberVisit, id: string) {
         unit: { label: t('round.unit'), value: (one) => one.unit, place: 'brief' },
         case: { label: t('round.case'), value: (one) => Number(one.caseSize), place: 'brief' },
         tax: { label: t('round.tax'), value: (one) => format.percent(one.taxRate), place: 'brief' },
-        alone: { label: t('round.shopPrice'), value: (one) => one.priceAlone && priced(one.priceAlone), place: 'brief' },
+        alone: {
+          label: t('round.shopPrice'),
+          value: (one) => one.priceAlone && priced(one.priceAlone),
+          place: 'brief',
+        },
         price: { label: t('round.price'), value: listPriceOf, note: (one) => tiersOf(visit, one), place: 'key' },
       }}
     />
@@ -68,13 +89,25 @@ export const priceListPage: Page = async (visit, id = '', part) => {
   const actions = (
     <>
       {agreement && <LinkButton href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</LinkButton>}
-      {isCoordinator(visit) && <LinkButton href={linkTo('rounds', id, 'propose')} look="primary">{t('round.propose.title')}</LinkButton>}
+      {isCoordinator(visit) && (
+        <LinkButton href={linkTo('rounds', id, 'propose')} look="primary">
+          {t('round.propose.title')}
+        </LinkButton>
+      )}
     </>
   );
-  const note = dotted(t('round.articleCount', { count: articleCount }), `${t('round.prices.imported')} ${momentOf(visit, importedAt)}`);
+  const note = dotted(
+    t('round.articleCount', { count: articleCount }),
+    `${t('round.prices.imported')} ${momentOf(visit, importedAt)}`,
+  );
   const body = (
     <>
-      <PageHeader title={title} note={note} back={[linkTo('rounds', 'prices'), t('round.prices.title')]} actions={actions} />
+      <PageHeader
+        title={title}
+        note={note}
+        back={[linkTo('rounds', 'prices'), t('round.prices.title')]}
+        actions={actions}
+      />
       {changes && (
         <Card>
           <ChangeSummary of={changes} />

@@ -1,5 +1,18 @@
 // The terms of an agreement: to read, and to propose with a price list.
-import { Card, Checkbox, DateField, EvidenceField, Facts, Field, FieldGroup, Form, MoneyField, PageHeader, PercentField, SelectField } from '../../../components';
+import {
+  Card,
+  Checkbox,
+  DateField,
+  EvidenceField,
+  Facts,
+  Field,
+  FieldGroup,
+  Form,
+  MoneyField,
+  PageHeader,
+  PercentField,
+  SelectField,
+} from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, type MemberVisit } from '../../../visit';
 import type { Terms } from '../fields.query';
@@ -29,7 +42,13 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
 /** Terms last a year at most, and the form sends the end of the day. */
 const usualValidity = 363 * 86_400_000;
 
-function TermsFields({ visit: { t, format, who }, terms }: { readonly visit: MemberVisit; readonly terms: Terms | undefined }) {
+function TermsFields({
+  visit: { t, format, who },
+  terms,
+}: {
+  readonly visit: MemberVisit;
+  readonly terms: Terms | undefined;
+}) {
   const money = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom') => ({
     name: `terms.${name}`,
     currency: who.association!.currency,
@@ -40,17 +59,48 @@ function TermsFields({ visit: { t, format, who }, terms }: { readonly visit: Mem
   const payments = t.labels('round.terms.pay', ['BEFORE_LOADING', 'ON_DELIVERY', 'IN_30_DAYS', 'IN_60_DAYS']);
   return (
     <>
-      <MoneyField {...money('ceiling')} label={t('round.terms.ceiling')} hint={t('round.terms.ceilingHint')} size={14} required />
-      <DateField name="terms.expiresAt" sentMoment="end" label={t('round.terms.expiresAt')} value={format.field(new Date(lastMoment).toISOString())} required />
+      <MoneyField
+        {...money('ceiling')}
+        label={t('round.terms.ceiling')}
+        hint={t('round.terms.ceilingHint')}
+        size={14}
+        required
+      />
+      <DateField
+        name="terms.expiresAt"
+        sentMoment="end"
+        label={t('round.terms.expiresAt')}
+        value={format.field(new Date(lastMoment).toISOString())}
+        required
+      />
       <MoneyField {...money('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} required />
-      <SelectField name="terms.payment" label={t('round.terms.payment')} options={payments} value={terms?.payment ?? 'IN_30_DAYS'} />
+      <SelectField
+        name="terms.payment"
+        label={t('round.terms.payment')}
+        options={payments}
+        value={terms?.payment ?? 'IN_30_DAYS'}
+      />
       <FieldGroup label={t('round.terms.optional')}>
         <MoneyField {...money('minimumOrder')} label={t('round.terms.minimumOrder')} />
         <MoneyField {...money('freeFrom')} label={t('round.terms.freeFrom')} />
-        <PercentField name="terms.freightTaxRate" label={t('round.terms.freightTaxRate')} value={terms?.freightTaxRate ?? '0'} />
-        <SelectField name="terms.freightBy" label={t('round.terms.freightBy')} options={t.labels('round.terms.by', ['VALUE', 'WEIGHT'])} value={terms?.freightBy} />
+        <PercentField
+          name="terms.freightTaxRate"
+          label={t('round.terms.freightTaxRate')}
+          value={terms?.freightTaxRate ?? '0'}
+        />
+        <SelectField
+          name="terms.freightBy"
+          label={t('round.terms.freightBy')}
+          options={t.labels('round.terms.by', ['VALUE', 'WEIGHT'])}
+          value={terms?.freightBy}
+        />
       </FieldGroup>
-      <PercentField name="terms.fillFrom" label={t('round.terms.fillFrom')} hint={t('round.terms.fillFromHint')} value={terms?.fillFrom ?? '1'} />
+      <PercentField
+        name="terms.fillFrom"
+        label={t('round.terms.fillFrom')}
+        hint={t('round.terms.fillFromHint')}
+        value={terms?.fillFrom ?? '1'}
+      />
       <Checkbox name="terms.paidAhead" checked={terms?.paidAhead ?? false}>
         {t('round.terms.paidAhead')}
       </Checkbox>
@@ -59,7 +109,8 @@ function TermsFields({ visit: { t, format, who }, terms }: { readonly visit: Mem
 }
 
 /** "Adama Mill" gives ADAMA. */
-const codeFor = (name: string): string | undefined => /[A-Z][A-Z0-9]{1,11}/.exec(name.normalize('NFKD').replace(/\p{M}/gu, '').toUpperCase())?.[0];
+const codeFor = (name: string): string | undefined =>
+  /[A-Z][A-Z0-9]{1,11}/.exec(name.normalize('NFKD').replace(/\p{M}/gu, '').toUpperCase())?.[0];
 
 export function proposePage(
   visit: MemberVisit,
@@ -73,11 +124,29 @@ export function proposePage(
   const values = { priceListId, supplierId: supplier.id, code: agreement?.code };
   const body = (
     <>
-      <PageHeader title={title} note={t('round.propose.about', { currency: who.association!.currency })} back={[back, t('round.prices.of', { supplier: nameOf(visit, supplier) })]} />
+      <PageHeader
+        title={title}
+        note={t('round.propose.about', { currency: who.association!.currency })}
+        back={[back, t('round.prices.of', { supplier: nameOf(visit, supplier) })]}
+      />
       <Card>
-        <Form mutation="proposeSupplyTerms" values={values} submit={t('round.propose.submit')} then={linkTo('rounds', '{id}')} cancel={back}>
+        <Form
+          mutation="proposeSupplyTerms"
+          values={values}
+          submit={t('round.propose.submit')}
+          then={linkTo('rounds', '{id}')}
+          cancel={back}
+        >
           {!agreement && (
-            <Field name="code" label={t('round.propose.code')} hint={t('round.propose.codeHint')} value={codeFor(supplier.name ?? '')} size={12} autocapitalize="characters" required />
+            <Field
+              name="code"
+              label={t('round.propose.code')}
+              hint={t('round.propose.codeHint')}
+              value={codeFor(supplier.name ?? '')}
+              size={12}
+              autocapitalize="characters"
+              required
+            />
           )}
           <TermsFields visit={visit} terms={version?.terms} />
           <EvidenceField label={t('round.propose.offer')} required />

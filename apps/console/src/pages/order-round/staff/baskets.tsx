@@ -15,20 +15,41 @@ function memberColumns({ visit, round }: StaffProps): Record<'member' | 'status'
   const { t, linkTo } = visit;
   const statusOf = ({ status, paperWaits, isPaidAhead }: Answer) => {
     if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' } as const;
-    if (status === 'FILLED' && isPaidAhead !== null) return isPaidAhead ? ({ text: t('round.answer.paid'), tone: 'good' } as const) : ({ text: t('round.answer.unpaid'), tone: 'bad' } as const);
+    if (status === 'FILLED' && isPaidAhead !== null)
+      return isPaidAhead
+        ? ({ text: t('round.answer.paid'), tone: 'good' } as const)
+        : ({ text: t('round.answer.unpaid'), tone: 'bad' } as const);
     return { text: t(`round.answer.${status}`), tone: status === 'FILLED' ? 'good' : undefined } as const;
   };
   return {
-    member: { label: t('round.member'), value: (one) => nameOf(visit, one.enterprise), href: (one) => linkTo('rounds', round.id, 'members', one.enterprise!.id), note: (one) => one.leftOutReason },
-    status: { label: t('round.status'), value: (one) => statusOf(one).text, cell: (one) => <Badge tone={statusOf(one).tone}>{statusOf(one).text}</Badge>, place: 'brief' },
+    member: {
+      label: t('round.member'),
+      value: (one) => nameOf(visit, one.enterprise),
+      href: (one) => linkTo('rounds', round.id, 'members', one.enterprise!.id),
+      note: (one) => one.leftOutReason,
+    },
+    status: {
+      label: t('round.status'),
+      value: (one) => statusOf(one).text,
+      cell: (one) => <Badge tone={statusOf(one).tone}>{statusOf(one).text}</Badge>,
+      place: 'brief',
+    },
   };
 }
 
 /** Shows the order without the ticked baskets, before it is placed. */
 async function withoutTicked({ visit, round }: StaffProps, ticked: readonly Answer[]): Promise<PageContent> {
   const leftOut = ticked.map(({ enterprise }) => ({ id: enterprise!.id, name: nameOf(visit, enterprise) }));
-  const smaller = (await roundFor(visit, round.id, leftOut.map(({ id }) => id)))!;
-  const page = partOf({ visit, round }, { title: visit.t('round.place.leaveOut') }, <PlaceOrder visit={visit} round={smaller} leftOut={leftOut} />);
+  const smaller = (await roundFor(
+    visit,
+    round.id,
+    leftOut.map(({ id }) => id),
+  ))!;
+  const page = partOf(
+    { visit, round },
+    { title: visit.t('round.place.leaveOut') },
+    <PlaceOrder visit={visit} round={smaller} leftOut={leftOut} />,
+  );
   return { ...page, isNarrow: true };
 }
 
@@ -37,10 +58,15 @@ export async function basketsPage(props: StaffProps): Promise<PageContent> {
   const { t, form } = visit;
   const rows = await answersIn(visit, round.id);
   const mayLeaveOut = round.phase === 'CLOSED' && maySend(round, 'changeRoundDeadline');
-  const ticked = rows.filter(({ enterprise, status }) => status === 'FILLED' && form?.getAll('without').includes(enterprise!.id));
+  const ticked = rows.filter(
+    ({ enterprise, status }) => status === 'FILLED' && form?.getAll('without').includes(enterprise!.id),
+  );
   if (mayLeaveOut && ticked.length > 0) return withoutTicked(props, ticked);
   const seesBills = unlessWithheld(() => rows.some(({ bill }) => bill));
-  const filters = { all: { label: t('round.answer.all') }, unpaid: { label: t('round.answer.unpaid'), keeps: (one: Answer) => one.isPaidAhead === false } };
+  const filters = {
+    all: { label: t('round.answer.all') },
+    unpaid: { label: t('round.answer.unpaid'), keeps: (one: Answer) => one.isPaidAhead === false },
+  };
   return tabOf(
     props,
     <Table
@@ -49,12 +75,20 @@ export async function basketsPage(props: StaffProps): Promise<PageContent> {
       hasSearch={rows.length > 8}
       hasDownload
       {...(round.terms.paidAhead && !round.orderedAt && { filters })}
-      {...(mayLeaveOut && { select: { name: 'without', value: (one: Answer) => one.enterprise!.id }, buttons: <button>{t('round.place.leaveOutTicked')}</button> })}
+      {...(mayLeaveOut && {
+        select: { name: 'without', value: (one: Answer) => one.enterprise!.id },
+        buttons: <button>{t('round.place.leaveOutTicked')}</button>,
+      })}
       columns={{
         ...memberColumns(props),
         goods: { label: t('round.goods'), value: (one) => one.goods, total: true, place: 'key' },
         limit: !round.orderedAt && { label: t('round.atMost'), value: (one) => one.limitWithTax, place: 'brief' },
-        billed: seesBills && { label: t('round.phase.BILLED'), value: (one) => one.bill?.total, total: true, place: 'brief' },
+        billed: seesBills && {
+          label: t('round.phase.BILLED'),
+          value: (one) => one.bill?.total,
+          total: true,
+          place: 'brief',
+        },
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />,
@@ -76,7 +110,14 @@ export async function silentPage(props: StaffProps): Promise<PageContent> {
           <Send to={null} text={text} subject={round.title} />
         </Card>
       )}
-      <Table name={t('round.answer.NO_ANSWER')} rows={rows} hasSearch={rows.length > 8} hasDownload columns={memberColumns(props)} empty={<EmptyState icon="check" title={t('round.remind.nobody')} />} />
+      <Table
+        name={t('round.answer.NO_ANSWER')}
+        rows={rows}
+        hasSearch={rows.length > 8}
+        hasDownload
+        columns={memberColumns(props)}
+        empty={<EmptyState icon="check" title={t('round.remind.nobody')} />}
+      />
     </>,
   );
 }

@@ -11,19 +11,36 @@ export function BillingCard({ visit, round }: StaffProps) {
   const { t, format, linkTo } = visit;
   const { id, billing, billedAt, nextStep, viewerActions } = round;
   if (!billing) return null;
-  const parts = (['goods', 'freight', 'fee', 'tax'] as const).map((part) => [t(`round.${part}`), format.money(billing[part])] as const);
+  const parts = (['goods', 'freight', 'fee', 'tax'] as const).map(
+    (part) => [t(`round.${part}`), format.money(billing[part])] as const,
+  );
   const isDue = nextStep?.command === 'billRound' && isViewersStep(round, 'billRound');
   const refusal = isDue && viewerActions.find(({ command }) => command === 'billRound')?.refusal;
   const borne = Number(billing.borne.amount);
   const submit = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount: format.money(billing.total) });
   return (
-    <Card title={t(billing.isBilled ? 'round.figures.billed' : 'round.steps.billRound.title')} note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}>
+    <Card
+      title={t(billing.isBilled ? 'round.figures.billed' : 'round.steps.billRound.title')}
+      note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}
+    >
       <Facts of={parts} total={[t('round.total'), format.money(billing.total)]} />
-      {borne !== 0 && <Notice>{t(borne > 0 ? 'round.bill.borne' : 'round.bill.gain', { amount: format.money({ ...billing.borne, amount: billing.borne.amount.replace('-', '') }) })}</Notice>}
+      {borne !== 0 && (
+        <Notice>
+          {t(borne > 0 ? 'round.bill.borne' : 'round.bill.gain', {
+            amount: format.money({ ...billing.borne, amount: billing.borne.amount.replace('-', '') }),
+          })}
+        </Notice>
+      )}
       {refusal && <Notice tone="bad">{t.refusal(refusal)}</Notice>}
       <Row>
-        {isDue && !refusal && <Form mutation="billRound" values={{ roundId: id }} submit={submit} then={linkTo('rounds', id, 'billing')} />}
-        {billedAt && keepsBooks(visit) && <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">{t('round.bill.invoices')}</LinkButton>}
+        {isDue && !refusal && (
+          <Form mutation="billRound" values={{ roundId: id }} submit={submit} then={linkTo('rounds', id, 'billing')} />
+        )}
+        {billedAt && keepsBooks(visit) && (
+          <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">
+            {t('round.bill.invoices')}
+          </LinkButton>
+        )}
       </Row>
     </Card>
   );
@@ -35,13 +52,30 @@ function SupplierInvoices({ visit: { t, linkTo }, round }: StaffProps) {
   const { id, invoices } = round;
   if (!invoices) return null;
   const last = invoices.findLast(({ status }) => status !== 'VOIDED');
-  const record = maySend(round, 'recordRoundInvoice') || (isViewersStep(round, 'recordRoundInvoice') && last?.status === 'OWED');
-  const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) => `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
+  const record =
+    maySend(round, 'recordRoundInvoice') || (isViewersStep(round, 'recordRoundInvoice') && last?.status === 'OWED');
+  const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
+    `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
   return (
     <Card
       title={t('round.invoice.list')}
-      action={record && <LinkButton href={linkTo('rounds', id, 'invoice')}>{t(invoiceOf(round) ? 'round.credit.title' : 'round.invoice.submit')}</LinkButton>}
-      footer={last && maySend(round, 'voidRoundInvoice') && <FormWithReason title={t('round.invoice.void', { name: nameOf(last) })} mutation="voidRoundInvoice" values={{ invoiceId: last.id }} />}
+      action={
+        record && (
+          <LinkButton href={linkTo('rounds', id, 'invoice')}>
+            {t(invoiceOf(round) ? 'round.credit.title' : 'round.invoice.submit')}
+          </LinkButton>
+        )
+      }
+      footer={
+        last &&
+        maySend(round, 'voidRoundInvoice') && (
+          <FormWithReason
+            title={t('round.invoice.void', { name: nameOf(last) })}
+            mutation="voidRoundInvoice"
+            values={{ invoiceId: last.id }}
+          />
+        )
+      }
       isFlush
     >
       <Table
@@ -50,7 +84,11 @@ function SupplierInvoices({ visit: { t, linkTo }, round }: StaffProps) {
         isBare
         columns={{
           number: { label: t('invoices.number'), value: nameOf, href: (one) => one.evidence.path ?? undefined },
-          status: { label: t('round.status'), cell: ({ status }) => <Badge tone={tones[status]}>{t(`round.invoice.status.${status}`)}</Badge>, place: 'brief' },
+          status: {
+            label: t('round.status'),
+            cell: ({ status }) => <Badge tone={tones[status]}>{t(`round.invoice.status.${status}`)}</Badge>,
+            place: 'brief',
+          },
           day: { label: t('round.invoice.day'), value: (one) => ({ at: one.invoicedAt }), place: 'brief' },
           total: { label: t('round.total'), value: (one) => one.total, place: 'key' },
         }}

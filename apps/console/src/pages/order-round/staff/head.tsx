@@ -11,11 +11,25 @@ function Figures({ visit: { t, format }, round: { order, billing, orderedAt, ter
   if (!order) return null;
   const saving = billing ? billing.saving : order.savingOnGoods;
   const unfilled = order.lines.filter(({ toFillCase }) => isPositive(toFillCase)).length;
-  const minimum = !orderedAt && terms.minimumOrder && t('round.figures.minimum', { goods: format.exact(order.goods), minimum: format.exact(terms.minimumOrder) });
+  const minimum =
+    !orderedAt &&
+    terms.minimumOrder &&
+    t('round.figures.minimum', { goods: format.exact(order.goods), minimum: format.exact(terms.minimumOrder) });
   return (
     <Stats>
-      {billing?.isBilled ? <Stat label={t('round.figures.billed')} value={billing.total} /> : <Stat label={t(orderedAt ? 'round.ordered' : 'round.figures.soFar')} value={order.total} note={minimum} />}
-      {saving && <Stat label={t(billedAt ? 'round.figures.saved' : 'round.figures.willSave')} value={saving} note={!billing && t('round.basket.beforeCosts')} isSaved />}
+      {billing?.isBilled ? (
+        <Stat label={t('round.figures.billed')} value={billing.total} />
+      ) : (
+        <Stat label={t(orderedAt ? 'round.ordered' : 'round.figures.soFar')} value={order.total} note={minimum} />
+      )}
+      {saving && (
+        <Stat
+          label={t(billedAt ? 'round.figures.saved' : 'round.figures.willSave')}
+          value={saving}
+          note={!billing && t('round.basket.beforeCosts')}
+          isSaved
+        />
+      )}
       <Stat label={t('round.figures.members')} value={order.basketCount} />
       {!orderedAt && <Stat label={t('round.figures.unfilled')} value={unfilled} />}
     </Stats>
@@ -40,9 +54,21 @@ function Actions({ visit: { t, linkTo }, round }: StaffProps) {
   return (
     <>
       {more.length > 0 && <Menu label={t('round.more')}>{more}</Menu>}
-      {phase === 'OPEN' && maySend(round, 'changeRoundDeadline') && <LinkButton href={linkTo('rounds', id, 'meeting')} icon="people">{t('round.meeting.title')}</LinkButton>}
-      {phase === 'ORDERED' && order && <LinkButton href={linkTo('rounds', id, 'order')} icon="print">{t('round.purchaseOrder.title')}</LinkButton>}
-      {phase === 'RECEIVED' && <LinkButton href={linkTo('rounds', id, 'slips')} icon="print">{t('round.slips.title')}</LinkButton>}
+      {phase === 'OPEN' && maySend(round, 'changeRoundDeadline') && (
+        <LinkButton href={linkTo('rounds', id, 'meeting')} icon="people">
+          {t('round.meeting.title')}
+        </LinkButton>
+      )}
+      {phase === 'ORDERED' && order && (
+        <LinkButton href={linkTo('rounds', id, 'order')} icon="print">
+          {t('round.purchaseOrder.title')}
+        </LinkButton>
+      )}
+      {phase === 'RECEIVED' && (
+        <LinkButton href={linkTo('rounds', id, 'slips')} icon="print">
+          {t('round.slips.title')}
+        </LinkButton>
+      )}
     </>
   );
 }
@@ -74,7 +100,11 @@ export function tabOf({ visit, round }: StaffProps, content: ComponentChildren):
 }
 
 /** A page below the round, with the way back to it. */
-export function partOf({ visit, round }: StaffProps, header: Omit<Parameters<typeof PageHeader>[0], 'title'> & { title: string }, content: ComponentChildren): PageContent {
+export function partOf(
+  { visit, round }: StaffProps,
+  header: Omit<Parameters<typeof PageHeader>[0], 'title'> & { title: string },
+  content: ComponentChildren,
+): PageContent {
   const body = (
     <>
       <PageHeader back={[visit.linkTo('rounds', round.id), round.title]} {...header} />

@@ -1,12 +1,26 @@
 // Records the supplier's invoice or, once there is one, a credit note.
-import { Card, DateField, EvidenceField, Field, Form, Hidden, MoneyField, MutationForm, NumberField, PercentField, Row, Table } from '../../../components';
+import {
+  Card,
+  DateField,
+  EvidenceField,
+  Field,
+  Form,
+  Hidden,
+  MoneyField,
+  MutationForm,
+  NumberField,
+  PercentField,
+  Row,
+  Table,
+} from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isPositive, priced } from '../words';
 import { partOf } from './head';
 import type { OrderLine, StaffProps } from './query';
 
 /** The invoice that stands. A credit note names it. */
-export const invoiceOf = ({ invoices }: StaffProps['round']) => invoices?.find(({ status, isCreditNote }) => status !== 'VOIDED' && !isCreditNote);
+export const invoiceOf = ({ invoices }: StaffProps['round']) =>
+  invoices?.find(({ status, isCreditNote }) => status !== 'VOIDED' && !isCreditNote);
 
 /** @param total what the field of the total has at first */
 function DocumentFields({ visit: { t, format }, round, total }: StaffProps & { readonly total?: string }) {
@@ -14,10 +28,23 @@ function DocumentFields({ visit: { t, format }, round, total }: StaffProps & { r
   return (
     <>
       <Field name="number" label={t(isCredit ? 'round.credit.number' : 'round.invoice.number')} size={16} required />
-      <MoneyField name="total" currency={round.currency} label={t(isCredit ? 'round.credit.total' : 'round.invoice.total', { currency: round.currency })} hint={t('round.invoice.totalHint')} value={total && format.typed(total)} size={14} required />
+      <MoneyField
+        name="total"
+        currency={round.currency}
+        label={t(isCredit ? 'round.credit.total' : 'round.invoice.total', { currency: round.currency })}
+        hint={t('round.invoice.totalHint')}
+        value={total && format.typed(total)}
+        size={14}
+        required
+      />
       <EvidenceField label={t('round.invoice.paper')} required />
       <div class="inline">
-        <DateField name="invoicedAt" sentMoment="start" label={t('round.invoice.day')} value={format.field(format.now)} />
+        <DateField
+          name="invoicedAt"
+          sentMoment="start"
+          label={t('round.invoice.day')}
+          value={format.field(format.now)}
+        />
         {!isCredit && <DateField name="dueAt" sentMoment="end" label={t('round.invoice.dueAt')} />}
       </div>
     </>
@@ -44,12 +71,24 @@ export function InvoiceForm({ visit, round }: StaffProps) {
 
 function Lines({ visit: { t, format }, round }: StaffProps) {
   const isCredit = Boolean(invoiceOf(round));
-  const lines = (round.order?.lines ?? []).filter((one) => (isCredit ? one.invoiced : isPositive(one.quantity) || isPositive(one.received)));
-  const stated = (one: OrderLine) => one.invoiced ?? { quantity: one.received ?? '0', unitPrice: one.unitPrice, taxRate: one.article.taxRate };
+  const lines = (round.order?.lines ?? []).filter((one) =>
+    isCredit ? one.invoiced : isPositive(one.quantity) || isPositive(one.received),
+  );
+  const stated = (one: OrderLine) =>
+    one.invoiced ?? { quantity: one.received ?? '0', unitPrice: one.unitPrice, taxRate: one.article.taxRate };
   const field = (one: OrderLine, name: string, label: string) =>
-    ({ name: `lines.${lines.indexOf(one)}.${name}`, label: `${label}: ${one.article.name}`, isLabelHidden: true, size: 6, required: true }) as const;
+    ({
+      name: `lines.${lines.indexOf(one)}.${name}`,
+      label: `${label}: ${one.article.name}`,
+      isLabelHidden: true,
+      size: 6,
+      required: true,
+    }) as const;
   const agreed = ({ received, article: { unit }, unitPrice }: OrderLine) =>
-    t('round.invoice.agreed', { quantity: format.quantity({ value: received ?? '0', unit }), price: format.exact(priced(unitPrice)) });
+    t('round.invoice.agreed', {
+      quantity: format.quantity({ value: received ?? '0', unit }),
+      price: format.exact(priced(unitPrice)),
+    });
   return (
     <Table
       name={t('round.articles')}
@@ -64,12 +103,27 @@ function Lines({ visit: { t, format }, round }: StaffProps) {
           cell: (one) => (
             <>
               <Hidden values={{ [`lines.${lines.indexOf(one)}.article`]: one.article.code }} />
-              <NumberField {...field(one, 'quantity', t('round.quantity'))} value={format.typed(stated(one).quantity)} />
+              <NumberField
+                {...field(one, 'quantity', t('round.quantity'))}
+                value={format.typed(stated(one).quantity)}
+              />
             </>
           ),
         },
-        price: { label: t('round.price'), cell: (one) => <MoneyField {...field(one, 'unitPrice', t('round.price'))} currency={round.currency} value={format.typed(stated(one).unitPrice.amount)} /> },
-        tax: { label: t('round.tax'), cell: (one) => <PercentField {...field(one, 'taxRate', t('round.tax'))} value={stated(one).taxRate} /> },
+        price: {
+          label: t('round.price'),
+          cell: (one) => (
+            <MoneyField
+              {...field(one, 'unitPrice', t('round.price'))}
+              currency={round.currency}
+              value={format.typed(stated(one).unitPrice.amount)}
+            />
+          ),
+        },
+        tax: {
+          label: t('round.tax'),
+          cell: (one) => <PercentField {...field(one, 'taxRate', t('round.tax'))} value={stated(one).taxRate} />,
+        },
       }}
     />
   );
@@ -85,11 +139,23 @@ export function invoicePage(props: StaffProps): PageContent | undefined {
   return partOf(
     props,
     { title: t(credits ? 'round.credit.title' : 'round.steps.recordRoundInvoice.title') },
-    <MutationForm mutation="recordRoundInvoice" values={{ roundId: id, credits }} then={linkTo('rounds', id)} done={credits && t('round.credit.done')} class="stack">
+    <MutationForm
+      mutation="recordRoundInvoice"
+      values={{ roundId: id, credits }}
+      then={linkTo('rounds', id)}
+      done={credits && t('round.credit.done')}
+      class="stack"
+    >
       <Lines {...props} />
       <Card>
         <div class="form">
-          <MoneyField name="freight" currency={currency} label={t('round.invoice.freight')} value={format.typed(billing.supplierFreight.amount)} required />
+          <MoneyField
+            name="freight"
+            currency={currency}
+            label={t('round.invoice.freight')}
+            value={format.typed(billing.supplierFreight.amount)}
+            required
+          />
           <DocumentFields {...props} />
           <Row>
             <button class="primary">{t(credits ? 'round.credit.submit' : 'round.invoice.submit')}</button>

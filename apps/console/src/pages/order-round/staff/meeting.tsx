@@ -1,7 +1,17 @@
 // Baskets from a meeting, as a table of members and articles. A basket replaces the one before it, and the table has
 // only some articles. So it lists only the members that have not answered.
 import { graphql } from '../../../api/graphql';
-import { EmptyState, EvidenceField, Hidden, LinkButton, NumberField, pageOf, PrintSheet, Table, type Column } from '../../../components';
+import {
+  EmptyState,
+  EvidenceField,
+  Hidden,
+  LinkButton,
+  NumberField,
+  pageOf,
+  PrintSheet,
+  Table,
+  type Column,
+} from '../../../components';
 import type { PageContent } from '../../../frame';
 import { withParameter, type MemberVisit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
@@ -11,17 +21,28 @@ import { answersIn, type StaffProps } from './query';
 
 const document = graphql(
   `
-  query MeetingArticles($id: ID!, $first: Int!, $after: String, $search: String, $chosen: [BasketLineInput!]!) {
-    orderRound(id: $id) {
-      articles(first: $first, after: $after, search: $search) {
-        totalCount
-        pageInfo { hasNextPage endCursor }
-        nodes { ...ArticleFields }
+    query MeetingArticles($id: ID!, $first: Int!, $after: String, $search: String, $chosen: [BasketLineInput!]!) {
+      orderRound(id: $id) {
+        articles(first: $first, after: $after, search: $search) {
+          totalCount
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
+          nodes {
+            ...ArticleFields
+          }
+        }
+        basketQuote(lines: $chosen) {
+          lines {
+            article {
+              ...ArticleFields
+            }
+          }
+        }
       }
-      basketQuote(lines: $chosen) { lines { article { ...ArticleFields } } }
     }
-  }
-`,
+  `,
   [articleFields],
 );
 
@@ -32,12 +53,26 @@ const linkWith = (visit: MemberVisit, codes: readonly string[]) => withParameter
 
 async function chooser({ visit, round: { id } }: StaffProps, codes: readonly string[]) {
   const { t, query } = visit;
-  const rows = await pageOf(visit, async (asked) => (await query(document, { id, chosen: [], ...asked })).orderRound?.articles, 'articles');
+  const rows = await pageOf(
+    visit,
+    async (asked) => (await query(document, { id, chosen: [], ...asked })).orderRound?.articles,
+    'articles',
+  );
   const button = ({ code }: Article) =>
     codes.includes(code) ? (
-      <LinkButton href={linkWith(visit, codes.filter((one) => one !== code))} look="quiet">{t('round.meeting.remove')}</LinkButton>
+      <LinkButton
+        href={linkWith(
+          visit,
+          codes.filter((one) => one !== code),
+        )}
+        look="quiet"
+      >
+        {t('round.meeting.remove')}
+      </LinkButton>
     ) : (
-      codes.length < mostColumns && <LinkButton href={linkWith(visit, [...codes, code])}>{t('round.meeting.add')}</LinkButton>
+      codes.length < mostColumns && (
+        <LinkButton href={linkWith(visit, [...codes, code])}>{t('round.meeting.add')}</LinkButton>
+      )
     );
   return (
     <Table
@@ -64,8 +99,18 @@ function Grid({ visit: { t, linkTo }, round: { id }, members, articles }: GridPr
     label: `${name} (${unit})`,
     cell: (member) => (
       <>
-        <Hidden values={{ [`baskets.${member.row}.lines.${place}.article`]: code, [`baskets.${member.row}.enterpriseId`]: place === 0 ? member.id : undefined }} />
-        <NumberField name={`baskets.${member.row}.lines.${place}.quantity`} label={`${member.name}: ${name}`} isLabelHidden size={3} />
+        <Hidden
+          values={{
+            [`baskets.${member.row}.lines.${place}.article`]: code,
+            [`baskets.${member.row}.enterpriseId`]: place === 0 ? member.id : undefined,
+          }}
+        />
+        <NumberField
+          name={`baskets.${member.row}.lines.${place}.quantity`}
+          label={`${member.name}: ${name}`}
+          isLabelHidden
+          size={3}
+        />
       </>
     ),
   });
@@ -74,7 +119,10 @@ function Grid({ visit: { t, linkTo }, round: { id }, members, articles }: GridPr
       name={t('round.meeting.title')}
       rows={members}
       form={{ mutation: 'setBaskets', values: { roundId: id, isSignedList: 'true' }, then: linkTo('rounds', id) }}
-      columns={{ member: { label: t('round.member'), value: (one) => one.name }, ...Object.fromEntries(articles.map((one, place) => [`article${place}`, column(one, place)])) }}
+      columns={{
+        member: { label: t('round.member'), value: (one) => one.name },
+        ...Object.fromEntries(articles.map((one, place) => [`article${place}`, column(one, place)])),
+      }}
       buttons={
         <>
           <EvidenceField label={t('round.paper.signed')} required />
@@ -87,11 +135,24 @@ function Grid({ visit: { t, linkTo }, round: { id }, members, articles }: GridPr
 }
 
 function ListToSign({ visit: { t, format, who }, round, members, articles }: GridProps) {
-  const headings = [...articles.map((one) => `${one.name}, ${format.exact(listPriceOf(one))} / ${one.unit}`), t('round.signature')];
+  const headings = [
+    ...articles.map((one) => `${one.name}, ${format.exact(listPriceOf(one))} / ${one.unit}`),
+    t('round.signature'),
+  ];
   const blanks = Object.fromEntries(headings.map((label, place) => [`blank${place}`, { label }]));
   return (
-    <PrintSheet from={who.association?.name} title={round.title} footer={t('round.meeting.promise', { currency: round.currency })}>
-      <Table name={round.title} rows={members} pageSize={Infinity} isBare columns={{ member: { label: t('round.member'), value: (one) => one.name }, ...blanks }} />
+    <PrintSheet
+      from={who.association?.name}
+      title={round.title}
+      footer={t('round.meeting.promise', { currency: round.currency })}
+    >
+      <Table
+        name={round.title}
+        rows={members}
+        pageSize={Infinity}
+        isBare
+        columns={{ member: { label: t('round.member'), value: (one) => one.name }, ...blanks }}
+      />
     </PrintSheet>
   );
 }
@@ -102,20 +163,35 @@ export async function meetingPage(props: StaffProps): Promise<PageContent | unde
   if (round.phase !== 'OPEN' && !visit.refused) return undefined;
   const isShort = round.articles.nodes.length <= mostColumns;
   const named = [...new Set(address.searchParams.get('columns')?.split(/\r?\n/).filter(Boolean))].slice(0, mostColumns);
-  const chosen = (isShort ? round.articles.nodes.map(({ code }) => code) : named).map((article) => ({ article, quantity: '0' }));
-  const articles = (await query(document, { id: round.id, first: 1, chosen })).orderRound!.basketQuote.lines.map(({ article }) => article);
+  const chosen = (isShort ? round.articles.nodes.map(({ code }) => code) : named).map((article) => ({
+    article,
+    quantity: '0',
+  }));
+  const articles = (await query(document, { id: round.id, first: 1, chosen })).orderRound!.basketQuote.lines.map(
+    ({ article }) => article,
+  );
   const silent = (await answersIn(visit, round.id, 'NO_ANSWER')).filter(({ paperWaits }) => !paperWaits);
   const listed = silent.map(({ enterprise }) => ({ id: enterprise!.id, name: nameOf(visit, enterprise) }));
-  const members = listed.sort((a, b) => a.name.localeCompare(b.name, visit.format.language, { numeric: true })).map((one, row) => ({ ...one, row }));
+  const members = listed
+    .sort((a, b) => a.name.localeCompare(b.name, visit.format.language, { numeric: true }))
+    .map((one, row) => ({ ...one, row }));
   const [grid, title] = [{ ...props, members, articles }, t('round.meeting.title')];
   if (address.searchParams.has('paper')) return partOf(props, { title }, <ListToSign {...grid} />);
-  const actions = articles.length > 0 && <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">{t('round.meeting.print')}</LinkButton>;
+  const actions = articles.length > 0 && (
+    <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">
+      {t('round.meeting.print')}
+    </LinkButton>
+  );
   return partOf(
     props,
     { title, note: t('round.meeting.about'), actions },
     <>
       {articles.length > 0 && <Grid {...grid} />}
-      {!isShort && (await chooser(props, articles.map(({ code }) => code)))}
+      {!isShort &&
+        (await chooser(
+          props,
+          articles.map(({ code }) => code),
+        ))}
     </>,
   );
 }

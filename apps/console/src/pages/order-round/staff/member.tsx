@@ -13,17 +13,31 @@ import { partOf } from './head';
 import { OtherArticles } from './other-articles';
 import { basketDocument, type StaffProps } from './query';
 
-function HandOutForm({ visit: { t, format, linkTo }, round, basket: { lines, enterprise } }: StaffProps & { readonly basket: Basket }) {
+function HandOutForm({
+  visit: { t, format, linkTo },
+  round,
+  basket: { lines, enterprise },
+}: StaffProps & { readonly basket: Basket }) {
   const arrived = round.order?.lines.filter(({ received }) => isPositive(received)).map(({ article }) => article);
   const others = arrived?.filter(({ code }) => !lines.some(({ article }) => article.code === code));
   const values = { roundId: round.id, 'members.0.enterpriseId': enterprise?.id };
   return (
     <Card title={t('round.handOut.title')} note={t('round.handOut.about')}>
-      <Form mutation="recordRoundHandOut" values={values} submit={t('round.handOut.submit')} then={linkTo('rounds', round.id, 'baskets')}>
+      <Form
+        mutation="recordRoundHandOut"
+        values={values}
+        submit={t('round.handOut.submit')}
+        then={linkTo('rounds', round.id, 'baskets')}
+      >
         {lines.map(({ article: { code, name, unit }, taken }, row) => (
           <>
             <Hidden values={{ [`members.0.lines.${row}.article`]: code }} />
-            <NumberField name={`members.0.lines.${row}.quantity`} label={`${name} (${unit})`} value={format.typed(taken ?? '0')} required />
+            <NumberField
+              name={`members.0.lines.${row}.quantity`}
+              label={`${name} (${unit})`}
+              value={format.typed(taken ?? '0')}
+              required
+            />
           </>
         ))}
         <OtherArticles title={t('round.handOut.other')} list="members.0.lines" start={lines.length} articles={others} />
@@ -45,7 +59,11 @@ export async function memberPage(props: StaffProps, enterpriseId = ''): Promise<
     <BasketEditor visit={visit} editing={editing} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />
   ) : (
     <>
-      {basket.lines.length > 0 ? <BasketLines lines={basket.lines} /> : <EmptyState icon="basket" title={t(`round.answer.${basket.status}`)} />}
+      {basket.lines.length > 0 ? (
+        <BasketLines lines={basket.lines} />
+      ) : (
+        <EmptyState icon="basket" title={t(`round.answer.${basket.status}`)} />
+      )}
       {basket.status === 'FILLED' && maySend(round, 'recordRoundHandOut') && <HandOutForm {...props} basket={basket} />}
     </>
   );

@@ -14,14 +14,21 @@ interface OtherArticlesProps {
 export function OtherArticles({ title, list, start, articles }: OtherArticlesProps) {
   const { t, refused } = useVisit();
   const rows = [0, 1, 2].map((row) => `${list}.${start + row}`);
-  const options = articles && { '': '', ...Object.fromEntries(articles.map(({ code, name }) => [code, `${name} (${code})`])) };
+  const options = articles && {
+    '': '',
+    ...Object.fromEntries(articles.map(({ code, name }) => [code, `${name} (${code})`])),
+  };
   if (articles?.length === 0) return null;
   return (
     <details open={rows.some((row) => refused?.form.get(`${row}.article`))}>
       <summary>{title}</summary>
       {rows.map((row, place) => (
         <FieldGroup label={`${place + 1}.`}>
-          {options ? <SelectField name={`${row}.article`} label={t('round.article')} options={options} value="" /> : <Field name={`${row}.article`} label={t('round.code')} size={10} />}
+          {options ? (
+            <SelectField name={`${row}.article`} label={t('round.article')} options={options} value="" />
+          ) : (
+            <Field name={`${row}.article`} label={t('round.code')} size={10} />
+          )}
           <NumberField name={`${row}.quantity`} label={t('round.quantity')} />
         </FieldGroup>
       ))}

@@ -1,6 +1,17 @@
 // A round's first tab: the next step, and the articles.
 import { maySend } from '../../../api/mutations';
-import { Card, DateTimeField, EmptyState, FoldedForm, Form, FormWithReason, Meter, Notice, Table, Timeline } from '../../../components';
+import {
+  Card,
+  DateTimeField,
+  EmptyState,
+  FoldedForm,
+  Form,
+  FormWithReason,
+  Meter,
+  Notice,
+  Table,
+  Timeline,
+} from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit } from '../../../visit';
 import { RoundDecisions } from '../decisions';
@@ -19,7 +30,9 @@ function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: 
   return (
     <>
       {t('round.cases.full', { count: Number(cases) })}
-      {isPositive(rest) && <small>{t('round.cases.rest', { quantity: format.quantity({ value: rest, unit: article.unit }) })}</small>}
+      {isPositive(rest) && (
+        <small>{t('round.cases.rest', { quantity: format.quantity({ value: rest, unit: article.unit }) })}</small>
+      )}
       {isPositive(toFillCase) && <small>{t('round.cases.toFill', { quantity: format.number(toFillCase) })}</small>}
       {isPositive(toFillCase) && <Meter value={size - Number(toFillCase)} of={size} tone="gold" />}
     </>
@@ -40,7 +53,11 @@ function Articles({ visit, round: { order, receivedAt, orderedAt, reference } }:
       hasSearch={order.lines.length > 12}
       hasDownload
       columns={{
-        article: { label: t('round.article'), value: (one) => one.article.name, note: (one) => packOf(visit, one.article) },
+        article: {
+          label: t('round.article'),
+          value: (one) => one.article.name,
+          note: (one) => packOf(visit, one.article),
+        },
         price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },
         wanted: quantity(t('round.wanted'), 'wanted'),
         ordered: quantity(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
@@ -54,7 +71,12 @@ function Articles({ visit, round: { order, receivedAt, orderedAt, reference } }:
   );
 }
 
-const forms = { placeRoundOrder: PlaceOrder, recordRoundReceipt: ReceiptForm, recordRoundInvoice: InvoiceForm, billRound: BillingCard };
+const forms = {
+  placeRoundOrder: PlaceOrder,
+  recordRoundReceipt: ReceiptForm,
+  recordRoundInvoice: InvoiceForm,
+  billRound: BillingCard,
+};
 
 /** The form of the next step for those who take it. Others read whose step it is. */
 function NextStep({ visit, round }: StaffProps) {
@@ -64,7 +86,11 @@ function NextStep({ visit, round }: StaffProps) {
   const command = (Object.keys(forms) as (keyof typeof forms)[]).find((one) => one === nextStep?.command);
   if (!command) return null;
   const StepForm = forms[command];
-  return isViewersStep(round, command) ? <StepForm visit={visit} round={round} /> : <Notice tone="wait">{t(`round.steps.${command}.waits`)}</Notice>;
+  return isViewersStep(round, command) ? (
+    <StepForm visit={visit} round={round} />
+  ) : (
+    <Notice tone="wait">{t(`round.steps.${command}.waits`)}</Notice>
+  );
 }
 
 function ChangeRound({ visit, round }: StaffProps) {
@@ -74,10 +100,28 @@ function ChangeRound({ visit, round }: StaffProps) {
   if (!mayMove && !mayCancel) return null;
   return (
     <Card title={t('round.edit.title')}>
-      {mayMove && isOpen && <Form mutation="changeRoundDeadline" values={{ ...values, closes: 'now' }} submit={t('round.edit.close')} look="plain" done={t('round.edit.closed')} />}
+      {mayMove && isOpen && (
+        <Form
+          mutation="changeRoundDeadline"
+          values={{ ...values, closes: 'now' }}
+          submit={t('round.edit.close')}
+          look="plain"
+          done={t('round.edit.closed')}
+        />
+      )}
       {mayMove && (
-        <FoldedForm title={t(isOpen ? 'round.edit.deadline' : 'round.edit.reopen')} mutation="changeRoundDeadline" values={{ ...values, closes: 'later' }} submit={t('round.edit.saveDeadline')}>
-          <DateTimeField name="closesAt" label={t('round.deadline')} value={isOpen ? typedMoment(visit, round.closesAt) : undefined} required />
+        <FoldedForm
+          title={t(isOpen ? 'round.edit.deadline' : 'round.edit.reopen')}
+          mutation="changeRoundDeadline"
+          values={{ ...values, closes: 'later' }}
+          submit={t('round.edit.saveDeadline')}
+        >
+          <DateTimeField
+            name="closesAt"
+            label={t('round.deadline')}
+            value={isOpen ? typedMoment(visit, round.closesAt) : undefined}
+            required
+          />
         </FoldedForm>
       )}
       {mayCancel && <FormWithReason title={t('round.edit.cancel')} mutation="cancelOrderRound" values={values} />}
@@ -88,7 +132,11 @@ function ChangeRound({ visit, round }: StaffProps) {
 export function overviewPage(props: StaffProps): PageContent {
   const { visit, round } = props;
   const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
-  const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({ text: nameOf(visit, enterprise), note: reason, at: proposedAt }));
+  const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
+    text: nameOf(visit, enterprise),
+    note: reason,
+    at: proposedAt,
+  }));
   return tabOf(
     props,
     <>

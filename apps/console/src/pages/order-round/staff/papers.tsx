@@ -14,13 +14,27 @@ import { OrderSums } from './place-order';
 import { slipsDocument, type OrderLine, type StaffProps } from './query';
 
 const sellerDocument = graphql(`
-  query BuyerOfOrder { sellerDetails { name address taxNumber } }
+  query BuyerOfOrder {
+    sellerDetails {
+      name
+      address
+      taxNumber
+    }
+  }
 `);
 
-function orderAsText({ visit: { t, format, who }, round: { reference, order, deliveryAt } }: StaffProps, lines: readonly OrderLine[]) {
+function orderAsText(
+  { visit: { t, format, who }, round: { reference, order, deliveryAt } }: StaffProps,
+  lines: readonly OrderLine[],
+) {
   const subject = t('round.purchaseOrder.subject', { reference, association: who.association!.name });
-  const rows = lines.map(({ article: { code, name, unit }, quantity, unitPrice }) => `${code} ${name}: ${format.quantity({ value: quantity, unit })} × ${format.exact(priced(unitPrice))}`);
-  const sums = (['freight', 'tax', 'total'] as const).map((part) => `${t(`round.${part}`)}: ${format.money(order![part])}`);
+  const rows = lines.map(
+    ({ article: { code, name, unit }, quantity, unitPrice }) =>
+      `${code} ${name}: ${format.quantity({ value: quantity, unit })} × ${format.exact(priced(unitPrice))}`,
+  );
+  const sums = (['freight', 'tax', 'total'] as const).map(
+    (part) => `${t(`round.${part}`)}: ${format.money(order![part])}`,
+  );
   const delivery = deliveryAt ? [`${t('round.delivery')}: ${format.dayAndYear(deliveryAt)}`] : [];
   return { subject, text: [subject, ...rows, ...sums, ...delivery].join('\n') };
 }
@@ -32,7 +46,11 @@ export async function purchaseOrderPage(props: StaffProps): Promise<PageContent 
   const { order, orderedAt, deliveryAt, reference, supplier, terms } = round;
   if (!order || !orderedAt || isCalledOff(round)) return undefined;
   const answer = await visit.query(sellerDocument, {});
-  const buyer = unlessWithheld(() => answer.sellerDetails) ?? { name: who.association!.name, address: null, taxNumber: null };
+  const buyer = unlessWithheld(() => answer.sellerDetails) ?? {
+    name: who.association!.name,
+    address: null,
+    taxNumber: null,
+  };
   const [title, lines] = [t('round.purchaseOrder.title'), order.lines.filter(({ quantity }) => isPositive(quantity))];
   const contact = unlessWithheld(() => supplier && { phone: supplier.phone, email: supplier.email }) ?? null;
   const facts = [
@@ -43,7 +61,12 @@ export async function purchaseOrderPage(props: StaffProps): Promise<PageContent 
   return partOf(
     props,
     { title, note: t('round.purchaseOrder.about'), actions: <Send to={contact} {...orderAsText(props, lines)} /> },
-    <PrintSheet from={<Party of={buyer} />} title={`${title} ${reference}`} details={format.dayAndYear(orderedAt)} signatures={[t('round.signature')]}>
+    <PrintSheet
+      from={<Party of={buyer} />}
+      title={`${title} ${reference}`}
+      details={format.dayAndYear(orderedAt)}
+      signatures={[t('round.signature')]}
+    >
       <Facts of={facts} />
       <Table
         name={`${title} ${reference}`}
@@ -54,8 +77,16 @@ export async function purchaseOrderPage(props: StaffProps): Promise<PageContent 
         columns={{
           article: { label: t('round.article'), value: (one) => one.article.name },
           code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
-          quantity: { label: t('round.quantity'), value: (one) => quantityOf(one.quantity, one.article), place: 'brief' },
-          cases: { label: t('round.cases.title'), value: (one) => (comesInCases(one.article) ? Number(one.cases) : null), place: 'brief' },
+          quantity: {
+            label: t('round.quantity'),
+            value: (one) => quantityOf(one.quantity, one.article),
+            place: 'brief',
+          },
+          cases: {
+            label: t('round.cases.title'),
+            value: (one) => (comesInCases(one.article) ? Number(one.cases) : null),
+            place: 'brief',
+          },
           price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
           amount: { label: t('round.amount'), value: (one) => one.amount, place: 'key' },
         }}
@@ -69,9 +100,18 @@ export async function purchaseOrderPage(props: StaffProps): Promise<PageContent 
 function Slip({ visit, round, basket }: StaffProps & { readonly basket: Basket }) {
   const { t, who } = visit;
   const name = nameOf(visit, basket.enterprise);
-  const details = dotted(round.reference, basket.number !== null && t('round.slips.number', { number: basket.number }), round.pickUp);
+  const details = dotted(
+    round.reference,
+    basket.number !== null && t('round.slips.number', { number: basket.number }),
+    round.pickUp,
+  );
   return (
-    <PrintSheet from={who.association?.name} title={name} details={details} signatures={[t('round.slips.receivedBy'), t('round.slips.handedOutBy')]}>
+    <PrintSheet
+      from={who.association?.name}
+      title={name}
+      details={details}
+      signatures={[t('round.slips.receivedBy'), t('round.slips.handedOutBy')]}
+    >
       <Table
         name={name}
         rows={basket.lines}
@@ -92,14 +132,25 @@ export async function slipsPage(props: StaffProps): Promise<PageContent | undefi
   const { visit, round } = props;
   const { t, linkTo, address } = visit;
   if (!round.orderedAt || isCalledOff(round)) return undefined;
-  const page = (await visit.query(slipsDocument, { id: round.id, after: address.searchParams.get('after') })).orderRound!.baskets;
+  const page = (await visit.query(slipsDocument, { id: round.id, after: address.searchParams.get('after') }))
+    .orderRound!.baskets;
   const { hasNextPage, endCursor } = page.pageInfo;
   const actions = (
     <>
-      {round.receivedAt && <LinkButton href={linkTo('rounds', round.id, 'baskets')}>{t('round.slips.differences')}</LinkButton>}
+      {round.receivedAt && (
+        <LinkButton href={linkTo('rounds', round.id, 'baskets')}>{t('round.slips.differences')}</LinkButton>
+      )}
       {hasNextPage && <LinkButton href={withParameter(visit, 'after', endCursor!)}>{t('round.slips.next')}</LinkButton>}
     </>
   );
-  const header = { title: t('round.slips.title'), note: t(round.receivedAt ? 'round.slips.about' : 'round.slips.early'), actions };
-  return partOf(props, header, page.nodes.map((basket) => <Slip {...props} basket={basket} />));
+  const header = {
+    title: t('round.slips.title'),
+    note: t(round.receivedAt ? 'round.slips.about' : 'round.slips.early'),
+    actions,
+  };
+  return partOf(
+    props,
+    header,
+    page.nodes.map((basket) => <Slip {...props} basket={basket} />),
+  );
 }

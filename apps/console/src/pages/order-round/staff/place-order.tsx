@@ -4,14 +4,20 @@ import type { StaffProps } from './query';
 
 export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['round']['order']> }) {
   const { t, format } = useVisit();
-  const parts = (['goods', 'freight', 'tax'] as const).map((part) => [t(`round.${part}`), format.money(order[part])] as const);
+  const parts = (['goods', 'freight', 'tax'] as const).map(
+    (part) => [t(`round.${part}`), format.money(order[part])] as const,
+  );
   return <Facts of={parts} total={[t('round.total'), format.money(order.total)]} />;
 }
 
 /** The members whose baskets the order leaves out. `round.order` has to be without them. */
 type LeftOut = readonly { readonly id: string; readonly name: string }[];
 
-export function PlaceOrder({ visit, round: { id, order, terms }, leftOut = [] }: StaffProps & { readonly leftOut?: LeftOut }) {
+export function PlaceOrder({
+  visit,
+  round: { id, order, terms },
+  leftOut = [],
+}: StaffProps & { readonly leftOut?: LeftOut }) {
   const { t, format, linkTo } = visit;
   if (!order) return null;
   const names = format.list(leftOut.map(({ name }) => name));
@@ -26,9 +32,16 @@ export function PlaceOrder({ visit, round: { id, order, terms }, leftOut = [] }:
       {order.refusal ? (
         <Notice tone="bad">{format.withMoments(t.refusal(order.refusal))}</Notice>
       ) : (
-        <Form mutation="placeRoundOrder" values={{ roundId: id }} submit={t('round.place.submit', { amount: format.money(order.total) })} then={linkTo('rounds', id, 'order')}>
+        <Form
+          mutation="placeRoundOrder"
+          values={{ roundId: id }}
+          submit={t('round.place.submit', { amount: format.money(order.total) })}
+          then={linkTo('rounds', id, 'order')}
+        >
           {leftOut.map(({ id: without }, row) => (
-            <Hidden values={{ without, [`leftOut.${row}.enterpriseId`]: without, [`same.leftOut.${row}.reason`]: 'reason' }} />
+            <Hidden
+              values={{ without, [`leftOut.${row}.enterpriseId`]: without, [`same.leftOut.${row}.reason`]: 'reason' }}
+            />
           ))}
           {names && <ReasonField />}
         </Form>

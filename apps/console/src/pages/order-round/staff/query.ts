@@ -8,48 +8,173 @@ import { basketFields, roundFields } from '../fields.query';
 
 const document = graphql(
   `
-  query RoundOfStaff($id: ID!, $without: [ID!]) {
-    orderRound(id: $id) {
-      ...RoundFields
-      supplier { name phone email }
-      agreement { id }
-      deliveryNote { path }
-      viewerActions { command refusal { code remedy message values { name text } } }
-      proposals { ...RoundProposalFields }
-      rejectedPapers { reason proposedAt enterprise { name } }
-      articles(first: 100) { pageInfo { hasNextPage } nodes { code name } }
-      order(without: $without) {
-        basketCount
-        refusal { code message values { name text } }
-        goods { amount currency }
-        freight { amount currency }
-        tax { amount currency }
-        total { amount currency }
-        savingOnGoods { amount currency }
-        lines {
-          wanted accepted quantity cases toFillCase rest received taken
-          article { code name unit step caseSize taxRate }
-          unitPrice { amount currency }
-          amount { amount currency }
-          invoiced { quantity taxRate unitPrice { amount currency } }
+    query RoundOfStaff($id: ID!, $without: [ID!]) {
+      orderRound(id: $id) {
+        ...RoundFields
+        supplier {
+          name
+          phone
+          email
+        }
+        agreement {
+          id
+        }
+        deliveryNote {
+          path
+        }
+        viewerActions {
+          command
+          refusal {
+            code
+            remedy
+            message
+            values {
+              name
+              text
+            }
+          }
+        }
+        proposals {
+          ...RoundProposalFields
+        }
+        rejectedPapers {
+          reason
+          proposedAt
+          enterprise {
+            name
+          }
+        }
+        articles(first: 100) {
+          pageInfo {
+            hasNextPage
+          }
+          nodes {
+            code
+            name
+          }
+        }
+        order(without: $without) {
+          basketCount
+          refusal {
+            code
+            message
+            values {
+              name
+              text
+            }
+          }
+          goods {
+            amount
+            currency
+          }
+          freight {
+            amount
+            currency
+          }
+          tax {
+            amount
+            currency
+          }
+          total {
+            amount
+            currency
+          }
+          savingOnGoods {
+            amount
+            currency
+          }
+          lines {
+            wanted
+            accepted
+            quantity
+            cases
+            toFillCase
+            rest
+            received
+            taken
+            article {
+              code
+              name
+              unit
+              step
+              caseSize
+              taxRate
+            }
+            unitPrice {
+              amount
+              currency
+            }
+            amount {
+              amount
+              currency
+            }
+            invoiced {
+              quantity
+              taxRate
+              unitPrice {
+                amount
+                currency
+              }
+            }
+          }
+        }
+        billing {
+          isBilled
+          goods {
+            amount
+            currency
+          }
+          freight {
+            amount
+            currency
+          }
+          fee {
+            amount
+            currency
+          }
+          tax {
+            amount
+            currency
+          }
+          total {
+            amount
+            currency
+          }
+          saving {
+            amount
+            currency
+          }
+          borne {
+            amount
+            currency
+          }
+          supplierFreight {
+            amount
+            currency
+          }
+          supplierTotal {
+            amount
+            currency
+          }
+        }
+        invoices {
+          id
+          number
+          status
+          isCreditNote
+          invoicedAt
+          dueAt
+          evidence {
+            path
+          }
+          total {
+            amount
+            currency
+          }
         }
       }
-      billing {
-        isBilled
-        goods { amount currency }
-        freight { amount currency }
-        fee { amount currency }
-        tax { amount currency }
-        total { amount currency }
-        saving { amount currency }
-        borne { amount currency }
-        supplierFreight { amount currency }
-        supplierTotal { amount currency }
-      }
-      invoices { id number status isCreditNote invoicedAt dueAt evidence { path } total { amount currency } }
     }
-  }
-`,
+  `,
   [roundFields, waitingFields],
 );
 
@@ -61,7 +186,9 @@ export type StaffRound = NonNullable<Awaited<ReturnType<typeof roundFor>>>;
 export async function roundFor({ query }: MemberVisit, id: string, without: string[] | null = null) {
   const round = (await query(document, { id, without })).orderRound;
   if (!round) return undefined;
-  return Object.fromEntries(Object.keys(round).map((name) => [name, unlessWithheld(() => round[name as keyof Answer]) ?? null])) as Answer;
+  return Object.fromEntries(
+    Object.keys(round).map((name) => [name, unlessWithheld(() => round[name as keyof Answer]) ?? null]),
+  ) as Answer;
 }
 
 export interface StaffProps {
@@ -73,13 +200,33 @@ const answersDocument = graphql(`
   query RoundAnswers($id: ID!, $after: String, $status: BasketStatus) {
     orderRound(id: $id) {
       baskets(first: 100, after: $after, status: $status) {
-        pageInfo { hasNextPage endCursor }
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
         nodes {
-          status paperWaits isPaidAhead leftOutReason
-          enterprise { id name }
-          goods { amount currency }
-          limitWithTax { amount currency }
-          bill { total { amount currency } }
+          status
+          paperWaits
+          isPaidAhead
+          leftOutReason
+          enterprise {
+            id
+            name
+          }
+          goods {
+            amount
+            currency
+          }
+          limitWithTax {
+            amount
+            currency
+          }
+          bill {
+            total {
+              amount
+              currency
+            }
+          }
         }
       }
     }
@@ -92,23 +239,32 @@ export const answersIn = ({ query }: MemberVisit, id: string, status: 'NO_ANSWER
 
 export const slipsDocument = graphql(
   `
-  query RoundSlips($id: ID!, $after: String) {
-    orderRound(id: $id) {
-      baskets(first: 100, after: $after, status: FILLED) {
-        pageInfo { hasNextPage endCursor }
-        nodes { ...BasketFields }
+    query RoundSlips($id: ID!, $after: String) {
+      orderRound(id: $id) {
+        baskets(first: 100, after: $after, status: FILLED) {
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
+          nodes {
+            ...BasketFields
+          }
+        }
       }
     }
-  }
-`,
+  `,
   [basketFields],
 );
 
 export const basketDocument = graphql(
   `
-  query BasketOfMember($id: ID!, $enterpriseId: ID!) {
-    orderRound(id: $id) { basket(enterpriseId: $enterpriseId) { ...BasketFields } }
-  }
-`,
+    query BasketOfMember($id: ID!, $enterpriseId: ID!) {
+      orderRound(id: $id) {
+        basket(enterpriseId: $enterpriseId) {
+          ...BasketFields
+        }
+      }
+    }
+  `,
   [basketFields],
 );

@@ -14,12 +14,24 @@ export function ReceiptForm({ visit, round: { id, order, articles, receivedAt } 
   const field = (line: OrderLine, at = `lines.${lines.indexOf(line)}`) => (
     <>
       <Hidden values={{ [`${at}.article`]: line.article.code }} />
-      <NumberField name={`${at}.quantity`} label={`${t('round.received')}: ${line.article.name}`} value={format.typed(line.received ?? line.quantity)} isLabelHidden size={5} required />
+      <NumberField
+        name={`${at}.quantity`}
+        label={`${t('round.received')}: ${line.article.name}`}
+        value={format.typed(line.received ?? line.quantity)}
+        isLabelHidden
+        size={5}
+        required
+      />
     </>
   );
   const footer = (
     <Stack isTight>
-      <OtherArticles title={t('round.receipt.replacement')} list="lines" start={lines.length} articles={articles.pageInfo.hasNextPage ? undefined : others} />
+      <OtherArticles
+        title={t('round.receipt.replacement')}
+        list="lines"
+        start={lines.length}
+        articles={articles.pageInfo.hasNextPage ? undefined : others}
+      />
       <EvidenceField label={t('round.receipt.photo')} />
       <Row>
         <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>
@@ -35,8 +47,16 @@ export function ReceiptForm({ visit, round: { id, order, articles, receivedAt } 
           pageSize={Infinity}
           isBare
           columns={{
-            article: { label: t('round.article'), value: (one) => one.article.name, note: (one) => packOf(visit, one.article) },
-            ordered: { label: t('round.ordered'), value: (one) => quantityOf(one.quantity, one.article), place: 'brief' },
+            article: {
+              label: t('round.article'),
+              value: (one) => one.article.name,
+              note: (one) => packOf(visit, one.article),
+            },
+            ordered: {
+              label: t('round.ordered'),
+              value: (one) => quantityOf(one.quantity, one.article),
+              place: 'brief',
+            },
             received: { label: t('round.received'), cell: (one) => field(one), place: 'key' },
           }}
         />
@@ -46,4 +66,6 @@ export function ReceiptForm({ visit, round: { id, order, articles, receivedAt } 
 }
 
 export const receiptPage = (props: StaffProps): PageContent | undefined =>
-  props.round.orderedAt ? partOf(props, { title: props.visit.t('round.receipt.correct') }, <ReceiptForm {...props} />) : undefined;
+  props.round.orderedAt
+    ? partOf(props, { title: props.visit.t('round.receipt.correct') }, <ReceiptForm {...props} />)
+    : undefined;
