@@ -12,6 +12,8 @@ import { marks } from './quality-mark';
 import { print } from './print';
 import { clusters } from './programme';
 import { purchase } from './bulk-purchase';
+import { invoices } from './invoices';
+import { rounds } from './order-round';
 import { results } from './results';
 import { sale } from './joint-sale';
 import { tasks } from './tasks';
@@ -22,6 +24,8 @@ export const pages: Readonly<Record<string, Page>> = {
   home,
   actions, // the rare commands on a joint action
   tasks,
+  rounds,
+  invoices,
   purchases: purchase,
   sales: sale,
   meetings: meeting, // of consortia
