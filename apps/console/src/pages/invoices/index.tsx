@@ -115,7 +115,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
             value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentOf(one.dueAt) } : null),
             place: 'brief',
           },
-          total: { label: t('round.total'), value: (one) => one.total, place: 'key' },
+          total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
         }}
         empty={
           <EmptyState icon="paper" title={t('invoices.empty')}>

@@ -106,7 +106,7 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
           place: 'brief',
         },
         tax: taxes.length > 0 && {
-          label: t('round.tax'),
+          label: t('round.sum.tax'),
           value: ({ taxRate }) => taxRate && format.percent(taxRate),
           place: 'brief',
         },
@@ -144,7 +144,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
         ]}
       />
       <Lines invoice={invoice} />
-      <Facts of={taxLines} total={[t('round.total'), format.money(total)]} />
+      <Facts of={taxLines} total={[t('round.sum.total'), format.money(total)]} />
     </PrintSheet>
   );
 }

@@ -66,7 +66,7 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
           place: 'key',
         },
         closesAt: { label: t('round.deadline'), value: (one) => ({ at: one.closesAt }), place: 'brief' },
-        total: seesTotals && { label: t('round.total'), value: (one) => one.orderTotal, place: 'brief' },
+        total: seesTotals && { label: t('round.sum.total'), value: (one) => one.orderTotal, place: 'brief' },
       }}
       empty={
         <EmptyState icon="basket" title={t('round.list.empty')}>

@@ -99,7 +99,7 @@ function Bill({ visit: { t, format, linkTo }, round: { id, basket } }: Props) {
       <Card>
         <Facts
           of={(['goods', 'freight', 'fee', 'tax'] as const).map((part) => [
-            t(`round.${part}`),
+            t(`round.sum.${part}`),
             format.money(parts[part]),
           ])}
         />

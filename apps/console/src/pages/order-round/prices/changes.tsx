@@ -109,7 +109,7 @@ function detailsOf(visit: Visit, article: Article | null): string | undefined {
   const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
   return dotted(
     packOf(visit, article),
-    `${t('round.tax')} ${format.percent(article.taxRate)}`,
+    `${t('round.sum.tax')} ${format.percent(article.taxRate)}`,
     tiersOf(visit, article),
     alone,
   );

@@ -76,14 +76,14 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
           href: (one) => linkTo('rounds', one.priceList!.id),
           note: (one) => dotted(momentOf(visit, one.priceList!.importedAt), lacking(one.missingArticles)),
         },
-        goods: { label: t('round.goods'), value: (one) => one.goods, place: 'brief' },
+        goods: { label: t('round.sum.goods'), value: (one) => one.goods, place: 'brief' },
         freight: {
-          label: t('round.freight'),
+          label: t('round.sum.freight'),
           value: (one) => one.freight ?? t('round.compare.noTerms'),
           place: 'brief',
         },
         total: {
-          label: t('round.total'),
+          label: t('round.sum.total'),
           value: (one) => one.total,
           note: (one) =>
             isFair && Number(one.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,

@@ -65,7 +65,7 @@ export async function articlesTable(visit: MemberVisit, id: string) {
         code: { label: t('round.code'), value: (one) => one.code, place: 'brief' },
         unit: { label: t('round.unit'), value: (one) => one.unit, place: 'brief' },
         case: { label: t('round.case'), value: (one) => Number(one.caseSize), place: 'brief' },
-        tax: { label: t('round.tax'), value: (one) => format.percent(one.taxRate), place: 'brief' },
+        tax: { label: t('round.sum.tax'), value: (one) => format.percent(one.taxRate), place: 'brief' },
         alone: {
           label: t('round.shopPrice'),
           value: (one) => one.priceAlone && priced(one.priceAlone),

@@ -27,7 +27,7 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
         [t('round.terms.expiresAt'), format.lastDay(terms.expiresAt)],
         [t('round.terms.ceiling'), format.money(terms.ceiling)],
         [t('round.terms.minimumOrder'), terms.minimumOrder && format.money(terms.minimumOrder)],
-        [t('round.freight'), format.money(terms.freight)],
+        [t('round.sum.freight'), format.money(terms.freight)],
         [t('round.terms.freeFrom'), terms.freeFrom && format.money(terms.freeFrom)],
         [t('round.terms.freightTaxRate'), format.percent(terms.freightTaxRate)],
         [t('round.terms.freightBy'), t(`round.terms.by.${terms.freightBy}`)],

@@ -81,7 +81,7 @@ export async function basketsPage(props: StaffProps): Promise<PageContent> {
       })}
       columns={{
         ...memberColumns(props),
-        goods: { label: t('round.goods'), value: (one) => one.goods, total: true, place: 'key' },
+        goods: { label: t('round.sum.goods'), value: (one) => one.goods, total: true, place: 'key' },
         limit: !round.orderedAt && { label: t('round.atMost'), value: (one) => one.limitWithTax, place: 'brief' },
         billed: seesBills && {
           label: t('round.phase.BILLED'),

@@ -12,7 +12,7 @@ export function BillingCard({ visit, round }: StaffProps) {
   const { id, billing, billedAt, nextStep, viewerActions } = round;
   if (!billing) return null;
   const parts = (['goods', 'freight', 'fee', 'tax'] as const).map(
-    (part) => [t(`round.${part}`), format.money(billing[part])] as const,
+    (part) => [t(`round.sum.${part}`), format.money(billing[part])] as const,
   );
   const isDue = nextStep?.command === 'billRound' && isViewersStep(round, 'billRound');
   const refusal = isDue && viewerActions.find(({ command }) => command === 'billRound')?.refusal;
@@ -23,7 +23,7 @@ export function BillingCard({ visit, round }: StaffProps) {
       title={t(billing.isBilled ? 'round.figures.billed' : 'round.steps.billRound.title')}
       note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}
     >
-      <Facts of={parts} total={[t('round.total'), format.money(billing.total)]} />
+      <Facts of={parts} total={[t('round.sum.total'), format.money(billing.total)]} />
       {borne !== 0 && (
         <Notice>
           {t(borne > 0 ? 'round.bill.borne' : 'round.bill.gain', {
@@ -90,7 +90,7 @@ function SupplierInvoices({ visit: { t, linkTo }, round }: StaffProps) {
             place: 'brief',
           },
           day: { label: t('round.invoice.day'), value: (one) => ({ at: one.invoicedAt }), place: 'brief' },
-          total: { label: t('round.total'), value: (one) => one.total, place: 'key' },
+          total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
         }}
       />
     </Card>

@@ -121,8 +121,8 @@ function Lines({ visit: { t, format }, round }: StaffProps) {
           ),
         },
         tax: {
-          label: t('round.tax'),
-          cell: (one) => <PercentField {...field(one, 'taxRate', t('round.tax'))} value={stated(one).taxRate} />,
+          label: t('round.sum.tax'),
+          cell: (one) => <PercentField {...field(one, 'taxRate', t('round.sum.tax'))} value={stated(one).taxRate} />,
         },
       }}
     />

@@ -33,7 +33,7 @@ function orderAsText(
       `${code} ${name}: ${format.quantity({ value: quantity, unit })} × ${format.exact(priced(unitPrice))}`,
   );
   const sums = (['freight', 'tax', 'total'] as const).map(
-    (part) => `${t(`round.${part}`)}: ${format.money(order![part])}`,
+    (part) => `${t(`round.sum.${part}`)}: ${format.money(order![part])}`,
   );
   const delivery = deliveryAt ? [`${t('round.delivery')}: ${format.dayAndYear(deliveryAt)}`] : [];
   return { subject, text: [subject, ...rows, ...sums, ...delivery].join('\n') };

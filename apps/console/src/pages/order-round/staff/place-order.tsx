@@ -5,9 +5,9 @@ import type { StaffProps } from './query';
 export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['round']['order']> }) {
   const { t, format } = useVisit();
   const parts = (['goods', 'freight', 'tax'] as const).map(
-    (part) => [t(`round.${part}`), format.money(order[part])] as const,
+    (part) => [t(`round.sum.${part}`), format.money(order[part])] as const,
   );
-  return <Facts of={parts} total={[t('round.total'), format.money(order.total)]} />;
+  return <Facts of={parts} total={[t('round.sum.total'), format.money(order.total)]} />;
 }
 
 /** The members whose baskets the order leaves out. `round.order` has to be without them. */
