@@ -4,7 +4,7 @@ import { eventually } from '../journeys/client';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found } from '../journeys/village';
 import { flawsOf, lookAt, withScript } from './browser';
-import { signIn, type Page } from './driver';
+import { send, signIn, type Page } from './driver';
 
 describe('A bank’s list in the console', () => {
   let server: SpawnedServer;
@@ -82,12 +82,9 @@ describe('A bank’s list in the console', () => {
   });
 
   it('can be completed by money from before the first entry, which a second person confirms', async () => {
-    await treasurer.goto(`${server.url}/village/money`);
-    await treasurer.getByText('There is more money than recorded').click();
-    const form = treasurer.locator('details[open] form', { has: treasurer.getByLabel('Where') });
-    await form.getByLabel('How much, ETB').fill('1,000');
-    await form.getByLabel('Where').selectOption('in cash');
-    await form.getByRole('button').click();
+    await treasurer.goto(`${server.url}/village/money/surplus`);
+    await treasurer.getByLabel('Account', { exact: true }).selectOption('Cash');
+    await send(treasurer, 'Record extra money', { Amount: '1,000', Reason: 'Opening balance' });
     const entries = async () => {
       await coordinator.goto(`${server.url}/village/money/confirm`);
       return coordinator.getByText('+1,000.00 in the reserve, +1,000.00 in cash').count();
@@ -97,18 +94,16 @@ describe('A bank’s list in the console', () => {
   });
 
   it('can be completed by cash that was taken to the bank, which a second person may refuse', async () => {
-    await treasurer.goto(`${server.url}/village/money`);
-    await treasurer.getByText('Money was moved to another place').click();
-    const form = treasurer.locator('details[open] form', { has: treasurer.getByLabel('Where it was') });
-    await form.getByLabel('How much, ETB').fill('300');
-    await form.getByRole('button').click();
+    await treasurer.goto(`${server.url}/village/money/transfer`);
+    await send(treasurer, 'Record a transfer', { Amount: '300', Reason: 'Slip 1' });
     const entry = coordinator.getByRole('row').filter({ hasText: '−300.00 in cash, +300.00 in the bank' });
     const entries = () => coordinator.goto(`${server.url}/village/money/confirm`).then(() => entry.count());
     expect(await eventually(entries, (count) => count > 0)).toBe(1);
-    await entry.locator('summary').click();
-    await entry.getByLabel('Why').fill('It is still here.');
-    await entry.getByRole('button', { name: 'Refuse' }).click();
-    const refusal = treasurer.getByText('turned down, It is still here.');
+    await coordinator.getByText('Reject an entry').click();
+    const choice = await coordinator.locator('option', { hasText: '300.00' }).innerText();
+    await coordinator.getByLabel('Entry').selectOption({ label: choice });
+    await send(coordinator, 'Reject request', { Why: 'It is still here.' });
+    const refusal = treasurer.getByRole('row').filter({ hasText: /It is still here[^]*Rejected/ });
     const refusals = () => treasurer.goto(`${server.url}/village/money`).then(() => refusal.count());
     expect(await eventually(refusals, (count) => count > 0)).toBe(1);
   });

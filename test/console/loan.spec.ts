@@ -41,27 +41,22 @@ describe('A bank’s loan to shoemakers, in the pages of two officers of their c
 
   const confirms = async (): Promise<void> => {
     await treasurer.goto(`${server.url}/medina/money/confirm`);
-    await send(treasurer, 'Confirm 1');
+    await send(treasurer, 'Approve selected');
   };
 
   it('is lent on to the member, who sees what is due each month', async () => {
     await chair.goto(company);
     await chair.locator('main').getByRole('link', { name: 'Money' }).click();
+    await chair.getByRole('link', { name: 'Lend to a member' }).click();
     await chair.getByLabel('Member').selectOption({ label: 'Presser 2' });
-    const lent = { 'How much, ETB': '100,000', Until: '2026-12-31', 'Monthly parts': '3' };
-    const form = chair.locator('form', { has: chair.getByLabel('Monthly parts') });
-    for (const [label, value] of Object.entries(lent)) await form.getByLabel(label, { exact: true }).fill(value);
-    await form.getByLabel('Reference, if there is one').fill('Loan 1');
-    await form.getByRole('button').click();
-    expect(await chair.getByRole('alert').allTextContents()).toEqual([]);
+    const lent = { Amount: '100,000', 'Last instalment due': '2026-12-31', 'Monthly instalments': '3' };
+    await send(chair, 'Record loan', { ...lent, Reference: 'Loan 1' });
     await confirms();
     await eventually(
-      () => shoemaker.goto(`${server.url}/medina/money`).then(() => shoemaker.getByText('I pay by 31 October').count()),
+      () => shoemaker.goto(`${server.url}/medina/money`).then(() => shoemaker.getByText('Due 31 Oct').count()),
       (count) => count > 0,
     );
-    expect(await shoemaker.getByRole('listitem').filter({ hasText: 'by 31 December' }).innerText()).toContain(
-      '33,333.',
-    );
+    expect(await shoemaker.getByRole('row').filter({ hasText: 'Due 31 Dec' }).innerText()).toContain('33,333.');
   });
 
   it('is nothing that a member without an office can lend', async () => {
@@ -71,15 +66,12 @@ describe('A bank’s loan to shoemakers, in the pages of two officers of their c
 
   it('is paid back', async () => {
     await chair.goto(`${company}/money`);
-    const due = chair.locator('details', { hasText: 'by 31 October' });
-    expect(await due.innerText()).toContain('Monthly parts: 3');
-    expect(await chair.getByText('by 30 November').count()).toBe(0);
-    await due.locator('summary').click();
-    await due.getByLabel('Reference').fill('Part 1');
-    await due.getByRole('button').click();
-    expect(await chair.getByRole('alert').allTextContents()).toEqual([]);
+    await chair.getByRole('link', { name: 'To receive' }).click();
+    expect(await chair.getByText(/^Due /).allInnerTexts()).toEqual(['Due 31 Oct', 'Due 30 Nov', 'Due 31 Dec']);
+    await chair.getByRole('link', { name: 'Record payment' }).first().click();
+    await send(chair, 'Record payment', { Reference: 'Part 1' });
     await confirms();
     await shoemaker.goto(`${server.url}/medina/money`);
-    await shoemaker.getByText('I pay by 30 November').waitFor();
+    expect(await shoemaker.getByText(/^Due /).allInnerTexts()).toEqual(['Due 30 Nov', 'Due 31 Dec']);
   });
 });

@@ -95,7 +95,7 @@ describe('A purchase of bags that members pay for before the order, in the conso
     await cashier.getByRole('button', { name: 'Read them' }).click();
     await send(cashier, 'Enter 2');
     await treasurer.goto(`${server.url}/village/money/confirm`);
-    await send(treasurer, 'Confirm the selected');
+    await send(treasurer, 'Approve selected');
     await at(members[0]!);
     await members[0]!.getByRole('heading', { name: 'Paid before the order' }).waitFor();
     await members[0]!.goto(`${server.url}/village/money`);
@@ -114,17 +114,19 @@ describe('A purchase of bags that members pay for before the order, in the conso
 
   it('owes the money back when it is called off, and the treasurer pays it', async () => {
     await send(coordinator, 'Call it off', { Why: 'The supplier has none.' });
-    const back = () => cashier.locator('details', { hasText: 'Presser' }).allInnerTexts();
+    const back = () => cashier.getByRole('row').filter({ hasText: 'Presser' }).allInnerTexts();
     await eventually(
-      () => cashier.goto(`${server.url}/village/money`).then(back),
+      () => cashier.goto(`${server.url}/village/money/pay`).then(back),
       (rows) => rows.length === 2,
     );
     expect(await back()).toEqual([expect.stringContaining('4,750.00'), expect.stringContaining('9,500.00')]);
-    await send(cashier, 'Enter the payment', { Reference: 'Back 1' });
-    await send(cashier, 'Enter the payment', { Reference: 'Back 2' });
+    for (const Reference of ['Back 1', 'Back 2']) {
+      await cashier.getByRole('link', { name: 'Record payment' }).first().click();
+      await send(cashier, 'Record payment', { Reference });
+    }
     await treasurer.goto(`${server.url}/village/money/confirm`);
-    await send(treasurer, 'Confirm the selected');
-    await treasurer.goto(`${server.url}/village/money`);
+    await send(treasurer, 'Approve selected');
+    await treasurer.goto(`${server.url}/village/money/pay`);
     await treasurer.getByRole('heading', { name: 'Nothing to pay' }).waitFor();
   });
 

@@ -40,12 +40,13 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await treasurer.goto(`${server.url}/village/money/cash`);
     const members = treasurer.getByLabel('Member');
     await members.selectOption({ label: await members.locator('option', { hasText: name }).innerText() });
-    if (more === undefined) return send(treasurer, 'Save', { 'Amount, ETB': amount });
-    await treasurer.getByLabel('Amount, ETB').fill(amount);
-    await treasurer.getByRole('button', { name: 'Save' }).click();
-    await treasurer.getByText(`This is ${more} ETB more than ${name} owes. Is it right?`).waitFor();
-    await treasurer.getByRole('button', { name: 'It is right' }).click();
-    await treasurer.getByRole('listitem').filter({ hasText: name }).filter({ hasText: 'waits for' }).waitFor();
+    if (more === undefined) return send(treasurer, 'Record payment', { Amount: amount });
+    await treasurer.getByLabel('Amount').fill(amount);
+    await treasurer.getByRole('button', { name: 'Record payment' }).click();
+    await treasurer.getByRole('alert').getByText(`This is ${more} ETB more than ${name} owes. Is it right?`).waitFor();
+    await treasurer.getByLabel('Yes, this amount is right').check();
+    await send(treasurer, 'Record payment');
+    await treasurer.getByRole('row').filter({ hasText: name }).filter({ hasText: 'Waiting for' }).waitFor();
   };
 
   const isAsked = async (page: Page, step: string): Promise<boolean> => {
@@ -153,13 +154,13 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     // Money that a member paid early is kept for its bill.
     await takeCash('Presser 1', '17,000', '17,000.00');
     await openTask(coordinator, 'Confirm 1 payment');
-    await send(coordinator, 'Confirm 1');
+    await send(coordinator, 'Approve selected');
     await eventually(
-      () => treasurer.goto(`${server.url}/village/money`).then(() => treasurer.getByText('17,000.00').count()),
+      () => treasurer.goto(`${server.url}/village/money/pay`).then(() => treasurer.getByText('17,000.00').count()),
       (count) => count > 0,
     );
     expect(await isAsked(treasurer, 'refund')).toBe(false);
-    await treasurer.goto(`${server.url}/village/money`);
+    await treasurer.goto(`${server.url}/village/money/pay`);
     await treasurer.getByRole('heading', { name: 'Paid in advance' }).waitFor();
     await moveClock(server, '2026-02-12T08:00:00Z');
     await openTask(coordinator, 'Delivery');
@@ -176,14 +177,15 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await coordinator.goto(`${server.url}/village`);
     await coordinator.getByRole('heading', { name: 'Say where members pay' }).waitFor();
     await treasurer.goto(`${server.url}/village/money`);
+    await treasurer.getByRole('link', { name: 'Add payment details' }).click();
     const account = {
       'Bank or mobile money service': 'Dashen',
       'Account or telephone number': '100-7',
-      'In the name of': 'Village',
+      'Account holder': 'Village',
     };
-    await send(treasurer, 'Save', account);
-    await treasurer.getByText('100-7, Dashen, Village').waitFor();
-    await treasurer.getByText(/ can confirm it\.$/).waitFor();
+    await send(treasurer, 'Send for approval', account);
+    expect(await treasurer.locator('dd').allInnerTexts()).toEqual(expect.arrayContaining(Object.values(account)));
+    await treasurer.getByText(/^Waiting for .* to approve\.$/).waitFor();
     await openTask(coordinator, 'Do members pay to this account?');
     await send(coordinator, 'Approve');
     await member.goto(`${server.url}/village`);
@@ -192,40 +194,39 @@ describe('A coordinator and a treasurer, with nobody else', () => {
 
     await takeCash('Presser 0', '24,000');
     await openTask(treasurer, '40,000.00 ETB to Seed Union');
-    await treasurer.locator('details', { hasText: 'Seed Union' }).locator('summary').click();
-    await treasurer.locator('details[open]').getByLabel('Reference').fill('SU-1');
-    await treasurer.locator('details[open]').getByRole('button', { name: 'Enter the payment' }).click();
+    await send(treasurer, 'Record payment', { Reference: 'SU-1' });
     expect(await isAsked(treasurer, 'Seed Union')).toBe(false);
     await openTask(coordinator, 'Confirm 2 payments');
-    await send(coordinator, 'Confirm the selected');
-    await treasurer.goto(`${server.url}/village/money/cash`);
+    await send(coordinator, 'Approve selected');
+    await treasurer.goto(`${server.url}/village/money`);
     await treasurer.getByRole('link', { name: 'Receipt' }).first().click();
     await treasurer.getByRole('heading', { name: 'Receipt' }).waitFor();
   });
 
   it('pay nothing back while somebody says that the payment is wrong', async () => {
-    await treasurer.goto(`${server.url}/village/money/cash`);
-    const payment = treasurer.getByRole('listitem').filter({ hasText: 'Presser 1' });
-    await payment.getByRole('link', { name: 'This payment is wrong' }).click();
-    await treasurer.getByLabel('Why').fill('It was 16,000.');
-    await treasurer.getByRole('button', { name: 'Take it back' }).click();
+    await treasurer.goto(`${server.url}/village/money`);
+    await treasurer.getByRole('row').filter({ hasText: 'Presser 1' }).getByRole('link', { name: 'Receipt' }).click();
+    await treasurer.getByRole('link', { name: 'Reverse this payment' }).click();
+    await treasurer.getByLabel('Reason').fill('It was 16,000.');
+    await treasurer.getByRole('button', { name: 'Reverse 17,000.00 ETB' }).click();
     expect(treasurer.url()).toMatch(/money/);
     expect(await isAsked(treasurer, 'refund')).toBe(false);
     await openTask(coordinator, 'Confirm that 1 payment is taken back');
     await coordinator.getByText('It was 16,000.').waitFor();
-    await send(coordinator, 'Refuse', { Why: 'It was 17,000.' });
+    await send(coordinator, 'Reject request', { Why: 'It was 17,000.' });
   });
 
   it('pay back what a member paid too much', async () => {
     await openTask(treasurer, 'Pay 1 refund');
-    await send(treasurer, 'Enter the payment');
+    await treasurer.getByRole('link', { name: 'Record payment' }).click();
+    await send(treasurer, 'Record payment');
     expect(await isAsked(treasurer, 'refund')).toBe(false);
     await openTask(coordinator, 'Confirm 1 payment');
-    await coordinator.getByText('Paid to the member').waitFor();
-    await send(coordinator, 'Confirm 1');
+    await coordinator.getByRole('row').filter({ hasText: 'Payment sent' }).waitFor();
+    await send(coordinator, 'Approve selected');
     const nothing = treasurer.getByRole('heading', { name: 'Nothing to pay' });
     await eventually(
-      () => treasurer.goto(`${server.url}/village/money`).then(() => nothing.count()),
+      () => treasurer.goto(`${server.url}/village/money/pay`).then(() => nothing.count()),
       (count) => count > 0,
     );
     expect(await nothing.count()).toBe(1);
@@ -245,15 +246,15 @@ describe('A coordinator and a treasurer, with nobody else', () => {
   });
 
   it('take back a payment that was entered wrongly', async () => {
-    await treasurer.goto(`${server.url}/village/money/cash`);
-    await treasurer.getByRole('link', { name: 'Receipt' }).first().click();
-    await send(treasurer, 'Take it back', { Why: 'It was another amount.' });
+    await treasurer.goto(`${server.url}/village/money`);
+    await treasurer.getByRole('link', { name: 'Presser 0' }).click();
+    await send(treasurer, 'Reverse 24,000.00 ETB', { Reason: 'It was another amount.' });
     await openTask(coordinator, 'Confirm that 1 payment is taken back');
-    await coordinator.getByText('Taken back').waitFor();
-    await send(coordinator, 'Confirm 1');
-    const owed = treasurer.getByRole('heading', { name: 'To receive' });
+    await coordinator.getByRole('row').filter({ hasText: 'Reversal' }).waitFor();
+    await send(coordinator, 'Approve selected');
+    const owed = treasurer.getByRole('heading', { name: '1 unpaid bill' });
     await eventually(
-      () => treasurer.goto(`${server.url}/village/money`).then(() => owed.count()),
+      () => treasurer.goto(`${server.url}/village/money/receive`).then(() => owed.count()),
       (count) => count > 0,
     );
     expect(await owed.count()).toBe(1);

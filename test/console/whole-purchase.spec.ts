@@ -165,7 +165,7 @@ describe('A whole purchase from the console alone', () => {
     }
     const [member] = members as [Page];
     await member.goto(`${server.url}/village/money`);
-    await member.getByRole('link', { name: 'Is something wrong with it?' }).click();
+    await member.getByRole('link', { name: 'Report a problem' }).click();
     await member.getByLabel('Why').selectOption({ label: 'It is not what we agreed on' });
     await member.getByLabel('What happened').fill('Two sacks were wet.');
     await member.getByRole('button', { name: 'Say so for Presser 0' }).click();
@@ -186,7 +186,7 @@ describe('A whole purchase from the console alone', () => {
   it('is paid by members, from the bank’s list, and to the supplier: each takes two people', async () => {
     const { cashier, treasurer } = staff;
     await members[0]!.goto(`${server.url}/village/money`);
-    const owed = await members[0]!.locator('.big b').innerText();
+    const owed = await members[0]!.locator('.figure b').innerText();
     await cashier.goto(`${server.url}/village/money/bank`);
     const rows = [0, 1, 2].map((n) => `12 Feb 2026\t${Number(owed.replace(',', '')) * (n + 1)}\tPRESSER ${n}`);
     // Dated a year ahead, the last is refused alone: what was entered beside it is not offered again.
@@ -197,10 +197,11 @@ describe('A whole purchase from the console alone', () => {
     await cashier.getByLabel('Paste').fill(rows.join('\n'));
     await cashier.getByRole('button', { name: 'Read them again' }).click();
     await send(cashier, 'Enter 1');
-    await cashier.goto(`${server.url}/village/money`);
-    await send(cashier, 'Enter the payment', { Reference: 'SU-1' });
+    await cashier.goto(`${server.url}/village/money/pay`);
+    await cashier.getByRole('link', { name: 'Record payment' }).click();
+    await send(cashier, 'Record payment', { Reference: 'SU-1' });
     await treasurer.goto(`${server.url}/village/money/confirm`);
-    await send(treasurer, 'Confirm the selected');
+    await send(treasurer, 'Approve selected');
     await members[0]!.reload();
     await members[0]!.getByRole('heading', { name: 'Nothing to pay' }).waitFor();
   });
@@ -210,7 +211,7 @@ describe('A whole purchase from the console alone', () => {
     await treasurer.goto(`${server.url}/village/members/${village.members[0]!.enterpriseId}`);
     await treasurer.getByRole('link', { name: 'Statement of account' }).click();
     await isOnOnePage(treasurer);
-    await treasurer.getByRole('link', { name: 'Paid' }).click();
+    await treasurer.getByRole('link', { name: 'Payment received' }).click();
     await isOnOnePage(treasurer);
     const [entry, size] = (await treasurer.locator('.seal').innerText()).match(/\d+/g)!.map(Number);
     expect(entry).toBeGreaterThan(1);

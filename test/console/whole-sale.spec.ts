@@ -121,19 +121,20 @@ describe('A whole joint sale from the console alone', () => {
     );
     await send(cashier, 'Enter 1');
     await treasurer.goto(`${server.url}/village/money/confirm`);
-    await send(treasurer, 'Confirm 1');
+    await send(treasurer, 'Approve selected');
     await at(treasurer);
     await send(treasurer, 'Share it out');
-    const payment = cashier.getByRole('button', { name: 'Enter the payment', includeHidden: true });
+    const payment = cashier.getByRole('link', { name: 'Record payment' });
     for (const _ of members) {
       await eventually(
-        () => cashier.goto(`${server.url}/village/money`).then(() => payment.count()),
+        () => cashier.goto(`${server.url}/village/money/pay`).then(() => payment.count()),
         (count) => count > 0,
       );
-      await send(cashier, 'Enter the payment', { Reference: 'Cocoa' });
+      await payment.first().click();
+      await send(cashier, 'Record payment', { Reference: 'Cocoa' });
     }
     await treasurer.goto(`${server.url}/village/money/confirm`);
-    await send(treasurer, 'Confirm the selected');
+    await send(treasurer, 'Approve selected');
     await at(members[0]!);
     await members[0]!.getByRole('heading', { name: 'Credited to me so far' }).waitFor();
     expect(await members[0]!.locator('.big b').first().innerText()).toBe('1,200.00');

@@ -1,6 +1,7 @@
+import { cheeseDelivered } from './cheese';
 import { moveClock, proposals, verdict, type Client } from './client';
 import { SpawnedServer } from './spawned-server';
-import { birr, evidence, found, kg, opening, type Village } from './village';
+import { birr, evidence, found, kg, type Village } from './village';
 
 describe('two members buy cheese, get their invoices, and buy again', () => {
   let server: SpawnedServer;
@@ -9,45 +10,9 @@ describe('two members buy cheese, get their invoices, and buy again', () => {
   beforeAll(async () => {
     server = await SpawnedServer.start();
     village = await found(server, 'village', 2);
-    await orderAndDeliver();
+    purchaseId = await cheeseDelivered(server, village);
   });
   afterAll(() => server.discard());
-
-  async function orderAndDeliver(): Promise<void> {
-    const { by, members, supplierId } = village;
-    const { coordinator } = by;
-    const cheese = {
-      ...opening(village, { minimumQuantity: kg(10) }),
-      item: { name: 'Cheese', unit: 'kg', unitDecimals: 3 },
-    };
-    purchaseId = (await coordinator.does('openBulkPurchase', cheese, 'purchaseId')).purchaseId;
-    await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: members.map((one) => one.enterpriseId) });
-    const five = { purchaseId, quantity: kg(5), termsVersion: 1 };
-    for (const { by, enterpriseId } of members) await by.does('registerDemand', { ...five, enterpriseId });
-    await coordinator.does('closeDemand', { purchaseId });
-    const alone = { basis: 'STANDALONE', source: 'Shop', quotedAt: '2026-01-04T00:00:00Z', evidence };
-    const schedule = [{ from: '0', unitPrice: birr(12) }];
-    await by.verifier.does(
-      'decide',
-      verdict(await coordinator.does('declareBaseline', { purchaseId, ...alone, schedule }, proposals)),
-    );
-    const offer = { purchaseId, supplierId, tiers: [{ from: '1', unitPrice: birr(10) }], charges: [], evidence };
-    const { offerId } = await coordinator.does(
-      'recordOffer',
-      { ...offer, expiresAt: '2026-03-01T00:00:00Z' },
-      'offerId',
-    );
-    await by.approver.does(
-      'decide',
-      verdict(await coordinator.does('awardDirectly', { offerId, reason: 'The only dairy.' }, proposals)),
-    );
-    for (const { by, enterpriseId } of members)
-      await by.does('makeCommitment', { ...five, enterpriseId, maximumLandedUnitPrice: birr(11) });
-    await moveClock(server, '2026-02-11T08:00:00.000Z');
-    await coordinator.does('confirmPurchase', { purchaseId });
-    const { deliveryId } = await coordinator.does('recordDelivery', { purchaseId, quantity: kg(10) }, 'deliveryId');
-    await by.inspector.does('inspectDelivery', { deliveryId, accepted: kg(10), rejected: kg(0) });
-  }
 
   const invoices = async (viewer: Client, fields: string, after = village.by.treasurer, only = '') =>
     (await viewer.ask(`{ memberInvoices(first: 10${only}) { nodes { ${fields} } } }`, {}, after.token)).memberInvoices

@@ -139,6 +139,7 @@ export const mutations = [
   'withdrawInvitation',
   'withdrawPledge',
   'withdrawReadiness',
+  'writeOff',
 ] as const satisfies readonly (keyof introspection_types['Mutation']['fields'])[];
 
 export type Mutation = (typeof mutations)[number] | Declared;

@@ -17,7 +17,7 @@ const withoutPage: Readonly<Record<string, string>> = {
   'The pages enter a person together with a role or a mandate': 'registerPerson',
   'A use is billed by itself when its review period ends': 'billBooking',
   'The association has no page for it yet': `createCluster dismissLeader electLeader eraseEntry formNetwork joinNetwork
-    leaveNetwork writeOff writeRulePack`,
+    leaveNetwork writeRulePack`,
   'The joint action has no page for it yet': `declareHireBaseline makeOfficerDecision openBulkPurchaseAgain openCampaign
     openFunding proposeCampaignBudget recordHandOut recordMeterReading`,
 };

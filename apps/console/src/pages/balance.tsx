@@ -1,5 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../api/graphql';
+import { Card, Facts, Notice } from '../components';
+import type { Money } from '../texts/formatter';
 import { useVisit } from '../visit';
 
 export const balanceFields = graphql(`
@@ -22,20 +24,18 @@ export const balanceFields = graphql(`
 /** What is in the bank and in cash, what is owed to the books' owner, and what it owes. */
 export function Balance({ of, href }: { readonly of: ResultOf<typeof balanceFields>; readonly href?: string }) {
   const { t, format } = useVisit();
+  const names = ['money', 'receivables', 'payables'] as const;
   return (
-    <section>
-      <h2>{href ? <a href={href}>{t('frame.tabs.money')}</a> : t('frame.tabs.money')}</h2>
-      <ul class="rows">
-        {(['money', 'receivables', 'payables'] as const).map((name) => (
-          <li>
-            <span>{t(`consortium.balance.${name}`)}</span>
-            <b>{format.money(of[name])}</b>
-          </li>
-        ))}
-      </ul>
-      {Number(of.money.amount) < 0 && (
-        <p class="alert">{t('money.negativeBalance', { form: t('money.difference.surplus') })}</p>
-      )}
-    </section>
+    <Card title={href ? <a href={href}>{t('money.title')}</a> : t('money.title')}>
+      <Facts of={names.map((name) => [t(`consortium.balance.${name}`), format.money(of[name])])} />
+      <NegativeBalance of={of.money} />
+    </Card>
   );
+}
+
+/** Says what to check if the money on hand is below zero. */
+export function NegativeBalance({ of }: { readonly of: Money }) {
+  const { t } = useVisit();
+  if (Number(of.amount) >= 0) return null;
+  return <Notice tone="bad">{t('money.negativeBalance', { form: t('money.forms.surplus.title') })}</Notice>;
 }

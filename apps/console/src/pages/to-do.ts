@@ -60,7 +60,7 @@ export function toDosOf(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
       href: linkTo('money', 'confirm'),
       icon: 'money',
     },
-    { count: all.filter(isRefund).length, title: 'home.tasks.payRefunds', href: linkTo('money'), icon: 'money' },
+    { count: all.filter(isRefund).length, title: 'home.tasks.payRefunds', href: linkTo('money', 'pay'), icon: 'money' },
   ] as const;
   const isGrouped = (one: Waiting) => isPayment(one) || isRefund(one) || isPerson(one) || codesIn(one) > 0;
   return [
@@ -140,14 +140,14 @@ function toDoOf({ t, format, linkAs }: MemberVisit, { command, dueAt: due, enter
     // A cost can be recorded without a supplier.
     const [amount, supplier] = [format.money(subject.open), subject.party?.name];
     const title = supplier ? t('home.tasks.paySupplier', { amount, supplier }) : t('home.tasks.payCost', { amount });
-    return { ...toDo, as: subject.action?.title, title, href: page('money') };
+    return { ...toDo, as: subject.action?.title, title, href: page('money', 'items', subject.id) };
   }
   if (command === 'enterPayments')
     return {
       ...toDo,
       as: subject && 'title' in subject ? subject.title : undefined,
       title: t('home.tasks.enterPayment'),
-      href: page('money'),
+      href: page('money', 'receive'),
     };
   switch (subject?.__typename) {
     case 'BulkPurchase': {

@@ -49,10 +49,9 @@ it('The form for a plan keeps the names of targets, a second target for one figu
 
 describe('The cash form', () => {
   const enterprises: Record<string, string[]> = { MEMBER: ['Mill'], FORMER: ['Debtor', 'Settled'], NONE: [] };
-  const bill = { inFavourOf: 'ASSOCIATION', party: { id: 'Debtor' }, open: etb('70.00') };
+  const payer = (name: string) => ({ id: name, name, owed: { open: etb(name === 'Debtor' ? '70.00' : '0.00') } });
   const answer = ({ membership = 'MEMBER' }: { readonly membership?: string; readonly after?: unknown }) => ({
-    enterprises: { nodes: enterprises[membership]!.map((name) => ({ id: name, name })), pageInfo: noMore },
-    accountItems: { nodes: [bill], pageInfo: noMore },
+    enterprises: { nodes: enterprises[membership]!.map(payer), pageInfo: noMore },
   });
   const page = () => shown(visitBy(['TREASURER'], answer), 'money', 'cash');
 
@@ -61,7 +60,10 @@ describe('The cash form', () => {
   });
 
   it('offers a former member as long as it owes money', async () => {
-    expect((await page()).match(/(?<=<option[^>]*>)[^<]+/g)).toEqual(['Mill', 'Debtor, owes 70.00']);
+    expect((await page()).split('</select>')[0]!.match(/(?<=<option[^>]*>)[^<]+/g)).toEqual([
+      'Mill',
+      'Debtor, owes 70.00',
+    ]);
   });
 });
 

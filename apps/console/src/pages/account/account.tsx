@@ -1,16 +1,19 @@
+// A member's own page: what it has to pay, where, and what happened on its account.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
+import { Card, EmptyState, Figure, LinkButton, PageHeader, Table } from '../../components';
+import { sumOf } from '../../components/table/columns';
+import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
+import { joinWithCommas } from '../../texts/join-with-commas';
 import type { Firm, MemberVisit } from '../../visit';
 import { billFor, daysOf, entryName, withJoinedSteps } from './entry-name';
+import { DueBadge } from './item-words';
 import { cashierFields, PayTo } from './pay-to';
-import { BigAmount } from '../amount';
-import { joinWithCommas } from '../../texts/join-with-commas';
 
 const document = graphql(
   `
-    query MyMoney($firm: ID!) {
+    query MyMoney($firm: ID!, $first: Int!, $after: String) {
       association {
         ...CashierFields
       }
@@ -44,7 +47,19 @@ const document = graphql(
           id
         }
       }
-      memberStatement(partyId: $firm, first: 100, byDate: true, latestFirst: true) {
+      latest: memberStatement(partyId: $firm, first: 1, byDate: true, latestFirst: true) {
+        nodes {
+          balance {
+            amount
+            currency
+          }
+        }
+      }
+      memberStatement(partyId: $firm, first: $first, after: $after, byDate: true, latestFirst: true) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
         nodes {
           at
           datedAt
@@ -53,6 +68,9 @@ const document = graphql(
             id
             paidAt
             isPrepayment
+            amount {
+              amount
+            }
             invoiceNumber
             booking {
               start
@@ -83,128 +101,98 @@ const document = graphql(
 type Bill = NonNullable<ResultOf<typeof document>['myObligations']>[number];
 type Entry = NonNullable<ResultOf<typeof document>['memberStatement']>['nodes'][number];
 
-const yearMs = 365 * 86_400_000;
-
-/**
- * A member's account: the open amount with its due date, and below it the entries of the last year, the latest first,
- * 100 at most.
- */
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
-  const { t, format } = visit;
-  const { association, myObligations, memberStatement } = await visit.query(document, { firm: firm.id });
+  const { t, linkAs, address } = visit;
+  const asked = { firm: firm.id, first: 25, after: address.searchParams.get('after') || null };
+  const { association, myObligations, latest, memberStatement } = await visit.query(document, asked);
   // The API answers with the bills of all firms for which the person acts.
   const bills = myObligations?.filter(({ party }) => party?.id === firm.id) ?? [];
   // A bill with a book is from a consortium, which has a bank account of its own.
   const billsOfAssociation = bills.filter(({ book }) => !book);
-  const entries = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
-  const yearAgo = Date.parse(format.now) - yearMs;
-  return {
-    title: t('frame.tabs.money'),
-    body: (
-      <>
-        <PageHeader title={t('frame.tabs.money')}>
-          <p class="small">{firm.name}</p>
-        </PageHeader>
-        <div class="two">
-          <section>
-            {bills.length > 0 ? (
-              <Bills visit={visit} firm={firm} bills={bills} />
-            ) : (
-              <NothingToPay visit={visit} balance={entries[0]?.balance} />
-            )}
-          </section>
-          {billsOfAssociation.length > 0 && (
-            <PayTo visit={visit} bills={billsOfAssociation} association={association} />
-          )}
-          <History
-            visit={visit}
-            firm={firm}
-            entries={entries.filter(({ datedAt }) => Date.parse(datedAt) >= yearAgo)}
-          />
-        </div>
-      </>
-    ),
-  };
-}
-
-interface PartProps {
-  readonly visit: MemberVisit;
-  readonly firm: Firm;
-}
-
-/** The bill that is due first, in large letters, and the later ones in a list. */
-function Bills({ visit, firm, bills }: PartProps & { readonly bills: readonly Bill[] }) {
-  const { t, format, linkAs } = visit;
-  const [first, ...laterBills] = bills;
-  const { id, dueAt, open, dispute, standing } = first!;
-  const what = billFor(visit, first!);
-  return (
+  const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
+  const papers = (
     <>
-      <h2>{dueAt ? t('money.bill.payBy', { day: format.lastDay(dueAt) }) : t('money.bill.title')}</h2>
-      <BigAmount of={open} />
-      {what && <p class="small">{what}</p>}
-      <p>
-        <a href={linkAs(firm.id, 'disputes', id)}>{dispute ? t('dispute.isOpen') : t('dispute.title')}</a>
-      </p>
-      {standing === 'OVERDUE' && <p class="alert">{t('money.bill.overdue')}</p>}
-      <ul class="rows">
-        {laterBills.map((bill) => (
-          <li>
-            <span>
-              {bill.dueAt && t('money.dueBy', { day: format.lastDay(bill.dueAt) })}{' '}
-              <small>{billFor(visit, bill)}</small>
-            </span>
-            <b>{format.exact(bill.open)}</b>
-          </li>
-        ))}
-      </ul>
+      <LinkButton href={linkAs(firm.id, 'invoices')}>{t('money.invoices')}</LinkButton>
+      <LinkButton href={linkAs(firm.id, 'print', 'statement', firm.id)}>{t('print.statementTitle')}</LinkButton>
     </>
   );
+  const body = (
+    <>
+      <PageHeader title={t('money.title')} note={firm.name} actions={papers} />
+      {bills.length > 0 ? (
+        <Bills visit={visit} firm={firm} bills={bills} />
+      ) : (
+        <NothingToPay visit={visit} balance={latest?.nodes[0]?.balance} />
+      )}
+      {billsOfAssociation.length > 0 && <PayTo visit={visit} bills={billsOfAssociation} association={association} />}
+      {memberStatement && nodes.length > 0 && (
+        <Table
+          name={t('money.history')}
+          title={t('money.history')}
+          rows={{ ...memberStatement, nodes }}
+          columns={historyColumns(visit, firm)}
+        />
+      )}
+    </>
+  );
+  return { title: t('money.title'), body, isNarrow: true };
 }
 
-interface NothingToPayProps {
-  readonly visit: MemberVisit;
-  /** The balance of the account now. Below zero, it is what the member still gets. */
-  readonly balance: Money | undefined;
+/** The sum, and below it the bills with the earliest due date first. */
+function Bills({ visit, firm, bills }: { visit: MemberVisit; firm: Firm; bills: readonly Bill[] }) {
+  const { t, linkAs } = visit;
+  const total = sumOf(bills.map(({ open }) => open)) as Money;
+  const report = ({ id, dispute }: Bill) => (
+    <LinkButton href={linkAs(firm.id, 'disputes', id)} look="quiet">
+      {t(dispute ? 'money.viewDispute' : 'money.reportProblem')}
+    </LinkButton>
+  );
+  return (
+    <Card title={t('money.youOwe')} action={<Figure value={total} />} isFlush>
+      <Table
+        id="bills"
+        name={t('money.youOwe')}
+        rows={bills}
+        isBare
+        columns={{
+          bill: {
+            label: t('money.entryKinds.CHARGE'),
+            value: (bill) => billFor(visit, bill) || t('money.entryKinds.CHARGE'),
+            note: (bill) => <DueBadge of={bill} />,
+          },
+          open: { label: t('money.columns.open'), value: ({ open }) => open, place: 'key' },
+          report: { label: t('money.reportProblem'), cell: report, place: 'end' },
+        }}
+      />
+    </Card>
+  );
 }
 
-const NothingToPay = ({ visit: { t, format }, balance }: NothingToPayProps) => (
-  <>
-    <h2>{t('home.nothingToPay')}</h2>
-    {balance?.amount.startsWith('-') && (
-      <p>
-        {t('money.myCredit')} <b>{format.exact({ ...balance, amount: balance.amount.slice(1) })}</b> {balance.currency}
-      </p>
-    )}
-  </>
+/** A balance below zero is what the member still gets. */
+const NothingToPay = ({ visit: { t, format }, balance }: { visit: MemberVisit; balance: Money | undefined }) => (
+  <Card isFlush>
+    <EmptyState icon="check" title={t('money.empty.payables')}>
+      {balance?.amount.startsWith('-') &&
+        t('money.myCredit', { amount: format.money({ ...balance, amount: balance.amount.slice(1) }) })}
+    </EmptyState>
+  </Card>
 );
 
-/** Entries, each with the balance after it. */
-function History({ visit, firm, entries }: PartProps & { readonly entries: readonly Entry[] }) {
-  const { t, format, linkTo, linkAs } = visit;
-  return (
-    <section>
-      <h2>{t('money.history')}</h2>
-      <p>
-        <a href={linkTo('print', 'statement', firm.id)}>{t('print.statementTitle')}</a>
-      </p>
-      <ul class="rows">
-        {entries.map(({ at, datedAt, kind, item, action, amount, balance }) => {
-          const name = entryName(t, { kind, item });
-          // The member can dispute every entry but a payment.
-          const canBeDisputed = item && !item.paidAt;
-          return (
-            <li>
-              <span>
-                {canBeDisputed ? <a href={linkAs(firm.id, 'disputes', item.id)}>{name}</a> : name}
-                <small>{joinWithCommas(daysOf(visit, { at, datedAt }), billFor(visit, { ...item, action }))}</small>
-              </span>
-              <b>{format.exact(amount)}</b>
-              <small>{t('money.balanceAfter', { balance: format.exact(balance) })}</small>
-            </li>
-          );
-        })}
-      </ul>
-    </section>
-  );
+function historyColumns(visit: MemberVisit, firm: Firm): Parameters<typeof Table<Entry>>[0]['columns'] {
+  const { t, linkAs } = visit;
+  // A payment has a receipt unless it was reversed. Every other entry can be disputed.
+  const pageOf = ({ item }: Entry) => {
+    if (!item?.paidAt) return item ? linkAs(firm.id, 'disputes', item.id) : undefined;
+    return Number(item.amount.amount) === 0 ? undefined : linkAs(firm.id, 'print', 'receipt', item.id);
+  };
+  return {
+    what: {
+      label: t('money.columns.details'),
+      value: (entry) => entryName(t, entry),
+      note: (entry) => joinWithCommas(daysOf(visit, entry), billFor(visit, { ...entry.item, action: entry.action })),
+      href: pageOf,
+    },
+    amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+    balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
+  };
 }

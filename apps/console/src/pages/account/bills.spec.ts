@@ -1,24 +1,19 @@
 import { noMore, shown, visitBy } from '../shown-pages.fixture';
+import { item, opened, treasurerWith } from './books.fixture';
 
 const amount = { amount: '100.00', currency: 'ETB' };
 const firm = { id: 'enterprise_1', name: 'Mill' };
 
 describe('What a bill is for, which tells it from another of the same amount,', () => {
   it('is shown on the page of the books', async () => {
-    const bill = { party: { __typename: 'Enterprise', ...firm }, open: amount };
-    const nodes = ['ASSOCIATION', 'PARTY'].flatMap((inFavourOf) =>
-      ['12', '13'].map((invoiceNumber) => ({
-        ...{ ...bill, id: `${inFavourOf}_${invoiceNumber}`, inFavourOf, kind: 'INVOICE' },
-        ...{ action: { title: 'Seed' }, invoiceNumber, standing: 'DUE', dueAt: '2026-04-01T00:00:00Z' },
-      })),
+    const bills = ['12', '13'].map((invoiceNumber) =>
+      item({ action: { title: 'Seed' }, invoiceNumber, dueAt: '2026-04-01T00:00:00Z' }),
     );
-    const html = await shown(
-      visitBy(['TREASURER'], () => ({ accountItems: { nodes, pageInfo: noMore }, me: { toDo: [] } })),
-      'money',
-    );
-    expect(html.match(/Seed, Invoice \d+, by \w+ \d+/g)).toEqual(
-      ['12', '13', '12', '13'].map((number) => `Seed, Invoice ${number}, by March 31`),
-    );
+    for (const tab of ['receive', 'pay'])
+      expect((await opened(treasurerWith(bills), tab)).text.match(/Seed, Invoice \d+ Due \w+ \d+/g)).toEqual([
+        'Seed, Invoice 12 Due Mar 31',
+        'Seed, Invoice 13 Due Mar 31',
+      ]);
   });
 
   it('is shown where a payment on the bank’s list may be meant for it', async () => {
@@ -44,7 +39,7 @@ describe('What a bill is for, which tells it from another of the same amount,', 
       return { ...use, item: { id: hour, paidAt: null, isPrepayment: false, invoiceNumber: null, booking } };
     });
     const html = await shown(
-      visitBy([], () => ({ memberStatement: { nodes } }), { firm }),
+      visitBy([], () => ({ memberStatement: { nodes, pageInfo: noMore } }), { firm }),
       'money',
     );
     expect(html.match(/Press, [^<]+/g)).toEqual([

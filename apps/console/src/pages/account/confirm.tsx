@@ -1,15 +1,17 @@
+// Payments that somebody else entered, to be compared with the bank statement, and other changes of accounts.
 import type { ResultOf } from 'gql.tada';
-import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
-import { MutationForm } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
-import { keepsBooks, type MemberVisit } from '../../visit';
-import { changeFields, Changes } from '../changes';
-import { RejectForm } from '../decisions';
-import { AllOrNone } from '../parties/search';
-import { less, owedByParty, type Owed as OwedByParty } from './owed';
-import { entriesToConfirm } from './entries-to-confirm';
+import { unlessWithheld } from '../../api/withheld';
+import { Badge, Card, EmptyState, Notice, PageHeader, SelectField, Table } from '../../components';
+import { sumOf } from '../../components/table/columns';
+import type { PageContent } from '../../frame';
+import type { Money } from '../../texts/formatter';
 import { joinWithCommas } from '../../texts/join-with-commas';
+import type { MemberVisit } from '../../visit';
+import { changeFields, ChangesInBrief } from '../changes';
+import { RejectForm } from '../decisions';
+import { isDownload } from './items.query';
+import { less } from './owed';
 
 const document = graphql(
   `
@@ -28,8 +30,16 @@ const document = graphql(
           currency
         }
         enterprise {
-          id
           name
+          owed {
+            open {
+              amount
+              currency
+            }
+          }
+        }
+        evidence {
+          path
         }
         supplier {
           name
@@ -56,8 +66,8 @@ const term = ({ terms }: Payment, name: string): string | undefined => terms.fin
 const changeKindOf = (one: Payment) => term(one, 'kind') as 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL' | undefined;
 
 /** The amount, below zero if it is paid out. */
-const signedAmount = (one: Payment): number =>
-  Number(one.amount?.amount ?? 0) * (term(one, 'direction') === 'OUT' ? -1 : 1);
+const signedAmount = (one: Payment): Money | null =>
+  one.amount && term(one, 'direction') === 'OUT' ? { ...one.amount, amount: `-${one.amount.amount}` } : one.amount;
 
 /**
  * What a transfer changes in each of its two accounts, such as "−50.00 in the bank, +50.00 in cash". The reserve is no
@@ -74,144 +84,103 @@ function changesOf({ t, format }: MemberVisit, one: Payment): string {
   return joinWithCommas(...changes);
 }
 
-/**
- * Payments that somebody else entered, to be compared with the bank's list, and other changes of accounts. The API returns
- * only what the viewer may decide on, so payments of the viewer's own firm are not among them.
- */
+/** The API lists this many proposals at once. */
+const mostListed = 200;
+
+/** The API returns only what the viewer may decide on, so payments of the viewer's own firm are not among them. */
 export async function confirm(visit: MemberVisit): Promise<PageContent> {
-  const { t, format, linkTo, address } = visit;
-  // Officers of a consortium who don't keep the books of the association can't see its accounts.
-  const [{ proposals }, owed, entries] = await Promise.all([
-    visit.query(document, {}),
-    keepsBooks(visit) ? owedByParty(visit) : undefined,
-    keepsBooks(visit) ? entriesToConfirm(visit) : undefined,
-  ]);
-  const payments = (proposals ?? []).filter(({ kind }) => kind === 'PAYMENT');
-  // Only these are on the bank's list, so only their total can be compared with it.
-  const realPayments = payments.filter((one) => !changeKindOf(one));
-  const total = realPayments.reduce((sum, one) => sum + signedAmount(one), 0);
-  const isTicked = address.searchParams.get('all') !== 'none';
+  const { t, format, linkTo } = visit;
+  const proposals = (await visit.query(document, {})).proposals ?? [];
+  const payments = proposals.filter(({ kind }) => kind === 'PAYMENT');
+  // Only real payments are on the bank statement, so only their total can be compared with it.
+  const total = sumOf(payments.filter((one) => !changeKindOf(one)).map(signedAmount)) as Money | undefined;
+  const title = t('money.confirm.title');
+  const body = (
+    <>
+      <PageHeader back={[linkTo('money'), t('money.title')]} title={title} note={t('money.confirm.help')} />
+      {proposals.length >= mostListed && <Notice>{t('money.confirm.more')}</Notice>}
+      <Table
+        name={title}
+        title={payments.length > 0 && t('money.toApprove', { count: payments.length })}
+        note={total && t('money.confirm.total', { amount: format.money(total) })}
+        rows={payments}
+        pageSize={Infinity}
+        hasDownload
+        columns={columnsOf(visit)}
+        select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: true }}
+        form={{ mutation: 'decide', done: t('money.confirm.done') }}
+        buttons={<button class="primary">{t('approval.approveSelected')}</button>}
+        empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
+      />
+      {payments.length > 0 && <Reject visit={visit} payments={payments} />}
+    </>
+  );
+  return { title, body };
+}
+
+const nameOf = ({ t, who }: MemberVisit, { enterprise, supplier }: Payment): string =>
+  (enterprise ?? supplier ?? who.association)?.name ?? t('common.erasedName');
+
+const kindOf = ({ t }: MemberVisit, one: Payment): string =>
+  t(`money.entryKinds.${changeKindOf(one) ?? (term(one, 'direction') === 'OUT' ? 'PAYMENT_OUT' : 'PAYMENT_IN')}`);
+
+function columnsOf(visit: MemberVisit): Parameters<typeof Table<Payment>>[0]['columns'] {
+  const { t, format } = visit;
+  const isSheet = isDownload(visit);
+  const note = (one: Payment) => (
+    <>
+      <div>{joinWithCommas(kindOf(visit, one), changesOf(visit, one))}</div>
+      <div>{t('money.confirm.enteredBy', { name: one.proposedBy?.name ?? t('common.erasedName') })}</div>
+      {one.evidence?.path && <a href={one.evidence.path}>{t('decision.paper')}</a>}
+      <Owed visit={visit} one={one} />
+    </>
+  );
   return {
-    title: t('money.confirm.title'),
-    body: (
-      <>
-        <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={t('money.confirm.title')} />
-        {payments.length === 0 && <p>{t('money.confirm.empty')}</p>}
-        {payments.length > 0 && (
-          <section>
-            {payments.length > 1 && <AllOrNone visit={visit} isTicked={isTicked} />}
-            <table class="bank">
-              <tbody>
-                {payments.map((one, place) => (
-                  <Row visit={visit} one={one} place={place} isTicked={isTicked}>
-                    {owed && isFromMember(one) && !entries?.get(one.id)?.book && (
-                      <Owed visit={visit} one={one} owed={owed} />
-                    )}
-                  </Row>
-                ))}
-              </tbody>
-            </table>
-            <MutationForm mutation="decide" class="foot" id="chosen">
-              {realPayments.length > 0 && (
-                <p>
-                  {t('money.confirm.total')} <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>
-                </p>
-              )}
-              <button class="do">
-                {payments.length === 1 ? t('money.confirm.submit', { count: 1 }) : t('people.confirm.submit')}
-              </button>
-            </MutationForm>
-          </section>
-        )}
-      </>
-    ),
-    table: payments.length > 0 ? tableOf(visit, payments) : undefined,
+    name: { label: t('money.columns.party'), value: (one) => nameOf(visit, one), note },
+    kind: isSheet && { label: t('money.columns.kind'), value: (one) => kindOf(visit, one) },
+    date: isSheet && { label: t('money.columns.date'), value: (one) => ({ at: one.paidAt ?? one.proposedAt }) },
+    reference: isSheet && { label: t('money.reference'), value: ({ reference }) => reference },
+    changes: { label: t('money.columns.details'), cell: (one) => <ChangesInBrief of={one} />, place: 'full' },
+    amount: {
+      label: t('money.columns.amount'),
+      value: signedAmount,
+      cell: (one) => one.amount && <bdi>{format.exact(signedAmount(one)!).replace('-', '−')}</bdi>,
+      place: 'key',
+    },
   };
 }
 
-/** The same list for a spreadsheet. */
-function tableOf({ t, format }: MemberVisit, payments: readonly Payment[]): PageContent['table'] {
-  return {
-    name: t('money.confirm.title'),
-    head: [t('print.columns.day'), t('money.reference'), t('purchase.fields.member'), t('print.columns.amount')],
-    rows: payments.map((one) => [
-      ...[format.field(one.paidAt ?? one.proposedAt), one.reference, (one.enterprise ?? one.supplier)?.name],
-      signedAmount(one),
-    ]),
-  };
-}
-
-interface RowProps {
-  readonly visit: MemberVisit;
-  readonly one: Payment;
-  readonly place: number;
-  readonly isTicked: boolean;
-  readonly children: ComponentChildren;
-}
-
-/** Whether a member paid it. */
-const isFromMember = (one: Payment): boolean => Boolean(one.enterprise) && !changeKindOf(one) && signedAmount(one) > 0;
-
-interface OwedProps extends Pick<RowProps, 'visit' | 'one'> {
-  /** What members owe, by their ids. */
-  readonly owed: OwedByParty;
-}
-
-/** What the member owes, to notice an amount that was mistyped. */
-function Owed({ visit: { t, format }, one: { enterprise, amount }, owed }: OwedProps) {
-  const open = owed.get(enterprise!.id) ?? '0.00';
-  const { amount: paid = '0', currency = '' } = amount ?? {};
-  const more = less(paid, open);
+/** What a member owes the association, to notice an amount that was mistyped. */
+function Owed({ visit: { t, format }, one }: { readonly visit: MemberVisit; readonly one: Payment }) {
+  const open = unlessWithheld(() => one.enterprise?.owed?.open);
+  const isToAssociation = one.terms.length === 0 && !one.changes?.some(({ field }) => field === 'book');
+  if (!open || !one.amount || !isToAssociation) return null;
+  const more = { ...open, amount: less(one.amount.amount, open.amount) };
   return (
-    <small>
-      {t('money.cash.owes', { amount: format.exact({ amount: open, currency }) })}
-      {Number(more) > 0 && (
-        <>
-          . <b>{t('money.cash.overpaid', { amount: format.exact({ amount: more, currency }) })}</b>
-        </>
-      )}
-    </small>
+    <div>
+      {t('money.confirm.owes', { amount: format.exact(open) })}{' '}
+      {Number(more.amount) > 0 && <Badge tone="bad">{t('money.cash.overpaid', { amount: format.exact(more) })}</Badge>}
+    </div>
   );
 }
 
-/** A payment with a tick box. `requestsIn` adds the value of each ticked box to the list `decisions` of the mutation. */
-function Row({ visit, one, place, isTicked, children }: RowProps) {
-  const { t, format, who } = visit;
-  const { id, paidAt, proposedAt, proposedBy, amount, enterprise, supplier } = one;
-  const kind = changeKindOf(one);
-  const changes = changesOf(visit, one);
-  const party = (enterprise ?? supplier ?? who.association)?.name;
+function Reject({ visit, payments }: { readonly visit: MemberVisit; readonly payments: readonly Payment[] }) {
+  const { t, format } = visit;
+  const options = payments.map((one) => {
+    const amount = one.amount && format.exact(one.amount);
+    const day = format.shortDay(one.paidAt ?? one.proposedAt);
+    return [one.id, joinWithCommas(nameOf(visit, one), kindOf(visit, one), amount, day, one.reference)] as const;
+  });
   return (
-    <tr>
-      <td>
-        <label class="tick">
-          <input
-            type="checkbox"
-            form="chosen"
-            name={`each.decisions.${place}.`}
-            value={`proposalId=${id}&verdict=FOR`}
-            aria-label={joinWithCommas(party, amount && format.exact(amount))}
-            checked={isTicked}
-          />{' '}
-          {format.day(paidAt ?? proposedAt)}
-        </label>
-      </td>
-      <td>
-        {kind && <b>{t(`money.confirm.kinds.${kind}`)}</b>} {changes && `${changes}. `}
-        <Changes of={one} />
-        {!kind && enterprise && signedAmount(one) < 0 && <small>{t('money.confirm.paidToMember')}</small>}
-      </td>
-      <td class="r">
-        {signedAmount(one) < 0 && '−'}
-        {amount && format.exact(amount)}
-      </td>
-      <td>
-        {party} <small>{t('money.confirm.enteredBy', { name: proposedBy?.name ?? t('common.erasedName') })}</small>
-        {children}
-      </td>
-      <td>
-        <RejectForm id={id} title={t('money.confirm.reject')} button={t('money.confirm.reject')} />
-      </td>
-    </tr>
+    <Card>
+      <RejectForm title={t('money.confirm.reject')}>
+        <SelectField
+          name="decisions.0.proposalId"
+          label={t('money.confirm.entry')}
+          options={Object.fromEntries(payments.length === 1 ? options : [['', ''], ...options])}
+          required
+        />
+      </RejectForm>
+    </Card>
   );
 }

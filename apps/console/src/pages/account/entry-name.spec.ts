@@ -11,7 +11,7 @@ describe('The history of an account', () => {
     const names = ['outcome_1', 'outcome_1_7', 'charge_a'].map((id) =>
       entryName(translatorFor('en'), entry(id, '-20.00')),
     );
-    expect(names).toEqual(['Corrected after a dispute', 'Corrected after a dispute', 'Corrected']);
+    expect(names).toEqual(['Corrected after a dispute', 'Corrected after a dispute', 'Correction']);
   });
 
   it('shows as one entry what an invoice that was taken back changed in several steps', () => {

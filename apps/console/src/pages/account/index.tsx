@@ -1,20 +1,15 @@
 import type { Page } from '../../page';
-import { firmShown, keepsBooks } from '../../visit';
+import { firmShown } from '../../visit';
 import { account } from './account';
-import { bank } from './bank';
 import { books } from './books';
-import { cash } from './cash';
 import { confirm } from './confirm';
+import { itemPage } from './item';
 
-/**
- * `/money`: a member's account or, for people who keep the accounts, those of the association, with pages for the
- * bank's list, cash, and payments to confirm.
- */
-export const money: Page = async (visit, part) => {
+/** `/money`: a member's account or, for people who keep them, the books. A consortium's are at `/money/<its id>`. */
+export const money: Page = async (visit, part, rest) => {
   if (part === 'confirm') return confirm(visit);
-  if (part === 'bank' && keepsBooks(visit)) return bank(visit);
-  if (part === 'cash' && keepsBooks(visit)) return cash(visit);
-  if (part !== undefined) return undefined;
+  if (part === 'items') return rest ? itemPage(visit, rest) : undefined;
+  if (part?.startsWith('consortium_')) return books(visit, part, rest);
   const firm = firmShown(visit);
-  return firm ? account(visit, firm) : books(visit);
+  return firm && !part ? account(visit, firm) : books(visit, undefined, part);
 };

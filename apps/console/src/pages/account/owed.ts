@@ -29,9 +29,6 @@ const document = graphql(`
   }
 `);
 
-/** What parties owe, by their ids. */
-export type Owed = ReadonlyMap<string, string>;
-
 /** A result with all decimals of the amounts that it was computed from. */
 const withDecimalsOf = (result: Decimal, ...amounts: readonly string[]): string =>
   result.toFixed(Math.max(...amounts.map((text) => text.split('.')[1]?.length ?? 0)));
@@ -46,37 +43,25 @@ export const less = (amount: string, other: string): string =>
 export const openItems = ({ query }: MemberVisit) =>
   allOf(async (after) => (await query(document, { after })).accountItems);
 
-/** What each party owes the association, by its id. Parties that owe nothing are not in it. */
-export async function owedByParty(visit: MemberVisit): Promise<Owed> {
-  const owed = new Map<string, string>();
-  for (const { inFavourOf, party, open } of await openItems(visit))
-    if (inFavourOf === 'ASSOCIATION' && party) owed.set(party.id, plus(open.amount, owed.get(party.id) ?? '0'));
-  return owed;
-}
-
 interface Entry {
-  readonly id: string;
   readonly kind: string;
-  readonly status: string;
   readonly party: { readonly id: string } | null;
   readonly amount: { readonly amount: string };
-  readonly undoes: { readonly id: string } | null;
+  readonly undoes: { readonly kind: string } | null;
 }
 
 /**
- * What parties will owe once a second person has confirmed the payments that were entered, and those that are taken
- * back. So nobody enters a payment twice without a question.
+ * What a party will owe once a second person has approved the payments and reversals that wait. So nobody enters a
+ * payment twice without a question.
  */
-export function owedAfterWaiting(owed: Owed, entries: readonly Entry[]): Owed {
-  const paidIn = new Set(entries.filter(({ kind }) => kind === 'PAYMENT_IN').map(({ id }) => id));
-  const after = new Map(owed);
-  for (const { id, status, party, amount, undoes } of entries) {
-    if (status !== 'ENTERED' || !party) continue;
-    const before = after.get(party.id) ?? '0';
-    if (paidIn.has(id)) after.set(party.id, less(before, amount.amount));
-    if (undoes && paidIn.has(undoes.id)) after.set(party.id, plus(before, amount.amount));
+export function owedAfterWaiting(partyId: string, owed: string, waiting: readonly Entry[]): string {
+  let after = owed;
+  for (const { kind, party, amount, undoes } of waiting) {
+    if (party?.id !== partyId) continue;
+    if (kind === 'PAYMENT_IN') after = less(after, amount.amount);
+    if (undoes?.kind === 'PAYMENT_IN') after = plus(after, amount.amount);
   }
-  return new Map([...after].filter(([, open]) => Number(open) > 0));
+  return Number(after) > 0 ? after : less(owed, owed);
 }
 
 /** The code of the refusal that asks whether somebody really paid more than they owe. */

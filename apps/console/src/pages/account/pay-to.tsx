@@ -1,5 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
+import { Card, Facts, Notice } from '../../components';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import { useVisit, type MemberVisit } from '../../visit';
 import { billFor, type Bill } from './entry-name';
@@ -38,26 +39,23 @@ export function PayTo({ visit, bills, association }: PayToProps) {
   if (!account) return <PayInCash association={association} />;
   const { provider, number, holder, confirmedAt, before: replacedAccount } = account;
   const wasChangedLately = replacedAccount !== null && Date.parse(format.now) - Date.parse(confirmedAt) < newFor;
+  const referenceOf = (bill: BillToPay) =>
+    [
+      <>
+        {t('money.reference')}{' '}
+        {bills.length > 1 && <small>{joinWithCommas(format.exact(bill.open), billFor(visit, bill))}</small>}
+      </>,
+      <b>{bill.paymentReference}</b>,
+    ] as const;
   return (
-    <section>
-      <h2>{t('money.paymentAccount.title')}</h2>
-      <p>
-        <b>{number}</b>
-        <br />
-        {provider}, {holder}
-      </p>
-      {bills.map((bill) => (
-        <p>
-          {t('money.reference')}: <b>{bill.paymentReference}</b>{' '}
-          {bills.length > 1 && <small>{joinWithCommas(format.exact(bill.open), billFor(visit, bill))}</small>}
-        </p>
-      ))}
+    <Card title={t('money.paymentAccount.title')} note={t('money.paymentAccount.quoteReference')}>
       {wasChangedLately && (
-        <p class="alert">
+        <Notice tone="bad">
           {t('money.paymentAccount.changed', { day: format.day(confirmedAt), before: replacedAccount })}
-        </p>
+        </Notice>
       )}
-    </section>
+      <Facts of={[[provider, <b>{number}</b>], [t('money.accountFields.holder'), holder], ...bills.map(referenceOf)]} />
+    </Card>
   );
 }
 
@@ -72,9 +70,8 @@ function PayInCash({ association }: Pick<PayToProps, 'association'>) {
   const treasurers = holders('TREASURER');
   const cashiers = treasurers.length > 0 ? treasurers : holders('COORDINATOR');
   return (
-    <section>
-      <h2>{t('money.paymentAccount.title')}</h2>
+    <Card title={t('money.paymentAccount.title')}>
       <p>{t('money.paymentAccount.payInCash', { names: format.either(cashiers) })}</p>
-    </section>
+    </Card>
   );
 }

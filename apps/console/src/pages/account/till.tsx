@@ -1,18 +1,23 @@
-import { SelectField } from '../../forms';
+import { SelectField } from '../../components';
 import { useVisit } from '../../visit';
 
-const tills = ['BANK', 'CASH', 'MOBILE'] as const;
+export const tills = ['BANK', 'CASH', 'MOBILE'] as const;
 
-/** Asks where the money of a payment is kept. Without it, the API books a payment into the bank. */
-export function TillField({
-  name,
-  value = 'BANK',
-}: {
+interface TillProps {
   readonly name: string;
+  readonly label?: string;
   readonly value?: (typeof tills)[number];
-}) {
+}
+
+/** Asks where money is kept. Without it, the API books a payment into the bank. */
+export function TillField({ name, label, value = 'BANK' }: TillProps) {
   const { t } = useVisit();
   return (
-    <SelectField name={name} label={t('money.till.label')} options={t.labels('money.till', tills)} value={value} />
+    <SelectField
+      name={name}
+      label={label ?? t('money.till.label')}
+      options={t.labels('money.till', tills)}
+      value={value}
+    />
   );
 }

@@ -40,16 +40,14 @@ const grantsDocument = graphql(`
 
 interface Item {
   readonly id: string;
-  readonly inFavourOf: string;
+  readonly kind: string;
   readonly party: object | null;
   readonly action: { readonly __typename: string; readonly id: string } | null;
 }
 
-const isUnnamedCost = ({ party, action, inFavourOf }: Item): boolean =>
-  !party && Boolean(action) && inFavourOf === 'PARTY';
+const isUnnamedCost = ({ party, action, kind }: Item): boolean => !party && Boolean(action) && kind === 'ADVANCED';
 
-const isUnnamedGrant = ({ party, action, inFavourOf }: Item): boolean =>
-  !party && Boolean(action) && inFavourOf === 'ASSOCIATION';
+const isUnnamedGrant = ({ party, action, kind }: Item): boolean => !party && Boolean(action) && kind === 'CHARGE';
 
 /** The names of grantors that have no account, by the ids of their grants. A grant has the same id as its item. */
 async function grantorsOf({ query }: MemberVisit, items: readonly Item[]): Promise<ReadonlyMap<string, string | null>> {

@@ -65,7 +65,7 @@ export async function firstSteps({ t, linkTo, query, who }: MemberVisit): Promis
     {
       isDone: Boolean(who.association?.paymentAccount ?? has.association?.proposedPaymentAccount),
       title: t('firstSteps.account'),
-      href: linkTo('money'),
+      href: linkTo('money', 'details'),
     },
   ];
   return steps.filter(({ isDone }) => !isDone);

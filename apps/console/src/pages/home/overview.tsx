@@ -125,7 +125,7 @@ function Money({
         ))}
       </Stats>
       {Number(of.money.amount) < 0 && (
-        <Notice tone="bad">{t('money.negativeBalance', { form: t('money.difference.surplus') })}</Notice>
+        <Notice tone="bad">{t('money.negativeBalance', { form: t('money.forms.surplus.title') })}</Notice>
       )}
     </>
   );

@@ -1,5 +1,6 @@
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
+import { PageHeader, PrintSheet, Stack } from '../../components';
+import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { questionOf } from '../consortium/motion';
 import { Why } from '../consortium/outcome';
@@ -30,38 +31,41 @@ export async function minutes(visit: MemberVisit, id: string): Promise<PageConte
     title: t('meeting.minutes'),
     body: (
       <>
-        <PageHeader back={[linkTo('meetings', id), title]} title={`${t('meeting.minutes')}: ${title}`}>
-          <p>{joinWithCommas(consortium?.enterprise?.name ?? consortium?.title, consortium?.registrationNumber)}</p>
-          <p class="small">
-            {t('meeting.times', {
-              day: format.day(startsAt),
-              from: format.time(startsAt),
-              until: format.end(endsAt, startsAt),
-            })}
-          </p>
-        </PageHeader>
-        {items.map((item) => (
-          <section>
-            <h2>{questionOf(visit, item)}</h2>
-            {item.result && (
-              <>
-                <p>
-                  <b>{t(`meeting.outcomes.${item.result.outcome}`)}</b>
-                </p>
-                <Why result={item.result} />
-                <p class="small">
-                  {format.number(item.result.present)}{' '}
-                  {t('meeting.result.present', { all: format.number(item.result.electorate) })},{' '}
-                  {(['votesFor', 'votesAgainst', 'abstained'] as const)
-                    .map((name) => `${format.number(item.result![name])} ${t(`meeting.counts.${name}`)}`)
-                    .join(', ')}
-                </p>
-              </>
-            )}
-          </section>
-        ))}
-        <p class="sign">{t('print.chairSignature')}</p>
-        <Seal checkpoint={checkpoint} />
+        <div class="no-print">
+          <PageHeader back={[linkTo('meetings', id), title]} title={t('meeting.minutes')} />
+        </div>
+        <PrintSheet
+          from={joinWithCommas(consortium?.enterprise?.name ?? consortium?.title, consortium?.registrationNumber)}
+          title={`${t('meeting.minutes')}: ${title}`}
+          details={t('meeting.times', {
+            day: format.dayAndYear(startsAt),
+            from: format.time(startsAt),
+            until: format.end(endsAt, startsAt),
+          })}
+          signatures={[t('print.chairSignature')]}
+          footer={<Seal checkpoint={checkpoint} />}
+        >
+          {items.map((item) => (
+            <Stack isTight>
+              <h3>{questionOf(visit, item)}</h3>
+              {item.result && (
+                <>
+                  <p>
+                    <b>{t(`meeting.outcomes.${item.result.outcome}`)}</b>
+                  </p>
+                  <Why result={item.result} />
+                  <p>
+                    {format.number(item.result.present)}{' '}
+                    {t('meeting.result.present', { all: format.number(item.result.electorate) })},{' '}
+                    {(['votesFor', 'votesAgainst', 'abstained'] as const)
+                      .map((name) => `${format.number(item.result![name])} ${t(`meeting.counts.${name}`)}`)
+                      .join(', ')}
+                  </p>
+                </>
+              )}
+            </Stack>
+          ))}
+        </PrintSheet>
       </>
     ),
   };

@@ -1,5 +1,5 @@
 // The days that a printed page covers. They are part of its address.
-import { Field } from '../../forms';
+import { Field, Hidden, Notice } from '../../components';
 import type { MemberVisit } from '../../visit';
 
 /** The two days as they were typed, and their moments. A day that can't be read has a refusal instead of a moment. */
@@ -16,11 +16,19 @@ export function periodIn(visit: MemberVisit) {
 
 /** Chooses other days. */
 export function PeriodForm({ visit }: { readonly visit: MemberVisit }) {
-  const { t } = visit;
+  const { t, address } = visit;
   const { from, until, moments } = typedPeriod(visit);
   return (
-    <form class="line no-print">
-      {moments.map((moment) => typeof moment === 'object' && <p role="alert">{t.refusal(moment)}</p>)}
+    <form class="inline no-print">
+      {moments.map(
+        (moment) =>
+          typeof moment === 'object' && (
+            <Notice tone="bad" role="alert">
+              {t.refusal(moment)}
+            </Notice>
+          ),
+      )}
+      <Hidden values={{ for: address.searchParams.get('for') ?? undefined }} />
       <Field type="date" name="from" label={t('print.periodFrom')} value={from} />
       <Field type="date" name="until" label={t('print.periodUntil')} value={until} />
       <button>{t('print.showPeriod')}</button>

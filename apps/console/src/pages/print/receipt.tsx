@@ -1,10 +1,10 @@
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
+import { Facts, Figure, LinkButton, PageHeader, PrintSheet } from '../../components';
+import type { PageContent } from '../../frame';
 import { keepsBooks, type MemberVisit } from '../../visit';
+import { withQuery } from '../account/book';
+import { noReference } from '../account/pay';
 import { Seal, sealFields } from './seal';
-import { TakeBack } from './take-back';
-import { BigAmount } from '../amount';
-import { joinWithCommas } from '../../texts/join-with-commas';
 
 const document = graphql(
   `
@@ -23,6 +23,9 @@ const document = graphql(
           party {
             id
             name
+          }
+          book {
+            title
           }
           action {
             title
@@ -48,36 +51,57 @@ const document = graphql(
   [sealFields],
 );
 
-/** The receipt of a confirmed payment, with the two people who recorded and confirmed it. */
+/** The receipt of an approved payment, with the two people who recorded and approved it. */
 export async function receipt(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo, who } = visit;
   const { node: item, history, checkpoint } = await visit.query(document, { id });
   if (item?.__typename !== 'AccountItem' || item.status !== 'POSTED' || !item.paidAt) return undefined;
-  // The amount of a payment that was taken back is zero.
+  // The amount of a payment that was reversed is zero.
   if (Number(item.amount.amount) === 0) return undefined;
-  const { party, amount, paidAt, kind, reference, action, enteredBy, decidedBy } = item;
-  return {
-    title: t('print.receiptTitle'),
-    body: (
-      <>
-        <PageHeader
-          back={[linkTo('print', 'statement', party?.id ?? ''), t('print.statementTitle')]}
-          title={t('print.receiptTitle')}
-        >
-          <p>{who.association?.name}</p>
-        </PageHeader>
-        <section>
-          <p>{party?.name ?? t('common.erasedName')}</p>
-          <BigAmount of={amount} />
-          <p>{joinWithCommas(t(`money.entryKinds.${kind}`), format.day(paidAt), action?.title)}</p>
-          <p class="small">
-            {reference}, {t('money.confirm.enteredBy', { name: enteredBy?.name ?? t('common.erasedName') })}.{' '}
-            {t('saving.verifiedBy', { name: decidedBy?.name ?? t('common.erasedName') })}
-          </p>
-        </section>
-        <Seal checkpoint={checkpoint} covers={history?.nodes.at(-1)?.sequence} />
-        {keepsBooks(visit) && <TakeBack visit={visit} id={id} />}
-      </>
-    ),
-  };
+  const { party, amount, paidAt, kind, reference, action, book, enteredBy, decidedBy } = item;
+  const nameOf = (one: { readonly name: string | null } | null) => one?.name ?? t('common.erasedName');
+  const isIn = kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
+  const message = t('money.cash.receiptMessage', {
+    who: nameOf(party),
+    amount: format.money(amount),
+    day: format.day(paidAt),
+  });
+  const actions = keepsBooks(visit) && (
+    <>
+      {isIn && party && (
+        <LinkButton href={`https://wa.me/?text=${encodeURIComponent(message)}`} icon="share">
+          {t('print.sendByWhatsApp')}
+        </LinkButton>
+      )}
+      <LinkButton href={withQuery(linkTo('money', 'items', id), 'reverse', '1')}>
+        {t('money.reversal.title')}
+      </LinkButton>
+    </>
+  );
+  const title = t('print.receiptTitle');
+  const body = (
+    <>
+      <div class="no-print">
+        <PageHeader back={[linkTo('money'), t('money.title')]} title={title} actions={actions} />
+      </div>
+      <PrintSheet
+        from={book?.title ?? who.association?.name}
+        title={t(`money.entryKinds.${kind}`)}
+        details={`${title}, ${format.dayAndYear(paidAt)}`}
+        footer={checkpoint && <Seal checkpoint={checkpoint} covers={history?.nodes.at(-1)?.sequence} />}
+      >
+        <Figure value={amount} />
+        <Facts
+          of={[
+            [t(isIn ? 'print.receivedFrom' : 'print.paidTo'), party && nameOf(party)],
+            [t('money.columns.purpose'), action?.title],
+            [t('money.reference'), reference !== noReference && reference],
+            [t('money.item.enteredBy'), nameOf(enteredBy)],
+            [t('money.item.approvedBy'), nameOf(decidedBy)],
+          ]}
+        />
+      </PrintSheet>
+    </>
+  );
+  return { title, body, isNarrow: true };
 }

@@ -26,11 +26,11 @@ export function Seal({ checkpoint, covers }: SealProps) {
   return (
     <section class="seal">
       <span dangerouslySetInnerHTML={{ __html: renderSVG(note, { border: 2 }) }} />
-      <p class="small">
+      <small>
         {t('print.sealHelp')} {covers !== undefined && t('print.entryNumber', { entry: format.number(covers) })}
         <br />
         <code>{onPaper}</code>
-      </p>
+      </small>
     </section>
   );
 }

@@ -1,17 +1,22 @@
 import type { ResultOf } from 'gql.tada';
 import { entriesFor } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
-import { keepsBooks, type MemberVisit } from '../../visit';
-import { billFor, daysOf, entryName, withJoinedSteps } from '../account/entry-name';
+import { PageHeader, PrintSheet, Table } from '../../components';
+import { Download } from '../../components/table/controls';
+import type { PageContent } from '../../frame';
+import type { Money } from '../../texts/formatter';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { withParameter, type MemberVisit } from '../../visit';
+import { billFor, entryName, withJoinedSteps } from '../account/entry-name';
+import { lastDayOf } from '../account/item-words';
+import { isDownload } from '../account/items.query';
+import { less } from '../account/owed';
 import { PeriodForm, periodIn } from './period';
 import { Seal, sealFields } from './seal';
-import { WrongPaymentLink } from './take-back';
-import { joinWithCommas } from '../../texts/join-with-commas';
 
 const document = graphql(
   `
-    query Statement($id: ID!, $start: DateTime, $end: DateTime, $after: String) {
+    query Statement($id: ID!, $start: DateTime, $end: DateTime, $after: String, $hasStart: Boolean!) {
       node(id: $id) {
         ... on Enterprise {
           name
@@ -67,6 +72,14 @@ const document = graphql(
           }
         }
       }
+      before: memberStatement(partyId: $id, first: 1, latestFirst: true, periodEndsAt: $start) @include(if: $hasStart) {
+        nodes {
+          balance {
+            amount
+            currency
+          }
+        }
+      }
       checkpoint {
         ...SealFields
       }
@@ -77,96 +90,96 @@ const document = graphql(
 
 type StatementLine = NonNullable<ResultOf<typeof document>['memberStatement']>['nodes'][number];
 
-/** The account of a member or supplier for a period, to print. */
+/** The first row has only the balance brought forward. */
+type Row = Partial<StatementLine> & { readonly what: string; readonly balance: Money };
+
+/** The account of a member or supplier for a period, to print. A sheet has 100 lines, and the next one continues it. */
 export async function statement(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo, who, address } = visit;
   const { start, end } = periodIn(visit);
-  const loadPage = (after: string | null) => visit.query(document, { id, start, end, after });
-  const data = await loadPage(null);
-  const lines = data.memberStatement;
-  if (!lines) return undefined;
-  // The page shows the first 100 entries. The table for a spreadsheet has all of them.
-  const tableEntries = await entriesFor(address, lines, async (after) => (await loadPage(after)).memberStatement);
-  return {
-    title: t('print.statementTitle'),
-    body: (
-      <>
-        <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={t('print.statementTitle')}>
-          <p>{joinWithCommas(data.node && 'name' in data.node && data.node.name, who.association?.name)}</p>
-          <p class="small">{format.day(format.now)}</p>
-        </PageHeader>
-        <PeriodForm visit={visit} />
-        <section>
-          <table>
-            {withJoinedSteps(lines.nodes).map((line) => (
-              <Line visit={visit} line={line} />
-            ))}
-          </table>
-          {lines.pageInfo.hasNextPage && <p class="alert">{t('print.tooManyLines')}</p>}
-        </section>
-        <Seal checkpoint={data.checkpoint} />
-      </>
-    ),
-    table: {
-      name: t('print.statementTitle'),
-      head: [
-        t('print.columns.day'),
-        t('print.columns.what'),
-        t('print.columns.action'),
-        t('print.columns.amount'),
-        t('print.columns.balance'),
-        t('print.columns.recorded'),
-      ],
-      rows: withJoinedSteps(tableEntries).map((line) => [
-        format.field(line.datedAt),
-        entryName(t, line),
-        line.action?.title,
-        Number(line.amount.amount),
-        Number(line.balance.amount),
-        format.field(line.at),
-      ]),
-    },
-  };
-}
-
-interface LineProps {
-  readonly visit: MemberVisit;
-  readonly line: StatementLine;
-}
-
-/**
- * An entry with its amount and the balance after it, which `exact` writes without the currency. A payment has a link to
- * its receipt.
- */
-function Line({ visit, line: { at, datedAt, kind, item, action, amount, balance } }: LineProps) {
-  const { t, format, linkTo } = visit;
-  const name = entryName(t, { kind, item });
-  // Nothing is left of a payment that was taken back, and it has no receipt.
-  const hasReceipt = item?.paidAt && Number(item.amount.amount) !== 0;
-  return (
-    <tr>
-      <td>
-        {hasReceipt ? <a href={linkTo('print', 'receipt', item.id)}>{name}</a> : name}
-        <br />
-        <small>
-          {joinWithCommas(daysOf(visit, { at, datedAt }), billFor(visit, { ...item, action }))}
-          {item?.paymentReference && item.standing !== 'SETTLED' && (
-            <>
-              , {t('money.reference')}: <b>{item.paymentReference}</b>
-            </>
-          )}
-          {hasReceipt && keepsBooks(visit) && (
-            <>
-              {' '}
-              <WrongPaymentLink visit={visit} id={item.id} />
-            </>
-          )}
-        </small>
-      </td>
-      <td class="r">{format.money(amount)}</td>
-      <td class="r">
-        <b>{format.exact(balance)}</b>
-      </td>
-    </tr>
+  const load = (after: string | null) => visit.query(document, { id, start, end, after, hasStart: start !== null });
+  const cursor = (!isDownload(visit) && address.searchParams.get('after')) || null;
+  const { node, memberStatement: page, before, checkpoint } = await load(cursor);
+  if (!page) return undefined;
+  const lines = withJoinedSteps(await entriesFor(address, page, async (after) => (await load(after)).memberStatement));
+  const [first] = lines;
+  const forward = first
+    ? { ...first.balance, amount: less(first.balance.amount, first.amount.amount) }
+    : (before?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });
+  const nodes: Row[] = [
+    { what: t('print.broughtForward'), balance: forward, ...(start && !cursor && { datedAt: start }) },
+    ...lines.map((line) => ({ ...line, what: entryName(t, line) })),
+  ];
+  const name = (node && 'name' in node && node.name) || t('common.erasedName');
+  const title = t('print.statementTitle');
+  const until = format.dayAndYear(end ? lastDayOf(end) : format.now);
+  const period = start ? t('print.period', { from: format.dayAndYear(start), until }) : t('print.upTo', { until });
+  const body = (
+    <>
+      <div class="no-print">
+        <PageHeader
+          back={[linkTo('money'), t('money.title')]}
+          title={name}
+          actions={<Download link={(type) => withParameter(visit, 'download', type)} />}
+        />
+      </div>
+      <PeriodForm visit={visit} />
+      <PrintSheet
+        from={who.association?.name}
+        title={title}
+        details={
+          <>
+            <b>{name}</b>
+            <p>{period}</p>
+          </>
+        }
+        footer={checkpoint && <Seal checkpoint={checkpoint} />}
+      >
+        <Table
+          name={title}
+          rows={{ ...page, nodes }}
+          columns={columnsOf(visit)}
+          hasDownload={isDownload(visit)}
+          isBare
+        />
+        <p>
+          <b>{closingOf(visit, name, nodes.at(-1)!.balance, page.pageInfo.hasNextPage)}</b>
+        </p>
+      </PrintSheet>
+    </>
   );
+  return { title, body };
+}
+
+/** Says who owes whom after the last line. */
+function closingOf({ t, format }: MemberVisit, name: string, balance: Money, isContinued: boolean): string {
+  if (isContinued) return t('print.carriedForward', { amount: format.money(balance) });
+  const amount = format.money({ ...balance, amount: balance.amount.replace('-', '') });
+  if (Number(balance.amount) === 0) return t('print.closing.settled');
+  return t(Number(balance.amount) > 0 ? 'print.closing.owes' : 'print.closing.isOwed', { name, amount });
+}
+
+function columnsOf(visit: MemberVisit): Parameters<typeof Table<Row>>[0]['columns'] {
+  const { t, format, linkTo } = visit;
+  const isSheet = isDownload(visit);
+  const purposeOf = ({ item, action = null }: Row) => billFor(visit, { ...item, action });
+  const noteOf = ({ item, at, datedAt, ...row }: Row) =>
+    joinWithCommas(
+      purposeOf({ ...row, item: item ?? null }),
+      item?.paymentReference &&
+        item.standing !== 'SETTLED' &&
+        t('print.reference', { reference: item.paymentReference }),
+      at && format.field(at) !== format.field(datedAt!) && t('print.recordedOn', { day: format.shortDay(at) }),
+    );
+  // Nothing is left of a payment that was reversed, and it has no receipt.
+  const receiptOf = ({ item }: Row) =>
+    item?.paidAt && Number(item.amount.amount) !== 0 ? linkTo('print', 'receipt', item.id) : undefined;
+  return {
+    what: { label: t('money.columns.details'), value: ({ what }) => what, note: noteOf, href: receiptOf },
+    purpose: isSheet && { label: t('money.columns.purpose'), value: purposeOf },
+    date: { label: t('money.columns.date'), value: ({ datedAt }) => datedAt && { at: datedAt }, place: 'brief' },
+    amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+    balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
+    recorded: isSheet && { label: t('print.columns.recorded'), value: ({ at }) => at && { at } },
+  };
 }

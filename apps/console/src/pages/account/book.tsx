@@ -1,0 +1,99 @@
+// What the pages of one book share: whose it is, the header and the tabs.
+import { graphql } from '../../api/graphql';
+import { LinkButton, Menu, Notice, PageHeader, Tabs } from '../../components';
+import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query Book($book: ID!, $isConsortium: Boolean!) {
+    owner: node(id: $book) @include(if: $isConsortium) {
+      ... on Consortium {
+        title
+      }
+    }
+    entered: accountItems(first: 1, status: ENTERED, book: $book) {
+      totalCount
+    }
+    proposals {
+      kind
+    }
+  }
+`);
+
+export type Book = Awaited<ReturnType<typeof bookOf>>;
+
+/** @throws Withheld if the viewer may not see the book */
+export async function bookOf(visit: MemberVisit, consortium: string | undefined) {
+  const id = consortium ?? 'association';
+  const { owner, entered, proposals } = await visit.query(document, { book: id, isConsortium: Boolean(consortium) });
+  return {
+    id,
+    /** Absent for the association's own book. */
+    consortium,
+    name: (owner && 'title' in owner && owner.title) || '',
+    currency: visit.who.association?.currency ?? '',
+    /** A consortium's book is kept by its elected officers, who need no role. */
+    mayRecord: Boolean(consortium) || keepsBooks(visit),
+    waitingCount: entered?.totalCount ?? 0,
+    toApproveCount: proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0,
+    linkTo: (...path: string[]) => visit.linkTo('money', ...(consortium ? [consortium] : []), ...path),
+  };
+}
+
+interface InBook {
+  readonly book: Book;
+}
+
+/** The top of the three lists of a book. */
+export function BookHeader({ book, tab }: InBook & { readonly tab: 'payments' | 'receivables' | 'payables' }) {
+  const { t, linkTo } = useVisit() as MemberVisit;
+  const { consortium, name, currency, toApproveCount } = book;
+  const paths = { payments: [], receivables: ['receive'], payables: ['pay'] };
+  const tabs = (['payments', 'receivables', 'payables'] as const).map((one) => ({
+    href: book.linkTo(...paths[one]),
+    label: t(`money.tabs.${one}`),
+    isCurrent: one === tab,
+  }));
+  return (
+    <>
+      <PageHeader
+        back={consortium ? [linkTo('consortia', consortium), name] : undefined}
+        title={t('money.title')}
+        note={t('money.amountsIn', { currency })}
+        actions={book.mayRecord && <Actions book={book} />}
+      />
+      <Tabs label={t('money.title')} tabs={tabs} />
+      {toApproveCount > 0 && (
+        <Notice tone="wait">
+          <a href={linkTo('money', 'confirm')}>{t('money.toApprove', { count: toApproveCount })}</a>
+        </Notice>
+      )}
+    </>
+  );
+}
+
+function Actions({ book }: InBook) {
+  const { t, linkTo } = useVisit() as MemberVisit;
+  const { consortium } = book;
+  return (
+    <>
+      <Menu label={t('money.more')}>
+        {!consortium && <a href={book.linkTo('bank')}>{t('money.importStatement')}</a>}
+        <a href={book.linkTo('transfer')}>{t('money.forms.transfer.title')}</a>
+        <a href={book.linkTo('surplus')}>{t('money.forms.surplus.title')}</a>
+        {!consortium && <a href={book.linkTo('shortfall')}>{t('money.forms.shortfall.title')}</a>}
+        <hr />
+        <a href={withQuery(linkTo('invoices'), 'book', consortium)}>{t('money.memberInvoices')}</a>
+        <a href={linkTo('disputes')}>{t('dispute.list.title')}</a>
+        {!consortium && <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>}
+        {!consortium && <a href={book.linkTo('details')}>{t('money.paymentAccount.details')}</a>}
+      </Menu>
+      <LinkButton href={book.linkTo(consortium ? 'lend' : 'cash')} look="primary" icon="add">
+        {t(consortium ? 'money.lendTitle' : 'money.cash.title')}
+      </LinkButton>
+    </>
+  );
+}
+
+/** A link with one more parameter, if there is a value for it. */
+export const withQuery = (link: string, name: string, value: string | undefined): string =>
+  value ? `${link}${link.includes('?') ? '&' : '?'}${new URLSearchParams({ [name]: value })}` : link;

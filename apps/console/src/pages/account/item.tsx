@@ -1,0 +1,143 @@
+// One bill, payment or correction, with what can be done about it.
+import { graphql } from '../../api/graphql';
+import { Badge, Card, Facts, LinkButton, Notice, PageHeader } from '../../components';
+import type { PageContent } from '../../frame';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import type { MemberVisit } from '../../visit';
+import { bookOf, withQuery, type Book } from './book';
+import { daysOf } from './entry-name';
+import { PayForm, ReverseForm, WriteOffForm } from './item-forms';
+import { DueBadge, flawOf, hasReceipt, isCredit, wordsFor } from './item-words';
+import { itemFields, type Item } from './items.query';
+import { less } from './owed';
+import { withCostNotes } from './unnamed-costs';
+import { waitingFor, waitingIn, type Waiting } from './waiting';
+
+const document = graphql(
+  `
+    query Item($id: ID!) {
+      node(id: $id) {
+        __typename
+        ... on AccountItem {
+          ...ItemFields
+          paymentReference
+          book {
+            id
+          }
+          enteredBy {
+            name
+          }
+          decidedBy {
+            name
+          }
+        }
+      }
+    }
+  `,
+  [itemFields],
+);
+
+export async function itemPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, format } = visit;
+  const { node } = await visit.query(document, { id });
+  if (node?.__typename !== 'AccountItem') return undefined;
+  const book = await bookOf(visit, node.book?.id);
+  const [item = node] = book.consortium ? [] : await withCostNotes(visit, [node]);
+  const waiting = waitingFor(item, await waitingIn(visit, book.id, item.party?.id ?? book.id));
+  const { name, kind, details } = wordsFor(visit, book, item);
+  const [flaw, isOpen] = [flawOf(item), Number(item.open.amount) > 0];
+  const list = item.inFavourOf === 'PARTY' ? (['pay', 'payables'] as const) : (['receive', 'receivables'] as const);
+  const back = isOpen
+    ? ([book.linkTo(list[0]), t(`money.tabs.${list[1]}`)] as const)
+    : ([book.linkTo(), t('money.title')] as const);
+  const personOf = (person: typeof node.enteredBy) => person && (person.name ?? t('common.erasedName'));
+  const props = { visit, book, item, then: back[0] };
+  const body = (
+    <>
+      <PageHeader
+        back={back}
+        title={name}
+        note={joinWithCommas(name !== kind && kind, details)}
+        badge={flaw ? <Badge tone={flaw.tone}>{t(flaw.key)}</Badge> : isOpen && <DueBadge of={item} />}
+        actions={<Papers {...props} />}
+      />
+      {waiting.map((entry) => (
+        <Notice tone="wait">
+          {t('money.item.waiting', { kind: t(`money.entryKinds.${entry.kind}`), amount: format.money(entry.amount) })}
+        </Notice>
+      ))}
+      <Card>
+        <Facts
+          of={[
+            [t('money.columns.date'), daysOf(visit, { at: item.recordedAt, datedAt: item.datedAt })],
+            [t('money.reference'), item.reference ?? (isOpen && node.paymentReference)],
+            [t('money.reason'), item.reason],
+            [t('money.item.enteredBy'), personOf(node.enteredBy)],
+            [
+              t(item.status === 'REJECTED' ? 'money.item.rejectedBy' : 'money.item.approvedBy'),
+              personOf(node.decidedBy),
+            ],
+            [t('money.columns.amount'), format.money(item.amount)],
+          ]}
+          total={isOpen ? [t('money.columns.open'), format.money(item.open)] : undefined}
+        />
+      </Card>
+      {book.mayRecord && !flaw && <Forms {...props} waiting={waiting} />}
+    </>
+  );
+  return { title: name, body, isNarrow: true };
+}
+
+export interface ItemProps {
+  readonly visit: MemberVisit;
+  readonly book: Book;
+  readonly item: Item;
+  /** The list to which a form leads back. */
+  readonly then: string;
+}
+
+const invoiced: readonly string[] = ['BulkPurchase', 'OrderRound'];
+
+function Papers({ visit: { t, linkTo }, book, item }: ItemProps) {
+  const { id, party, action, kind, dispute } = item;
+  const hasInvoice = kind === 'CHARGE' && !item.isPrepayment && action && invoiced.includes(action.__typename);
+  return (
+    <>
+      {hasReceipt(item) && <LinkButton href={linkTo('print', 'receipt', id)}>{t('print.receiptTitle')}</LinkButton>}
+      {party && !book.consortium && (
+        <LinkButton href={linkTo('print', 'statement', party.id)}>{t('print.statementTitle')}</LinkButton>
+      )}
+      {hasInvoice && (
+        <LinkButton href={withQuery(linkTo('invoices'), 'action', action.id)}>{t('money.memberInvoices')}</LinkButton>
+      )}
+      {dispute && <LinkButton href={linkTo('disputes', id)}>{t('money.viewDispute')}</LinkButton>}
+    </>
+  );
+}
+
+/** Nothing is offered twice: a payment only for what no waiting entry covers, and a correction only if none waits. */
+function Forms({ waiting, ...props }: ItemProps & { readonly waiting: readonly Waiting[] }) {
+  const { visit, item } = props;
+  const rest = waiting.reduce((open, { amount }) => less(open, amount.amount), item.open.amount);
+  const isReserved = item.isReserved && isCredit(item);
+  // What a joint action posted is corrected there.
+  const canBeReversed =
+    Boolean(item.paidAt) || ['WRITE_OFF', 'REVERSAL'].includes(item.kind) || (item.kind === 'TRANSFER' && !item.action);
+  const canBeWrittenOff = Number(rest) > 0 && !isReserved && !item.undoes;
+  return (
+    <>
+      {Number(rest) > 0 &&
+        (isReserved ? (
+          <Notice>{visit.t('money.reservedFor', { action: item.action?.title ?? '' })}</Notice>
+        ) : (
+          <PayForm {...props} amount={rest} />
+        ))}
+      {waiting.length === 0 && (canBeWrittenOff || canBeReversed) && (
+        <Card>
+          {canBeWrittenOff && <WriteOffForm {...props} />}
+          {canBeReversed && <ReverseForm {...props} />}
+        </Card>
+      )}
+    </>
+  );
+}

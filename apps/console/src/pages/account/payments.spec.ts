@@ -1,0 +1,70 @@
+import { QueryFailed } from '../../visit';
+import { visitBy, type Asked } from '../shown-pages.fixture';
+import { etb, item, member, opened, page, treasurerWith } from './books.fixture';
+
+const payment = (name: string, differences: object = {}) =>
+  item({ id: name, kind: 'PAYMENT_IN', party: member(name), paidAt: '2026-02-01T08:00:00Z', ...differences });
+
+describe('The list of payments', () => {
+  const entries = [
+    payment('Mill'),
+    payment('Press', { amount: etb('0.00') }),
+    item({ id: 'item_3', kind: 'REVERSAL', undoes: { id: 'Press' }, party: member('Press') }),
+    payment('Dairy', { status: 'REJECTED', reason: '<b>Nothing came in.' }),
+    payment('Forge', { status: 'ENTERED' }),
+    payment('Union', { kind: 'PAYMENT_OUT', amount: etb('30.00') }),
+    item({ kind: 'TRANSFER', party: null, status: 'REJECTED', reason: 'It is still here.' }),
+  ];
+
+  it('gives a receipt for what counts, and says what was reversed, was rejected and why, or waits', async () => {
+    const { text, html } = await opened(treasurerWith(entries));
+    for (const row of [
+      'Mill Payment received Feb 1 +100.00 Receipt',
+      'Press Payment received Feb 1 100.00 Reversed',
+      'Dairy Payment received, &lt;b>Nothing came in. Feb 1 +100.00 Rejected',
+      'Forge Payment received Feb 1 +100.00 Waiting for approval',
+      'Union Payment sent Feb 1 −30.00 Receipt',
+      'Transfer It is still here. Feb 1 100.00 Rejected',
+    ])
+      expect(text).toContain(row);
+    expect(html).toContain('<s>100.00</s>');
+  });
+
+  it('has only the payments that count in the file’s columns for money in and out', async () => {
+    const { head, rows } = (await opened(treasurerWith(entries, {}, '?download=csv'))).sheet!;
+    const column = (name: string) => rows.map((row) => row[head.indexOf(name)]).filter(Boolean);
+    expect([column('Money in'), column('Money out')]).toEqual([[100], [30]]);
+  });
+
+  it('says how much money is where, and that entries wait', async () => {
+    const more = { trialBalance: [{ account: 'cash', balance: etb('100.00') }], entered: { totalCount: 1 } };
+    const { text, html } = await opened(treasurerWith([], more));
+    expect(text).toContain('Total on hand 100.00 1 entry is not approved yet Bank 0.00 Cash 100.00 Mobile money 0.00');
+    expect(html).toContain('href="people/suppliers"');
+  });
+
+  it('shows one page of a long list, with a link to the next', async () => {
+    const answer = ({ after }: Asked) => ({
+      accountItems: after
+        ? page([payment('Press')])
+        : { nodes: [payment('Mill')], pageInfo: { hasNextPage: true, endCursor: 'next' } },
+    });
+    const at = (query: string) =>
+      opened(visitBy(['TREASURER'], answer, { address: new URL(`http://localhost/${query}`) }));
+    expect((await at('')).html.match(/>Mill|>Press|\?after=next/g)).toEqual(['>Mill', '?after=next']);
+    expect((await at('?after=next')).text).toContain('Press Payment received Feb 1 +100.00 Receipt');
+  });
+
+  it('is in the order of recording if it is too long to sort, and says so', async () => {
+    const answer = (asked: object) => {
+      if ('orderBy' in asked && asked.orderBy === 'DATE') throw new QueryFailed();
+      return { accountItems: page([payment('Mill')]) };
+    };
+    expect((await opened(visitBy(['TREASURER'], answer))).text).toMatch(/too long to sort.*Mill/);
+  });
+});
+
+it('The form for a transfer suggests cash that was taken to the bank', async () => {
+  const { html } = await opened(treasurerWith([]), 'transfer');
+  expect(html.match(/(?<=name=")(from|to)\b|(?<=value=")\w+(?=" selected)/g)).toEqual(['from', 'CASH', 'to', 'BANK']);
+});
