@@ -17,14 +17,25 @@ import type { Viewer } from './viewer';
 
 /** Things of any type, each with the name of its type. */
 export async function nodesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Found[]> {
-  const found = await Promise.all(
-    [...new Set(ids.map(typeOfId))].map(async (__typename) => {
-      const idsOfType = ids.filter((id) => typeOfId(id) === __typename);
-      const loaded = await entitiesByIds(__typename).answer(viewer, idsOfType, models);
-      return loaded.flatMap((entity) => (entity ? [{ __typename, ...entity }] : []));
-    }),
-  );
-  return found.flat();
+  const load = async (__typename: ReturnType<typeof typeOfId>, idsOfType: readonly string[]): Promise<Found[]> => {
+    const loaded = await entitiesByIds(__typename).answer(viewer, idsOfType, models);
+    return loaded.flatMap((entity) => (entity ? [{ __typename, ...entity }] : []));
+  };
+  const types = [...new Set(ids.map(typeOfId))];
+  const found = (
+    await Promise.all(
+      types.map((type) =>
+        load(
+          type,
+          ids.filter((id) => typeOfId(id) === type),
+        ),
+      ),
+    )
+  ).flat();
+  // The id of an account item can begin with that of its cause, as in `consortium_…_held`.
+  const known = new Set(found.map(({ id }) => id));
+  const others = ids.filter((id) => !known.has(id) && typeOfId(id) !== 'AccountItem' && /_.*_/.test(id));
+  return others.length > 0 ? [...found, ...(await load('AccountItem', others))] : found;
 }
 
 export const nodeEntity: Entity = { type: 'Node', query: byIds(readModels, nodesShownTo) };
