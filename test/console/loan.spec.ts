@@ -68,7 +68,11 @@ describe('A bank’s loan to shoemakers, in the pages of two officers of their c
     await chair.goto(`${company}/money`);
     await chair.getByRole('link', { name: 'To receive' }).click();
     expect(await chair.getByText(/^Due /).allInnerTexts()).toEqual(['Due 31 Oct', 'Due 30 Nov', 'Due 31 Dec']);
+    // The first is what the association holds for the consortium.
     await chair.getByRole('link', { name: 'Record payment' }).first().click();
+    await chair.getByRole('heading', { name: 'Record a payment' }).waitFor();
+    await chair.goBack();
+    await chair.getByRole('row').filter({ hasText: 'Due 31 Oct' }).getByRole('link', { name: 'Record' }).click();
     await send(chair, 'Record payment', { Reference: 'Part 1' });
     await confirms();
     await shoemaker.goto(`${server.url}/medina/money`);
