@@ -175,7 +175,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await member.goto(`${server.url}/village`);
     await member.getByText(/^The account to pay to is not confirmed yet\. Pay in cash to \S/).waitFor();
     await coordinator.goto(`${server.url}/village`);
-    await coordinator.getByRole('heading', { name: 'Say where members pay' }).waitFor();
+    await coordinator.getByRole('link', { name: 'Add payment details' }).waitFor();
     await treasurer.goto(`${server.url}/village/money`);
     await treasurer.getByRole('link', { name: 'Add payment details' }).click();
     const account = {
@@ -207,7 +207,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await treasurer.goto(`${server.url}/village/money`);
     await treasurer.getByRole('row').filter({ hasText: 'Presser 1' }).getByRole('link', { name: 'Receipt' }).click();
     await treasurer.getByRole('link', { name: 'Reverse this payment' }).click();
-    await treasurer.getByLabel('Reason').fill('It was 16,000.');
+    await treasurer.locator('details[open]').getByLabel('Reason').fill('It was 16,000.');
     await treasurer.getByRole('button', { name: 'Reverse 17,000.00 ETB' }).click();
     expect(treasurer.url()).toMatch(/money/);
     expect(await isAsked(treasurer, 'refund')).toBe(false);
@@ -240,7 +240,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     );
     expect((await download(coordinator, 'CSV')).name).toBe('Results.csv');
     await coordinator.goto(`${server.url}/village/purchases`);
-    expect(await coordinator.getByRole('listitem').filter({ hasText: 'Seed' }).innerText()).toContain('done');
+    expect(await coordinator.getByRole('row').filter({ hasText: 'Seed' }).innerText()).toMatch(/done/i);
     await coordinator.getByRole('link', { name: 'Seed' }).first().click();
     await coordinator.getByText('This purchase is done. Together, the members saved 10,000.00 ETB.').waitFor();
   });
