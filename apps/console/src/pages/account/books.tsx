@@ -9,14 +9,19 @@ import { paymentDetails } from './payment-account';
 import { payments } from './payments';
 import { transfer } from './transfer';
 
-type BookPage = (visit: MemberVisit, book: Book) => PageContent | Promise<PageContent>;
+type BookPage = (visit: MemberVisit, book: Book) => PageContent | Promise<PageContent | undefined>;
 type BookPages = Readonly<Record<string, BookPage>>;
 
 const lists: BookPages = { '': payments, receive: toReceive, pay: toPay };
 const forms: BookPages = { transfer: transfer('transfer'), surplus: transfer('surplus') };
 /** The members of a consortium decide what is taken out of its books, so it has no form for a shortfall. */
 const ofConsortium: BookPages = { lend };
-const ofAssociation: BookPages = { bank, cash, details: paymentDetails, shortfall: transfer('shortfall') };
+const ofAssociation: BookPages = {
+  bank: (visit) => bank(visit),
+  cash,
+  details: paymentDetails,
+  shortfall: transfer('shortfall'),
+};
 
 /** A page of the association's books, or of a consortium's. */
 export async function books(visit: MemberVisit, consortium?: string, part = ''): Promise<PageContent | undefined> {
