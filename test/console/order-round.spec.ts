@@ -34,7 +34,15 @@ describe('Order rounds in the pages', () => {
   it('a coordinator imports a price list, and answers a question without choosing the file again', async () => {
     await open(coordinator, 'rounds');
     await link(coordinator, 'Import a price list').click();
-    await coordinator.getByLabel('Excel or CSV file').setInputFiles(csv(prices));
+    await coordinator
+      .getByLabel('Excel or CSV file')
+      .setInputFiles(csv(prices.replace('Name', 'Bidhaa').replace('White flour', 'White flor')));
+    await button(coordinator, 'Preview').click();
+    await coordinator.getByLabel(/Bidhaa contains/).selectOption({ label: 'Name' });
+    await coordinator.getByText('Correct another cell').first().click();
+    await coordinator.getByLabel('Cell, such as C6').fill('B4');
+    await coordinator.getByLabel('New content').fill('White flour');
+    await button(coordinator, 'Update preview').first().click();
     await button(coordinator, 'Import price list').click();
     expect(await alert(coordinator)).toContain('has no rate of tax');
     await send(coordinator, 'Import price list', { 'Tax rate': '0%' });
@@ -189,10 +197,9 @@ describe('Order rounds in the pages', () => {
 
   it('a coordinator sees what a new list changes, and compares it with the old one', async () => {
     await open(coordinator, 'rounds/import');
-    await send(coordinator, 'Import price list', {
-      'Or paste the cells': prices.replace('100.00', '110.00'),
-      'Tax rate': '0',
-    });
+    await coordinator.getByLabel('Or paste the cells').fill(prices.replace('100.00', '110.00'));
+    await button(coordinator, 'Preview').click();
+    await send(coordinator, 'Import price list', { 'Tax rate': '0' });
     expect(await text(coordinator)).toMatch(/882.00 ETB[^]*962.00 ETB[^]*Higher prices: 1\./);
     await open(coordinator, 'rounds/prices');
     await link(coordinator, 'Compare price lists').click();

@@ -61,6 +61,8 @@ export async function failuresIn(server: SpawnedServer, association: string, sch
   const given: Given = {
     first: '2',
     minutes: '60',
+    lines: '[]',
+    members: '[{ name: "Hawi" }]',
     priceListIds: '"priceList_1"',
     text: '"18/01/27;80000.00;REOP"',
     figure: 'SAVINGS',

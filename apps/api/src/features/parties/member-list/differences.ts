@@ -39,7 +39,7 @@ export function differencesOf(row: Listed, known: KnownMember): Differences {
   const { name: _, phone, otherPhones, email, ...details } = personOf(row);
   const isNew = (contact: string): boolean => !delegate.contacts.includes(contact);
   const listed = {
-    name: row.person,
+    ...(row.person !== delegate.confirmedName && { name: row.person }),
     ...(row.phones?.some(isNew) && { phone, otherPhones }),
     ...(email && isNew(email) && { email }),
   };
@@ -49,7 +49,7 @@ export function differencesOf(row: Listed, known: KnownMember): Differences {
 function whoIsMeant(row: Listed, people: readonly KnownDelegate[]): KnownDelegate | undefined {
   const listed = row.person ?? row.name;
   return (
-    people.find(({ name }) => name && sameName(name, listed)) ??
+    people.find(({ name, confirmedName }) => [name, confirmedName].some((one) => one && sameName(one, listed))) ??
     people.find(({ contacts }) => contactsOf(row).some((contact) => contacts.includes(contact))) ??
     people.find(({ name }) => name && contactsOf(row).length === 0 && isAlike(name, listed))
   );
@@ -61,7 +61,7 @@ const onlyDelegate = ({ person, id }: Listed, { delegates }: KnownMember): Known
 
 /** The downloaded list of members has all delegates in one cell. */
 function namesAll(row: Listed, { delegates }: KnownMember): boolean {
-  const names = delegates.map(({ name }) => name ?? '');
+  const names = delegates.map(({ confirmedName }) => confirmedName ?? '');
   const isListed = (text: string) =>
     sameName(names.join(''), text) || text.split(',').every((one) => names.includes(one.trim()));
   return delegates.length > 1 && row.person?.includes(',') === true && isListed(row.person);

@@ -20,7 +20,9 @@ export interface KnownMember extends Pick<EnterpriseDocument, 'membership' | 'me
 /** A delegate of the enterprise. The mandate may still wait for confirmation. */
 export interface KnownDelegate {
   readonly id: string;
+  /** The latest name, which may still wait for a second person. */
   readonly name: string | null;
+  readonly confirmedName: string | null;
   readonly phone: string | null;
   readonly otherPhones: string | null;
   readonly email: string | null;
@@ -78,7 +80,8 @@ function delegateOf(one: PersonDocument, { name: opened }: ReadModels): KnownDel
   const contacts = [one.phone, one.newPhone, one.otherPhones, one.email, one.newEmail];
   return {
     id: one.id,
-    name: opened(one.name),
+    name: opened(one.corrections?.name ?? one.name),
+    confirmedName: opened(one.name),
     phone: opened(one.newPhone ?? one.phone),
     otherPhones: opened(one.otherPhones),
     email: opened(one.newEmail ?? one.email),

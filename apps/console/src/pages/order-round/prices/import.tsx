@@ -1,4 +1,5 @@
 // Imports a supplier's price list from a file or from pasted cells.
+import { priceListMeanings } from '@jointly/tables';
 import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import {
@@ -9,14 +10,19 @@ import {
   Hidden,
   LinkButton,
   LongTextField,
+  Notice,
   PageHeader,
   PercentField,
   RadioField,
+  Row,
   SelectByName,
 } from '../../../components';
 import { textIn } from '../../../form-text';
+import { fieldsOf } from '../../../lists/choices';
+import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../lists/preview';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
+import { inputOf, previewOf, type Preview } from './preview';
 
 const document = graphql(`
   query SuppliersOfPrices($after: String) {
@@ -33,16 +39,6 @@ const document = graphql(`
     }
   }
 `);
-
-const questions = ['taxRate', 'decimalMark', 'pricePer'];
-
-/** A browser forgets the file that was sent. So if the import only has questions, the form carries the file along. */
-async function keptFile({ refused }: MemberVisit): Promise<string | undefined> {
-  const file = refused?.form.get('file');
-  const isOnlyAsked = refused?.reasons.every(({ path }) => questions.includes(path ?? ''));
-  if (!file || !isOnlyAsked) return undefined;
-  return typeof file === 'string' ? file : Buffer.from(await file.arrayBuffer()).toString('base64') || undefined;
-}
 
 /** What the list does not show is asked once the import needs it. Answers stay in the form. */
 function Questions({ visit: { t, refused } }: { readonly visit: MemberVisit }) {
@@ -72,10 +68,10 @@ function Questions({ visit: { t, refused } }: { readonly visit: MemberVisit }) {
 }
 
 export const importPage: Page = async (visit) => {
-  const { t, linkTo, query, address } = visit;
+  const { t, linkTo, query } = visit;
   const all = await allOf(async (after) => (await query(document, { after })).suppliers);
   const suppliers = all.filter(({ status }) => status === 'ACTIVE');
-  const [title, back, file] = [t('round.import.title'), linkTo('rounds', 'prices'), await keptFile(visit)];
+  const [title, preview] = [t('round.import.title'), await previewOf(visit)];
   const addSupplier = (
     <LinkButton href={linkTo('people', 'suppliers')} look="primary">
       {t('round.import.addSupplier')}
@@ -83,45 +79,81 @@ export const importPage: Page = async (visit) => {
   );
   const body = (
     <>
-      <PageHeader title={title} back={[back, t('round.prices.title')]} note={t('round.import.about')} />
-      <Card>
-        {suppliers.length === 0 ? (
+      <PageHeader
+        title={title}
+        back={[linkTo('rounds', 'prices'), t('round.prices.title')]}
+        note={t('round.import.about')}
+      />
+      {suppliers.length === 0 ? (
+        <Card>
           <EmptyState icon="truck" title={t('round.import.noSupplier')} action={addSupplier} />
-        ) : (
-          <Form
-            mutation="importPriceListFile"
-            submit={t('round.import.submit')}
-            then={linkTo('rounds', '{id}')}
-            cancel={back}
-          >
-            <SelectByName
-              name="supplierId"
-              label={t('round.supplier')}
-              of={suppliers}
-              value={address.searchParams.get('supplier') ?? undefined}
-            />
-            {file ? (
-              <>
-                <Hidden values={{ file }} />
-                <p>{t('round.import.kept')}</p>
-              </>
-            ) : (
-              <>
-                <Field
-                  type="file"
-                  name="file"
-                  accept=".xlsx,.csv,.tsv,.txt"
-                  label={t('round.import.file')}
-                  hint={t('round.import.columns')}
-                />
-                <LongTextField name="text" label={t('round.import.text')} required={false} />
-              </>
-            )}
-            <Questions visit={visit} />
-          </Form>
-        )}
-      </Card>
+        </Card>
+      ) : typeof preview === 'object' ? (
+        <ImportForm visit={visit} suppliers={suppliers} {...preview} />
+      ) : (
+        <ListForm visit={visit} fault={preview} />
+      )}
     </>
   );
   return { title, body, isNarrow: true };
 };
+
+function ListForm({ visit: { t }, fault }: { readonly visit: MemberVisit; readonly fault: string | undefined }) {
+  return (
+    <Card>
+      {fault && (
+        <Notice tone="bad" role="alert">
+          {t.optional(`list.unreadable.${fault}`)}
+        </Notice>
+      )}
+      <PreviewForm>
+        <Field
+          type="file"
+          name="file"
+          accept=".xlsx,.xls,.csv,.tsv,.txt"
+          label={t('round.import.file')}
+          hint={t('round.import.columns')}
+        />
+        <LongTextField name="text" label={t('round.import.text')} required={false} />
+        <Row>
+          <button class="primary">{t('people.import.preview')}</button>
+        </Row>
+      </PreviewForm>
+    </Card>
+  );
+}
+
+interface ImportProps extends Preview {
+  readonly visit: MemberVisit;
+  readonly suppliers: Parameters<typeof SelectByName>[0]['of'];
+}
+
+function ImportForm({ visit, suppliers, content, chosen, hidden }: ImportProps) {
+  const { t, linkTo, address } = visit;
+  return (
+    <>
+      <NotRead hidden={hidden} />
+      <PreviewForm values={content}>
+        <ListColumns of={chosen} meanings={t.labels('round.import.meanings', priceListMeanings)} />
+        <ListCells of={chosen} />
+      </PreviewForm>
+      <Card>
+        <Form
+          mutation="importPriceListFile"
+          submit={t('round.import.submit')}
+          then={linkTo('rounds', '{id}')}
+          cancel={linkTo('rounds', 'prices')}
+        >
+          <Hidden values={{ ...content, ...fieldsOf(chosen), ...inputOf(chosen) }} />
+          <SelectByName
+            name="supplierId"
+            label={t('round.supplier')}
+            of={suppliers}
+            value={address.searchParams.get('supplier') ?? undefined}
+          />
+          <Questions visit={visit} />
+        </Form>
+      </Card>
+    </>
+  );
+}
