@@ -18,9 +18,11 @@ import {
   creditsOfNote,
   reductionsBy,
   reductionsOf,
+  reductionsToRenew,
   reductionsToRepeat,
   reductionsToRestore,
   replacementOf,
+  revisionsToTakeBack,
 } from './reductions';
 import {
   isOfAction,
@@ -58,6 +60,10 @@ const obligation = {
    * first.
    */
   corrects: optional(Type.Literal(true)),
+  /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
+  revises: optional(Type.Literal(true)),
+  /** For a voided document: the numbers of those that were approved beside it, and may have taken its place. */
+  replacedBy: optional(Type.Array(nameSchema, { maxItems: mostFormerDocuments })),
   ...dateField,
 };
 
@@ -182,17 +188,35 @@ const reductionsFor = (items: Items, billed: number, data: Obligation) =>
     ? reductionsToRepeat(items, billed, (earlier) => isReplacedBy(earlier, data))
     : [];
 
-/** What disputes took off a bill and have to take off again, if this amount undoes a credit note. */
-const restoredBy = (items: Items, amount: number, { corrects, undoes }: Obligation) =>
-  corrects && undoes !== undefined ? reductionsToRestore(items, amount, undoes) : [];
+/** What disputes took off a bill and have to take off again, if this amount undoes a credit or a wrong bill. */
+function restoredBy(items: Items, amount: number, data: Obligation) {
+  const { corrects, undoes, revises, replacedBy } = data;
+  if (revises) return reductionsToRenew(items, (item) => isBillOf(item, data));
+  if (!corrects || undoes === undefined) return [];
+  return replacedBy ? movedToReplacement(items, data) : reductionsToRestore(items, amount, undoes);
+}
+
+/** The corrected bill came before the wrong one was voided, so it gets the reductions only now. */
+function movedToReplacement(items: Items, data: Obligation) {
+  const { nth = Infinity } = items.get(data.undoes!) ?? {};
+  const bill = items.find(
+    (item) => isBillOf(item, data) && item.nth > nth && item.left > 0 && data.replacedBy!.includes(item.document!),
+  );
+  const reductions = bill ? reductionsToRepeat(items, bill.left, (earlier) => isReplacedBy(earlier, data)) : [];
+  return reductions.map((reduction) => ({ ...reduction, bill: bill!.itemId }));
+}
+
+const isBillOf = (item: Item, of: Parameters<typeof isOfPart>[1]): boolean =>
+  item.kind === 'OBLIGATION' && item.undoes === undefined && item.minor > 0 && isOfPart(item, of);
 
 /** The earlier items that this one reduces: the named one first, then what the party owes for the same thing. */
 function correctedBy({ items }: OpenAccount, { undoes, corrects, ...of }: Obligation): string[] {
   const named = undoes !== undefined && items.has(undoes) ? [undoes] : [];
   if (!corrects) return named.flatMap((id) => cancelledBy(items, id));
-  const isOwed = (item: Item): boolean => item.kind === 'OBLIGATION' && item.undoes === undefined && item.minor > 0;
+  const isBill = (item: Item): boolean => isBillOf(item, of);
+  const revisions = of.revises ? revisionsToTakeBack(items, of.amount!.minor, isBill) : [];
   const credits = named.flatMap((id) => creditsOfNote(items, id));
-  return [...named, ...credits, ...items.filter((item) => isOwed(item) && isOfPart(item, of)).keys()];
+  return [...revisions, ...named, ...credits, ...items.filter(isBill).keys()];
 }
 
 /**

@@ -1,4 +1,5 @@
 // What disputes took off members' bills, also after the supplier's invoice behind a bill was corrected.
+import { getOrThrow } from '../../framework/get-or-throw';
 import type { Item, Items } from '../state';
 
 /** A reduction has the id of its decision. If it is repeated on a later bill, `_` and a number follow. */
@@ -78,4 +79,29 @@ export function replacementOf(items: Items, id: string): string {
 export function isTakenBack(items: Items, id: string): boolean {
   const bill = replacementOf(items, id);
   return items.get(bill)?.left === 0 && [...reductionsOf(items, bill)].length === 0;
+}
+
+/** The reduction of the decision in force on one of these bills, and the items that were posted after it. */
+function sinceDecision(items: Items, isBill: (item: Item) => boolean) {
+  const decision = items.find(
+    (item) => isReduction(item) && canBeRepeated(items, item.itemId) && isBill(getOrThrow(items, item.undoes!)),
+  );
+  const later = [...items.values()].filter(({ nth, left }) => decision && nth > decision.nth && left > 0);
+  const credits = later.filter((item) => item.undoes === decision?.undoes && item.minor < 0 && !isReduction(item));
+  return { decision, credits, raises: later.filter((item) => item.undoes === undefined && isBill(item)) };
+}
+
+/** What a revision of a disputed bill takes back first: the revisions in the other direction since the decision. */
+export function revisionsToTakeBack(items: Items, amount: number, isBill: (item: Item) => boolean): string[] {
+  const { credits, raises } = sinceDecision(items, isBill);
+  return (amount > 0 ? credits : raises).map(({ itemId }) => itemId);
+}
+
+/** Credits use up a reduction. If they are taken back, so much of the reduction is in force again. */
+export function reductionsToRenew(items: Items, isBill: (item: Item) => boolean) {
+  const { decision, credits } = sinceDecision(items, isBill);
+  if (!decision) return [];
+  const inForce = reductionsBy(items, decision.itemId).map((id) => getOrThrow(items, id));
+  const most = [...credits, ...inForce].reduce((rest, { left }) => rest - left, -decision.minor);
+  return most > 0 ? [{ itemId: `${decision.itemId}_${items.size}`, bill: decision.undoes!, most }] : [];
 }

@@ -39,6 +39,10 @@ interface Owed {
   readonly formerDocuments?: readonly string[];
   /** Set if the amount is a change of what was owed. A negative amount reduces the oldest open items first. */
   readonly corrects?: true;
+  /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
+  readonly revises?: true;
+  /** For a voided document: the numbers of those that were approved beside it, and may have taken its place. */
+  readonly replacedBy?: readonly string[];
 }
 
 /**

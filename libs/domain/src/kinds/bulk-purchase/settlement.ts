@@ -68,6 +68,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
         undoes,
         ...invoice,
         ...(data.formerDocuments && { formerDocuments: data.formerDocuments }),
+        ...(data.replacedBy && { replacedBy: data.replacedBy }),
         corrects: true as const,
       };
       return postDebt(memberParty(enterpriseId), charge);

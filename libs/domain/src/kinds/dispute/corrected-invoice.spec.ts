@@ -54,6 +54,15 @@ describe('The decision on a disputed bill', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
+  it('also counts if the corrected invoice is approved before the wrong one is voided', () => {
+    const { story, losses } = loweredBill();
+    const wrong = story.purchase.invoices.keySeq().first()!;
+    story.invoice([{ kind: 'GOODS', minor: 27_000_00 }], 'B-1');
+    story.does(VoidInvoice, { invoiceId: wrong, reason: 'The total was wrong.' }, treasurer);
+    expect([story.owes(first), losses()]).toEqual([4_000_00, [5_000, 0]]);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
   it('also counts if the supplier credits the whole invoice and sends a new one', () => {
     const { story, losses } = loweredBill();
     const lines = [{ kind: 'GOODS' as const, minor: 28_500_00 }];

@@ -38,7 +38,8 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
     const itemOf = (billing: string): string => memberInvoiceId(billing, data.enterpriseId);
     const undoes = corrects !== undefined && amount.minor < 0 ? itemOf(corrects) : undefined;
     const debt = { itemId: itemOf(billingId), action: actionOf(data), amount, dueAt, undoes, corrects: true as const };
-    return [...postDebt(memberParty(data.enterpriseId), debt), ...continued(data)];
+    const revision = corrects !== undefined && { revises: true as const };
+    return [...postDebt(memberParty(data.enterpriseId), { ...debt, ...revision }), ...continued(data)];
   },
 });
 

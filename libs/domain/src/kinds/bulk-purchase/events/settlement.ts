@@ -204,6 +204,10 @@ export const MemberCostAllocated = defineEvent(
       Type.Array(nameSchema, { maxItems: 10 }),
       'The numbers of earlier invoices that this one corrects. What disputes decided about them still counts.',
     ),
+    replacedBy: optional(
+      Type.Array(nameSchema, { maxItems: 10 }),
+      'For a voided invoice: the numbers of invoices that were approved beside it. What disputes decided moves to the one that corrects it.',
+    ),
     acceptedQuantity: quantitySchema,
     lines: Type.Array(allocatedLineSchema, { minItems: 1, maxItems: 500 }),
     /** The change of the amount above the member's maximum price, which the association pays. */

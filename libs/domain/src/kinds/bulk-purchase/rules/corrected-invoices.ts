@@ -8,16 +8,26 @@ import type { Invoice, Purchase } from '../state/purchase';
  */
 export function formerNumbersOf({ invoices }: Purchase, invoice: Invoice): string[] {
   if (invoice.voided || invoice.credits !== undefined) return [];
-  const kinds = new Set(invoice.lines.map(({ kind }) => kind));
   const isTakenBack = (id: string, { voided }: Invoice): boolean =>
     voided ?? invoices.some((note) => note.credits === id && !note.voided);
-  const former = invoices.filter(
-    (other, id) =>
-      other.supplierId === invoice.supplierId &&
-      other.number !== invoice.number &&
-      other.credits === undefined &&
-      other.lines.some(({ kind }) => kinds.has(kind)) &&
-      isTakenBack(id, other),
-  );
-  return [...new Set(former.map(({ number }) => number).values())].sort().slice(-mostFormerDocuments);
+  return numbersOf(invoices.filter((other, id) => isAlike(invoice, other) && isTakenBack(id, other)));
 }
+
+/**
+ * The invoices that may have taken the place of a voided one before it was voided. Beside it, they exceeded what was
+ * agreed, so another person approved them. An invoice for a further delivery needs no approval.
+ */
+export const replacingNumbersOf = ({ invoices }: Purchase, invoice: Invoice): string[] =>
+  invoice.voided && invoice.credits === undefined
+    ? numbersOf(invoices.filter((other) => isAlike(invoice, other) && !other.voided && other.approval === 'GIVEN'))
+    : [];
+
+/** Whether the same supplier billed the same kind of cost under another number. */
+const isAlike = (invoice: Invoice, other: Invoice): boolean =>
+  other.supplierId === invoice.supplierId &&
+  other.number !== invoice.number &&
+  other.credits === undefined &&
+  other.lines.some(({ kind }) => invoice.lines.some((line) => line.kind === kind));
+
+const numbersOf = (invoices: Purchase['invoices']): string[] =>
+  [...new Set(invoices.map(({ number }) => number).values())].sort().slice(-mostFormerDocuments);

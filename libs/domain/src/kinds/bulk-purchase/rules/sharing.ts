@@ -15,7 +15,7 @@ import { maxMembersPerAppend } from '../../../parts/appends';
 import { allocationOf, isSharedAgain, type MemberAllocation } from './allocation';
 import type { BulkPurchaseEvent } from '../events';
 import { memberInvoicesOf } from './member-invoice';
-import { formerNumbersOf } from './corrected-invoices';
+import { formerNumbersOf, replacingNumbersOf } from './corrected-invoices';
 import { outlookOf, type Outlook } from './outlook';
 import { sharedByWeight } from './packs';
 import { awardedOffer } from './pool';
@@ -146,6 +146,7 @@ export const allocationEvents = (
   // A bill with the number of an earlier one replaces it. The difference after a hand-out does not.
   const document = invoiceIds.length === 1 && !isSharedAgain(invoice) && { document: invoice.number };
   const formerDocuments = document ? formerNumbersOf(purchase, invoice) : [];
+  const replacedBy = document ? replacingNumbersOf(purchase, invoice) : [];
   const invoiceOf = invoiced && memberInvoicesOf(purchase, allocationId, allocation);
   return members.map((member, place) => {
     const chargeIn = (allocation: string): string => partId('charge', allocation, member.enterpriseId);
@@ -158,6 +159,7 @@ export const allocationEvents = (
       ...charge,
       ...document,
       ...(formerDocuments.length > 0 && { formerDocuments }),
+      ...(replacedBy.length > 0 && { replacedBy }),
       ...member,
       ...prepaid,
       dueAt,
