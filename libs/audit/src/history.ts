@@ -1,5 +1,5 @@
 // Keeps the state of every stream while a log is read.
-import { allAggregates, allEvents } from '@jointly/domain';
+import { allAggregates, allEvents, type Asset } from '@jointly/domain';
 import {
   EventRegistry,
   LogRestored,
@@ -15,6 +15,10 @@ import {
 const aggregates = new Map(allAggregates.map((aggregate) => [aggregate.category, aggregate]));
 const aggregateOf = (stream: StreamId): AnyAggregate | undefined =>
   aggregates.get(stream.slice(0, stream.indexOf('-')));
+
+/** Earlier releases displaced a booking during any downtime, also if only its own people had reported it. */
+const wasDueFormerly = (type: string, dueNow: string, state: unknown): boolean =>
+  type === 'BookingDisplaced' && dueNow === 'BookingMissed' && (state as Asset).downtime !== undefined;
 
 /** An event of the stream is hidden, so its state is unknown. */
 export class HiddenStream extends NamedError {
@@ -63,7 +67,7 @@ export class History {
     const aggregate = aggregateOf(stream);
     const passed = aggregate?.deadlines?.(state).find(({ name }) => name === metadata.deadline);
     const events = passed ? aggregate!.passDeadline!(state, passed, recordedAt) : [LogRestored];
-    return events.some((event) => event.type === type);
+    return events.some((event) => event.type === type || wasDueFormerly(type, event.type, state));
   }
 
   /**

@@ -2,12 +2,14 @@ import { blocksWithin, type Asset } from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 
 /** Checks that no two parties have an asset at the same time. `stateAfter` is the asset's state after the event. */
-export function bookings({ stream, data }: RecordedEvent, stateAfter: unknown): readonly string[] {
+export function bookings({ stream, type, data }: RecordedEvent, stateAfter: unknown): readonly string[] {
   if (!stream.startsWith('sharedAsset-') || typeof data['bookingId'] !== 'string') return [];
   const { bookings: known, calendar } = stateAfter as Asset;
   const booking = known.get(data['bookingId']);
   // The calendar has a block for everything that occupies the asset. A booking that was given up has none.
-  const takenTimes = booking ? blocksWithin(calendar, booking) : [];
+  const blocks = booking ? blocksWithin(calendar, booking) : [];
+  // A booking stays in a downtime that its own people reported, and a part of it can be released then.
+  const takenTimes = blocks.filter(({ of }) => of !== 'DOWNTIME' || type !== 'BookingReleased');
   const others = takenTimes.filter(({ id }) => id !== data['bookingId']);
   const holdsIt = takenTimes.length > others.length;
   return holdsIt && others.length > 0 ? [`it overlaps with ${others.map(({ id }) => id).join(' and ')}`] : [];

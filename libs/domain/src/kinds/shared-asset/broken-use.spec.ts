@@ -10,7 +10,16 @@ import {
   monday,
   testAssociation,
 } from '../../testing';
-import { BillBooking, EndDowntime, NameCustodians, RecordHandOver, RecordReturn, ReportDowntime } from './commands';
+import {
+  BillBooking,
+  EndDowntime,
+  NameCustodians,
+  RecordHandOver,
+  RecordReturn,
+  ReleaseBooking,
+  ReportDowntime,
+  ScheduleMaintenance,
+} from './commands';
 
 /** The press is booked from ten to twelve, breaks down at half past ten, and comes back at seven in the evening. */
 function hoursBilled(repairedAt?: string): unknown {
@@ -82,5 +91,40 @@ describe.each([
   it('does not bill the use', () => {
     const { story, bookingId } = usedAndReportedBy();
     expect(story.tries(BillBooking, { bookingId }, own).refusal?.code).toBe('OWN_MATTER');
+  });
+});
+
+describe('A custodian who reports a breakdown just before a booking of its own enterprise', () => {
+  const [enterpriseId, own] = [memberId(1), delegateOf(memberId(1))];
+
+  function reportedBy(...reporters: PersonId[]) {
+    const story = new AssetStory().knows(own);
+    story.does(NameCustodians, { custodians: [own] });
+    const bookingId = story.book(1, monday('10:00'), monday('12:00'));
+    const another = story.book(2, monday('12:00'), monday('13:00'));
+    story.at(monday('09:30'));
+    for (const person of reporters)
+      story.does(ReportDowntime, { expectedEndAt: monday('20:00'), cause: 'BREAKDOWN' }, person);
+    const statuses = () => [bookingId, another].map((id) => story.at(monday('15:00')).booking(id)!.status);
+    return { story, bookingId, statuses };
+  }
+
+  it('does not avoid a no-show, and displaces the bookings of others', () => {
+    expect(reportedBy(own).statuses()).toEqual(['NO_SHOW', 'DISPLACED']);
+  });
+
+  it('does not make a late release free', () => {
+    const { story, bookingId } = reportedBy(own);
+    story.does(ReleaseBooking, { bookingId, enterpriseId }, own);
+    expect(story.events.findLast(({ type }) => type === 'BookingReleased')!.data).toMatchObject({ late: true });
+  });
+
+  it('can’t schedule maintenance for that time instead', () => {
+    const maintenance = { title: 'Oil change', start: monday('10:00'), end: monday('11:00') };
+    expect(reportedBy().story.tries(ScheduleMaintenance, maintenance, own).refusal?.code).toBe('OWN_MATTER');
+  });
+
+  it('is not blamed once another person reports the breakdown too', () => {
+    expect(reportedBy(own, coordinator).statuses()).toEqual(['DISPLACED', 'DISPLACED']);
   });
 });

@@ -6,6 +6,7 @@ import { feeFor, passReview } from './rules/billing';
 import { depreciationEvents, depreciationDue } from './rules/depreciation';
 import type { SharedAssetEvent } from './events';
 import { bookingDisplacedEvent, withPromotions } from './rules/freeing';
+import { actFor } from './state/downtimes';
 import { isUnderway } from './state/phase';
 import { joiningEnded } from './rules/runs';
 import { nextFreeSlots } from './rules/slots';
@@ -101,13 +102,13 @@ function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedA
 const idsOf = (asset: Asset, bookingId: string) => bookingIds(asset, getOrThrow(asset.bookings, bookingId));
 
 /**
- * What happens to a booking whose asset was not handed over in time. It is displaced if the asset is out of service or
- * was not returned by the previous user. Otherwise it is a no-show.
+ * What happens to a booking whose asset was not handed over in time. It is displaced if the previous user has not
+ * returned the asset, or if somebody outside the booking's enterprise reported a downtime. Otherwise it is a no-show.
  */
 function missedOrDisplaced(asset: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
   const { start, end } = booking;
   const alternatives = nextFreeSlots(asset, start, end, now);
-  if (asset.downtime)
+  if (asset.downtime && !actFor(asset, booking, asset.downtime.reporters))
     return [bookingDisplacedEvent(asset, booking, 'DOWNTIME', asset.downtime.downtimeId, alternatives)];
   const inUse = currentUse(asset);
   if (inUse) return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', inUse.bookingId, alternatives)];

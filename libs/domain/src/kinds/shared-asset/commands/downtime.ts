@@ -1,5 +1,15 @@
 // Records when an asset is out of service, and displaces the bookings in that time.
-import { accept, days, later, newId, optional, described, type Instant, type Refusal } from '@jointly/kernel';
+import {
+  accept,
+  days,
+  later,
+  newId,
+  optional,
+  described,
+  type Instant,
+  type PersonId,
+  type Refusal,
+} from '@jointly/kernel';
 import { instantSchema, reasonSchema } from '../../../framework/schemas';
 import type { SharedAssetEvent } from '../events';
 import { isNotBefore } from '../../../parts/in-order';
@@ -8,6 +18,7 @@ import { refusal } from '../refusals';
 import { isCommissioned, isCustodianOrCoordinator, type AssetRule } from '../rules/asset';
 import type { Slot } from '../events/schemas';
 import type { Asset } from '../state/asset';
+import { actFor } from '../state/downtimes';
 import { displacementRefusal } from '../rules/upkeep';
 import { downtimeCauseSchema } from '../events/enums';
 import { assetCommand } from './asset-command';
@@ -43,6 +54,12 @@ const canLastThatLong: AssetRule<ExpectedEnd> = (asset, { data: { expectedEndAt:
 
 const wasInService: AssetRule<ExpectedEnd> = isNotBefore(({ commissionedAt }) => commissionedAt);
 
+/** After the cut-off, a booking stays although its own people report a downtime. Otherwise they could avoid its fee. */
+function isOwnLateBooking(asset: Asset, { type, data }: SharedAssetEvent, reporter: PersonId): boolean {
+  const booking = type === 'BookingDisplaced' ? asset.bookings.get(data.bookingId) : undefined;
+  return booking !== undefined && booking.cutOffPassed && actFor(asset, booking, [reporter]);
+}
+
 /** The latest report counts, since the cause or the duration may turn out to be different. */
 export const ReportDowntime = assetCommand({
   type: 'ReportDowntime',
@@ -65,7 +82,7 @@ export const ReportDowntime = assetCommand({
       now,
       'DOWNTIME',
       downtimeId,
-    );
+    ).filter((one) => !isOwnLateBooking(asset, one, reportedBy));
     return accept(...withPromotions(asset, [event, ...displacements], now));
   },
 });

@@ -1,6 +1,7 @@
 // Plans and records maintenance. Nothing can be booked while it is due.
 import type { Static, TObject } from '@sinclair/typebox';
 import { accept, newIdOf, optional, described, type Instant } from '@jointly/kernel';
+import { firstRefusalIn } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
 import { requiresRole } from '../../../authority';
 import { idSchema, instantSchema, nameSchema, reasonSchema } from '../../../framework/schemas';
@@ -9,14 +10,14 @@ import { MaintenancePlanSet, type SharedAssetEvent } from '../events';
 import { displaceBookings, withPromotions } from '../rules/freeing';
 import { fitsTheMeter } from '../rules/meter';
 import { refusal } from '../refusals';
-import { isCommissioned, isCustodianOrCoordinator, type AssetRule } from '../rules/asset';
+import { isCommissioned, isCustodianOrCoordinator, ownUseRefusal, type AssetRule } from '../rules/asset';
 import { readingSchema, slotSchema, type Slot } from '../events/schemas';
 import type { Asset } from '../state/asset';
 import { displacementRefusal, withDueMaintenance } from '../rules/upkeep';
 import { assetCommand } from './asset-command';
 import { spanRefusal } from './downtime';
 import { newReadingId } from './hand-over';
-import { currentUse } from '../state/bookings';
+import { currentUse, isUpcoming } from '../state/bookings';
 
 export const newMaintenanceId = newIdOf('maintenance');
 
@@ -87,11 +88,25 @@ const displacesFew: AssetRule<Slot> = (asset, { data }) =>
     instead: 'Schedule it for a shorter time, and then the rest.',
   });
 
+/** Otherwise a custodian could avoid the fee for a late release or a no-show of its own enterprise. */
+const displacesNoOwnLateBooking: AssetRule<Slot> = (asset, { actor, data }) =>
+  firstRefusalIn(blocksWithin(asset.calendar, data), ({ id }) => {
+    const booking = asset.bookings.get(id);
+    return booking?.cutOffPassed && isUpcoming(booking) ? ownUseRefusal(asset, booking, actor) : undefined;
+  });
+
 export const ScheduleMaintenance = assetCommand({
   type: 'ScheduleMaintenance',
   description: 'A custodian or coordinator schedules maintenance. Bookings in that time are displaced.',
   fields: { title: described(nameSchema, 'The planned work.'), ...slotSchema.properties },
-  rules: [isCustodianOrCoordinator, isCommissioned, isInTheFuture, overlapsNoUseOrMaintenance, displacesFew],
+  rules: [
+    isCustodianOrCoordinator,
+    isCommissioned,
+    isInTheFuture,
+    overlapsNoUseOrMaintenance,
+    displacesNoOwnLateBooking,
+    displacesFew,
+  ],
   decide: ({ id, now, data }, asset) => {
     const maintenanceId = newMaintenanceId(id);
     const events: SharedAssetEvent[] = [

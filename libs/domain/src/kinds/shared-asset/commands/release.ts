@@ -6,6 +6,7 @@ import type { Consent } from '../../../parts/evidence';
 import { reasonSchema } from '../../../framework/schemas';
 import { feeFor } from '../rules/billing';
 import { currentUse, isUpcoming, bookingIds, partReleased } from '../state/bookings';
+import { actFor } from '../state/downtimes';
 import type { SharedAssetEvent } from '../events';
 import { withPromotions } from '../rules/freeing';
 import { refusal } from '../refusals';
@@ -80,9 +81,12 @@ export function released(
  * Whether the asset is not available when the booking begins: it is out of service then or without a known end, or it
  * was not returned in time.
  */
-function isUnavailable(asset: Asset, { start }: Booking, now: Instant): boolean {
+function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
   const { downtime } = asset;
   const inUse = currentUse(asset);
-  const isDown = downtime !== undefined && (downtime.expectedEndAt <= now || downtime.expectedEndAt > start);
+  const isDown =
+    downtime !== undefined &&
+    !actFor(asset, booking, downtime.reporters) &&
+    (downtime.expectedEndAt <= now || downtime.expectedEndAt > booking.start);
   return isDown || (inUse !== undefined && inUse.end <= now);
 }

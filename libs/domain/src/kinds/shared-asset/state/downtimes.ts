@@ -1,8 +1,12 @@
 // When an asset was out of service. Nobody pays for this time.
-import { earliest, latest, type Instant } from '@jointly/kernel';
+import { earliest, latest, type Instant, type PersonId } from '@jointly/kernel';
 import type { Slot } from '../events/schemas';
 import type { Asset, Booking } from './asset';
 import { minutesOf } from './bookings';
+
+/** Whether all these people act for the enterprise of a booking. What they alone report frees it of no bill or fee. */
+export const actFor = ({ delegates }: Asset, { enterpriseId }: Booking, people: readonly PersonId[]): boolean =>
+  people.every((person) => delegates.get(enterpriseId)?.has(person));
 
 /**
  * The minutes of this time in which the asset was out of service. A downtime that began after the booking's end is not
@@ -12,10 +16,9 @@ import { minutesOf } from './bookings';
 export function minutesDown(asset: Asset, booking: Booking, { start, end }: Slot): number {
   let countedUntil = start;
   let minutes = 0;
-  const own = asset.delegates.get(booking.enterpriseId);
   // Reports may overlap if they were recorded later.
   for (const downtime of downtimesUntil(asset, end).sortBy((one) => one.start)) {
-    if (downtime.reporters.every((person) => own?.has(person))) continue;
+    if (actFor(asset, booking, downtime.reporters)) continue;
     const counted = { start: latest(downtime.start, countedUntil), end: earliest(downtime.end, end) };
     if (downtime.start >= booking.end || counted.start >= counted.end) continue;
     minutes += Math.ceil(minutesOf(counted));
