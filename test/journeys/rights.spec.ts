@@ -1,13 +1,14 @@
-import { Client } from './client';
+import { Client, moveClock } from './client';
 import { SpawnedServer } from './spawned-server';
 import { found, type Village } from './village';
+import { pressInService, slot } from './workshop';
 
 let server: SpawnedServer;
 let village: Village;
 
 beforeAll(async () => {
   server = await SpawnedServer.here();
-  village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  village = await found(server, 'village', 2);
 });
 afterAll(() => server.discard());
 
@@ -35,7 +36,7 @@ it('A coordinator reads a bank statement straight after the founding, with its c
   expect(await coordinator.ask(query, {}, consistencyToken)).toEqual({ bankRows: [{ certainty: 'UNKNOWN' }] });
 });
 
-it('A member can’t open the signed list of a training that was recorded through the API', async () => {
+it('A member can’t open the signed list of a training that was recorded through the API, even by citing it as its own evidence', async () => {
   const { coordinator } = village.by;
   const uploaded = await fetch(`${server.url}/evidence`, {
     method: 'POST',
@@ -45,15 +46,27 @@ it('A member can’t open the signed list of a training that was recorded throug
     },
     body: '%PDF-1.7 signed',
   });
+  const evidence = await uploaded.json();
   await coordinator.does('recordTraining', {
     ...{ clusterId: village.clusterId, topic: 'Storage', place: 'Store', heldAt: '2026-01-02T00:00:00Z' },
     enterpriseIds: village.members.map(({ enterpriseId }) => enterpriseId),
-    evidence: await uploaded.json(),
+    evidence,
   });
   const query = 'query ($id: ID!) { cluster(id: $id) { trainings { evidence { path } } } }';
   const pathFor = async (who: Client) =>
     (await who.ask(query, { id: village.clusterId })).cluster.trainings[0].evidence.path;
   expect([await pathFor(coordinator), await pathFor(village.members[1]!.by)]).toEqual([expect.any(String), null]);
+  const { by: member, enterpriseId } = village.members[1]!;
+  const assetId = await pressInService(village);
+  const booked = await member.does(
+    'requestBooking',
+    { assetId, enterpriseId, ...slot(6, '09:00', '11:00') },
+    'bookingId',
+  );
+  await moveClock(server, '2026-01-06T12:00:00.000Z');
+  const claim = { enterpriseId, lineId: booked['bookingId'], reason: 'OTHER', statement: 'I came.', evidence };
+  const { dispute } = await member.does('openDispute', claim, 'dispute { statements { evidence { path } } }');
+  expect(dispute.statements).toEqual([{ evidence: { path: null } }]);
 });
 
 it.each(['hawi,bekele@example.org', 'Hawi bekele@example.org'])('The address %s is refused', async (email) => {

@@ -1,5 +1,6 @@
 import { Context, Parent, ResolveField, Resolver } from '@nestjs/graphql';
 import { offices } from '@jointly/domain';
+import { proposals } from '@jointly/read-models';
 import type { RequestContext } from '../../core/graphql/context';
 import { EvidenceObject } from '../../core/graphql/evidence.graphql';
 import { defineQuery, Queries } from '../../core/queries/queries';
@@ -17,6 +18,13 @@ export const evidenceAccess = defineQuery({
     }),
 });
 
+/** The hash decides, so a member can't open a list by citing it as its own evidence. */
+const isSignedByMany = defineQuery({
+  waitsFor: [proposals.name],
+  answer: async ({ association }, { sha256 }: Pick<Claimed, 'sha256'>, models) =>
+    (await models.proposals.sharedPapers(association, [sha256])).size > 0,
+});
+
 @Resolver(() => EvidenceObject)
 export class EvidenceResolver {
   constructor(
@@ -31,6 +39,8 @@ export class EvidenceResolver {
   })
   async path(@Parent() evidence: Claimed, @Context() context: RequestContext) {
     const { reader, seesLists } = await this.queries.ask(context, evidenceAccess, {});
-    return this.papers.addressOf(reader, evidence, seesLists);
+    const path = this.papers.addressOf(reader, evidence, seesLists);
+    if (path === null || seesLists) return path;
+    return (await this.queries.ask(context, isSignedByMany, { sha256: evidence.sha256 })) ? null : path;
   }
 }
