@@ -41,6 +41,14 @@ describe('an event as a sentence', () => {
     expect(says('MarkLicenceDecided', { decision: 'GRANT' })).toBe('On the licence of Fana Oil it was decided: grant.');
   });
 
+  it.each([
+    ...['PurchasePart', 'Signature', 'Pledge', 'SalePromise'],
+    ...['MarkApplication', 'RunPlace', 'ClusterReadiness'],
+  ])('names the member of %sLapsed', (what) => {
+    const lapsed = { type: `${what}Lapsed`, data: { enterpriseId: 'Fana Oil' }, metadata: { actor: 'system' } };
+    expect(describeEvent(lapsed as never, String)).toContain('Fana Oil');
+  });
+
   it('falls back to the description of the event type', () => {
     const closed = { type: 'CommitmentsClosed', data: {}, metadata: { actor: 'system' } } as never;
     expect(describeEvent(closed, String)).toBe('The commitment deadline passed.');

@@ -23,6 +23,7 @@ export const eventSentences: Readonly<Record<string, string>> = {
   DemandRegistered: '{enterpriseId} asked for {quantity}',
   DemandRevised: '{enterpriseId} asked for {quantity} instead',
   DemandWithdrawn: '{enterpriseId} withdrew its demand',
+  PurchasePartLapsed: '{enterpriseId} left the association, so its demand and commitment no longer count',
   DemandClosed: '{members} members had asked for {quantity} together',
   BaselineDeclared: 'the baseline was declared ({basis}, source: {source})',
   BaselineVerified: 'the baseline was verified by its evidence, and fixed before any offer',
@@ -72,6 +73,7 @@ export const eventSentences: Readonly<Record<string, string>> = {
 
   JointSaleOpened: 'the joint sale “{title}” was opened',
   SaleOfferRecorded: '{buyerId} sent its prices',
+  SalePromiseLapsed: '{enterpriseId} left the association, so its promise no longer counts',
   SaleContractProposed: '{buyerId} was proposed as the buyer, for {estimatedValue}',
   SaleContracted: '{buyerId} was approved as the buyer',
   SaleDelivered: '{enterpriseId} handed over {quantity}, {grade}',
@@ -80,6 +82,7 @@ export const eventSentences: Readonly<Record<string, string>> = {
   MemberProceedsShared: '{enterpriseId} earned {due} for {quantity}, for which traders would have paid {alone}',
 
   QualityMarkSetUp: 'the quality mark “{title}” was set up',
+  MarkApplicationLapsed: '{enterpriseId} left the association, so its application ended',
   MarkLicenceDecided: 'on the licence of {enterpriseId} it was decided: {decision}',
 
   CampaignOpened: 'the campaign “{title}” was opened',
@@ -92,9 +95,14 @@ export const eventSentences: Readonly<Record<string, string>> = {
   BookingConfirmed: 'the booking of {enterpriseId} was confirmed',
   BookingReleased: '{enterpriseId} released its booking',
   BookingMissed: '{enterpriseId} did not come',
+  RunPlaceLapsed: '{enterpriseId} left the association, so it is no longer in the run',
   UsageBilled: '{enterpriseId} was charged {amount} for {quantity}',
   HireBaselineDeclared: 'the price of hiring such an asset was declared',
   HireBaselineVerified: 'the price of hiring such an asset was verified by its evidence',
+
+  PledgeLapsed: '{enterpriseId} left the association, so its pledge no longer counts',
+  SignatureLapsed: '{enterpriseId} left the association, so it is no founder',
+  ClusterReadinessLapsed: '{enterpriseId} left the association, so it no longer counts as ready to take part',
 
   ItemEntered: '{amount} were entered as {kind}',
   ItemPosted: '{amount} were booked as {kind}[, due {dueAt}][, to correct {undoes}]',
