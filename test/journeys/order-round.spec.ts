@@ -214,11 +214,32 @@ describe('an order round over HTTP', () => {
       },
       changedArticles: { nodes: [{ kind: 'DEARER', after: { code: 'F1' } }] },
     });
+    const [{ changes }] = (
+      await village.by.approver.ask(
+        '{ proposals { changes { field before { text unitPrice { amount } } after { text unitPrice { amount } } } } }',
+      )
+    ).proposals;
+    const inWords = (values: { text?: string; unitPrice?: { amount: string } }[]) =>
+      values.map(({ text, unitPrice }) => text ?? unitPrice!.amount).join(' ');
+    const listed = (changes as { field: string; before: []; after: [] }[]).filter(({ field }) =>
+      /Articles|ArticleCount/.test(field),
+    );
+    expect(listed.map(({ before, after }) => [inWords(before), inWords(after)])).toEqual([
+      ['', '3'],
+      ['F1 White flour bag 100 0.1', 'F1 White flour bag 110 0.1'],
+      ['', 'S9 Salt piece 5 0'],
+      ['S1 Salt piece 5 0', ''],
+    ]);
     await village.by.approver.does('decide', verdict(proposal));
     const { comparePriceLists } = await village.by.coordinator.ask(
       `{ comparePriceLists(priceListIds: ["${priceListId}"], lines: [{ article: "F1", quantity: "2" }]) ${cost} }`,
     );
     expect(comparePriceLists).toEqual([{ total: amount('250.00'), missingArticles: [] }]);
+  });
+
+  it('refuses the code of an agreement for another supplier', async () => {
+    const { supplierId } = await village.by.coordinator.does('registerSupplier', { name: 'Bako Mill' }, 'supplierId');
+    await expect(proposed({ ...village, supplierId })).rejects.toThrow('AGREEMENT_CODE_TAKEN');
   });
 
   it('opens the next round as last time, where a member copies what is still listed of its last basket', async () => {

@@ -3,7 +3,7 @@ import type { Kysely } from 'kysely';
 import type { AssociationId } from '@jointly/kernel';
 import type { SchemaOf } from '@jointly/projections';
 import type { Page, PageRequest } from '../paging';
-import { findByIds, newestFirst } from '../select';
+import { columnsMatch, findByIds, findDocuments, newestFirst } from '../select';
 import type { AnswerDocument, OrderRoundDocument, PriceListDocument, SupplyAgreementDocument } from './documents';
 import type { orderRounds } from './projection';
 
@@ -22,6 +22,10 @@ export class OrderRoundQueries {
 
   agreements(association: AssociationId, page: PageRequest): Promise<Page<SupplyAgreementDocument>> {
     return newestFirst(this.database, 'agreements', { association }, page);
+  }
+
+  agreementsWithCode(association: AssociationId, code: string): Promise<SupplyAgreementDocument[]> {
+    return findDocuments(this.database, 'agreements', columnsMatch({ association, code }));
   }
 
   agreementsById(association: AssociationId, ids: readonly string[]): Promise<SupplyAgreementDocument[]> {

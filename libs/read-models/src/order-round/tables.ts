@@ -7,8 +7,8 @@ export const tables = {
     columns: { since: 'since', supplier: 'supplierId' },
     indexes: [['association', 'since']],
   }),
-  agreements: documents<SupplyAgreementDocument, 'since'>({
-    columns: { since: 'since' },
+  agreements: documents<SupplyAgreementDocument, 'since' | 'code'>({
+    columns: { since: 'since', code: 'code' },
     indexes: [['association', 'since']],
   }),
   rounds: documents<OrderRoundDocument, 'since' | 'agreement' | 'phase' | 'work'>({

@@ -141,7 +141,7 @@ function kindOfChange(before: Article | null, after: Article | null): ChangeKind
 }
 
 /** How a list differs from the one that it replaces. Higher prices come first. */
-async function changesOf(id: string, viewer: Viewer, models: ReadModels) {
+export async function changesOf(id: string, viewer: Viewer, models: ReadModels) {
   const [list] = (await models.orderRounds.priceListsById(viewer.association, [id])) as [PriceListDocument];
   const { replaced } = await versionsFor(list, viewer, models);
   const [now, then] = await Promise.all(

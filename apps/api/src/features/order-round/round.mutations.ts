@@ -19,6 +19,7 @@ import {
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/queries/entities';
 import { importFile, ImportPriceListFile } from './import-file';
+import { proposeTerms } from './propose-terms';
 import { SetBaskets, setEachBasket } from './set-baskets';
 
 const list = { returns: [changedEntity('PriceList')], creates: ['priceListId', idOfStream] } as const;
@@ -28,7 +29,7 @@ const returns = [changedEntity('OrderRound')];
 export const roundMutations = [
   mutation(ImportPriceList, list),
   mutation(ImportPriceListFile, { ...list, handle: importFile }),
-  mutation(ProposeSupplyTerms, { ...agreement, creates: ['agreementId', idOfStream] }),
+  mutation(ProposeSupplyTerms, { ...agreement, creates: ['agreementId', idOfStream], handle: proposeTerms }),
   mutation(EndSupplyAgreement, agreement),
   mutation(StateSupplierInterest, agreement),
   mutation(EndSupplierInterest, agreement),

@@ -9,12 +9,13 @@ import {
   type TypedValue,
 } from '@jointly/domain';
 import { EventRegistry, isSealed, sealedAt, type RecordedEvent, type SealedAt } from '@jointly/kernel';
-import type { ProposalDocument } from '@jointly/read-models';
+import { orderRounds, type ProposalDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { nodesShownTo } from '../../core/queries/entities';
 import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
+import { proposedPrices } from '../order-round/proposed-prices';
 import { labelOf, type ChangeValue, type ProposalChange } from './change-shapes';
 import { mayDecide, waitsFor } from './proposal.queries';
 
@@ -22,7 +23,7 @@ const registry = new EventRegistry(allEvents);
 
 /** `proposal` is one that the viewer has found. Null if they may not see what it changes. */
 export const changesShown = defineQuery({
-  waitsFor,
+  waitsFor: [...waitsFor, orderRounds.name],
   answer: async (asking, { proposal }: { readonly proposal: ProposalDocument }, models) => {
     const viewer = await withRightsFor(proposal, asking);
     if (!(await seesChanges(viewer, proposal, models))) return null;
@@ -31,7 +32,8 @@ export const changesShown = defineQuery({
       state: (await models.load(event.stream)).state,
       now: models.clock.now(),
     };
-    const visible = await withoutOthers(changesOf(event, present || undefined), viewer, models);
+    const prices = present ? await proposedPrices(event, viewer, models) : [];
+    const visible = await withoutOthers([...changesOf(event, present || undefined), ...prices], viewer, models);
     const show = await formatterFor(visible, event, viewer, models);
     return visible
       .map(({ field, before, after }): ProposalChange => ({

@@ -35,6 +35,7 @@ export const roundRefusals = {
   NOT_WHOLE_STEPS: 'The article {code} is ordered in steps of {step}. Enter a multiple of that.',
   MOST_BELOW_QUANTITY: 'The most that you accept of {code} is less than the quantity. Raise it, or leave it out.',
 
+  AGREEMENT_CODE_TAKEN: ['The agreement with another supplier has the code {code}. Choose another code.', 'code'],
   AGREEMENT_CODE_FIXED: ['The agreement with this supplier has the code {code}. Use that code.', 'code'],
   VALID_TOO_LONG: ['Prices can be agreed for one year at most. Choose an earlier end.', 'terms.expiresAt'],
   CEILING_NEEDS_REASON: [

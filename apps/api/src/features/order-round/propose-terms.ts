@@ -1,0 +1,24 @@
+// Gives each agreement a code of its own, since the code is part of its purchase orders' numbers.
+import { ProposeSupplyTerms, roundRefusal } from '@jointly/domain';
+import { MalformedCommand } from '@jointly/event-store';
+import { orderRounds } from '@jointly/read-models';
+import type { MutationHandler } from '../../core/commands/mutations';
+import { defineQuery } from '../../core/queries/queries';
+import { seesAgreements } from './reading';
+
+type Proposed = { readonly code: string; readonly supplierId: string };
+
+const isTaken = defineQuery({
+  waitsFor: [orderRounds.name],
+  answer: async (viewer, { code, supplierId }: Proposed, models) => {
+    const found = seesAgreements(viewer) ? await models.orderRounds.agreementsWithCode(viewer.association, code) : [];
+    return found.length > 0 && found.every((agreement) => agreement.supplierId !== supplierId);
+  },
+});
+
+export const proposeTerms: MutationHandler = async ({ ask, send }, data) => {
+  const { code, supplierId } = data as Proposed;
+  if (await ask(isTaken, { code, supplierId }))
+    throw new MalformedCommand([roundRefusal('AGREEMENT_CODE_TAKEN', { code })]);
+  return send(ProposeSupplyTerms, data);
+};

@@ -1,0 +1,42 @@
+// The prices that a proposed version of a supply agreement changes, as changes of its proposal.
+import { Type } from '@sinclair/typebox';
+import { listChanges, listPriceOf, shareSchema, type Article, type FieldChange } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import type { RecordedEvent } from '@jointly/kernel';
+import type { Viewer } from '../../core/queries/viewer';
+import { changesOf } from './comparison.queries';
+
+/** A list can have 5,000 articles. `PriceList.changedArticles` has all that changed. */
+const mostArticles = 20;
+
+const rowOf = (article: Article | null) =>
+  article
+    ? {
+        article: article.code,
+        name: article.name,
+        unit: article.unit,
+        unitPrice: listPriceOf(article),
+        taxRate: article.taxRate,
+      }
+    : {};
+
+const text = Type.String({ format: 'visible' });
+const schemas = {
+  changedArticles: Type.Array(Type.Object({ article: text, name: text, unit: text, taxRate: shareSchema })),
+};
+
+/** The number of articles that differ from the approved list, and the first of them, higher prices first. */
+export async function proposedPrices(
+  { type, data }: RecordedEvent,
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<FieldChange[]> {
+  if (type !== 'SupplyTermsProposed') return [];
+  const { changes } = await changesOf(data['priceListId'] as string, viewer, models);
+  const rows = changes
+    .slice(0, mostArticles)
+    .flatMap(({ before, after }) =>
+      listChanges({ changedArticles: [rowOf(before)] }, { changedArticles: [rowOf(after)] }, schemas),
+    );
+  return [...listChanges({}, { changedArticleCount: changes.length }, {}), ...rows];
+}
