@@ -30,7 +30,7 @@ describe('The page of a shared asset', () => {
 
   const books = (day: number, from: string, until: string) => {
     const [{ enterpriseId, by }] = village.members as [Village['members'][number]];
-    return by.does('requestBooking', { assetId: press, enterpriseId, ...slot(day, from, until) });
+    return by.does('requestBooking', { assetId: press, enterpriseId, purpose: 'Sesame', ...slot(day, from, until) });
   };
   const open = (page: Page, asset = press) => page.goto(`${server.url}/village/equipment/${asset}`);
   const times = (form: Locator, label: string) => form.getByLabel(label).locator('option').allTextContents();
@@ -65,19 +65,22 @@ describe('The page of a shared asset', () => {
   it('shows a full day, on which a member can wait for a part that another member gives back', async () => {
     await books(7, '08:00', '18:00');
     await open(second);
-    const full = second.locator('details', { hasText: 'Not free: 8:00 – 18:00' });
+    const full = second.locator('details', { hasText: 'Fully booked: 8:00 – 18:00' });
     expect(await full.count()).toBe(1);
-    await send(second, 'Tell me when it comes free');
+    await send(second, 'Join waiting list');
     await second.getByText('You are on the waiting list').waitFor();
 
     await open(first);
-    const booking = first.getByRole('listitem').filter({ hasText: 'Wednesday' });
-    await booking.getByText('Use less of it').click();
+    const booking = first.getByRole('row').filter({ hasText: 'Wednesday' });
+    await booking.locator('summary', { hasText: 'Shorten' }).click();
     await booking.getByLabel('From').selectOption('10:00');
-    await booking.getByRole('button', { name: 'Keep only this time' }).click();
+    await booking.getByRole('button', { name: 'Shorten booking' }).click();
     await first.getByText('10:00 – 18:00').first().waitFor();
+    const kept = 'query ($id: ID!) { sharedAsset(id: $id) { bookings(first: 9, statuses: [CONFIRMED]) { nodes { purpose } } } }';
+    const { sharedAsset } = await village.members[0]!.by.ask(kept, { id: press });
+    expect(sharedAsset.bookings.nodes).toEqual([{ purpose: 'Sesame' }, { purpose: 'Sesame' }]);
     await open(second);
-    await send(second, 'We take it');
+    await send(second, 'Confirm booking');
     expect(await second.getByText('You are on the waiting list').count()).toBe(0);
     expect(await flawsOf(first)).toEqual([]);
   });
@@ -87,7 +90,7 @@ describe('The page of a shared asset', () => {
     await coordinator.getByRole('link', { name: 'Book for a member without a phone' }).click();
     await coordinator.getByRole('combobox', { name: 'Member' }).selectOption({ label: 'Presser 1' });
     await coordinator.getByRole('button', { name: 'Show free times' }).click();
-    const thursday = coordinator.locator('h3', { hasText: 'Thursday' }).locator('+ details');
+    const thursday = coordinator.locator('details[name=free]', { hasText: 'Thursday' }).first();
     await thursday.locator('summary').click();
     const books = async (): Promise<void> => {
       await thursday.getByLabel('Photo of what the member signed').setInputFiles(paper);
@@ -107,17 +110,17 @@ describe('The page of a shared asset', () => {
     await open(coordinator);
     await coordinator
       .getByRole('listitem')
-      .filter({ hasText: /Presser 1.*14:00.*waits for a second person/ })
+      .filter({ hasText: /Presser 1.*14:00.*Waiting for approval/ })
       .waitFor();
     await treasurer.does('decide', verdict(waiting));
-    const booking = second.getByRole('listitem').filter({ hasText: '14:00 –' });
+    const booking = second.getByRole('row').filter({ hasText: '14:00 –' });
     const seen = () => open(second).then(() => booking.count());
     expect(await eventually(seen, (count) => count > 0)).toBe(1);
     await open(coordinator);
-    const booked = coordinator.getByRole('listitem').filter({ hasText: 'Thursday' });
-    await booked.locator('summary', { hasText: 'Give it back' }).click();
+    const booked = coordinator.getByRole('row').filter({ hasText: 'Thursday' });
+    await booked.locator('summary', { hasText: 'Cancel' }).click();
     await booked.getByLabel('Photo of what the member signed').setInputFiles(paper);
-    await booked.getByRole('button', { name: 'Give it back' }).click();
+    await booked.getByRole('button', { name: 'Cancel booking' }).click();
     expect(await eventually(seen, (count) => count === 0)).toBe(0);
   });
 
@@ -131,16 +134,16 @@ describe('The page of a shared asset', () => {
       await link.click();
       await send(custodian, button);
     };
-    await exchange('Hand it over', 'Handed over');
-    await exchange('Take it back', 'It is back');
+    await exchange('Hand over equipment', 'Record hand-over');
+    await exchange('Take back equipment', 'Record return');
     await custodian.goto(`${server.url}/village`);
-    expect(await custodian.getByRole('heading', { name: 'Take it back' }).count()).toBe(0);
+    expect(await custodian.getByText('Take back equipment').count()).toBe(0);
   });
 
   it('lets a member pick several days of an asset that is open day and night', async () => {
     const other = await pressInService(village, { openingHours: [], maximumMinutes: 10_080 });
     await open(second, other);
-    const thursday = second.locator('h3', { hasText: 'Thursday' }).locator('+ details');
+    const thursday = second.locator('details[name=free]', { hasText: 'Thursday' }).first();
     await thursday.locator('summary', { hasText: 'All day' }).click();
     await thursday.getByLabel('Until').selectOption('11 January, 18:00');
     await thursday.getByRole('button', { name: /^Book for/ }).click();
@@ -157,23 +160,23 @@ describe('The page of a shared asset', () => {
     await inspector.does('recordReturn', { bookingId, condition: 'GOOD' });
     await village.by.coordinator.does('retireAsset', { assetId: other, reason: 'Worn out' });
     await open(coordinator, other);
-    await coordinator.getByText('Not shared any more since 5 January.').waitFor();
-    await coordinator.getByText('Correct when a member had it').click();
+    await coordinator.getByText('Retired on 5 January.').waitFor();
+    await coordinator.getByText('Correct the times of a use').click();
     await lookAt(coordinator, async (shown) => {
       expect(await shown.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
     });
-    await coordinator.getByText('Correct when a member had it').click();
+    await coordinator.getByText('Correct the times of a use').click();
     const day = '2026-01-05';
     const corrects = (from: string, until: string) =>
-      send(coordinator, 'Correct it', { 'Handed over at': `${day}T${from}`, 'Returned at': `${day}T${until}` });
+      send(coordinator, 'Correct times', { 'Handed over at': `${day}T${from}`, 'Returned at': `${day}T${until}` });
     await corrects('09:00', '10:00');
     const wrong = await treasurer.ask('{ proposals { id } }');
     await treasurer.does('decide', verdict(wrong, 'AGAINST', 'The paper says eleven.'));
     await open(coordinator, other);
     await coordinator.getByText('The paper says eleven.').waitFor();
-    await coordinator.getByText('Correct when a member had it').click();
+    await coordinator.getByText('Correct the times of a use').click();
     await corrects('09:00', '11:00');
-    await coordinator.getByText('Presser 1, had the machine at another time, 5 January, 9:00 – 11:00').waitFor();
+    await coordinator.getByRole('listitem').filter({ hasText: /Presser 1.*had the machine at another time, 5 January, 9:00 – 11:00/ }).waitFor();
     const bills = 'amount { amount } correctedAmount { amount }';
     const correction = await treasurer.ask(`{ proposals { id correctedUse { ${bills} } } }`);
     // At nine, the press had no tariff yet.
@@ -190,26 +193,27 @@ describe('The page of a shared asset', () => {
 
   it('lets its custodian record a breakdown and its end, and a coordinator retire it', async () => {
     const other = await pressInService(village);
+    await open(custodian, `${other}/settings`);
+    expect(await custodian.getByText('Retire it for good').count()).toBe(0);
     await open(custodian, other);
-    expect(await custodian.getByText('Stop sharing it for good').count()).toBe(0);
-    const form = custodian.locator('details', { hasText: 'Say until when it can’t be used' });
+    const form = custodian.locator('details', { hasText: 'Report downtime' });
     await form.locator('summary').click();
-    await form.getByLabel('When it will work again').fill('2026-01-08T12:00');
+    await form.getByLabel('Expected back in service').fill('2026-01-08T12:00');
     await form.getByRole('button').click();
     await open(second, other);
-    await second.getByText('It can’t be used until Thursday 8 January, 12:00.').waitFor();
-    await send(custodian, 'It works again');
-    expect(await custodian.getByRole('button', { name: 'It works again' }).count()).toBe(0);
+    await second.getByText('Out of service until Thursday 8 January, 12:00.').waitFor();
+    await send(custodian, 'Return to service');
+    expect(await custodian.getByRole('button', { name: 'Return to service' }).count()).toBe(0);
 
-    await open(coordinator, other);
-    const retires = coordinator.locator('details', { hasText: 'Stop sharing it for good' });
+    await open(coordinator, `${other}/settings`);
+    const retires = coordinator.locator('details', { hasText: 'Retire it for good' });
     await retires.locator('summary').click();
     await retires.getByLabel('Why').fill('Worn out');
     await retires.getByRole('button').click();
-    const phase = coordinator.locator('li', { has: coordinator.locator(`a[href*="${other}"]`) }).locator('span');
+    const phase = coordinator.locator('tr', { has: coordinator.locator(`a[href*="${other}"]`) }).locator('.badge');
     await eventually(
       () => coordinator.goto(`${server.url}/village/equipment`).then(() => phase.innerText()),
-      (shown) => shown === 'retired',
+      (shown) => shown === 'Retired',
     );
   });
 });

@@ -32,8 +32,6 @@ export const declared = {
   leaveRun: { isOwn: true, like: 'requestBooking' },
   nameCustodians: {},
   proposeDistribution: {},
-  recordAssetCost: {},
-  recordGrant: {},
   recordRelation: { like: 'callMeeting' },
   callGuarantee: { like: 'callMeeting' },
   recordGuaranteedDebt: { like: 'callMeeting' },

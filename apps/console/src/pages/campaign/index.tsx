@@ -1,64 +1,156 @@
-import { PageHeader } from '../../frame';
-import { jointActionList } from '../joint-actions/list';
+import { Badge, Columns, MoreActions, PageHeader, Stack, Stat, Stats, Steps } from '../../components';
 import type { Page } from '../../page';
-import { StageBar } from '../../pictures/stage-bar';
-import { isStaff } from '../../visit';
+import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../decisions';
+import { Contribution } from '../funding/contribution';
+import { Contributors, Raised } from '../funding/raised';
+import { FundingSteps, isOpen, membersToPledgeFor } from '../funding/steps';
 import { Gain, provenSaving } from '../gain';
+import { jointActionList } from '../joint-actions/list';
 import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
-import { Contribution, SalesReport } from './give';
-import { Budget, Raised } from './money';
-import { campaignDocument } from './query';
+import { RejectedPapers } from '../rejected-papers';
+import { Budget, spentOn, sumIn } from './budget';
+import { campaignDocument, type Campaign, type CampaignData } from './query';
+import { Costs, Sales, SalesReport } from './records';
 import { campaignProgress } from './stage';
-import { Steps } from './steps';
+import { startCampaign } from './start';
+import { CampaignSteps, isOver, needsMoney } from './steps';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign: Page = async (visit, id) => {
-  const { t, format, linkTo } = visit;
   if (id === undefined) return jointActionList(visit, 'campaigns');
+  if (id === 'new') return visit.who.me?.roles.includes('COORDINATOR') ? startCampaign(visit) : undefined;
   // The member whose own part the page shows. Officers see only the campaign as a whole.
   const firm = isStaff(visit) ? undefined : visit.firm;
   const data = await visit.query(campaignDocument, {
     id,
     firm: firm?.id ?? null,
-    // Whether the viewer runs the campaign, and needs the suppliers for its forms.
     runs: firm === undefined,
     supplier: searchedSupplier(visit),
   });
-  const { campaign: found, proposals } = data;
-  if (!found) return undefined;
-  const { title, purpose, fundings, savings } = found;
-  const funding = fundings.at(-1);
-  const realised = provenSaving(savings)?.realised;
-  const isBudgetProposed = proposalsAbout(id, proposals).some(({ kind }) => kind === 'BUDGET');
-  const subsidy = realised?.subsidy && format.whole(realised.subsidy, 'floor');
-  return {
-    title,
-    body: (
-      <>
-        <PageHeader back={[linkTo('campaigns'), t('navigation.to.campaigns')]} title={title}>
-          <p class="small">{purpose}</p>
-        </PageHeader>
-        <StageBar {...campaignProgress({ ...found, dueAt: funding?.closesAt }, visit)} />
-        <div class="two">
-          <div>
-            <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
-            <FindSupplier visit={visit} of={data.suppliers} />
-            {firm ? <Contribution firm={firm} action={found} funding={funding} /> : <Steps visit={visit} data={data} />}
-            <Gain
-              of={realised}
-              title={t('campaign.saved')}
-              comparison="campaign.comparison"
-              note={subsidy && subsidy !== '0' ? t('campaign.subsidy', { subsidy }) : undefined}
-            />
-            {firm && <SalesReport firm={firm} campaign={found} />}
-          </div>
-          <div>
-            {funding && <Raised visit={visit} funding={funding} />}
-            <Budget visit={visit} campaign={isBudgetProposed ? { ...found, budget: found.proposedBudget } : found} />
-          </div>
-        </div>
-      </>
-    ),
-  };
+  if (!data.campaign) return undefined;
+  const body = (
+    <>
+      <Header visit={visit} campaign={data.campaign} />
+      {firm ? <ForMember visit={visit} data={data} firm={firm} /> : await forOfficers(visit, data)}
+    </>
+  );
+  return { title: data.campaign.title, body, isNarrow: firm !== undefined };
 };
+
+function Header({ visit, campaign: found }: { readonly visit: MemberVisit; readonly campaign: Campaign }) {
+  const { t, linkTo } = visit;
+  const phase = needsMoney(found) ? 'FUNDING' : found.phase;
+  const { stages, current, timeLeft } = campaignProgress(
+    { phase, dueAt: isOpen(found) ? found.fundings.at(-1)?.closesAt : null },
+    visit,
+  );
+  return (
+    <>
+      <PageHeader
+        back={[linkTo('campaigns'), t('navigation.to.campaigns')]}
+        title={found.title}
+        note={found.purpose}
+        actions={<MoreActions of={found} />}
+        badge={
+          (phase === 'CANCELLED' || phase === 'CLOSED') && (
+            <Badge tone={phase === 'CLOSED' ? 'good' : 'bad'}>{t(`campaign.ended.${phase}`)}</Badge>
+          )
+        }
+      />
+      {phase !== 'CANCELLED' && <Steps steps={stages} current={current} note={timeLeft} />}
+    </>
+  );
+}
+
+function ForMember({
+  visit,
+  data,
+  firm,
+}: {
+  readonly visit: MemberVisit;
+  readonly data: CampaignData;
+  readonly firm: Firm;
+}) {
+  const found = data.campaign!;
+  const funding = found.fundings.at(-1);
+  return (
+    <>
+      <ProposalsToDecide visit={visit} all={proposalsAbout(found.id, data.proposals)} />
+      <Saved campaign={found} />
+      <Contribution firm={firm} action={found} />
+      <RejectedPapers visit={visit} of={found} />
+      <SalesReport firm={firm} campaign={found} />
+      {funding && <Raised funding={funding} />}
+      <Budget campaign={found} />
+      <Contributors action={found} />
+    </>
+  );
+}
+
+async function forOfficers(visit: MemberVisit, data: CampaignData) {
+  const found = data.campaign!;
+  const funding = found.fundings.at(-1);
+  const members = await membersToPledgeFor(visit, found);
+  const target = found.budget ? sumIn(found, found.budget.lines).amount : undefined;
+  const isAboutMoney = needsMoney(found) || isOpen(found);
+  const fundingSteps = (
+    <FundingSteps visit={visit} action={found} members={members} needsMoney={needsMoney(found)} target={target} />
+  );
+  return (
+    <>
+      <Figures campaign={found} />
+      <ProposalsToDecide visit={visit} all={proposalsAbout(found.id, data.proposals)} />
+      <RejectedPapers visit={visit} of={found} />
+      <Columns hasAside>
+        <Stack>
+          {isOver(found) && <Saved campaign={found} />}
+          {funding && isOpen(found) && <Raised funding={funding} />}
+          {isAboutMoney && fundingSteps}
+          <CampaignSteps data={data} show="next" />
+          <Budget campaign={found} />
+          <Contributors action={found} />
+          <Costs campaign={found} />
+          <Sales campaign={found} />
+        </Stack>
+        <Stack>
+          {funding && !isOpen(found) && <Raised funding={funding} />}
+          <FindSupplier visit={visit} of={data.suppliers} />
+          <CampaignSteps data={data} show="others" />
+          {!isAboutMoney && fundingSteps}
+        </Stack>
+      </Columns>
+    </>
+  );
+}
+
+function Figures({ campaign: found }: { readonly campaign: Campaign }) {
+  const { t } = useVisit();
+  if (!found.budget) return null;
+  const [planned, spent] = [sumIn(found, found.budget.lines), spentOn(found)];
+  const isOverspent = Number(spent.amount) > Number(planned.amount);
+  const [more, less] = isOverspent ? [spent, planned] : [planned, spent];
+  const difference = sumIn(found, [{ amount: more }, { amount: { ...less, amount: `-${less.amount}` } }]);
+  return (
+    <Stats>
+      <Stat label={t('campaign.budget')} value={planned} />
+      <Stat label={t('campaign.spent')} value={spent} />
+      <Stat label={t(isOverspent ? 'campaign.overBudget' : 'campaign.unspent')} value={difference} />
+      {found.sales.length > 0 && <Stat label={t('campaign.sales')} value={sumIn(found, found.sales)} />}
+    </Stats>
+  );
+}
+
+function Saved({ campaign: { savings } }: { readonly campaign: Campaign }) {
+  const { t, format } = useVisit();
+  const realised = provenSaving(savings)?.realised;
+  const subsidy = realised?.subsidy && Number(realised.subsidy.amount) > 0 ? format.money(realised.subsidy) : undefined;
+  return (
+    <Gain
+      of={realised}
+      title={t('campaign.saved')}
+      comparison="campaign.comparison"
+      note={subsidy && t('campaign.subsidy', { subsidy })}
+    />
+  );
+}

@@ -2,48 +2,22 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { proposalFields } from '../decisions';
 import { stageFields } from '../gain';
+import { fundingFields } from '../funding/query';
+import { rejectedPaperFields } from '../rejected-papers';
 
-/**
- * Money that members and others give for a joint action. A member pledges an `amount`. Once the target is reached, a part
- * of it is `called`. What was spent or lost of it in the end is `borne`.
- */
-export const fundingFields = graphql(`
-  fragment FundingFields on Funding {
-    closesAt
-    outcome
-    target {
-      amount
-      currency
+const budgetFields = graphql(`
+  fragment BudgetFields on CampaignBudget {
+    assets {
+      id
+      title
     }
-    pledged {
-      amount
-    }
-    granted {
-      amount
-    }
-    pledges {
-      status
-      dueAt
-      enterprise {
-        id
-        name
-      }
+    lines {
+      name
       amount {
         amount
         currency
       }
-      called {
-        amount
-        currency
-      }
-      borne {
-        amount
-        currency
-      }
-    }
-    grants {
-      grantor
-      amount {
+      alone {
         amount
         currency
       }
@@ -67,45 +41,35 @@ export const campaignDocument = graphql(
         salesRule
         currency
         budget {
-          lines {
-            name
-            amount {
-              amount
-              currency
-            }
-            alone {
-              amount
-            }
-          }
+          ...BudgetFields
         }
         proposedBudget {
-          lines {
-            name
-            amount {
-              amount
-              currency
-            }
-            alone {
-              amount
-            }
-          }
+          ...BudgetFields
         }
         costs {
+          id
           line
           status
-          amount {
-            amount
-          }
-        }
-        sales {
-          enterprise {
-            id
+          supplier {
+            name
           }
           amount {
             amount
             currency
           }
         }
+        sales {
+          isVerified
+          enterprise {
+            id
+            name
+          }
+          amount {
+            amount
+            currency
+          }
+        }
+        ...RejectedPapers
         fundings {
           ...FundingFields
         }
@@ -136,14 +100,19 @@ export const campaignDocument = graphql(
           status
         }
       }
+      sharedAssets(first: 50) @include(if: $runs) {
+        nodes {
+          id
+          title
+        }
+      }
       proposals {
         ...ProposalFields
       }
     }
   `,
-  [fundingFields, stageFields, proposalFields],
+  [budgetFields, rejectedPaperFields, fundingFields, stageFields, proposalFields],
 );
 
 export type CampaignData = ResultOf<typeof campaignDocument>;
 export type Campaign = NonNullable<CampaignData['campaign']>;
-export type Funding = Campaign['fundings'][number];

@@ -1,74 +1,90 @@
 import { maySend } from '../../api/mutations';
-import { Field, MoneyField, SelectByName, EvidenceField, Checkbox } from '../../forms';
-import { useVisit, type MemberVisit } from '../../visit';
+import { Checkbox, EvidenceField, Field, MoneyField, SelectByName } from '../../components';
+import { useVisit } from '../../visit';
+import { CreditorField } from '../funding/creditor';
+import { isFunded, isOpen, offered } from '../funding/steps';
 import { NextSteps } from '../next-steps';
+import { BudgetFields } from './budget';
 import type { Campaign, CampaignData } from './query';
 
-/**
- * Asks which members had something that each would otherwise have paid for by itself, such as a stand at a fair. Only
- * these members saved something.
- */
-function MembersWithStand({ campaign: { fundings } }: { readonly campaign: Campaign }) {
-  const { t } = useVisit();
-  const calledPledges = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called));
-  const members = new Map(
-    calledPledges.flatMap(({ enterprise }) => (enterprise ? [[enterprise.id, enterprise.name]] : [])),
+export const isOver = ({ phase }: Campaign): boolean => ['SETTLING', 'CLOSED', 'CANCELLED'].includes(phase);
+
+/** A campaign that has begun to spend without a funding is paid by the association. */
+export const needsMoney = (campaign: Campaign): boolean =>
+  campaign.phase === 'UNDERWAY' && !isFunded(campaign) && campaign.costs.length === 0;
+
+/** The budget comes first. Costs are then recorded until each line has one, and the campaign ends. */
+function nextStepOf(campaign: Campaign) {
+  const { budget, proposedBudget, costs } = campaign;
+  if (isOver(campaign)) return undefined;
+  if (!budget) return proposedBudget ? undefined : 'proposeCampaignBudget';
+  if (isOpen(campaign) || needsMoney(campaign)) return undefined;
+  const isSpent = budget.lines.every(({ name }) =>
+    costs.some(({ line, status }) => line === name && status !== 'VOIDED'),
   );
+  return isSpent ? 'endCampaign' : 'recordCampaignCost';
+}
+
+/** What the people who run a campaign can do: its next step, or all the others. */
+export function CampaignSteps({ data, show }: { readonly data: CampaignData; readonly show: 'next' | 'others' }) {
+  const campaign = data.campaign!;
+  const possible = offered({
+    recordCampaignCost: campaign.budget !== null && maySend(campaign, 'recordCampaignCost'),
+    proposeCampaignBudget: maySend(campaign, 'proposeCampaignBudget'),
+    // It can be repeated to include later bills.
+    endCampaign: maySend(campaign, 'endCampaign'),
+  });
+  const next = nextStepOf(campaign);
+  const fields = {
+    proposeCampaignBudget: <BudgetFields data={data} />,
+    recordCampaignCost: <CostFields data={data} />,
+    endCampaign: <EndFields campaign={campaign} />,
+  };
   return (
-    <fieldset class="wide">
-      <legend>{t('campaign.membersWithOwnStand')}</legend>
-      {[...members].map(([id, name]) => (
-        <Checkbox name="enterpriseIds" value={id}>
-          {name ?? t('common.erasedName')}
-        </Checkbox>
-      ))}
-    </fieldset>
+    <NextSteps
+      steps={show === 'next' ? possible.filter((step) => step === next) : []}
+      also={show === 'others' ? possible.filter((step) => step !== next) : []}
+      textsAt="campaign.steps"
+      values={{ campaignId: campaign.id }}
+      fieldsOf={(step) => fields[step]}
+    />
   );
 }
 
-/** The next steps for people who run a campaign. */
-export function Steps({ visit: { t }, data }: { readonly visit: MemberVisit; readonly data: CampaignData }) {
-  const { id, currency, budget, fundings } = data.campaign!;
-  const conditions = {
-    closeFunding: fundings.at(-1)?.outcome === null,
-    recordCampaignCost: budget !== null,
-    // It can be repeated to include later bills.
-    endCampaign: true,
-  };
-  const isOffered = (step: keyof typeof conditions): boolean => conditions[step] && maySend(data.campaign!, step);
+function CostFields({ data }: { readonly data: CampaignData }) {
+  const { t } = useVisit();
+  const { currency, budget, costs } = data.campaign!;
+  // Budget lines have no ids: a cost names its line.
+  const lines = budget!.lines.map(({ name }) => ({ id: name, name }));
+  const unspent = lines.find(({ name }) => !costs.some(({ line }) => line === name));
   return (
-    <NextSteps
-      steps={(['closeFunding', 'recordCampaignCost'] as const).filter(isOffered)}
-      also={(['endCampaign'] as const).filter(isOffered)}
-      textsAt="campaign.steps"
-      // Every form sends both. The mutation `closeFunding` takes `actionId`, and the others `campaignId`.
-      values={{ campaignId: id, actionId: id }}
-      fieldsOf={(step) => {
-        if (step === 'closeFunding') return null;
-        if (step === 'endCampaign')
-          return (
-            <>
-              {/* `alone` is what a member would pay for the same thing without the others. */}
-              {budget?.lines.some(({ alone }) => alone) && <MembersWithStand campaign={data.campaign!} />}
-              <Field name="reason" label={t('campaign.cancelReason')} size={32} />
-            </>
-          );
-        // The form for `recordCampaignCost`. Budget lines have no ids: a cost names its line.
-        const lines = budget!.lines.map(({ name }) => ({ id: name, name }));
-        const suppliers = data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
-        return (
-          <>
-            <SelectByName name="line" label={t('sale.fields.costPurpose')} of={lines} />
-            <MoneyField name="amount" label={t('meeting.call.amount', { currency })} currency={currency} required />
-            <SelectByName
-              name="supplierId"
-              label={t('sale.fields.owedTo')}
-              of={[{ id: '', name: t('sale.fields.owedToUs') }, ...suppliers]}
-            />
-            <EvidenceField required />
-          </>
-        );
-      }}
-    />
+    <>
+      <SelectByName name="line" label={t('campaign.line')} of={lines} value={unspent?.id} />
+      <MoneyField name="amount" label={t('funding.amount', { currency })} currency={currency} required />
+      <CreditorField suppliers={data.suppliers?.nodes} />
+      <EvidenceField label={t('funding.invoice')} required />
+    </>
+  );
+}
+
+/** Only members who had what each would otherwise have paid for alone, such as a stand at a fair, saved something. */
+function EndFields({ campaign: { budget, fundings } }: { readonly campaign: Campaign }) {
+  const { t } = useVisit();
+  const called = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called));
+  const members = new Map(called.flatMap(({ enterprise }) => (enterprise ? [[enterprise.id, enterprise.name]] : [])));
+  return (
+    <>
+      {members.size > 0 && budget?.lines.some(({ alone }) => alone) && (
+        <fieldset>
+          <legend>{t('campaign.membersWithOwnStand')}</legend>
+          {[...members].map(([id, name]) => (
+            <Checkbox name="enterpriseIds" value={id}>
+              {name ?? t('common.erasedName')}
+            </Checkbox>
+          ))}
+        </fieldset>
+      )}
+      <Field name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />
+    </>
   );
 }

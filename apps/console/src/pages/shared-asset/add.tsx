@@ -1,8 +1,18 @@
 import { graphql } from '../../api/graphql';
-import { SelectField, Field, MutationForm } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
-import { Cluster, clustersDocument } from '../bulk-purchase/open';
+import {
+  Card,
+  Field,
+  Form,
+  NumberField,
+  PageHeader,
+  RadioField,
+  SelectByName,
+  SelectField,
+  Stack,
+} from '../../components';
+import type { PageContent } from '../../frame';
+import { useVisit, type MemberVisit } from '../../visit';
+import { clustersDocument } from '../bulk-purchase/open';
 import { otherRules, RulesFields, usualRules } from './rules';
 
 const document = graphql(`
@@ -18,39 +28,74 @@ const document = graphql(`
   }
 `);
 
-/** What the form does not ask for: the association owns the machine, and the usual rules apply. */
-const values = { kind: 'EQUIPMENT', 'owner.kind': 'ASSOCIATION', ...otherRules(usualRules) };
-
 /** Adds a machine that members will share. */
 export async function addMachine(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, who, query } = visit;
   const [{ association }, { clusters }] = await Promise.all([query(document, {}), query(clustersDocument, {})]);
   const officers = (association?.roles ?? []).flatMap(({ person }) => person ?? []);
-  return {
-    title: t('equipment.add'),
-    body: (
-      <>
-        <PageHeader back={[linkTo('equipment'), t('frame.tabs.equipment')]} title={t('equipment.add')} />
-        <section>
-          <MutationForm mutation="registerAsset" values={values} then={linkTo('equipment')} class="line">
-            <Field name="title" label={t('people.name')} size={32} required />
-            <Cluster label={t('purchase.open.cluster')} of={clusters?.nodes} />
-            <SelectField
-              name="custodians"
-              label={t('equipment.custodian')}
-              value={who.me?.person?.id ?? ''}
-              options={Object.fromEntries(officers.map(({ id, name }) => [id, name ?? t('common.erasedName')]))}
-            />
-            <details class="plain wide">
-              <summary>{t('equipment.steps.changeAccessRules.title')}</summary>
-              <div class="line">
-                <RulesFields rules={usualRules} />
-              </div>
-            </details>
-            <button class="do">{t('equipment.add')}</button>
-          </MutationForm>
-        </section>
-      </>
-    ),
-  };
+  const title = t('equipment.add');
+  const body = (
+    <>
+      <PageHeader back={[linkTo('equipment'), t('equipment.title')]} title={title} note={t('equipment.addHelp')} />
+      <Card>
+        <Form
+          mutation="registerAsset"
+          values={otherRules(usualRules)}
+          then={linkTo('equipment', '{id}')}
+          submit={title}
+          cancel={linkTo('equipment')}
+        >
+          <Field name="title" label={t('equipment.name')} required />
+          <SelectField
+            name="kind"
+            label={t('equipment.kind')}
+            options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])}
+          />
+          <Field name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
+          {clusters && clusters.nodes.length > 1 && (
+            <SelectByName name="clusterId" label={t('campaign.start.cluster')} of={clusters.nodes} />
+          )}
+          <SelectByName name="custodians" label={t('equipment.custodian')} value={who.me?.person?.id} of={officers} />
+          <details open={Boolean(visit.refused)}>
+            <summary>{t('equipment.ownership')}</summary>
+            <OwnerFields />
+          </details>
+          <details open={Boolean(visit.refused)}>
+            <summary>{t('equipment.bookingRules')}</summary>
+            <Stack>
+              <RulesFields rules={usualRules} />
+            </Stack>
+          </details>
+        </Form>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}
+
+function OwnerFields() {
+  const { t } = useVisit();
+  return (
+    <Stack>
+      <RadioField
+        name="owner.kind"
+        label={t('equipment.owner')}
+        value="ASSOCIATION"
+        options={t.labels('equipment.owners', ['ASSOCIATION', 'SHAREHOLDERS', 'INSTITUTION'])}
+      />
+      <NumberField
+        name="shareCapital.shares"
+        label={t('equipment.shareCount')}
+        hint={t('equipment.onlyForShares')}
+        inputMode="numeric"
+      />
+      <NumberField
+        name="shareCapital.capPercent"
+        label={t('equipment.shareCap')}
+        hint={t('equipment.onlyForShares')}
+        inputMode="numeric"
+      />
+      <Field name="owner.name" label={t('equipment.institution')} />
+    </Stack>
+  );
 }

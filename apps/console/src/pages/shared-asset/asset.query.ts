@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { fundingFields } from '../campaign/query';
+import type { MemberVisit } from '../../visit';
+import { fundingFields } from '../funding/query';
 import { proposalFields } from '../decisions';
 import { stageFields } from '../gain';
 import { rejectedPaperFields } from '../rejected-papers';
@@ -20,30 +21,6 @@ const weekFields = graphql(`
       free {
         start
         end
-      }
-    }
-  }
-`);
-
-const bookingFields = graphql(`
-  fragment BookingFields on BookingConnection {
-    pageInfo {
-      hasNextPage
-      endCursor
-    }
-    nodes {
-      id
-      start
-      end
-      status
-      cutOffAt
-      enterprise {
-        id
-        name
-      }
-      expectedCharge {
-        amount
-        currency
       }
     }
   }
@@ -74,19 +51,35 @@ const pastFields = graphql(`
   }
 `);
 
-/** The next bookings of an asset, to download all of them. */
-export const bookingsDocument = graphql(
-  `
-    query Bookings($id: ID!, $from: DateTime!, $after: String) {
-      sharedAsset(id: $id) {
-        bookings(first: 100, start: $from, after: $after) {
-          ...BookingFields
+/** The coming bookings that the viewer may see. */
+export const bookingsDocument = graphql(`
+  query Bookings($id: ID!, $from: DateTime!, $after: String) {
+    sharedAsset(id: $id) {
+      bookings(first: 100, start: $from, after: $after, statuses: [REQUESTED, HELD, CONFIRMED, WAITLISTED, DISPLACED]) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          id
+          start
+          end
+          status
+          purpose
+          cutOffAt
+          enterprise {
+            id
+            name
+          }
+          expectedCharge {
+            amount
+            currency
+          }
         }
       }
     }
-  `,
-  [bookingFields],
-);
+  }
+`);
 
 /**
  * An asset with its calendar for two weeks, and what a member booked and saved. Each day has its whole `span`, the
@@ -101,7 +94,6 @@ export const assetDocument = graphql(
       $id: ID!
       $firm: ID!
       $actor: ID
-      $from: DateTime!
       $weekAgo: DateTime!
       $day: Date!
       $dayAfterWeek: Date!
@@ -122,6 +114,24 @@ export const assetDocument = graphql(
         timeZone
         currency
         meterUnit
+        meter
+        runs(first: 1) {
+          nodes {
+            id
+          }
+        }
+        maintenancePlan {
+          due
+        }
+        hireBaselines {
+          per
+          source
+          verifiedAt
+          rate {
+            amount
+            currency
+          }
+        }
         retiredAt
         downtime {
           expectedEndAt
@@ -220,9 +230,6 @@ export const assetDocument = graphql(
         weekAfter: week(date: $dayAfterWeek) {
           ...WeekFields
         }
-        bookings(first: 20, start: $from) {
-          ...BookingFields
-        }
       }
       proposals {
         ...ProposalFields
@@ -235,16 +242,15 @@ export const assetDocument = graphql(
       }
     }
   `,
-  [
-    bookingFields,
-    exchangeFields,
-    fundingFields,
-    pastFields,
-    proposalFields,
-    rejectedPaperFields,
-    stageFields,
-    weekFields,
-  ],
+  [exchangeFields, fundingFields, pastFields, proposalFields, rejectedPaperFields, stageFields, weekFields],
 );
 
+export type Booking = NonNullable<ResultOf<typeof bookingsDocument>['sharedAsset']>['bookings']['nodes'][number];
+export type AssetData = ResultOf<typeof assetDocument>;
 export type Asset = NonNullable<ResultOf<typeof assetDocument>['sharedAsset']>;
+
+/** What most parts of an asset's page get. The visit writes times in the asset's time zone. */
+export interface AssetProps {
+  readonly visit: MemberVisit;
+  readonly asset: Asset;
+}

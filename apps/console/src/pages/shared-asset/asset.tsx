@@ -1,33 +1,31 @@
-import { PageHeader, type PageContent } from '../../frame';
+import type { PageContent } from '../../frame';
 import { Formatter } from '../../texts/formatter';
-import { firmShown, type MemberVisit } from '../../visit';
-import { Gain, provenSaving } from '../gain';
+import { firmShown, isStaff, type MemberVisit } from '../../visit';
+import { proposalsAbout, ProposalsToDecide } from '../decisions';
 import { assetDocument } from './asset.query';
-import { Contribution } from '../campaign/give';
-import { ProposalsToDecide, proposalsAbout } from '../decisions';
-import { RejectedPapers } from '../rejected-papers';
-import { Booked, bookingsTable, Displaced } from './booked';
-import { Days } from './days';
-import { Downtime, OutOfService } from './downtime';
-import { HandOversAndReturns } from './exchanges';
-import { Missed } from './missed';
-import { ChooseMember, isCoordinator, memberIn, membersToBookFor, WaitingOnPaper } from './on-behalf';
-import { Steps } from './steps';
+import { bookingsTab } from './bookings-tab';
+import { financesTab } from './finances';
+import { Header, isBeingSetUp } from './header';
+import { runsTab } from './runs';
+import { fundingTab, settingsTab, setUpTab } from './set-up';
+import { upkeepTab } from './upkeep';
 
 const week = 7 * 86_400_000;
 
-/** The days of a week with the free times of an asset, the member's own bookings, and what they saved. */
-export async function asset(member: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, linkTo, address } = member;
+const tabs = { finances: financesTab, upkeep: upkeepTab, runs: runsTab, funding: fundingTab, settings: settingsTab };
+
+/** `/equipment/<id>/…`: an asset's free times and bookings, or the steps before it is in use, or one of its other tabs. */
+export async function asset(member: MemberVisit, id: string, tab?: string): Promise<PageContent | undefined> {
+  if (tab !== undefined && !Object.hasOwn(tabs, tab)) return undefined;
   const firm = firmShown(member);
   // How many weeks later than now the shown week begins.
-  const later = Math.min(12, Math.max(0, Number(address.searchParams.get('later')) || 0));
+  const later = Math.min(12, Math.max(0, Number(member.address.searchParams.get('later')) || 0));
   const inWeeks = (count: number): string => new Date(Date.parse(member.format.now) + count * week).toISOString();
   const from = inWeeks(later);
-  const days = { from, day: member.format.field(from), dayAfterWeek: member.format.field(inWeeks(later + 1)) };
   const data = await member.query(assetDocument, {
     id,
-    ...days,
+    day: member.format.field(from),
+    dayAfterWeek: member.format.field(inWeeks(later + 1)),
     weekAgo: inWeeks(-1),
     // `firm` and `actor` are both the member's enterprise. Without one, `firm` is not used, but the query requires it.
     firm: firm?.id ?? '-',
@@ -38,60 +36,14 @@ export async function asset(member: MemberVisit, id: string): Promise<PageConten
   if (!found) return undefined;
   // From here on, all times are in the time zone of the asset.
   const format = new Formatter(member.format.language, found.timeZone, member.format.now);
-  const visit = { ...member, format, firm };
-  const currentTariff = found.tariffs.findLast(({ startsAt }) => startsAt <= format.now);
-  const members = await membersToBookFor(visit);
-  const chosenMember = memberIn({ visit, members });
-  const isCommissioned = found.phase === 'AVAILABLE' || found.phase === 'OUT_OF_SERVICE';
-  return {
-    title: found.title,
-    body: (
-      <>
-        <PageHeader back={[linkTo('equipment'), t('frame.tabs.equipment')]} title={found.title}>
-          {currentTariff && (
-            <p class="small">
-              {format.price(currentTariff.member)}{' '}
-              {t(`equipment.tariffs.${currentTariff.basis}`, { currency: found.currency })}
-            </p>
-          )}
-          <OutOfService visit={visit} asset={found} />
-        </PageHeader>
-        <HandOversAndReturns visit={visit} asset={found} toDo={data.me?.toDo ?? []} />
-        <Missed visit={visit} asset={found} />
-        <ProposalsToDecide visit={visit} all={proposalsAbout(id, data.proposals)} />
-        <RejectedPapers visit={visit} of={found} />
-        <div class="two">
-          {isCommissioned && (
-            <div>
-              {isCoordinator(visit) && <ChooseMember visit={visit} members={members} />}
-              <Days
-                {...{ visit, asset: found, from, later }}
-                firm={chosenMember ?? firm}
-                isOnPaper={chosenMember !== undefined && chosenMember.id !== firm?.id}
-              />
-            </div>
-          )}
-          <div>
-            {firm ? (
-              <Contribution firm={firm} action={found} funding={found.fundings.at(-1)} />
-            ) : (
-              <Steps visit={visit} asset={found} />
-            )}
-            <Downtime visit={visit} asset={found} />
-            {isCoordinator(visit) && <WaitingOnPaper visit={visit} asset={found} toDecide={data.proposals ?? []} />}
-            <Booked visit={visit} asset={found} />
-            <Displaced visit={visit} asset={found} />
-            {firm && (
-              <Gain
-                of={provenSaving(data.savings)?.realised}
-                title={t('saving.title', { firm: firm.name })}
-                comparison="equipment.comparison"
-              />
-            )}
-          </div>
-        </div>
-      </>
-    ),
-    table: await bookingsTable({ visit, asset: found }, from),
-  };
+  const props = { visit: { ...member, format, firm }, asset: found };
+  const show = tab ? tabs[tab as keyof typeof tabs] : isBeingSetUp(found) ? setUpTab : bookingsTab;
+  const body = (
+    <>
+      <Header {...props} />
+      <ProposalsToDecide visit={props.visit} all={proposalsAbout(id, data.proposals)} />
+      {await show({ ...props, data, from, later })}
+    </>
+  );
+  return { title: found.title, body, isNarrow: !isStaff(member) };
 }

@@ -1,13 +1,8 @@
-import { MutationForm, EvidenceField } from '../../forms';
+import { Card, EvidenceField, Facts, Form, LinkButton, Stack } from '../../components';
 import { withParameter, type Firm, type MemberVisit } from '../../visit';
-import type { Asset } from './asset.query';
+import type { Asset, AssetProps } from './asset.query';
 import { choiceIn, joined, type Choice, type Slot } from './hours';
 import { Times } from './times';
-
-interface Parts {
-  readonly visit: MemberVisit;
-  readonly asset: Asset;
-}
 
 type Day = Asset['week']['days'][number];
 
@@ -36,7 +31,7 @@ function daysOf({ format }: MemberVisit, asset: Asset, from: string): ShownDay[]
   });
 }
 
-interface DaysProps extends Parts {
+interface DaysProps extends AssetProps {
   /** The time from which days are shown. */
   readonly from: string;
   /** How many weeks after now that is. */
@@ -53,39 +48,48 @@ export function Days({ visit, asset, from, later, firm, isOnPaper }: DaysProps) 
   const days = daysOf(visit, asset, from);
   const refusedStart = visit.refused?.form.get('start');
   return (
-    <section class="free">
-      <h2>
-        {days.some(({ isFull }) => !isFull) ? t('equipment.booking.freeTimes') : t('equipment.booking.noFreeTimes')}
-      </h2>
-      {days.map(({ day, choices, isFull }) => (
-        <>
-          <h3>{format.weekday(day.span.start)}</h3>
-          {choices.map((choice) => {
-            const time = (
-              <b>
-                {isFull && `${t('equipment.booking.taken')}: `}
-                {isWhole(choice, day) ? t('equipment.booking.allDay') : inWords(visit, choice)}
-              </b>
-            );
-            if (!firm) return <p>{time}</p>;
-            return (
+    <Card
+      title={t(days.some(({ isFull }) => !isFull) ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes')}
+      action={
+        <LinkButton href={withParameter(visit, 'later', `${later + 1}`)} look="quiet">
+          {t('equipment.booking.laterDays')}
+        </LinkButton>
+      }
+    >
+      {!firm && (
+        <Facts
+          of={days.map((one) => [
+            format.weekday(one.day.span.start),
+            one.choices.map((choice) => timeOf(visit, one, choice)).join(', '),
+          ])}
+        />
+      )}
+      {firm && (
+        <Stack isTight>
+          {days.flatMap((one) =>
+            one.choices.map((choice) => (
               <details name="free" open={choice.starts.some((start) => start === refusedStart)}>
-                <summary>{time}</summary>
-                <Request {...{ visit, asset, choice, isFull, firm, isOnPaper }} />
+                <summary>
+                  <span>
+                    {format.weekday(one.day.span.start)} <small>{timeOf(visit, one, choice)}</small>
+                  </span>
+                </summary>
+                <Request {...{ visit, asset, choice, firm, isOnPaper }} isFull={one.isFull} />
               </details>
-            );
-          })}
-        </>
-      ))}
-      <p>
-        <a href={withParameter(visit, 'later', `${later + 1}`)}>{t('equipment.booking.laterDays')}</a>
-      </p>
-    </section>
+            )),
+          )}
+        </Stack>
+      )}
+    </Card>
   );
 }
 
-const inWords = ({ format }: MemberVisit, { start, end }: Slot): string =>
-  `${format.time(start)} – ${format.time(end)}`;
+function timeOf({ t, format }: MemberVisit, { day, isFull }: ShownDay, choice: Slot): string {
+  const time = isWhole(choice, day)
+    ? t('equipment.booking.allDay')
+    : `${format.time(choice.start)} – ${format.time(choice.end)}`;
+  return isFull ? t('equipment.booking.taken', { time }) : time;
+}
 
 const isWhole = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;
 
@@ -104,7 +108,7 @@ function openAfter(now: string, { open }: Day): Slot[] {
   return open.filter(({ end }) => end > next).map(({ start, end }) => ({ start: start < next ? next : start, end }));
 }
 
-interface RequestProps extends Parts, Pick<DaysProps, 'isOnPaper'> {
+interface RequestProps extends AssetProps, Pick<DaysProps, 'isOnPaper'> {
   readonly choice: Choice;
   readonly isFull: boolean;
   readonly firm: Firm;
@@ -115,13 +119,18 @@ function Request({ visit, asset, choice, isFull, firm, isOnPaper }: RequestProps
   const { t } = visit;
   const values = { assetId: asset.id, enterpriseId: firm.id, ...(isFull && { orWait: 'true' }) };
   return (
-    <MutationForm mutation="requestBooking" values={values} class="line">
+    <Form
+      mutation="requestBooking"
+      values={values}
+      submit={isFull ? t('equipment.booking.joinWaitingList') : t('equipment.booking.submit', { firm: firm.name })}
+      done={t(
+        isFull || isOnPaper || asset.rules.approval === 'REQUIRED'
+          ? 'equipment.booking.requested'
+          : 'equipment.booking.booked',
+      )}
+    >
       <Times visit={visit} of={choice} />
       {isOnPaper && <EvidenceField label={t('equipment.onBehalf.paper')} required />}
-      <button class="do">
-        {isFull ? t('equipment.booking.joinWaitingList') : t('equipment.booking.submit', { firm: firm.name })}
-      </button>
-      {isOnPaper && <p class="small wide">{t('money.bank.approvalHelp')}</p>}
-    </MutationForm>
+    </Form>
   );
 }

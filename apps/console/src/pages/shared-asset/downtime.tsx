@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { DateField, DateTimeField, Field, SelectField } from '../../forms';
+import { DateField, DateTimeField, Field, Notice, SelectField } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../next-steps';
 import type { Asset } from './asset.query';
@@ -18,11 +18,7 @@ interface OutOfServiceProps {
 /** Says to everybody that the asset can't be used, and until when or since when. */
 export function OutOfService({ visit, asset }: OutOfServiceProps) {
   const reason = whyUnusable(visit, asset);
-  return reason ? (
-    <p>
-      <b>{reason}</b>
-    </p>
-  ) : null;
+  return reason ? <Notice tone={asset.retiredAt ? undefined : 'bad'} title={reason} /> : null;
 }
 
 /** A downtime may last longer than was expected. */
@@ -49,7 +45,7 @@ export function Downtime({ visit, asset }: DowntimeProps) {
         />
         <WhenField visit={visit} asset={asset} />
         {canSayWhen(visit, asset) ? <DateTimeField {...end} /> : <DateField {...end} sentMoment="end" />}
-        <Field name="note" label={t('equipment.damageNote')} size={24} />
+        <Field name="note" label={t('equipment.damageNote')} />
       </>
     ),
     endDowntime: () => <WhenField visit={visit} asset={asset} />,

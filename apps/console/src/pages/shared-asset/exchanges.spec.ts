@@ -21,7 +21,7 @@ it.each([
   const toDo = [{ command: 'recordReturn', subject }];
   const children = h(HandOversAndReturns, { visit, asset: { id: 'asset_1', meterUnit: null, timeZone }, toDo });
   const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
-  expect([page.includes('It is back'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
+  expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
 });
 
 describe('The bookings that were not used', () => {
@@ -75,18 +75,11 @@ it.each([
 it('A member sees until when the asset can’t be used, and which of its bookings ended', () => {
   const firm = { id: 'mill', name: 'Mill' };
   const visit = visitBy([], undefined, { firm });
-  const asset = {
-    bookings: {
-      nodes: [
-        { ...subject, status: 'DISPLACED' },
-        { ...subject, status: 'CONFIRMED' },
-      ],
-    },
-  };
+  const bookings = ['DISPLACED', 'CONFIRMED'].map((status) => ({ ...subject, status }));
   const until = (expectedEndAt: string, retiredAt: string | null = null): string =>
     renderToString(h(OutOfService, { visit, asset: { downtime: { expectedEndAt }, retiredAt } }));
-  expect(until('2026-03-02T12:00:00Z')).toContain('It can’t be used until Monday, March 2, 12:00 PM.');
-  expect(until('2026-03-01T07:00:00Z')).toContain('out of service');
-  expect(until('2026-03-02T12:00:00Z', '2026-02-09T07:00:00Z')).toContain('Not shared any more since February 9.');
-  expect(renderToString(h(Displaced, { visit, asset: asset as never })).match(/<li>Sunday/g)).toHaveLength(1);
+  expect(until('2026-03-02T12:00:00Z')).toContain('Out of service until Monday, March 2, 12:00 PM.');
+  expect(until('2026-03-01T07:00:00Z')).toContain('Out of service<');
+  expect(until('2026-03-02T12:00:00Z', '2026-02-09T07:00:00Z')).toContain('Retired on February 9.');
+  expect(renderToString(h(Displaced, { visit, bookings: bookings as never })).match(/>Sunday/g)).toHaveLength(1);
 });

@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { DateTimeField, SelectField, Field, NumberField } from '../../forms';
+import { DateTimeField, SelectField, Field, NumberField } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../next-steps';
 
@@ -61,7 +61,7 @@ export function ExchangeInputs(props: InputsProps) {
         label={t('equipment.condition')}
         options={t.labels('equipment.conditions', ['GOOD', 'DAMAGED'])}
       />
-      <Field name="note" label={t('equipment.damageNote')} size={24} />
+      <Field name="note" label={t('equipment.damageNote')} />
     </>
   );
 }
@@ -91,7 +91,7 @@ export function HandOversAndReturns({ visit, asset, toDo }: ExchangesProps) {
             values={{ bookingId: subject.id }}
             fieldsOf={() => (
               <>
-                <p class="wide">
+                <p>
                   <b>{subject.enterprise?.name ?? t('common.erasedName')}</b>, {format.weekday(subject.start)},{' '}
                   {format.span(subject)}
                 </p>

@@ -1,55 +1,78 @@
+import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { PageHeader } from '../../frame';
+import { EmptyState, LinkButton, PageHeader, Table } from '../../components';
 import type { Page } from '../../page';
 import { addMachine } from './add';
 import { asset } from './asset';
+import { PhaseBadge } from './header';
+import { isCoordinator } from './on-behalf';
+import { currentTariff, rateInWords } from './tariff';
 
 const document = graphql(`
-  query Equipment {
-    sharedAssets(first: 100) {
+  query Equipment($after: String) {
+    sharedAssets(first: 25, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
       nodes {
         id
         title
         phase
+        meterUnit
+        tariffs {
+          basis
+          startsAt
+          member {
+            amount
+            currency
+          }
+        }
       }
     }
   }
 `);
 
-/** `/equipment`: all shared assets, one of them, or the form to add a machine. */
-export const equipment: Page = async (visit, id) => {
-  const { t, linkTo, linkAs, firm } = visit;
-  const isCoordinator = visit.who.me?.roles.includes('COORDINATOR');
-  if (id === 'new') return isCoordinator ? addMachine(visit) : undefined;
-  if (id !== undefined) return asset(visit, id);
-  const { sharedAssets } = await visit.query(document, {});
-  const all = sharedAssets?.nodes ?? [];
-  return {
-    title: t('frame.tabs.equipment'),
-    body: (
-      <>
-        <PageHeader title={t('frame.tabs.equipment')} />
-        {all.length === 0 ? (
-          <p>{t('equipment.empty')}</p>
-        ) : (
-          <ul class="rows large">
-            {/* Unlike `linkTo`, `linkAs` opens the asset for the firm even if the person also has a role. */}
-            {all.map(({ id: assetId, title, phase }) => (
-              <li>
-                <a href={linkAs(firm?.id, 'equipment', assetId)}>{title}</a>
-                <span>{t(`equipment.phases.${phase}`)}</span>
-              </li>
-            ))}
-          </ul>
-        )}
-        {isCoordinator && (
-          <section class="line">
-            <a class={all.length === 0 ? 'button do' : 'button'} href={linkTo('equipment', 'new')}>
-              {t('equipment.add')}
-            </a>
-          </section>
-        )}
-      </>
-    ),
+/** `/equipment`: all shared assets, one of them, or the form to add one. */
+export const equipment: Page = async (visit, id, tab) => {
+  const { t, format, linkTo } = visit;
+  if (id === 'new') return isCoordinator(visit) ? addMachine(visit) : undefined;
+  if (id !== undefined) return asset(visit, id, tab);
+  const rows = await allOf(async (after) => (await visit.query(document, { after })).sharedAssets);
+  const title = t('equipment.title');
+  const add = isCoordinator(visit) && (
+    <LinkButton href={linkTo('equipment', 'new')} look="primary" icon="add">
+      {t('equipment.add')}
+    </LinkButton>
+  );
+  const priceOf = (one: (typeof rows)[number]) => {
+    const tariff = currentTariff(one, format.now);
+    return tariff && rateInWords(visit, one, tariff.member, tariff.basis);
   };
+  const body = (
+    <>
+      <PageHeader title={title} actions={rows.length > 0 && add} />
+      <Table
+        name={title}
+        rows={rows}
+        hasSearch={rows.length > 10}
+        empty={
+          <EmptyState icon="equipment" title={t('equipment.empty')} action={add}>
+            {t('equipment.addHelp')}
+          </EmptyState>
+        }
+        columns={{
+          name: { label: t('equipment.name'), value: (one) => one.title, href: (one) => linkTo('equipment', one.id) },
+          price: { label: t('equipment.prices.member'), value: priceOf, place: 'full' },
+          status: {
+            label: t('funding.status'),
+            value: (one) => t(`equipment.phases.${one.phase}`),
+            cell: (one) => <PhaseBadge phase={one.phase} />,
+            place: 'key',
+          },
+        }}
+      />
+    </>
+  );
+  return { title, body };
 };

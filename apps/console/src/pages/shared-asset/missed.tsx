@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../../api/mutations';
-import { FoldedForm, ReasonField } from '../../forms';
+import { Card, FoldedForm, ReasonField } from '../../components';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import type { MemberVisit } from '../../visit';
 import type { Asset } from './asset.query';
@@ -19,7 +19,6 @@ interface MissedProps {
  */
 export function Missed({ visit, asset }: MissedProps) {
   const { who } = visit;
-  const { t } = visit;
   const { missed, released } = asset;
   if (!isCoordinator(visit) && !asset.custodians.some(({ id }) => id === who.me?.person?.id)) return null;
   const own = new Set(who.me?.enterprises.map(({ id }) => id));
@@ -31,12 +30,10 @@ export function Missed({ visit, asset }: MissedProps) {
       {!asset.retiredAt && canSayWhen(visit, asset) && (
         <Bookings visit={visit} all={missed.nodes} textsAt="equipment.missed" mutation="recordHandOver">
           <ExchangeInputs visit={visit} asset={asset} isLate />
-          <button>{t('equipment.steps.recordHandOver.submit')}</button>
         </Bookings>
       )}
       <Bookings visit={visit} all={toExcuse} textsAt="equipment.excuse" mutation="excuseBooking">
         <ReasonField />
-        <button>{t('equipment.excuse.submit')}</button>
       </Bookings>
     </>
   );
@@ -54,9 +51,7 @@ interface BookingsProps {
 function Bookings({ visit: { t, format }, all, textsAt, mutation, children }: BookingsProps) {
   if (all.length === 0) return null;
   return (
-    <section>
-      <h2>{t(`${textsAt}.title`)}</h2>
-      <p class="small">{t(`${textsAt}.help`)}</p>
+    <Card title={t(`${textsAt}.title`)} note={t(`${textsAt}.help`)}>
       {all.map(({ id, enterprise, excused, ...booked }) => (
         <FoldedForm
           title={joinWithCommas(
@@ -67,11 +62,11 @@ function Bookings({ visit: { t, format }, all, textsAt, mutation, children }: Bo
           )}
           mutation={mutation}
           values={{ bookingId: id }}
-          class="line"
+          submit={t(`${textsAt}.submit`)}
         >
           {children}
         </FoldedForm>
       ))}
-    </section>
+    </Card>
   );
 }

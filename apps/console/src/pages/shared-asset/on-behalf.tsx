@@ -1,6 +1,5 @@
-import { SelectByName } from '../../forms';
+import { Badge, Card, LinkButton, Row, SelectByName, Task, Tasks } from '../../components';
 import { withParameter, type Firm, type MemberVisit } from '../../visit';
-import { joinWithCommas } from '../../texts/join-with-commas';
 import { termsInWords } from '../decisions';
 import { membersByName } from '../parties/members-by-name';
 import type { Asset } from './asset.query';
@@ -30,20 +29,13 @@ export function ChooseMember({ visit, members }: ChoiceProps) {
   const { t } = visit;
   if (!members)
     return (
-      <p>
-        <a class="button" href={withParameter(visit, 'member', '')}>
-          {t('equipment.onBehalf.title')}
-        </a>
-      </p>
+      <Row>
+        <LinkButton href={withParameter(visit, 'member', '')}>{t('equipment.onBehalf.title')}</LinkButton>
+      </Row>
     );
   return (
-    <form method="get" class="line">
-      <SelectByName
-        name="member"
-        label={t('purchase.fields.member')}
-        of={members}
-        value={memberIn({ visit, members })?.id}
-      />
+    <form method="get" class="inline">
+      <SelectByName name="member" label={t('funding.member')} of={members} value={memberIn({ visit, members })?.id} />
       <button>{t('equipment.onBehalf.choose')}</button>
     </form>
   );
@@ -64,15 +56,14 @@ export function WaitingOnPaper({ visit, asset, toDecide }: WaitingProps) {
   );
   if (waiting.length === 0) return null;
   return (
-    <ul class="rows">
-      {waiting.map(({ enterprise, terms }) => (
-        <li>
-          <span>
-            {joinWithCommas(enterprise?.name ?? t('common.erasedName'), termsInWords(visit, terms))}
-            <small>{t('common.awaitingApproval')}</small>
-          </span>
-        </li>
-      ))}
-    </ul>
+    <Card isFlush>
+      <Tasks>
+        {waiting.map(({ enterprise, terms }) => (
+          <Task title={enterprise?.name ?? t('common.erasedName')} note={termsInWords(visit, terms)}>
+            <Badge tone="wait">{t('equipment.statuses.REQUESTED')}</Badge>
+          </Task>
+        ))}
+      </Tasks>
+    </Card>
   );
 }

@@ -1,5 +1,5 @@
 // The rules by which members book an asset, in the forms that propose it and change them.
-import { SelectField, Field, Checkbox } from '../../forms';
+import { Checkbox, Field, FieldGroup, NumberField, RadioField, SelectField, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { Asset } from './asset.query';
 
@@ -32,14 +32,15 @@ export const usualRules: Rules = {
 };
 
 /** The rules that `RulesFields` does not ask for, by the names of their form fields. */
-export function otherRules({ openingHours: _hours, maximumMinutes: _longest, quota, ...rules }: Rules) {
-  const all = { ...rules, 'quota.period': quota?.period, 'quota.minutes': quota?.minutes };
+export function otherRules({ openingHours: _hours, quota, ...all }: Rules) {
+  const { maximumMinutes: _a, approval: _b, cutOffHours: _c, horizonDays: _d, nonMembers: _e, ...rules } = all;
+  const kept = { ...rules, 'quota.period': quota?.period, 'quota.minutes': quota?.minutes };
   return Object.fromEntries(
-    Object.entries(all).flatMap(([name, value]) => (value == null ? [] : [[`rules.${name}`, String(value)]])),
+    Object.entries(kept).flatMap(([name, value]) => (value == null ? [] : [[`rules.${name}`, String(value)]])),
   );
 }
 
-/** Asks on which days an asset can be used, and for how long. */
+/** Asks who can book an asset, on which days, and for how long. */
 export function RulesFields({ rules }: { readonly rules: Rules }) {
   const { t, format } = useVisit();
   const hours = [...new Set([2, 4, 8, 24, 72, 168, rules.maximumMinutes / 60])].sort((one, other) => one - other);
@@ -49,32 +50,57 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
   });
   return (
     <>
-      <fieldset class="wide">
+      <fieldset>
         <legend>{t('equipment.openingDays')}</legend>
-        <ul class="agenda">
+        <small>{t('equipment.openingHelp')}</small>
+        <Stack isTight>
           {days.map(({ weekday, place, opening }, index) => {
             // Only the ticked days are sent, each with the times beside it. `requestsIn` reads names with `each.`.
             const row = `each.rules.openingHours.${index}.`;
             const { start, end } = opening ?? workingHours;
             return (
-              <li>
+              <FieldGroup label={format.dayOfWeek(place)}>
                 <Checkbox name={row} value={`weekday=${weekday}`} checked={opening !== undefined}>
-                  {format.dayOfWeek(place)}
+                  {t('equipment.open')}
                 </Checkbox>
-                <div class="line" role="group" aria-label={format.dayOfWeek(place)}>
-                  <Field name={`${row}start`} label={t('equipment.booking.from')} value={start} size={5} />
-                  <Field name={`${row}end`} label={t('equipment.booking.until')} value={end} size={5} />
-                </div>
-              </li>
+                <Field name={`${row}start`} label={t('equipment.booking.from')} value={start} size={5} />
+                <Field name={`${row}end`} label={t('equipment.booking.until')} value={end} size={5} />
+              </FieldGroup>
             );
           })}
-        </ul>
+        </Stack>
       </fieldset>
       <SelectField
         name="rules.maximumMinutes"
         label={t('equipment.longestBooking')}
         value={`${rules.maximumMinutes}`}
         options={Object.fromEntries(hours.map((count) => [count * 60, format.hours(count)]))}
+      />
+      <NumberField
+        name="rules.horizonDays"
+        label={t('equipment.horizon')}
+        value={`${rules.horizonDays}`}
+        inputMode="numeric"
+        required
+      />
+      <NumberField
+        name="rules.cutOffHours"
+        label={t('equipment.cutOff')}
+        value={`${rules.cutOffHours}`}
+        inputMode="numeric"
+        required
+      />
+      <RadioField
+        name="rules.approval"
+        label={t('equipment.approval')}
+        value={rules.approval}
+        options={t.labels('equipment.approvals', ['NONE', 'REQUIRED'])}
+      />
+      <RadioField
+        name="rules.nonMembers"
+        label={t('equipment.whoBooks')}
+        value={`${rules.nonMembers}`}
+        options={{ false: t('equipment.membersOnly'), true: t('equipment.othersToo') }}
       />
     </>
   );

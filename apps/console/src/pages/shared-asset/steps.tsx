@@ -1,73 +1,115 @@
 import { maySend } from '../../api/mutations';
-import { DateTimeField, MoneyField, NumberField, EvidenceField, ReasonField, SelectField } from '../../forms';
-import type { MemberVisit } from '../../visit';
+import {
+  DateTimeField,
+  EvidenceField,
+  Hidden,
+  MoneyField,
+  NumberField,
+  ReasonField,
+  SelectField,
+} from '../../components';
+import { useVisit, type MemberVisit } from '../../visit';
+import { CreditorField, type Suppliers } from '../funding/creditor';
+import { offered } from '../funding/steps';
 import { NextSteps } from '../next-steps';
-import type { Asset } from './asset.query';
+import type { Asset, AssetProps } from './asset.query';
 import { canSayWhen } from './exchanges';
 import { isCoordinator } from './on-behalf';
 import { otherRules, RulesFields } from './rules';
-import { TariffFields } from './tariff';
+import { HirePriceFields, TariffFields } from './tariff';
 
-/** What a coordinator does before members can book an asset, and what can be changed later. */
-export function Steps({ visit, asset }: { readonly visit: MemberVisit; readonly asset: Asset }) {
-  const { t } = visit;
-  const { id, currency, meterUnit, phase, tariffs, rules, rulesVersion } = asset;
-  const uses = asset.used?.nodes ?? [];
-  const fields = {
-    recordAcquisition: () => (
-      <>
-        <MoneyField name="price" label={t('equipment.purchasePrice', { currency })} currency={currency} required />
-        <NumberField name="lifeYears" label={t('equipment.lifeYears')} inputMode="numeric" size={4} required />
-        <MoneyField
-          name="salvage"
-          label={t('equipment.salvageValue', { currency })}
-          currency={currency}
-          value="0"
-          required
-        />
-        <EvidenceField />
-      </>
-    ),
-    setTariff: () => <TariffFields asset={asset} />,
-    changeAccessRules: () => (
-      <>
-        {Object.entries({ rulesVersion, ...otherRules(rules) }).map(([name, value]) => (
-          <input type="hidden" name={name} value={value} />
-        ))}
-        <RulesFields rules={rules} />
-      </>
-    ),
-    commissionAsset: () =>
-      meterUnit && <NumberField name="reading" label={t('equipment.meterReading', { unit: meterUnit })} required />,
-    correctUse: () => <CorrectionFields visit={visit} uses={uses} />,
-    retireAsset: ReasonField,
+/** Whether the price of the asset waits for a second person. */
+export const priceWaits = ({ phase, proposals }: Asset): boolean =>
+  (phase === 'PROPOSED' || phase === 'FUNDING') && proposals.some(({ kind }) => kind === 'INVOICE');
+
+type Step = keyof ReturnType<typeof fieldsFor>;
+
+interface StepsProps extends AssetProps {
+  readonly suppliers?: Suppliers | undefined;
+  readonly next?: readonly Step[];
+  readonly also?: readonly Step[];
+}
+
+const fieldsFor = ({ visit, asset, suppliers }: AssetProps & Pick<StepsProps, 'suppliers'>) => ({
+  recordAcquisition: <PurchaseFields asset={asset} suppliers={suppliers} />,
+  setTariff: <TariffFields asset={asset} />,
+  declareHireBaseline: <HirePriceFields asset={asset} />,
+  changeAccessRules: (
+    <>
+      <Hidden values={{ rulesVersion: asset.rulesVersion, ...otherRules(asset.rules) }} />
+      <RulesFields rules={asset.rules} />
+    </>
+  ),
+  commissionAsset: asset.meterUnit && (
+    <NumberField name="reading" label={visit.t('equipment.meterReading', { unit: asset.meterUnit })} required />
+  ),
+  correctUse: <CorrectionFields visit={visit} uses={asset.used?.nodes ?? []} />,
+  retireAsset: <ReasonField />,
+});
+
+/** Those of the given steps that the viewer may take. */
+export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
+  const { visit, asset } = props;
+  const fields = fieldsFor(props);
+  const may = (step: Step): boolean => {
+    // `viewerActions` lists no actions on a single booking. This one is also possible once the asset is retired.
+    if (step === 'correctUse')
+      return isCoordinator(visit) && canSayWhen(visit, asset) && Boolean(asset.used?.nodes.length);
+    // A higher price needs notice, so the API says that `setTariff` is not possible now. It is possible for a later
+    // day, for the same people who may change the rules.
+    return maySend(asset, step) || (step === 'setTariff' && maySend(asset, 'changeAccessRules'));
   };
-  // The cost of the asset waits for a second person.
-  const waits = asset.proposals.some(({ kind }) => kind === 'INVOICE');
-  const next = [
-    ...(phase === 'PROPOSED' && !waits ? (['recordAcquisition'] as const) : []),
-    ...(phase === 'ACQUIRED' && tariffs.length === 0 ? (['setTariff'] as const) : []),
-    'commissionAsset' as const,
-  ];
-  const later = (['setTariff', 'changeAccessRules'] as const).filter((step) => !next.includes(step as 'setTariff'));
-  // `viewerActions` lists no actions on a single booking. This one is also possible once the asset is retired.
-  const canCorrectUse = isCoordinator(visit) && canSayWhen(visit, asset) && uses.length > 0;
+  return (
+    <NextSteps
+      steps={next.filter(may)}
+      also={also.filter(may)}
+      textsAt="equipment.steps"
+      values={{ assetId: asset.id }}
+      fieldsOf={(step) => fields[step]}
+    />
+  );
+}
+
+/** What a coordinator still does before members can book the asset, the next step first. */
+export const stepsBeforeService = (asset: Asset): Step[] =>
+  offered({
+    recordAcquisition: asset.phase === 'PROPOSED' && !priceWaits(asset),
+    setTariff: asset.phase === 'ACQUIRED' && asset.tariffs.length === 0,
+    commissionAsset: asset.phase === 'ACQUIRED',
+    declareHireBaseline: asset.phase === 'ACQUIRED' && asset.hireBaselines.length === 0,
+  });
+
+function PurchaseFields({ asset: { currency, fundings }, suppliers }: Pick<StepsProps, 'asset' | 'suppliers'>) {
+  const { t, format } = useVisit();
+  const granted = fundings.findLast(({ outcome }) => outcome === 'REACHED')?.granted;
+  const hasGrants = Number(granted?.amount) > 0;
   return (
     <>
-      {waits && maySend(asset, 'recordAcquisition') && <p>{t('equipment.costAwaitingApproval')}</p>}
-      <NextSteps
-        steps={next.filter((step) => maySend(asset, step))}
-        // A higher price needs notice, so the API says that `setTariff` is not possible now. It is possible for a later
-        // day, for the same people who may change the rules.
-        also={[
-          ...(maySend(asset, 'changeAccessRules') ? later : []),
-          ...(canCorrectUse ? (['correctUse'] as const) : []),
-          ...(maySend(asset, 'retireAsset') ? (['retireAsset'] as const) : []),
-        ]}
-        textsAt="equipment.steps"
-        values={{ assetId: id }}
-        fieldsOf={(step) => fields[step]()}
+      <MoneyField
+        name="price"
+        label={t('equipment.purchasePrice', { currency })}
+        hint={t(hasGrants ? 'equipment.priceWithoutGrants' : 'equipment.priceHelp')}
+        currency={currency}
+        required
       />
+      {hasGrants && (
+        <MoneyField
+          name="granted"
+          label={t('equipment.paidByGrants', { currency })}
+          currency={currency}
+          value={format.typed(granted!.amount)}
+        />
+      )}
+      <NumberField name="lifeYears" label={t('equipment.lifeYears')} inputMode="numeric" required />
+      <MoneyField
+        name="salvage"
+        label={t('equipment.salvageValue', { currency })}
+        currency={currency}
+        value="0"
+        required
+      />
+      <CreditorField suppliers={suppliers} />
+      <EvidenceField label={t('funding.invoice')} />
     </>
   );
 }

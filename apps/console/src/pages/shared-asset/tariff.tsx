@@ -1,5 +1,6 @@
-import { DateField, MoneyField, SelectField } from '../../forms';
-import { useVisit } from '../../visit';
+import { Card, DateField, EvidenceField, Facts, Field, Hidden, MoneyField, SelectField } from '../../components';
+import type { Money } from '../../texts/formatter';
+import { useVisit, type Visit } from '../../visit';
 import type { Asset } from './asset.query';
 
 const amounts = ['nonMember', 'minimumCharge', 'noShowFee', 'lateReleaseFee'] as const;
@@ -20,14 +21,15 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
         <DateField
           name="startsAt"
           sentMoment="start"
-          label={t('equipment.booking.from')}
+          label={t('equipment.tariffFields.startsAt')}
+          hint={t('equipment.tariffFields.notice')}
           value={format.field(earliest)}
           required
         />
       )}
       <MoneyField
         name="member"
-        label={t('equipment.tariffFields.member')}
+        label={t('equipment.tariffFields.member', { currency })}
         currency={currency}
         value={typed(last?.member)}
         required
@@ -35,26 +37,103 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
       <SelectField
         name="basis"
         label={t('equipment.tariffFields.basis')}
-        options={Object.fromEntries(bases.map((basis) => [basis, t(`equipment.tariffs.${basis}`, { currency })]))}
+        options={Object.fromEntries(
+          bases.map((basis) => [basis, t(`equipment.per.${basis}`, { unit: meterUnit ?? '' })]),
+        )}
         value={last?.basis}
       />
-      {last ? (
-        amounts.map((name) => (
+      {amounts.map((name) =>
+        name === 'nonMember' && !last && !rules.nonMembers ? (
+          // While others can't book, their price is that of members.
+          <Hidden values={{ 'same.nonMember.amount': 'member.amount', 'nonMember.currency': currency }} />
+        ) : (
           <MoneyField
             name={name}
             label={t(`equipment.tariffFields.${name}`, { currency })}
             currency={currency}
-            value={typed(last[name])}
+            value={typed(last?.[name])}
             required={name === 'nonMember'}
           />
-        ))
-      ) : (
-        <>
-          {/* At first, others pay the same price as members. */}
-          <input type="hidden" name="same.nonMember.amount" value="member.amount" />
-          <input type="hidden" name="nonMember.currency" value={currency} />
-        </>
+        ),
       )}
+    </>
+  );
+}
+
+/** "120.00 ETB per hour" */
+export const rateInWords = (
+  { t, format }: Visit,
+  { meterUnit }: Pick<Asset, 'meterUnit'>,
+  rate: Money,
+  per: 'HOUR' | 'METER' | 'BOOKING',
+): string => `${format.price(rate)} ${rate.currency} ${t(`equipment.per.${per}`, { unit: meterUnit ?? '' })}`;
+
+export const currentTariff = <Tariff extends { readonly startsAt: string }>(
+  { tariffs }: { readonly tariffs: readonly Tariff[] },
+  now: string,
+) => tariffs.findLast(({ startsAt }) => startsAt <= now);
+
+/** What use costs now, the price that comes next, and the price of hiring elsewhere. */
+export function Prices({ asset }: { readonly asset: Asset }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const [tariff, hire] = [currentTariff(asset, format.now), asset.hireBaselines.at(-1)];
+  const coming = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);
+  const fees = amounts.slice(1) as Exclude<(typeof amounts)[number], 'nonMember'>[];
+  return (
+    <Card title={t('equipment.prices.title')}>
+      <Facts
+        of={[
+          [
+            t('equipment.prices.member'),
+            tariff ? rateInWords(visit, asset, tariff.member, tariff.basis) : t('equipment.prices.free'),
+          ],
+          tariff &&
+            asset.rules.nonMembers && [
+              t('equipment.prices.nonMember'),
+              rateInWords(visit, asset, tariff.nonMember, tariff.basis),
+            ],
+          ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name] && format.money(tariff[name])] as const),
+          ...coming.map(
+            ({ startsAt, member, basis }) =>
+              [
+                t('equipment.prices.from', { day: format.shortDay(startsAt) }),
+                rateInWords(visit, asset, member, basis),
+              ] as const,
+          ),
+          hire && [
+            t(hire.verifiedAt ? 'equipment.prices.hire' : 'equipment.prices.hireUnverified'),
+            rateInWords(visit, asset, hire.rate, hire.per),
+          ],
+        ]}
+      />
+    </Card>
+  );
+}
+
+/** What hiring such an asset costs elsewhere. Members' savings are measured against it. */
+export function HirePriceFields({ asset: { currency, meterUnit, tariffs } }: { readonly asset: Asset }) {
+  const { t, format } = useVisit();
+  const units = meterUnit ? (['HOUR', 'METER'] as const) : (['HOUR'] as const);
+  return (
+    <>
+      <Hidden values={{ basis: 'HIRE_RATE' }} />
+      <MoneyField name="rate" label={t('equipment.hire.rate', { currency })} currency={currency} required />
+      <SelectField
+        name="per"
+        label={t('equipment.tariffFields.basis')}
+        value={tariffs.at(-1)?.basis}
+        options={Object.fromEntries(units.map((per) => [per, t(`equipment.per.${per}`, { unit: meterUnit ?? '' })]))}
+      />
+      <Field name="source" label={t('equipment.hire.source')} required />
+      <DateField
+        name="quotedAt"
+        sentMoment="start"
+        label={t('equipment.hire.quotedAt')}
+        value={format.field(format.now)}
+        required
+      />
+      <EvidenceField label={t('equipment.hire.quote')} required />
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { SelectField } from '../../forms';
+import { Row, SelectField } from '../../components';
 import type { MemberVisit } from '../../visit';
 import type { Choice } from './hours';
 
@@ -15,9 +15,9 @@ export function Times({ visit: { t, format }, of: { starts, ends }, end = ends[0
   // A time on another day than the first start is shown with its day.
   const named = (times: readonly string[]) => Object.fromEntries(times.map((at) => [at, format.end(at, starts[0]!)]));
   return (
-    <>
+    <Row>
       <SelectField name="start" label={t('equipment.booking.from')} options={named(starts)} />
       <SelectField name="end" label={t('equipment.booking.until')} options={named(ends)} value={end} />
-    </>
+    </Row>
   );
 }

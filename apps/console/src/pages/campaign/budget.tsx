@@ -1,0 +1,119 @@
+import { Decimal } from 'decimal.js';
+import {
+  Badge,
+  Checkbox,
+  EvidenceField,
+  Field,
+  FieldGroup,
+  Meter,
+  MoneyField,
+  showsNextRow,
+  Table,
+} from '../../components';
+import type { Money } from '../../texts/formatter';
+import { useVisit } from '../../visit';
+import type { Campaign, CampaignData } from './query';
+
+/** With as many decimals as the amounts of the campaign's budget have. */
+export function sumIn(
+  { currency, budget, proposedBudget }: Campaign,
+  all: readonly { readonly amount: Money }[],
+): Money {
+  const decimals = (budget ?? proposedBudget)?.lines[0]?.amount.amount.split('.')[1]?.length ?? 0;
+  return { amount: Decimal.sum(0, ...all.map(({ amount }) => amount.amount)).toFixed(decimals), currency };
+}
+
+/** What was spent on one budget line, or on all. */
+export const spentOn = (campaign: Campaign, name?: string): Money =>
+  sumIn(
+    campaign,
+    campaign.costs.filter(({ line, status }) => status === 'COUNTED' && line === (name ?? line)),
+  );
+
+/** Each budget line with what was spent. Until a budget is approved, the proposed one. */
+export function Budget({ campaign }: { readonly campaign: Campaign }) {
+  const { t } = useVisit();
+  const { budget, proposedBudget } = campaign;
+  const lines = (budget ?? proposedBudget)?.lines.map((line) => ({ ...line, spent: spentOn(campaign, line.name) }));
+  if (!lines) return null;
+  return (
+    <Table
+      name={t('campaign.budget')}
+      title={t('campaign.budget')}
+      action={
+        proposedBudget && (
+          <Badge tone="wait">{t(budget ? 'campaign.changeWaits' : 'campaign.costStatuses.WAITING')}</Badge>
+        )
+      }
+      rows={lines}
+      pageSize={Infinity}
+      columns={{
+        name: { label: t('campaign.line'), value: (line) => line.name },
+        alone: lines.some(({ alone }) => alone) && { label: t('campaign.alone'), value: (line) => line.alone },
+        amount: { label: t('campaign.budget'), value: (line) => line.amount, total: true, place: 'key' },
+        spent: budget !== null && {
+          label: t('campaign.spent'),
+          value: (line) => line.spent,
+          total: true,
+          note: ({ spent, amount }) => {
+            const [value, of] = [Number(spent.amount), Number(amount.amount)];
+            return value > of ? <Badge tone="bad">{t('campaign.overBudget')}</Badge> : <Meter value={value} of={of} />;
+          },
+        },
+      }}
+    />
+  );
+}
+
+const mostLines = 50;
+const newLines = 12;
+
+/** A new budget replaces the whole of the last one. So the form shows all of that, and begins with its values. */
+export function BudgetFields({ data }: { readonly data: CampaignData }) {
+  const { t, format } = useVisit();
+  const { currency, budget, proposedBudget } = data.campaign!;
+  const { lines = [], assets = [] } = proposedBudget ?? budget ?? {};
+  const bookable = new Map([...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => [id, title]));
+  const rows = Array.from({ length: Math.min(mostLines, lines.length + newLines) }, (_, place) => lines[place]);
+  const typed = (money: Money | null | undefined) => (money ? format.typed(money.amount) : undefined);
+  return (
+    <>
+      {rows.map((line, place) => (
+        <FieldGroup label={t('campaign.lineNumber', { number: place + 1 })}>
+          <Field
+            name={`lines.${place}.name`}
+            label={t('campaign.line')}
+            value={line?.name}
+            placeholder={showsNextRow}
+            required={place === 0}
+          />
+          <MoneyField
+            name={`lines.${place}.amount`}
+            label={t('funding.amount', { currency })}
+            currency={currency}
+            value={typed(line?.amount)}
+            required={place === 0}
+          />
+          <MoneyField
+            name={`lines.${place}.alone`}
+            label={t('campaign.aloneOptional')}
+            currency={currency}
+            value={typed(line?.alone)}
+          />
+        </FieldGroup>
+      ))}
+      <small>{t('campaign.aloneHelp')}</small>
+      {bookable.size > 0 && (
+        <fieldset>
+          <legend>{t('campaign.bookable')}</legend>
+          {[...bookable].map(([id, title]) => (
+            <Checkbox name="assetIds" value={id} checked={assets.some((asset) => asset.id === id)}>
+              {title}
+            </Checkbox>
+          ))}
+        </fieldset>
+      )}
+      <EvidenceField label={t('campaign.quotes')} required />
+    </>
+  );
+}

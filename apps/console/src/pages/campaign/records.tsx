@@ -1,0 +1,93 @@
+// The costs of a campaign, and what members sold because of it.
+import { maySend } from '../../api/mutations';
+import { Badge, Card, Form, MoneyField, Table } from '../../components';
+import { useVisit, type Firm } from '../../visit';
+import { PartLink } from '../funding/part-link';
+import type { Campaign } from './query';
+
+export function Costs({ campaign }: { readonly campaign: Campaign }) {
+  const { id, costs } = campaign;
+  const { t } = useVisit();
+  if (costs.length === 0) return null;
+  const tones = { COUNTED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
+  return (
+    <Table
+      id="costs"
+      name={t('campaign.costs')}
+      title={t('campaign.costs')}
+      rows={costs.toReversed()}
+      hasSearch={costs.length > 10}
+      columns={{
+        line: { label: t('campaign.line'), value: (cost) => cost.line, note: (cost) => cost.supplier?.name },
+        status: {
+          label: t('funding.status'),
+          cell: ({ status }) => <Badge tone={tones[status]}>{t(`campaign.costStatuses.${status}`)}</Badge>,
+        },
+        amount: { label: t('campaign.amount'), value: (cost) => cost.amount, place: 'key' },
+        actions: maySend(campaign, 'recordCampaignCost') && {
+          label: t('equipment.booking.actions'),
+          cell: (cost) =>
+            cost.status !== 'VOIDED' && (
+              <PartLink actionId={id} command="voidCampaignCost" part={{ costId: cost.id }}>
+                {t('funding.void')}
+              </PartLink>
+            ),
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: Campaign }) {
+  const { t } = useVisit();
+  if (sales.length === 0) return null;
+  return (
+    <Table
+      id="sales"
+      name={t('campaign.sales')}
+      title={t('campaign.sales')}
+      note={salesRule}
+      rows={sales}
+      hasSearch={sales.length > 10}
+      columns={{
+        member: { label: t('funding.member'), value: (one) => one.enterprise?.name ?? t('common.erasedName') },
+        status: {
+          label: t('funding.status'),
+          cell: ({ isVerified }) => (
+            <Badge tone={isVerified ? 'good' : 'wait'}>
+              {t(isVerified ? 'campaign.verified' : 'campaign.notVerified')}
+            </Badge>
+          ),
+        },
+        amount: { label: t('campaign.amount'), value: (one) => one.amount, total: true, place: 'key' },
+      }}
+    />
+  );
+}
+
+/** The member reports what it sold because of the campaign. */
+export function SalesReport({ firm, campaign }: { readonly firm: Firm; readonly campaign: Campaign }) {
+  const { t, format } = useVisit();
+  const { id, phase, currency, sales, salesRule } = campaign;
+  if (phase === 'PLANNED' || phase === 'FUNDING' || !maySend(campaign, 'reportCampaignSales')) return null;
+  const reported = sales.find(({ enterprise }) => enterprise?.id === firm.id)?.amount;
+  return (
+    <Card title={t('campaign.reportedSales')} note={salesRule}>
+      <Form
+        mutation="reportCampaignSales"
+        values={{ campaignId: id, enterpriseId: firm.id }}
+        submit={t('campaign.reportSales')}
+        look="plain"
+      >
+        <MoneyField
+          name="amount"
+          label={t('campaign.salesSoFar', { currency })}
+          currency={currency}
+          value={reported && format.typed(reported.amount)}
+          required
+        />
+      </Form>
+    </Card>
+  );
+}

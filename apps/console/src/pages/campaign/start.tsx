@@ -1,0 +1,43 @@
+import { Card, Field, Form, LongTextField, PageHeader, SelectByName, Steps } from '../../components';
+import type { PageContent } from '../../frame';
+import type { MemberVisit } from '../../visit';
+import { clustersDocument } from '../bulk-purchase/open';
+import { campaignProgress } from './stage';
+
+/** Starts a campaign. Its own page then asks for the budget, and for the money. */
+export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
+  const { t, linkTo } = visit;
+  const clusters = (await visit.query(clustersDocument, {})).clusters?.nodes ?? [];
+  const title = t('campaign.start.title');
+  const values = clusters.length === 1 ? { clusterId: clusters[0]!.id } : {};
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('campaigns'), t('navigation.to.campaigns')]}
+        title={title}
+        note={t('campaign.start.help')}
+      />
+      <Steps steps={campaignProgress({ phase: 'PLANNED' }, visit).stages} current={0} />
+      <Card>
+        <Form
+          mutation="openCampaign"
+          values={values}
+          then={linkTo('campaigns', '{id}')}
+          submit={t('campaign.start.submit')}
+          cancel={linkTo('campaigns')}
+        >
+          <Field name="title" label={t('campaign.start.name')} required />
+          <LongTextField name="purpose" label={t('campaign.start.purpose')} />
+          <LongTextField
+            name="salesRule"
+            label={t('campaign.start.salesRule')}
+            hint={t('campaign.start.salesRuleHelp')}
+            value={t('campaign.start.usualSalesRule')}
+          />
+          {clusters.length > 1 && <SelectByName name="clusterId" label={t('campaign.start.cluster')} of={clusters} />}
+        </Form>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}

@@ -1,0 +1,48 @@
+import { maySend } from '../../api/mutations';
+import { Card, Figure, Form, MoneyField } from '../../components';
+import { useVisit, type Firm, type Visit } from '../../visit';
+import { counts, latestAmount, type Funded, type Pledge } from './query';
+
+/** The member's contribution: the most that it may be until the funding is complete, and the exact amount afterwards. */
+export function Contribution({ firm, action }: { readonly firm: Firm; readonly action: Funded }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { currency } = action;
+  const funding = action.fundings.at(-1);
+  const own = funding?.pledges.find((pledge) => pledge.enterprise?.id === firm.id && counts(pledge));
+  const mayChange = funding && maySend(action, 'pledge');
+  if (!own && !mayChange) return null;
+  const values = { actionId: action.id, enterpriseId: firm.id };
+  return (
+    <Card title={own ? statusInWords(visit, own) : t('funding.yourPledge')} note={firm.name}>
+      {own && <Figure value={latestAmount(own)} />}
+      {mayChange && (
+        <Form
+          mutation="pledge"
+          values={values}
+          submit={t('funding.pledgeFor', { firm: firm.name })}
+          look={own ? 'plain' : 'primary'}
+        >
+          <MoneyField
+            name="amount"
+            label={t('funding.amount', { currency })}
+            hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}
+            currency={currency}
+            value={own && format.typed(own.amount.amount)}
+            required
+          />
+        </Form>
+      )}
+      {own && maySend(action, 'withdrawPledge') && (
+        <Form mutation="withdrawPledge" values={values} submit={t('funding.withdrawPledge')} look="danger" />
+      )}
+    </Card>
+  );
+}
+
+/** Once the rest of the money went back, the amount is the member's part of the costs, whether it has paid or not. */
+function statusInWords({ t, format }: Visit, { status, dueAt }: Pledge): string {
+  if (status === 'RETURNED') return t('funding.yourFinalShare');
+  if (status === 'RECEIVED') return t('funding.youPaid');
+  return dueAt ? t('funding.yourShareDue', { day: format.lastDay(dueAt) }) : t('funding.youPayAtMost');
+}

@@ -1,0 +1,18 @@
+import { SelectByName } from '../../components';
+import { useVisit } from '../../visit';
+
+export type Suppliers = readonly { readonly id: string; readonly name: string | null; readonly status: string }[];
+
+/** Asks which supplier is owed a cost. Without one, the association has paid it itself. */
+export function CreditorField({ suppliers = [] }: { readonly suppliers: Suppliers | undefined }) {
+  const { t } = useVisit();
+  const active = suppliers.filter(({ status }) => status === 'ACTIVE');
+  if (active.length === 0) return null;
+  return (
+    <SelectByName
+      name="supplierId"
+      label={t('funding.owedTo')}
+      of={[{ id: '', name: t('funding.noSupplier') }, ...active]}
+    />
+  );
+}

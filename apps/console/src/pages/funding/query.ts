@@ -1,0 +1,70 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+
+/**
+ * Money that members and others give for a joint action. A member pledges an `amount`. Once the target is reached, a part
+ * of it is `called`. What was spent or lost of it in the end is `borne`.
+ */
+export const fundingFields = graphql(`
+  fragment FundingFields on Funding {
+    id
+    closesAt
+    outcome
+    target {
+      amount
+      currency
+    }
+    pledged {
+      amount
+    }
+    granted {
+      amount
+      currency
+    }
+    pledges {
+      status
+      dueAt
+      enterprise {
+        id
+        name
+      }
+      amount {
+        amount
+        currency
+      }
+      called {
+        amount
+        currency
+      }
+      borne {
+        amount
+        currency
+      }
+    }
+    grants {
+      id
+      grantor
+      amount {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
+export type Funding = ResultOf<typeof fundingFields>;
+export type Pledge = Funding['pledges'][number];
+
+/** The campaign or the asset that the money is for. */
+export interface Funded {
+  readonly id: string;
+  readonly currency: string;
+  readonly fundings: readonly Funding[];
+  readonly viewerActions: readonly { readonly command: string; readonly refusal: object | null }[];
+}
+
+/** A pledge is not called if too little money came together, or enough without it. */
+export const counts = ({ status }: Pledge): boolean => status !== 'WITHDRAWN' && status !== 'NOT_CALLED';
+
+/** What a member bore in the end; before that, what it was asked to pay, or what it pledged. */
+export const latestAmount = ({ borne, called, amount }: Pledge) => borne ?? called ?? amount;

@@ -1,0 +1,88 @@
+import { Decimal } from 'decimal.js';
+import { maySend } from '../../api/mutations';
+import { Badge, Card, EmptyState, Figure, Meter, Table } from '../../components';
+import { useVisit } from '../../visit';
+import { counts, latestAmount, type Funded, type Funding } from './query';
+
+/** What pledges and grants come to. Undefined if the viewer may not see the sum of the pledges. */
+export function raisedBy({ target, pledged, granted, outcome }: Funding) {
+  if (!pledged) return undefined;
+  // After the funding is closed, members owe no more than is needed, and nothing if it failed or was cancelled.
+  const needed =
+    outcome === 'FAILED' || outcome === 'CANCELLED' ? 0 : Decimal.max(0, Decimal.sub(target.amount, granted.amount));
+  const fromMembers = outcome ? Decimal.min(pledged.amount, needed) : new Decimal(pledged.amount);
+  const decimals = target.amount.split('.')[1]?.length ?? 0;
+  return { amount: fromMembers.plus(granted.amount).toFixed(decimals), currency: target.currency };
+}
+
+const outcomeTones = { REACHED: 'good', SPENT: undefined, FAILED: 'bad', CANCELLED: 'bad' } as const;
+
+/** How far the funding is. If the viewer may not see the sum yet, what is needed. */
+export function Raised({ funding }: { readonly funding: Funding }) {
+  const { t, format } = useVisit();
+  const { target, outcome, closesAt } = funding;
+  const raised = raisedBy(funding);
+  const status = (
+    <Badge tone={outcome ? outcomeTones[outcome] : 'wait'}>
+      {outcome ? t(`funding.outcomes.${outcome}`) : t('funding.closes', { day: format.lastDay(closesAt) })}
+    </Badge>
+  );
+  return (
+    <Card title={t(raised ? 'funding.raised' : 'funding.target')} action={status}>
+      <Figure value={raised ?? target} unit={raised && t('common.ofTotal', { figure: format.money(target) })} />
+      {raised && <Meter value={Number(raised.amount)} of={Number(target.amount)} tone="gold" isThick />}
+      {!raised && <small>{t('funding.totalHidden')}</small>}
+      {outcome === 'FAILED' && <p>{t('funding.failed')}</p>}
+    </Card>
+  );
+}
+
+const statusTones = {
+  PLEDGED: undefined,
+  CALLED: 'wait',
+  RECEIVED: 'good',
+  RETURNED: undefined,
+  GRANT: undefined,
+} as const;
+
+/** Who gives what, as far as the viewer may see it. Earlier attempts that raised money are included. */
+export function Contributors({ action }: { readonly action: Funded }) {
+  const { t } = useVisit();
+  const fundings = action.fundings.filter((one) => one.outcome !== 'FAILED');
+  const rows = fundings.flatMap(({ grants, pledges }) => [
+    ...grants.map(({ grantor, amount }) => ({
+      name: grantor,
+      status: 'GRANT' as const,
+      pledged: amount,
+      share: undefined,
+    })),
+    ...pledges.filter(counts).map((pledge) => ({
+      name: pledge.enterprise?.name,
+      status: pledge.status as keyof typeof statusTones,
+      pledged: pledge.amount,
+      share: pledge.called ? latestAmount(pledge) : undefined,
+    })),
+  ]);
+  if (rows.length === 0 && !maySend(action, 'recordGrant')) return null;
+  return (
+    <Table
+      id="contributors"
+      name={t('funding.contributors')}
+      title={t('funding.contributors')}
+      rows={rows}
+      hasSearch={rows.length > 10}
+      hasDownload={rows.length > 10}
+      empty={<EmptyState icon="people" title={t('funding.noPledges')} />}
+      columns={{
+        name: { label: t('funding.contributor'), value: (one) => one.name ?? t('common.erasedName') },
+        status: {
+          label: t('funding.status'),
+          value: (one) => t(`funding.statuses.${one.status}`),
+          cell: (one) => <Badge tone={statusTones[one.status]}>{t(`funding.statuses.${one.status}`)}</Badge>,
+        },
+        pledged: { label: t('funding.statuses.PLEDGED'), value: (one) => one.pledged, total: true, place: 'key' },
+        share: rows.some(({ share }) => share) && { label: t('funding.share'), value: (one) => one.share, total: true },
+      }}
+    />
+  );
+}

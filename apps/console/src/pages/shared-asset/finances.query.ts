@@ -1,0 +1,103 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+
+const moneyFields = graphql(`
+  fragment Sum on Money {
+    amount
+    currency
+  }
+`);
+
+/** Use, income and costs in a period. Null for viewers who may not see totals. */
+export const statementDocument = graphql(
+  `
+    query AssetStatement($id: ID!, $start: DateTime!, $end: DateTime!) {
+      sharedAsset(id: $id) {
+        statement(start: $start, end: $end) {
+          uses
+          utilisation {
+            usedHours
+            availableHours
+            downtimeHours
+            noShows {
+              k
+              n
+            }
+          }
+          costRecovery {
+            recovery
+            breakEvenPerHour
+            breakEvenPerUnit
+            usageIncomeOfMembers {
+              ...Sum
+            }
+            usageIncomeOfOthers {
+              ...Sum
+            }
+            feeIncome {
+              ...Sum
+            }
+            runIncome {
+              ...Sum
+            }
+            income {
+              ...Sum
+            }
+            fixedCosts {
+              ...Sum
+            }
+            variableCosts {
+              ...Sum
+            }
+            runCosts {
+              ...Sum
+            }
+            depreciation {
+              ...Sum
+            }
+            cost {
+              ...Sum
+            }
+            result {
+              ...Sum
+            }
+          }
+        }
+      }
+    }
+  `,
+  [moneyFields],
+);
+
+export type Statement = NonNullable<NonNullable<ResultOf<typeof statementDocument>['sharedAsset']>['statement']>;
+
+export const costsDocument = graphql(
+  `
+    query AssetCosts($id: ID!, $after: String) {
+      sharedAsset(id: $id) {
+        costs(first: 100, after: $after) {
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
+          nodes {
+            id
+            category
+            incurredAt
+            awaitsApproval
+            voidedAt
+            supplier {
+              name
+            }
+            amount {
+              ...Sum
+            }
+          }
+        }
+      }
+    }
+  `,
+  [moneyFields],
+);
+
+export type Cost = NonNullable<NonNullable<ResultOf<typeof costsDocument>['sharedAsset']>['costs']>['nodes'][number];

@@ -1,0 +1,187 @@
+// What an asset earns and costs, and how much it is used.
+import { allOf } from '../../api/all';
+import { maySend } from '../../api/mutations';
+import {
+  Badge,
+  Card,
+  Columns,
+  EmptyState,
+  EvidenceField,
+  Facts,
+  FoldedForm,
+  MoneyField,
+  Notice,
+  RadioField,
+  SelectField,
+  Stack,
+  Stat,
+  Stats,
+  Table,
+} from '../../components';
+import { useVisit } from '../../visit';
+import { CreditorField, type Suppliers } from '../funding/creditor';
+import { PartLink } from '../funding/part-link';
+import { FindSupplier } from '../parties/find-supplier';
+import type { AssetProps } from './asset.query';
+import { costsDocument, statementDocument, type Cost, type Statement } from './finances.query';
+import { suppliersFor } from './set-up';
+import { rateInWords } from './tariff';
+
+const year = 365 * 86_400_000;
+
+/** The last twelve months, including this moment. */
+export async function statementOf({ visit, asset: { id } }: AssetProps) {
+  const now = Date.parse(visit.format.now) + 1;
+  const [start, end] = [new Date(now - year).toISOString(), new Date(now).toISOString()];
+  return (await visit.query(statementDocument, { id, start, end })).sharedAsset?.statement;
+}
+
+export function Figures({ statement: { uses, utilisation, costRecovery } }: { readonly statement: Statement }) {
+  const { t, format } = useVisit();
+  const hours = (text: string) => format.number(text, { maximumFractionDigits: 1 });
+  const { income, cost, recovery, result } = costRecovery;
+  const amount = format.money({ ...result, amount: result.amount.replace('-', '') });
+  return (
+    <Stats>
+      <Stat
+        label={t('equipment.figures.used')}
+        value={hours(utilisation.usedHours)}
+        unit={t('equipment.figures.ofHours', { hours: hours(utilisation.availableHours) })}
+        note={t('equipment.figures.uses', { uses })}
+      />
+      <Stat label={t('equipment.figures.income')} value={income} note={t('equipment.figures.period')} />
+      <Stat label={t('equipment.figures.cost')} value={cost} note={t('equipment.figures.withDepreciation')} />
+      {recovery !== null && (
+        <Stat
+          label={t('equipment.figures.recovery')}
+          value={format.percent(recovery)}
+          note={t(Number(result.amount) < 0 ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount })}
+        />
+      )}
+    </Stats>
+  );
+}
+
+const incomes = ['usageIncomeOfMembers', 'usageIncomeOfOthers', 'feeIncome', 'runIncome'] as const;
+const costs = ['variableCosts', 'fixedCosts', 'runCosts', 'depreciation'] as const;
+
+export async function financesTab(props: AssetProps) {
+  const { visit, asset } = props;
+  const { t, format } = visit;
+  const statement = await statementOf(props);
+  if (!statement) return <Notice>{t('frame.withheld')}</Notice>;
+  const [rows, suppliers] = await Promise.all([
+    allOf(async (after) => (await visit.query(costsDocument, { id: asset.id, after })).sharedAsset?.costs),
+    suppliersFor(props),
+  ]);
+  const { costRecovery: sums, utilisation } = statement;
+  const lines = (names: typeof incomes | typeof costs) =>
+    names.map(
+      (name) =>
+        Number(sums[name].amount) !== 0 && ([t(`equipment.figures.${name}`), format.money(sums[name])] as const),
+    );
+  const rate = (amount: string | null, per: 'HOUR' | 'METER') =>
+    amount && rateInWords(visit, asset, { amount, currency: asset.currency }, per);
+  return (
+    <>
+      <Figures statement={statement} />
+      <Columns hasAside>
+        <Stack>
+          <Card title={t('equipment.figures.statement')} note={t('equipment.figures.period')}>
+            <Facts of={lines(incomes)} total={[t('equipment.figures.income'), format.money(sums.income)]} />
+            <Facts of={lines(costs)} total={[t('equipment.figures.cost'), format.money(sums.cost)]} />
+          </Card>
+          <Costs {...props} rows={rows} />
+        </Stack>
+        <Stack>
+          <Card title={t('equipment.figures.use')}>
+            <Facts
+              of={[
+                [
+                  t('equipment.figures.breakEven'),
+                  rate(sums.breakEvenPerUnit, 'METER') ?? rate(sums.breakEvenPerHour, 'HOUR'),
+                ],
+                [
+                  t('equipment.figures.downtime'),
+                  format.number(utilisation.downtimeHours, { maximumFractionDigits: 1 }),
+                ],
+                [t('equipment.figures.noShows'), t('equipment.figures.some', utilisation.noShows)],
+              ]}
+            />
+          </Card>
+          <FindSupplier visit={visit} of={suppliers} />
+          <RecordCost {...props} suppliers={suppliers?.nodes} />
+        </Stack>
+      </Columns>
+    </>
+  );
+}
+
+function Costs({ visit: { t }, asset, rows }: AssetProps & { readonly rows: readonly Cost[] }) {
+  const statusOf = ({ voidedAt, awaitsApproval }: Cost) =>
+    voidedAt ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED';
+  const tones = { COUNTED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
+  const status = (cost: Cost) => t(`campaign.costStatuses.${statusOf(cost)}`);
+  return (
+    <Table
+      name={t('equipment.runningCosts')}
+      title={t('equipment.runningCosts')}
+      rows={rows}
+      hasSearch={rows.length > 10}
+      hasDownload
+      empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}
+      columns={{
+        category: {
+          label: t('funding.cost'),
+          value: (one) => t(`equipment.costs.${one.category}`),
+          note: (one) => one.supplier?.name,
+        },
+        day: { label: t('equipment.date'), value: (one) => ({ at: one.incurredAt }) },
+        status: {
+          label: t('funding.status'),
+          value: status,
+          cell: (one) => <Badge tone={tones[statusOf(one)]}>{status(one)}</Badge>,
+        },
+        amount: { label: t('campaign.amount'), value: (one) => one.amount, place: 'key' },
+        actions: maySend(asset, 'recordAssetCost') && {
+          label: t('equipment.booking.actions'),
+          cell: (one) =>
+            !one.voidedAt && (
+              <PartLink actionId={asset.id} command="voidAssetCost" part={{ costId: one.id }}>
+                {t('funding.void')}
+              </PartLink>
+            ),
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+function RecordCost({ visit: { t }, asset, suppliers }: AssetProps & { readonly suppliers: Suppliers | undefined }) {
+  const { id, currency } = asset;
+  if (!maySend(asset, 'recordAssetCost')) return null;
+  return (
+    <FoldedForm
+      title={t('equipment.recordCost')}
+      mutation="recordAssetCost"
+      values={{ assetId: id }}
+      submit={t('campaign.steps.recordCampaignCost.submit')}
+    >
+      <SelectField
+        name="category"
+        label={t('equipment.kind')}
+        options={t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER'])}
+      />
+      <MoneyField name="amount" label={t('funding.amount', { currency })} currency={currency} required />
+      <RadioField
+        name="variable"
+        label={t('equipment.variable')}
+        value="true"
+        options={{ true: t('equipment.isVariable'), false: t('equipment.isFixed') }}
+      />
+      <CreditorField suppliers={suppliers} />
+      <EvidenceField label={t('funding.invoice')} />
+    </FoldedForm>
+  );
+}

@@ -1,0 +1,70 @@
+import { Badge, MoreActions, Notice, PageHeader, Steps, Tabs } from '../../components';
+import { isStaff, useVisit } from '../../visit';
+import type { Asset, AssetProps } from './asset.query';
+import { OutOfService } from './downtime';
+import { currentTariff, rateInWords } from './tariff';
+
+const tones = {
+  PROPOSED: undefined,
+  FUNDING: 'wait',
+  ACQUIRED: 'wait',
+  AVAILABLE: 'good',
+  OUT_OF_SERVICE: 'bad',
+  RETIRED: undefined,
+} as const;
+
+export const PhaseBadge = ({ phase }: Pick<Asset, 'phase'>) => (
+  <Badge tone={tones[phase]}>{useVisit().t(`equipment.phases.${phase}`)}</Badge>
+);
+
+export const isBeingSetUp = ({ phase }: Asset): boolean => ['PROPOSED', 'FUNDING', 'ACQUIRED'].includes(phase);
+
+/** The name, price and state of an asset, and the tabs of its pages. */
+export function Header({ visit, asset }: AssetProps) {
+  const { t, format, linkTo, who } = visit;
+  const { id, title, phase, fundings, custodians } = asset;
+  const tariff = currentTariff(asset, format.now);
+  const tab = (name: 'finances' | 'upkeep' | 'runs' | 'funding' | 'settings') => ({
+    href: linkTo('equipment', id, name),
+    label: t(`equipment.tabs.${name}`),
+  });
+  const isOfficer = isStaff(visit);
+  const keepsIt = isOfficer || custodians.some((one) => one.id === who.me?.person?.id);
+  const isUsed = !isBeingSetUp(asset);
+  const tabs = [
+    isOfficer && isUsed && tab('finances'),
+    keepsIt && isUsed && tab('upkeep'),
+    isUsed && (isOfficer || asset.runs.nodes.length > 0) && tab('runs'),
+    (isUsed || phase === 'ACQUIRED') && (isOfficer || fundings.length > 0) && tab('funding'),
+    isOfficer && tab('settings'),
+  ];
+  const stage = phase === 'ACQUIRED' ? 2 : Number(phase === 'PROPOSED' && fundings.at(-1)?.outcome === 'REACHED');
+  return (
+    <>
+      <PageHeader
+        back={[linkTo('equipment'), t('equipment.title')]}
+        title={title}
+        badge={<PhaseBadge phase={phase} />}
+        actions={<MoreActions of={asset} />}
+        note={tariff && rateInWords(visit, asset, tariff.member, tariff.basis)}
+      />
+      {!isUsed && (
+        <Steps
+          steps={Object.values(t.labels('equipment.stages', ['funding', 'purchase', 'price', 'use']))}
+          current={stage}
+        />
+      )}
+      <OutOfService visit={visit} asset={asset} />
+      {asset.maintenancePlan?.due && <Notice tone="bad" title={t('equipment.maintenanceDue')} />}
+      {tabs.some(Boolean) && (
+        <Tabs
+          label={title}
+          tabs={[
+            { href: linkTo('equipment', id), label: t(isUsed ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp') },
+            ...tabs,
+          ]}
+        />
+      )}
+    </>
+  );
+}

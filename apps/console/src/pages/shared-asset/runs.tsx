@@ -1,0 +1,117 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { maySend } from '../../api/mutations';
+import { Badge, EmptyState, LinkButton, pageOf, Row, Table } from '../../components';
+import { PartLink } from '../funding/part-link';
+import type { AssetProps } from './asset.query';
+
+const document = graphql(`
+  query JointRuns($id: ID!, $first: Int!, $after: String) {
+    sharedAsset(id: $id) {
+      runs(first: $first, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          id
+          title
+          start
+          end
+          status
+          capacity {
+            value
+            unit
+          }
+          joined {
+            value
+            unit
+          }
+          estimatedCost {
+            amount
+            currency
+          }
+          parts {
+            enterprise {
+              id
+            }
+            quantity {
+              value
+              unit
+            }
+          }
+        }
+      }
+    }
+  }
+`);
+
+type Run = NonNullable<ResultOf<typeof document>['sharedAsset']>['runs']['nodes'][number];
+
+const tones = { JOINING: 'wait', READY: 'good', COMPLETED: undefined, CANCELLED: undefined } as const;
+
+/** The runs in which several members use the asset together and share the cost. */
+export async function runsTab({ visit, asset }: AssetProps) {
+  const { t, format, firm, linkTo } = visit;
+  const { id } = asset;
+  const rows = await pageOf(
+    visit,
+    async ({ first, after }) => (await visit.query(document, { id, first, after })).sharedAsset?.runs,
+  );
+  const ownPart = ({ parts }: Run) => firm && parts.find(({ enterprise }) => enterprise?.id === firm.id);
+  const maySchedule = maySend(asset, 'scheduleRun');
+  const commandsOn = (run: Run) => {
+    if (firm) return run.status === 'JOINING' ? ([ownPart(run) ? 'leaveRun' : 'joinRun'] as const) : [];
+    const byStatus = {
+      JOINING: ['cancelRun'],
+      READY: ['completeRun', 'cancelRun'],
+      COMPLETED: ['correctRunCost'],
+      CANCELLED: [],
+    } as const;
+    return maySchedule ? byStatus[run.status] : [];
+  };
+  return (
+    <Table
+      name={t('equipment.tabs.runs')}
+      title={t('equipment.tabs.runs')}
+      action={
+        maySchedule && <LinkButton href={linkTo('actions', id, 'scheduleRun')}>{t('command.scheduleRun')}</LinkButton>
+      }
+      rows={rows}
+      empty={
+        <EmptyState icon="people" title={t('equipment.runs.none')}>
+          {t('equipment.runs.help')}
+        </EmptyState>
+      }
+      columns={{
+        title: {
+          label: t('equipment.name'),
+          value: (run) => run.title,
+          note: (run) => `${format.shortDay(run.start)}, ${format.span(run)}`,
+        },
+        status: {
+          label: t('funding.status'),
+          cell: ({ status }) => <Badge tone={tones[status]}>{t(`equipment.runs.${status}`)}</Badge>,
+          place: 'key',
+        },
+        own: firm && { label: firm.name, value: (run) => ownPart(run)?.quantity },
+        joined: !firm && { label: t('equipment.runs.joined'), value: (run) => run.joined },
+        capacity: { label: t('equipment.runs.capacity'), value: (run) => run.capacity },
+        cost: { label: t('equipment.runs.estimate'), value: (run) => run.estimatedCost },
+        actions: {
+          label: t('equipment.booking.actions'),
+          cell: (run) => (
+            <Row>
+              {commandsOn(run).map((command) => (
+                <PartLink actionId={id} command={command} part={{ runId: run.id }}>
+                  {t(`command.${command}`)}
+                </PartLink>
+              ))}
+            </Row>
+          ),
+          place: 'end',
+        },
+      }}
+    />
+  );
+}

@@ -1,0 +1,169 @@
+// How an asset is paid for and made ready, and what can be changed later.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Card, Columns, Facts, Notice, Stack, Table } from '../../components';
+import { useVisit } from '../../visit';
+import { Contribution } from '../funding/contribution';
+import { Contributors, Raised } from '../funding/raised';
+import { FundingSteps, isFunded, membersToPledgeFor } from '../funding/steps';
+import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
+import { RejectedPapers } from '../rejected-papers';
+import type { AssetProps } from './asset.query';
+import { AssetSteps, priceWaits, stepsBeforeService } from './steps';
+import { Prices } from './tariff';
+
+const suppliersDocument = graphql(`
+  query SuppliersOfEquipment($search: String) {
+    suppliers(first: 100, search: $search) {
+      pageInfo {
+        hasNextPage
+      }
+      nodes {
+        id
+        name
+        status
+      }
+    }
+  }
+`);
+
+/** The suppliers for the forms of officers. */
+export const suppliersFor = async ({ visit }: AssetProps) =>
+  visit.firm ? undefined : (await visit.query(suppliersDocument, { search: searchedSupplier(visit) })).suppliers;
+
+/** The target, the pledges and the grants, with what the viewer can do about them. */
+async function money({ visit, asset }: AssetProps) {
+  const { firm } = visit;
+  const funding = asset.fundings.at(-1);
+  const needsMoney = asset.phase === 'PROPOSED' && !isFunded(asset) && !priceWaits(asset);
+  return (
+    <>
+      {firm && <Contribution firm={firm} action={asset} />}
+      {funding && <Raised funding={funding} />}
+      {!firm && (
+        <FundingSteps
+          visit={visit}
+          action={asset}
+          members={await membersToPledgeFor(visit, asset)}
+          needsMoney={needsMoney}
+        />
+      )}
+      <Contributors action={asset} />
+    </>
+  );
+}
+
+/** Before an asset is in use. Members raise the money first, unless the association has the asset or pays for it. */
+export async function setUpTab(props: AssetProps) {
+  const { visit, asset } = props;
+  const suppliers = await suppliersFor(props);
+  const steps = stepsBeforeService(asset);
+  const isMoneyFirst = asset.phase === 'PROPOSED' && !isFunded(asset);
+  const ownSteps = !visit.firm && (
+    <>
+      {steps.includes('recordAcquisition') && <FindSupplier visit={visit} of={suppliers} />}
+      <AssetSteps {...props} suppliers={suppliers?.nodes} {...(isMoneyFirst ? { also: steps } : { next: steps })} />
+    </>
+  );
+  return (
+    <>
+      {priceWaits(asset) && <Notice tone="wait">{visit.t('equipment.costAwaitingApproval')}</Notice>}
+      <RejectedPapers visit={visit} of={asset} />
+      {!isMoneyFirst && ownSteps}
+      {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await money(props)}
+      {isMoneyFirst && ownSteps}
+    </>
+  );
+}
+
+const ownershipDocument = graphql(`
+  query Ownership($id: ID!) {
+    sharedAsset(id: $id) {
+      owner {
+        kind
+        name
+        enterprise {
+          name
+        }
+      }
+      acquisition {
+        acquiredAt
+        lifeYears
+        price {
+          amount
+          currency
+        }
+        granted {
+          amount
+          currency
+        }
+      }
+      shareCapital {
+        shares
+        issued
+      }
+      shares {
+        shares
+        enterprise {
+          name
+        }
+      }
+    }
+  }
+`);
+
+/** Who paid for the asset, and who owns it. */
+export async function fundingTab(props: AssetProps) {
+  const ownership = (await props.visit.query(ownershipDocument, { id: props.asset.id })).sharedAsset!;
+  return [<Ownership of={ownership} />, await money(props)];
+}
+
+function Ownership({ of }: { readonly of: NonNullable<ResultOf<typeof ownershipDocument>['sharedAsset']> }) {
+  const { t, format } = useVisit();
+  const { owner, acquisition, shareCapital, shares } = of;
+  return (
+    <>
+      <Card title={t('equipment.ownership')}>
+        <Facts
+          of={[
+            [
+              t('equipment.owner'),
+              owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`),
+            ],
+            acquisition && [
+              t('equipment.bought', { day: format.shortDay(acquisition.acquiredAt) }),
+              format.money(acquisition.price),
+            ],
+            acquisition?.granted && [
+              t('equipment.paidByGrants', acquisition.granted),
+              format.exact(acquisition.granted),
+            ],
+            acquisition && [t('equipment.lifeYears'), acquisition.lifeYears],
+            shareCapital && [t('equipment.shares'), t('equipment.sharesIssued', shareCapital)],
+          ]}
+        />
+      </Card>
+      {shares.length > 0 && (
+        <Table
+          id="shares"
+          name={t('equipment.shares')}
+          rows={shares}
+          columns={{
+            holder: { label: t('funding.member'), value: (one) => one.enterprise?.name ?? t('common.erasedName') },
+            shares: { label: t('equipment.shares'), value: (one) => one.shares, place: 'key' },
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+/** The prices and rules of an asset. */
+export const settingsTab = (props: AssetProps) => (
+  <Columns hasAside>
+    <Stack>
+      <AssetSteps {...props} also={['setTariff', 'declareHireBaseline', 'changeAccessRules', 'retireAsset']} />
+    </Stack>
+    <Prices asset={props.asset} />
+  </Columns>
+);

@@ -1,0 +1,190 @@
+// The meter, the maintenance and the damage of an asset.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { maySend } from '../../api/mutations';
+import {
+  Badge,
+  Card,
+  Columns,
+  EmptyState,
+  Facts,
+  Figure,
+  Form,
+  LinkButton,
+  NumberField,
+  pageOf,
+  Row,
+  Stack,
+  Table,
+  Timeline,
+} from '../../components';
+import { PartLink } from '../funding/part-link';
+import type { AssetProps } from './asset.query';
+import { WhenField } from './exchanges';
+
+const readingsDocument = graphql(`
+  query MeterReadings($id: ID!, $first: Int!, $after: String) {
+    sharedAsset(id: $id) {
+      readings(first: $first, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          id
+          at
+          of
+          reading
+          booking {
+            enterprise {
+              name
+            }
+          }
+        }
+      }
+    }
+  }
+`);
+
+const document = graphql(`
+  query Upkeep($id: ID!) {
+    sharedAsset(id: $id) {
+      maintenancePlan {
+        everyDays
+        everyUnits
+      }
+      maintenance(first: 10) {
+        nodes {
+          title
+          note
+          start
+          status
+        }
+      }
+      damages {
+        at
+        summary
+      }
+    }
+  }
+`);
+
+type Upkeep = NonNullable<ResultOf<typeof document>['sharedAsset']>;
+
+export async function upkeepTab(props: AssetProps) {
+  const { visit, asset } = props;
+  const upkeep = (await visit.query(document, { id: asset.id })).sharedAsset!;
+  const maintenance = <Maintenance {...props} upkeep={upkeep} />;
+  // The meter is null also for viewers who may not see it.
+  if (!asset.meterUnit || asset.meter === null) return maintenance;
+  return (
+    <Columns hasAside>
+      <Stack>
+        <Meter {...props} />
+        {await readings(props)}
+      </Stack>
+      <Stack>{maintenance}</Stack>
+    </Columns>
+  );
+}
+
+function Meter({ visit, asset }: AssetProps) {
+  const { t, format } = visit;
+  const unit = asset.meterUnit!;
+  return (
+    <Card title={t('equipment.meter')}>
+      <Figure value={format.number(asset.meter!)} unit={unit} />
+      {maySend(asset, 'recordMeterReading') && (
+        <Form mutation="recordMeterReading" values={{ assetId: asset.id }} submit={t('equipment.recordReading')}>
+          <NumberField name="reading" label={t('equipment.meterReading', { unit })} required />
+          <WhenField visit={visit} asset={asset} />
+        </Form>
+      )}
+    </Card>
+  );
+}
+
+async function readings({ visit, asset }: AssetProps) {
+  const { t, format } = visit;
+  const { id, meterUnit } = asset;
+  const rows = await pageOf(
+    visit,
+    async ({ first, after }) => (await visit.query(readingsDocument, { id, first, after })).sharedAsset?.readings,
+  );
+  return (
+    <Table
+      name={t('equipment.readings')}
+      title={t('equipment.readings')}
+      rows={rows}
+      hasDownload
+      columns={{
+        day: { label: t('equipment.date'), value: ({ at }) => ({ at }), note: ({ at }) => format.time(at) },
+        occasion: {
+          label: t('equipment.occasion'),
+          value: ({ of }) => t(`equipment.occasions.${of}`),
+          note: ({ booking }) => booking?.enterprise?.name,
+        },
+        reading: {
+          label: t('equipment.meterReading', { unit: meterUnit! }),
+          value: ({ reading }) => Number(reading),
+          place: 'key',
+        },
+        actions: maySend(asset, 'recordMeterReading') && {
+          label: t('equipment.booking.actions'),
+          cell: (one) => (
+            <PartLink actionId={id} command="correctMeterReading" part={{ readingId: one.id }}>
+              {t('equipment.correct')}
+            </PartLink>
+          ),
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+function Maintenance({ visit: { t, format, linkTo }, asset, upkeep }: AssetProps & { readonly upkeep: Upkeep }) {
+  const { maintenancePlan: plan, maintenance, damages } = upkeep;
+  const commands = (
+    ['scheduleMaintenance', 'completeMaintenance', 'setMaintenancePlan', 'reportDamage'] as const
+  ).filter((command) => maySend(asset, command));
+  const work = maintenance.nodes.map(({ title, note, start, status }) => ({
+    at: start,
+    text: (
+      <>
+        {title ?? t('equipment.costs.MAINTENANCE')}{' '}
+        <Badge tone={status === 'SCHEDULED' ? 'wait' : undefined}>{t(`equipment.work.${status}`)}</Badge>
+      </>
+    ),
+    note,
+  }));
+  const damage = (damages ?? [])
+    .slice(-10)
+    .map(({ at, summary }) => ({ at, text: t('equipment.conditions.DAMAGED'), note: summary }));
+  const entries = [...work, ...damage].sort((one, other) => other.at.localeCompare(one.at));
+  return (
+    <Card title={t('equipment.costs.MAINTENANCE')}>
+      {plan && (
+        <Facts
+          of={[
+            [t('equipment.everyDays'), plan.everyDays],
+            [
+              t('equipment.everyUnits'),
+              plan.everyUnits && `${format.number(plan.everyUnits)} ${asset.meterUnit ?? ''}`,
+            ],
+          ]}
+        />
+      )}
+      {entries.length > 0 ? (
+        <Timeline entries={entries} />
+      ) : (
+        <EmptyState icon="settings" title={t('equipment.noMaintenance')} />
+      )}
+      <Row>
+        {commands.map((command) => (
+          <LinkButton href={linkTo('actions', asset.id, command)}>{t(`command.${command}`)}</LinkButton>
+        ))}
+      </Row>
+    </Card>
+  );
+}
