@@ -21,47 +21,51 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
 
   it('adds a machine, whose cost a second person confirms, and a member books it', async () => {
     await coordinator.goto(`${server.url}/village/equipment`);
-    await coordinator.getByRole('link', { name: 'Add a machine' }).click();
-    await send(coordinator, 'Add a machine', { Name: 'Filter press' });
-    await openTask(coordinator, 'Enter what it cost');
-    await send(coordinator, 'Save', { 'What we paid for it': '85,000', 'Years that it will last': '10' });
-    await coordinator.getByText('What it cost waits for a second person.').waitFor();
+    await coordinator.getByRole('link', { name: 'Add equipment' }).click();
+    await send(coordinator, 'Add equipment', { Name: 'Filter press' });
+    await openTask(coordinator, 'Record the purchase or loan');
+    await send(coordinator, 'Record purchase', { 'Purchase price': '85,000', 'Expected life': '10' });
+    await coordinator.getByText('The purchase price is waiting for a second officer').waitFor();
     await openTask(treasurer, 'Is this what it cost?');
     await send(treasurer, 'Approve');
-    await openTask(coordinator, 'Let members book it');
-    await send(coordinator, 'Save', { 'Price for members': '120' });
-    await send(coordinator, 'Members can book it');
+    await openTask(coordinator, 'Put it into service');
+    await send(coordinator, 'Save price', { 'Price for members': '120' });
+    await send(coordinator, 'Open bookings');
     await member.goto(coordinator.url());
-    await member.getByText('120.00 ETB an hour').waitFor();
+    await member.getByText('120.00 ETB per hour').first().waitFor();
     await send(member, 'Book for Presser 0');
-    await member.getByRole('heading', { name: 'Booked' }).waitFor();
+    await member.getByRole('heading', { name: 'Bookings' }).waitFor();
   });
 
   it('changes when members can use the machine', async () => {
-    const change = coordinator.locator('details', { hasText: 'Change when members can use it' });
+    await coordinator.getByRole('main').getByRole('link', { name: 'Settings' }).click();
+    const change = coordinator.locator('details', { hasText: 'Edit booking rules' });
     await change.locator('summary').click();
     await change.getByLabel('Monday').first().uncheck();
     await change.getByRole('group', { name: 'Tuesday' }).getByLabel('Until').fill('12:30');
     await change.getByRole('button', { name: 'Save' }).click();
-    await coordinator.locator('h3', { hasText: 'Tuesday' }).first().waitFor();
-    await coordinator.getByText('8:00 – 12:30').first().waitFor();
-    expect(await coordinator.locator('h3', { hasText: 'Monday' }).count()).toBe(0);
+    await coordinator.getByRole('link', { name: 'Bookings' }).click();
+    const times = await coordinator.locator('section', { hasText: 'Available times' }).innerText();
+    expect(times).toMatch(/Tuesday 6 January\s*8:00 – 12:30/);
+    expect(times).not.toContain('Monday');
   });
 
   it('proposes a consortium, whose statutes members find at home and sign, on a phone or on paper', async () => {
     await coordinator.goto(`${server.url}/village/consortia`);
     await coordinator.getByRole('link', { name: 'New consortium' }).click();
     await coordinator.getByRole('link', { name: 'Private limited company, Ethiopia' }).click();
-    await send(coordinator, 'Propose it', { Name: 'Pressers plc', 'Price of a share': '20000' });
+    await coordinator.getByRole('radio', { name: 'One vote per paid share' }).check();
+    await send(coordinator, 'Propose consortium', { Name: 'Pressers plc', 'Price of a share': '20000' });
     await openTask(member, 'Sign the statutes');
     company = member.url();
     await member.getByText('Price of a share').waitFor();
+    await member.getByText('One vote per paid share').waitFor();
     await send(member, 'Sign the statutes for Presser 0');
-    await send(member, 'Take the signature back');
+    await send(member, 'Withdraw signature');
     await member.getByRole('heading', { name: 'Sign the statutes' }).waitFor();
     await send(member, 'Sign the statutes for Presser 0', { Shares: '2' });
     await coordinator.goto(company);
-    await send(coordinator, 'Save', { Shares: '1' });
+    await send(coordinator, 'Record signature', { Shares: '1' });
     await treasurer.goto(company);
     await send(treasurer, 'Approve');
   });
@@ -73,8 +77,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
       'Where the rate is from': 'NBE',
       'Date of': '2026-01-02',
     });
-    await send(coordinator, 'Propose it', { Name: 'Refinery', 'Price of a share': '200', ...rate('15') });
-    await coordinator.getByRole('link', { name: 'Refinery' }).click();
+    await send(coordinator, 'Propose consortium', { Name: 'Refinery', 'Price of a share': '200', ...rate('15') });
     await coordinator.getByText('1 EUR = 15 ETB, NBE').waitFor();
     await send(coordinator, 'Save', rate('150'));
     await coordinator.getByText('1 EUR = 150 ETB, NBE').waitFor();
@@ -90,8 +93,8 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
 
   it('ends with its registration, which also enters it among the enterprises', async () => {
     await coordinator.goto(company);
-    await send(coordinator, 'Found it');
-    await send(coordinator, 'It is registered', { 'Registration number': 'ET-77' });
+    await send(coordinator, 'Found consortium');
+    await send(coordinator, 'Record registration', { 'Registration number': 'ET-77' });
     await coordinator.getByText('Registered, without officers').waitFor();
     const asked = '{ enterprises(first: 100, search: "Pressers plc") { nodes { name kind } } }';
     const { enterprises } = await village.by.coordinator.ask(asked);

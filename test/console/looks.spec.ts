@@ -128,11 +128,11 @@ describeInBrowser('The console', () => {
       (count) => count > 0,
     );
     await toDo.click();
-    await page.getByLabel('How much, ETB').fill('300');
-    await page.getByRole('button', { name: 'Give this for Presser 0' }).click();
-    await page.getByRole('heading', { name: 'I pay at most' }).waitFor();
-    expect(await page.locator('.big b').allInnerTexts()).toEqual(['300', '2,100']);
-    await page.getByText('0 of 2,100').waitFor();
+    await page.getByLabel('Amount (ETB)').fill('300');
+    await page.getByRole('button', { name: 'Pledge for Presser 0' }).click();
+    await page.getByRole('heading', { name: 'You pay at most' }).waitFor();
+    expect(await page.locator('.figure b').allInnerTexts()).toEqual(['300.00', '2,100.00']);
+    expect(await page.getByRole('row').filter({ hasText: 'Stands' }).innerText()).toMatch(/2,100\.00\s*0\.00/);
     expect(await flawsOf(page)).toEqual([]);
   });
 

@@ -45,14 +45,14 @@ describe('A meeting', () => {
     await third.goto(`${server.url}/village/consortia`);
     await third.getByRole('link', { name: 'REOP plc' }).click();
     await third.getByRole('link', { name: 'General meeting' }).click();
-    await third.getByText('Let somebody vote for us').click();
-    await third.getByLabel('Who').selectOption({ label: 'Presser 0' });
-    await third.getByRole('button', { name: 'Say so for Presser 2' }).click();
+    await third.getByText('Can’t attend? Appoint a proxy').click();
+    await third.getByLabel('Member who votes for you').selectOption({ label: 'Presser 0' });
+    await third.getByRole('button', { name: 'Appoint proxy for Presser 2' }).click();
     await third.getByText('Presser 0 votes for Presser 2.').waitFor();
-    await third.getByRole('button', { name: 'Presser 2 votes itself' }).click();
-    await third.getByText('Let somebody vote for us').click();
-    await third.getByLabel('Who').selectOption({ label: 'Presser 0' });
-    await third.getByRole('button', { name: 'Say so for Presser 2' }).click();
+    await third.getByRole('button', { name: 'Withdraw proxy for Presser 2' }).click();
+    await third.getByText('Can’t attend? Appoint a proxy').click();
+    await third.getByLabel('Member who votes for you').selectOption({ label: 'Presser 0' });
+    await third.getByRole('button', { name: 'Appoint proxy for Presser 2' }).click();
     await third.getByText('Presser 0 votes for Presser 2.').waitFor();
 
     await moveClock(server, '2026-02-02T08:00:00Z');
@@ -63,8 +63,8 @@ describe('A meeting', () => {
     );
     await vote.click();
     const first = await withScript(voter);
-    await first.getByText('This counts for Presser 2, too').first().waitFor();
-    await first.getByRole('button', { name: 'Yes Shall Presser 3 have to leave?' }).waitFor();
+    await first.getByText('Your vote also counts for Presser 2').first().waitFor();
+    await first.getByRole('button', { name: 'Yes Shall Presser 3 be excluded?' }).waitFor();
     await first.getByRole('button', { name: 'Yes' }).first().click();
     await first.getByRole('button', { name: '✓ Yes' }).waitFor();
     expect(await flawsOf(first)).toEqual([]);
@@ -76,8 +76,8 @@ describe('A meeting', () => {
     expect(await members[3]!.getByRole('button', { name: 'Yes' }).count()).toBe(1);
 
     await coordinator.goto(first.url());
-    await coordinator.getByRole('link', { name: 'Show it on the wall' }).click();
-    expect(await coordinator.locator('.big').allInnerTexts()).toEqual(['Open', '3 of 4 present']);
+    await coordinator.getByRole('link', { name: 'Show on a big screen' }).click();
+    expect(await coordinator.locator('.figure').allInnerTexts()).toEqual(['Voting is open', '3 of 4 present']);
     expect(await flawsOf(coordinator, { width: 1_280 })).toEqual([]);
 
     await moveClock(server, '2026-02-02T10:00:00Z');
@@ -86,7 +86,7 @@ describe('A meeting', () => {
       () => coordinator.reload().then(() => passed.count()),
       (count) => count > 0,
     );
-    await coordinator.getByText('It takes 1/2, that is 2 (art. 7).').waitFor();
+    await coordinator.getByText('Needed: 1/2, which is 2 (art. 7).').waitFor();
   });
 
   it('is called by who runs it, counted by tellers, compared by a second person, and has its minutes', async () => {
@@ -95,23 +95,24 @@ describe('A meeting', () => {
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByRole('link', { name: 'Call a meeting' }).click();
     const calling = await withScript(coordinator);
-    const question = calling.getByRole('listitem').filter({ hasText: 'Shall … be our treasurer?' });
-    await question.getByRole('checkbox').check();
-    await question.getByLabel('Who').selectOption({ label: 'Delegate of Presser 1' });
-    await calling.getByLabel('Shall we close our company for good?').check();
-    const amendment = calling.getByRole('listitem').filter({ hasText: 'Shall the statutes change?' });
+    const candidates = calling.locator('details', { hasText: 'Candidates for treasurer' });
+    await candidates.locator('summary').click();
+    for (const name of ['Presser 1', 'Presser 2']) await candidates.getByLabel(`Delegate of ${name}`).check();
+    await calling.getByLabel('Dissolve the consortium').check();
+    await calling.getByLabel('Question 1', { exact: true }).fill('Shall we open on Sundays?');
+    const amendment = calling.locator('.unfolds', { hasText: 'Change the statutes' });
     await amendment.getByRole('checkbox').check();
     await amendment.getByRole('textbox').fill('14');
-    await calling.getByLabel('What kind of meeting').fill('Second meeting');
-    await calling.getByLabel('How we vote').selectOption({ label: 'in the room, counted by tellers' });
+    await calling.getByLabel('Title and place').fill('Second meeting');
+    await calling.getByLabel('In the room, counted by tellers').check();
     await calling.getByLabel('Begins').fill('2026-02-04T11:00');
     await calling.getByLabel('Ends').fill('2026-02-20T13:00');
     expect(await flawsOf(calling)).toEqual([]);
-    await calling.getByRole('button', { name: 'Call it' }).click();
+    await calling.getByRole('button', { name: 'Call meeting' }).click();
     await calling.getByRole('alert').getByText('7 days before it begins').waitFor();
     await amendment.getByRole('checkbox').uncheck();
     await calling.getByLabel('Begins').fill('2026-02-20T11:00');
-    await calling.getByRole('button', { name: 'Call it' }).click();
+    await calling.getByRole('button', { name: 'Call meeting' }).click();
     await calling.getByRole('link', { name: 'Second meeting' }).waitFor();
 
     await moveClock(server, '2026-02-20T08:00:00Z');
@@ -122,8 +123,10 @@ describe('A meeting', () => {
     );
     await toDo.click();
     for (const [question, ...votes] of [
-      ['Shall Delegate of Presser 1 be our treasurer?', '3', '0', '1'],
-      ['Shall we close our company for good?', '1', '2', '1'],
+      ['Shall we dissolve the consortium?', '1', '2', '1'],
+      ['Shall Delegate of Presser 1 be our treasurer?', '4', '0', '0'],
+      ['Shall Delegate of Presser 2 be our treasurer?', '3', '0', '1'],
+      ['Shall we open on Sundays?', '3', '1', '0'],
     ]) {
       const form = coordinator.locator('form', { hasText: question! });
       await eventually(
@@ -132,27 +135,28 @@ describe('A meeting', () => {
       );
       for (const [place, name] of ['for', 'against', 'abstained'].entries())
         await form.getByLabel(name, { exact: true }).fill(votes[place]!);
-      await form.getByLabel('The list that all have signed').setInputFiles(paper);
-      await form.getByRole('button', { name: 'Save' }).click();
+      await form.getByLabel('Signed attendance list').setInputFiles(paper);
+      await form.getByRole('button', { name: 'Record count' }).click();
       await form.waitFor({ state: 'detached' });
     }
-    expect(await coordinator.getByText('The count waits for a second person.').count()).toBe(2);
+    expect(await coordinator.getByText('The count is waiting for a second person').count()).toBe(4);
 
     await chair.goto(coordinator.url());
     for (const count of ['For 1', 'Against 2', 'Abstained 1']) await chair.getByText(count).first().waitFor();
-    await chair.getByRole('button', { name: 'Approve', exact: true }).first().click();
-    await chair.getByText('Passed', { exact: true }).waitFor();
-    await chair.getByRole('button', { name: 'Approve', exact: true }).click();
-    await chair.getByText('Not passed').waitFor();
-    expect(await chair.getByRole('link', { name: 'The list that all have signed' }).count()).toBe(2);
+    for (let count = 0; count < 4; count++)
+      await chair.getByRole('button', { name: 'Approve', exact: true }).first().click();
+    const outcomes = await chair.locator('section > header > .badge').allInnerTexts();
+    expect(outcomes).toEqual(['Not passed', 'Passed', 'Not elected', 'Passed']);
+    expect(await chair.getByRole('link', { name: 'Signed attendance list' }).count()).toBe(4);
 
     await coordinator.reload();
-    await coordinator.getByLabel('The signed minutes').setInputFiles(paper);
-    await coordinator.getByRole('button', { name: 'Put the minutes on file' }).click();
-    await coordinator.getByRole('link', { name: 'The signed minutes' }).waitFor();
+    await coordinator.getByLabel('Signed minutes').setInputFiles(paper);
+    await coordinator.getByRole('button', { name: 'File minutes' }).click();
+    await coordinator.getByRole('link', { name: 'Signed minutes' }).waitFor();
 
     await coordinator.getByRole('link', { name: 'Minutes', exact: true }).click();
     await coordinator.getByText('4 of 4 present, 1 for, 2 against, 1 abstained').waitFor();
+    await coordinator.getByText('Shall we open on Sundays?').waitFor();
     await coordinator.getByText('REOP plc, ET-REOP').waitFor();
     await isOnOnePage(coordinator);
   });

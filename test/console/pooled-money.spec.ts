@@ -16,20 +16,34 @@ describe('Members pool money, in the pages alone', () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier']);
     const { by, members } = village;
-    [coordinator, treasurer, verifier, first, second] = await signIn(server, village, [by.coordinator, by.treasurer, by.verifier, members[0]!.by, members[1]!.by]);
+    [coordinator, treasurer, verifier, first, second] = await signIn(server, village, [
+      by.coordinator,
+      by.treasurer,
+      by.verifier,
+      members[0]!.by,
+      members[1]!.by,
+    ]);
   });
   afterAll(() => server?.discard());
 
-  const follow = (page: Page, name: string) => page.getByRole('main').getByRole('link', { name, exact: true }).first().click();
+  const follow = (page: Page, name: string) =>
+    page.getByRole('main').getByRole('link', { name, exact: true }).first().click();
   const approve = async (page: Page, address: string) => {
     await page.goto(address);
-    await page.getByRole('button', { name: /^Approve/ }).first().click();
+    await page
+      .getByRole('button', { name: /^Approve/ })
+      .first()
+      .click();
     expect(await page.getByRole('alert').allTextContents()).toEqual([]);
   };
-  const stat = (page: Page, label: string) => page.locator('.stat', { hasText: label }).first().locator('b').innerText();
+  const stat = (page: Page, label: string) =>
+    page.locator('.stat', { hasText: label }).first().locator('b').innerText();
   /** Some figures follow from what processes post, a moment after the form was sent. */
   const shows = (page: Page, text: string | RegExp) =>
-    eventually(() => page.goto(page.url()).then(() => page.getByText(text).count()), (count) => count > 0);
+    eventually(
+      () => page.goto(page.url()).then(() => page.getByText(text).count()),
+      (count) => count > 0,
+    );
 
   it('a coordinator runs a campaign from its budget to its end, and a member sees its share and its saving', async () => {
     await coordinator.goto(`${server.url}/village/campaigns/new`);
@@ -98,13 +112,16 @@ describe('Members pool money, in the pages alone', () => {
     expect(await stat(coordinator, 'Income')).toBe('500.00');
     await shows(first, 'Your use cost 500.00 here. Hired elsewhere: 750.00.');
 
-    await follow(coordinator, 'Income and costs');
+    await follow(coordinator, 'Finances');
     await send(coordinator, 'Record cost', { Amount: '125' });
     await coordinator.getByRole('row').filter({ hasText: 'Power and fuel' }).getByText('125.00').waitFor();
-    await follow(coordinator, 'Meter and maintenance');
+    await follow(coordinator, 'Upkeep');
     await send(coordinator, 'Record reading', { 'Meter reading': '360' });
     expect(await coordinator.getByRole('link', { name: 'Correct' }).count()).toBe(4);
-    for (const [tab, text] of [['Funding', 'Target reached'], ['Joint runs', 'No joint runs yet']] as const) {
+    for (const [tab, text] of [
+      ['Funding', 'Target reached'],
+      ['Joint runs', 'No joint runs yet'],
+    ] as const) {
       await follow(coordinator, tab);
       await coordinator.getByText(text).waitFor();
     }

@@ -76,7 +76,8 @@ describe('The page of a shared asset', () => {
     await booking.getByLabel('From').selectOption('10:00');
     await booking.getByRole('button', { name: 'Shorten booking' }).click();
     await first.getByText('10:00 – 18:00').first().waitFor();
-    const kept = 'query ($id: ID!) { sharedAsset(id: $id) { bookings(first: 9, statuses: [CONFIRMED]) { nodes { purpose } } } }';
+    const kept =
+      'query ($id: ID!) { sharedAsset(id: $id) { bookings(first: 9, statuses: [CONFIRMED]) { nodes { purpose } } } }';
     const { sharedAsset } = await village.members[0]!.by.ask(kept, { id: press });
     expect(sharedAsset.bookings.nodes).toEqual([{ purpose: 'Sesame' }, { purpose: 'Sesame' }]);
     await open(second);
@@ -176,7 +177,10 @@ describe('The page of a shared asset', () => {
     await coordinator.getByText('The paper says eleven.').waitFor();
     await coordinator.getByText('Correct the times of a use').click();
     await corrects('09:00', '11:00');
-    await coordinator.getByRole('listitem').filter({ hasText: /Presser 1.*had the machine at another time, 5 January, 9:00 – 11:00/ }).waitFor();
+    await coordinator
+      .getByRole('listitem')
+      .filter({ hasText: /Presser 1.*had the machine at another time, 5 January, 9:00 – 11:00/ })
+      .waitFor();
     const bills = 'amount { amount } correctedAmount { amount }';
     const correction = await treasurer.ask(`{ proposals { id correctedUse { ${bills} } } }`);
     // At nine, the press had no tariff yet.

@@ -72,3 +72,15 @@ it('A field that may stay empty is sent with what the form has for it', () => {
   };
   expect([sent(' '), sent('TT-7')]).toEqual(['–', 'TT-7']);
 });
+
+it('An agenda with 60 filled rows is one request, so that it never calls two meetings', () => {
+  const form = new FormData();
+  form.set('isOneRequest', 'true');
+  for (let row = 0; row < 61; row++) {
+    form.set(`each.agenda.${row}.ifFilled`, 'subject=RESOLUTION');
+    form.set(`each.agenda.${row}.text`, row === 0 ? ' ' : `Question ${row}`);
+  }
+  const requests = requestsIn(form);
+  const sent = ['0.subject', '0.text', '59.text', '60.subject'].map((name) => requests[0]!.get(`agenda.${name}`));
+  expect([requests.length, ...sent]).toEqual([1, 'RESOLUTION', 'Question 1', 'Question 60', null]);
+});

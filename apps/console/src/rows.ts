@@ -52,9 +52,11 @@ const unknownParty = 'party.kind=MEMBER&party.id=unknown';
  * - `each.payments.*.` is such a choice without a number. It can repeat, as the tick boxes of a table do.
  * - `each.payments.3.with` has further fields of the row, also as a query string. It must precede the fields that a
  *   person fills in, since it replaces earlier ones.
+ * - `each.agenda.3.ifFilled` is the choice for a row in which the person has filled in anything.
  * - `each.payments.3.who` is a name that the person typed. It is looked up in the field `parties`.
  * - `each..3.quantity.value` belongs to a row that is a request of its own, with all fields outside the rows. Rows
  *   without a quantity are left out. `each..3.do` is the row's own mutation, if it is not the form's.
+ * - `isOneRequest` sends all rows at once, where a second request would do the same thing twice.
  * - `same.price.unit` contains the name of another field, and `price.unit` gets the value of that field.
  * - `else.payments.0.reference` is what `payments.0.reference` gets if the person left it empty.
  */
@@ -90,13 +92,21 @@ export function requestsIn(sent: FormData): FormData[] {
   const separateRows = [...rows.values()].filter(({ list, fields }) => list === '' && fields.some(isFilled));
   if (separateRows.length > 0)
     return separateRows.map(({ fields }, place) => formOf([...fields, ...shared], key(place)));
-  const chosen = [...rows.values()].flatMap(({ list, fields, choice }) =>
-    choice ? [[list, [...fields, ...choice]] as const] : [],
-  );
-  const batches = Array.from({ length: Math.ceil(chosen.length / batchSize) || 1 }, (_, batch) =>
-    chosen.slice(batch * batchSize, (batch + 1) * batchSize),
+  const size = form.has('isOneRequest') ? rows.size : batchSize;
+  const chosen = [...rows.values()]
+    .map(chosenIfFilled)
+    .flatMap(({ list, fields, choice }) => (choice ? [[list, [...fields, ...choice]] as const] : []));
+  const batches = Array.from({ length: Math.ceil(chosen.length / size) || 1 }, (_, batch) =>
+    chosen.slice(batch * size, (batch + 1) * size),
   );
   return batches.map((batch, place) => formOf([...shared, ...batch.flatMap(namedByPlace)], key(place)));
+}
+
+function chosenIfFilled(row: Row): Row {
+  const choice = row.fields.find(([name]) => name === 'ifFilled');
+  const fields = row.fields.filter((field) => field !== choice);
+  if (!choice || fields.every(([, value]) => isEmpty(value))) return row;
+  return { ...row, fields, choice: [...new URLSearchParams(choice[1] as string)] };
 }
 
 const isEmpty = (value: FormDataEntryValue | null): boolean => typeof value !== 'string' || value.trim() === '';

@@ -63,6 +63,7 @@ export const mutations = [
   'leaveOutUnpaid',
   'locatePlot',
   'makeCommitment',
+  'makeOfficerDecision',
   'noteGatePrices',
   'openBids',
   'openBulkPurchase',

@@ -78,3 +78,19 @@ export const FieldGroup = ({ label, children }: { readonly label: string; readon
     {children}
   </fieldset>
 );
+
+/** A checkbox with fields that are in view only while it is ticked. */
+export const CheckboxWithFields = ({
+  label,
+  children,
+  ...tick
+}: Omit<TickProps, 'children'> & { readonly label: string; readonly children?: ComponentChildren }) => (
+  <div class="unfolds">
+    <Checkbox {...tick}>{label}</Checkbox>
+    {children && (
+      <div class="group inline" role="group" aria-label={label}>
+        {children}
+      </div>
+    )}
+  </div>
+);

@@ -1,5 +1,8 @@
 /** Page header, tabs, cards, figures, badges, steps, tasks, approvals and timelines. */
 export const parts = `
+/* Fields that belong to a checkbox */
+.unfolds:not(:has(> .choice > :checked)) > .group { display: none }
+
 /* Page header and tabs */
 .head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: end; gap: .75rem 1rem }
 .head > :first-child { flex: 1 1 16rem; min-inline-size: 0 }

@@ -55,7 +55,11 @@ export function Budget({ campaign }: { readonly campaign: Campaign }) {
           label: t('campaign.spent'),
           value: (line) => line.spent,
           total: true,
-          note: ({ spent, amount }) => {
+        },
+        progress: budget !== null && {
+          label: t('campaign.progress'),
+          place: 'end',
+          cell: ({ spent, amount }) => {
             const [value, of] = [Number(spent.amount), Number(amount.amount)];
             return value > of ? <Badge tone="bad">{t('campaign.overBudget')}</Badge> : <Meter value={value} of={of} />;
           },

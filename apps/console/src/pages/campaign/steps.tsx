@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Checkbox, EvidenceField, Field, MoneyField, SelectByName } from '../../components';
+import { Checkbox, EvidenceField, Field, MoneyField, SelectByName, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import { CreditorField } from '../funding/creditor';
 import { isFunded, isOpen, offered } from '../funding/steps';
@@ -30,7 +30,7 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
   const campaign = data.campaign!;
   const possible = offered({
     recordCampaignCost: campaign.budget !== null && maySend(campaign, 'recordCampaignCost'),
-    proposeCampaignBudget: maySend(campaign, 'proposeCampaignBudget'),
+    proposeCampaignBudget: !isOver(campaign) && maySend(campaign, 'proposeCampaignBudget'),
     // It can be repeated to include later bills.
     endCampaign: maySend(campaign, 'endCampaign'),
   });
@@ -40,14 +40,17 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
     recordCampaignCost: <CostFields data={data} />,
     endCampaign: <EndFields campaign={campaign} />,
   };
+  const forms = { values: { campaignId: campaign.id }, fieldsOf: (step: keyof typeof fields) => fields[step] };
+  if (show === 'next')
+    return <NextSteps steps={possible.filter((step) => step === next)} also={[]} textsAt="campaign.steps" {...forms} />;
+  const others = possible.filter((step) => step !== next);
+  // What was done before has other words: a budget is changed, and shares are calculated again.
+  const isRepeated = (step: string) => isOver(campaign) || step === 'proposeCampaignBudget';
   return (
-    <NextSteps
-      steps={show === 'next' ? possible.filter((step) => step === next) : []}
-      also={show === 'others' ? possible.filter((step) => step !== next) : []}
-      textsAt="campaign.steps"
-      values={{ campaignId: campaign.id }}
-      fieldsOf={(step) => fields[step]}
-    />
+    <Stack isTight>
+      <NextSteps steps={[]} also={others.filter(isRepeated)} textsAt="campaign.again" {...forms} />
+      <NextSteps steps={[]} also={others.filter((step) => !isRepeated(step))} textsAt="campaign.steps" {...forms} />
+    </Stack>
   );
 }
 

@@ -1,66 +1,102 @@
 import { maySend } from '../../api/mutations';
-import { DateTimeField, Field, MutationForm, SelectField } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
+import { Card, DateTimeField, Field, FoldedForm, Form, PageHeader, RadioField, Row, Stack } from '../../components';
+import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
 import { Agenda } from './agenda';
 import { callDocument } from './call.query';
+import { MotionField, motionsIn } from './motion-fields';
 
 /** Calls a meeting: its time, the way of voting, and its agenda. */
 export async function callMeeting(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
   const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.consortium || !maySend(data.consortium, 'callMeeting')) return undefined;
-  const { title, rules, law } = data.consortium;
+  const { rules, law } = data.consortium;
   // The law applies where the statutes have no rule.
   const notice = [...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS');
-  return {
-    title: t('meeting.call.title'),
-    body: (
-      <>
-        <PageHeader back={[linkTo('consortia', id), title]} title={t('meeting.call.title')} />
-        {/* A loan or a guarantee on the agenda names its lender, who is listed as a supplier. */}
-        <FindSupplier visit={visit} of={data.suppliers} />
-        <MutationForm mutation="callMeeting" values={{ consortiumId: id }} then={linkTo('consortia', id)} class="two">
-          <div>
-            <section>
-              <div class="line">
-                <MeetingTimes visit={visit} />
-                {notice && (
-                  <p class="small wide">{t('meeting.call.notice', { days: notice.value, clause: notice.clause })}</p>
-                )}
-              </div>
-            </section>
-          </div>
-          <div>
-            <section>
-              <h2>{t('meeting.call.agenda')}</h2>
-              <Agenda of={data} />
-            </section>
-            <div class="foot">
-              <button class="do">{t('meeting.call.submit')}</button>
-            </div>
-          </div>
-        </MutationForm>
-      </>
-    ),
-  };
+  const [title, back] = [t('meeting.call.title'), linkTo('consortia', id)];
+  const body = (
+    <>
+      <PageHeader
+        back={[back, data.consortium.title]}
+        title={title}
+        note={notice && t('meeting.call.notice', { days: notice.value, clause: notice.clause })}
+      />
+      {/* A loan or a guarantee on the agenda names its lender, who is listed as a supplier. */}
+      <FindSupplier visit={visit} of={data.suppliers} />
+      <Form
+        mutation="callMeeting"
+        values={{ consortiumId: id }}
+        then={back}
+        cancel={back}
+        submit={t('meeting.call.submit')}
+      >
+        <Card>
+          <MeetingTimes visit={visit} />
+        </Card>
+        <Agenda of={data} />
+      </Form>
+    </>
+  );
+  return { title, body, isNarrow: true };
 }
 
 /** The fields of a meeting without its agenda. */
-export function MeetingTimes({ visit: { t } }: { readonly visit: MemberVisit }) {
-  return (
-    <>
-      <Field name="title" label={t('meeting.call.name')} size={32} required />
-      {/* Begins a new line. */}
-      <span class="wide" />
+export const MeetingTimes = ({ visit: { t } }: { readonly visit: MemberVisit }) => (
+  <>
+    <Field name="title" label={t('meeting.call.name')} required />
+    <Row>
       <DateTimeField name="startsAt" label={t('meeting.call.begins')} required />
       <DateTimeField name="endsAt" label={t('meeting.call.ends')} required />
-      <SelectField
-        name="byTellers"
-        label={t('meeting.call.votingMethod')}
-        options={{ '': t('meeting.call.votingMethods.byPhone'), true: t('meeting.call.votingMethods.byTellers') }}
-      />
+    </Row>
+    <RadioField
+      name="byTellers"
+      label={t('meeting.call.votingMethod')}
+      value=""
+      options={{ '': t('meeting.call.votingMethods.byPhone'), true: t('meeting.call.votingMethods.byTellers') }}
+    />
+  </>
+);
+
+/** The statutes can leave these to officers. */
+const forOfficers = ['ADMIT', 'TRANSFER', 'SPEND', 'CALL_CAPITAL', 'INVEST', 'AWARD', 'BORROW', 'GUARANTEE'];
+
+/** An officer decides what the statutes leave to officers. */
+export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, linkTo, who } = visit;
+  const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
+  if (!data.consortium?.officers.some(({ person }) => person?.id === who.me?.person?.id)) return undefined;
+  const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
+  const limitOf = (subject: string) =>
+    limits.find((one) => one.subject === subject) ?? limits.find((one) => !one.subject);
+  const motions = motionsIn(visit, data).filter(
+    ({ values: { subject } }) => forOfficers.includes(subject) && Number(limitOf(subject)?.value) > 0,
+  );
+  const [title, back] = [t('consortium.decide.title'), linkTo('consortia', id)];
+  const body = (
+    <>
+      <PageHeader back={[back, data.consortium.title]} title={title} note={t('consortium.decide.help')} />
+      <FindSupplier visit={visit} of={data.suppliers} />
+      <Stack isTight>
+        {motions.map(({ label, values, fields }) => (
+          <FoldedForm
+            title={label}
+            mutation="makeOfficerDecision"
+            then={back}
+            submit={t('consortium.decide.submit')}
+            values={{
+              consortiumId: id,
+              ...Object.fromEntries(Object.entries(values).map(([name, value]) => [`motion.${name}`, value])),
+            }}
+          >
+            {fields.map((field) => (
+              <MotionField field={field} row="motion." of={data} />
+            ))}
+          </FoldedForm>
+        ))}
+      </Stack>
     </>
   );
+  return { title, body, isNarrow: true };
 }

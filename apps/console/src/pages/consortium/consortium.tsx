@@ -1,205 +1,206 @@
-import { unlessWithheld } from '../../api/withheld';
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { PageHeader } from '../../frame';
-import { jointActionList } from '../joint-actions/list';
+import { unlessWithheld } from '../../api/withheld';
+import {
+  Badge,
+  Card,
+  Columns,
+  EmptyState,
+  Facts,
+  FoldedForm,
+  LinkButton,
+  MoreActions,
+  PageHeader,
+  Stack,
+  Stat,
+  Stats,
+  Table,
+  Task,
+  Tasks,
+} from '../../components';
 import type { Page } from '../../page';
 import type { MemberVisit } from '../../visit';
 import { books } from '../account/books';
-import { Balance, balanceFields } from '../balance';
-import { proposalsAbout, ProposalsToDecide, proposalFields } from '../decisions';
-import { RejectedPapers, rejectedPaperFields } from '../rejected-papers';
-import { callMeeting } from './call';
+import { Balance } from '../balance';
+import { proposalsAbout, ProposalsToDecide } from '../decisions';
+import { Contribution } from '../funding/contribution';
+import { Raised } from '../funding/raised';
+import { isOpen } from '../funding/steps';
+import { jointActionList } from '../joint-actions/list';
+import { RejectedPapers } from '../rejected-papers';
+import { callMeeting, decideAsOfficer } from './call';
+import { consortiumDocument, type Consortium } from './consortium.query';
+import { FoundingStages, FoundingSteps, signersFor } from './founding';
 import { proposeConsortium } from './propose';
-import { foundingFields, FoundingSteps, signersFor } from './founding';
-
-// The book of a consortium has the same id as the consortium. `$firm` is used in `FoundingFields`.
-const document = graphql(
-  `
-    query Consortium($id: ID!, $firm: ID) {
-      consortium(id: $id) {
-        id
-        title
-        phase
-        shares
-        accounts {
-          perShare {
-            amount
-            currency
-          }
-        }
-        officers {
-          office
-          person {
-            name
-          }
-        }
-        capTable {
-          shares
-          enterprise {
-            id
-            name
-          }
-        }
-        meetings(first: 50) {
-          nodes {
-            id
-            title
-            startsAt
-            isCancelled
-            items {
-              reportId
-            }
-          }
-        }
-        ...FoundingFields
-        ...RejectedPapers
-      }
-      balanceSheet(book: $id) {
-        ...BalanceFields
-      }
-      proposals {
-        ...ProposalFields
-      }
-    }
-  `,
-  [balanceFields, foundingFields, proposalFields, rejectedPaperFields],
-);
-
-type Data = ResultOf<typeof document>;
+import { Statutes } from './statutes';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium: Page = async (visit, id, part) => {
-  const { t, linkTo, firm, who } = visit;
+  const { firm, who } = visit;
   if (id === undefined) return jointActionList(visit, 'consortia');
   if (id === 'new') return who.me?.roles.includes('COORDINATOR') ? proposeConsortium(visit) : undefined;
   if (part === 'money') return books(visit, id);
+  if (part === 'decide') return decideAsOfficer(visit, id);
   if (part !== undefined) return part === 'call' ? callMeeting(visit, id) : undefined;
-  const data = await visit.query(document, { id, firm: firm?.id ?? null });
+  const data = await visit.query(consortiumDocument, { id, firm: firm?.id ?? null });
   const { consortium: found, proposals } = data;
   const balanceSheet = unlessWithheld(() => data.balanceSheet);
   if (!found) return undefined;
-  const { title, phase } = found;
-  return {
-    title,
-    body: (
-      <>
-        <PageHeader back={[linkTo('consortia'), t('navigation.to.consortia')]} title={title}>
-          <p class="small">{t(`consortium.phases.${phase}`)}</p>
-        </PageHeader>
-        <ProposalsToDecide
-          visit={visit}
-          // The count of a vote is confirmed on the page of its meeting.
-          all={proposalsAbout(id, proposals).filter(({ kind }) => kind !== 'VOTE_COUNT')}
-        />
-        <RejectedPapers visit={visit} of={found} />
-        <FoundingSteps of={found} members={await signersFor(visit, found)} />
-        <div class="two">
-          <div>
-            <Meetings visit={visit} of={found} />
-            <Officers visit={visit} of={found} />
-          </div>
-          <div>
-            <Shares visit={visit} of={found} />
-            {balanceSheet && (
-              <>
-                <Balance of={balanceSheet} />
-                <a class="button" href={linkTo('consortia', id, 'money')}>
-                  {t('frame.tabs.money')}
-                </a>
-              </>
-            )}
-          </div>
-        </div>
-      </>
-    ),
-  };
+  const parts = { visit, of: found };
+  const body = (
+    <>
+      <Header {...parts} seesBooks={Boolean(balanceSheet)} />
+      <FoundingStages of={found} />
+      <Figures {...parts} />
+      {/* The count of a vote is confirmed on the page of its meeting. */}
+      <ProposalsToDecide
+        visit={visit}
+        all={proposalsAbout(id, proposals).filter(({ kind }) => kind !== 'VOTE_COUNT')}
+      />
+      <RejectedPapers visit={visit} of={found} />
+      <Columns>
+        <Stack>
+          <FoundingSteps
+            of={found}
+            members={await signersFor(visit, found)}
+            holdsShares={ownShares(parts) !== undefined}
+          />
+          {firm && isOpen(found) && <Contribution firm={firm} action={found} />}
+          {isOpen(found) && <Raised funding={found.fundings.at(-1)!} />}
+          <Meetings {...parts} />
+          <Officers {...parts} />
+          <Shares {...parts} />
+        </Stack>
+        <Stack>
+          {balanceSheet && found.capTable.length > 0 && <Balance of={balanceSheet} />}
+          <Statutes of={found} />
+          <Leave {...parts} />
+        </Stack>
+      </Columns>
+    </>
+  );
+  return { title: found.title, body };
 };
 
 interface Parts {
   readonly visit: MemberVisit;
-  readonly of: NonNullable<Data['consortium']>;
+  readonly of: Consortium;
 }
 
-/** The meetings with their days, and a button to call one. */
-function Meetings({ visit: { t, format, linkTo }, of }: Parts) {
-  const meetings = of.meetings.nodes;
-  const mayCall = maySend(of, 'callMeeting');
-  if (meetings.length === 0 && !mayCall) return null;
+const ownShares = ({ visit: { firm }, of }: Parts) =>
+  firm && of.capTable.find(({ enterprise }) => enterprise?.id === firm.id)?.shares;
+
+function Header({ visit: { t, linkTo, who }, of, seesBooks }: Parts & { readonly seesBooks: boolean }) {
+  const { id, title, phase, officers, rules } = of;
+  const isOfficer = officers.some(({ person }) => person?.id === who.me?.person?.id);
+  const mayDecide = isOfficer && rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
   return (
-    <section>
-      <h2>{t('meeting.title')}</h2>
-      <ul class="rows large">
-        {meetings.map(({ id, title, startsAt, isCancelled, items }) => {
-          // The tellers' count of an item waits for a second person.
-          const countWaits = items.some(({ reportId }) => reportId);
-          return (
-            <li>
-              <a href={linkTo('meetings', id)}>{title}</a>
-              <span>
-                {countWaits
-                  ? t('approval.question.VOTE_COUNT')
-                  : isCancelled
-                    ? t('meeting.cancelled')
-                    : format.day(startsAt)}
-              </span>
-            </li>
-          );
-        })}
-      </ul>
-      {mayCall && (
-        <a class="button do" href={linkTo('consortia', of.id, 'call')}>
-          {t('meeting.call.title')}
-        </a>
-      )}
-    </section>
+    <PageHeader
+      back={[linkTo('consortia'), t('navigation.to.consortia')]}
+      title={title}
+      badge={<Badge tone={phase === 'ACTIVE' ? 'good' : undefined}>{t(`consortium.phases.${phase}`)}</Badge>}
+      actions={
+        <>
+          <MoreActions of={of} />
+          {seesBooks && <LinkButton href={linkTo('consortia', id, 'money')}>{t('consortium.money')}</LinkButton>}
+          {mayDecide && (
+            <LinkButton href={linkTo('consortia', id, 'decide')}>{t('consortium.decide.title')}</LinkButton>
+          )}
+          {maySend(of, 'callMeeting') && (
+            <LinkButton href={linkTo('consortia', id, 'call')} look="primary">
+              {t('meeting.call.title')}
+            </LinkButton>
+          )}
+        </>
+      }
+    />
   );
 }
 
-function Officers({ visit: { t }, of: { officers } }: Parts) {
-  if (officers.length === 0) return null;
-  return (
-    <section>
-      <h2>{t('consortium.officers')}</h2>
-      <ul class="rows">
-        {officers.map(({ office, person }) => (
-          <li>
-            <span>{person?.name ?? t('common.erasedName')}</span>
-            <span>{t(`consortium.offices.${office}`)}</span>
-          </li>
-        ))}
-      </ul>
-    </section>
-  );
-}
-
-/** The member's own shares first, then those of all others. */
-function Shares({ visit: { t, format, firm }, of: { capTable, shares, accounts } }: Parts) {
-  const own = capTable.find(({ enterprise }) => enterprise?.id === firm?.id);
+function Figures(parts: Parts) {
+  const {
+    visit: { t, format, firm },
+    of: { capTable, shares, accounts },
+  } = parts;
+  const own = ownShares(parts);
   if (capTable.length === 0) return null;
   return (
-    <section>
-      {own && firm && (
-        <>
-          <h2>{t('consortium.shares.heldBy', { firm: firm.name })}</h2>
-          <p class="big">
-            <b>{format.number(own.shares)}</b> {t('consortium.shares.ofTotal', { all: format.number(shares) })}
-          </p>
-        </>
+    <Stats>
+      {own && firm ? (
+        <Stat
+          label={t('consortium.shares.heldBy', { firm: firm.name })}
+          value={own}
+          unit={t('consortium.shares.ofTotal', { all: format.number(shares) })}
+        />
+      ) : (
+        <Stat label={t('consortium.sign.shares')} value={shares} />
       )}
-      {accounts && <p>{t('consortium.shares.value', { amount: format.money(accounts.perShare) })}</p>}
-      <details open={!own}>
-        <summary>{t('consortium.shares.title')}</summary>
-        <ul class="rows">
-          {capTable.map((one) => (
-            <li>
-              <span>{one.enterprise?.name ?? t('common.erasedName')}</span>
-              <b>{format.number(one.shares)}</b>
-            </li>
-          ))}
-        </ul>
-      </details>
-    </section>
+      <Stat label={t('consortium.shares.title')} value={capTable.length} />
+      {accounts && <Stat label={t('consortium.shares.value')} value={accounts.perShare} />}
+    </Stats>
+  );
+}
+
+function Meetings({ visit: { t, format, linkTo }, of }: Parts) {
+  const meetings = of.meetings.nodes;
+  if (meetings.length === 0 && !maySend(of, 'callMeeting')) return null;
+  return (
+    <Card title={t('meeting.title')} isFlush>
+      {meetings.length === 0 && <EmptyState icon="people" title={t('meeting.none')} />}
+      <Tasks>
+        {meetings.map(({ id, title, startsAt, isCancelled, items }) => (
+          <Task title={title} href={linkTo('meetings', id)} note={format.day(startsAt)}>
+            {isCancelled && <Badge>{t('meeting.cancelled')}</Badge>}
+            {items.some(({ reportId }) => reportId) && <Badge tone="wait">{t('meeting.countToConfirm')}</Badge>}
+          </Task>
+        ))}
+      </Tasks>
+    </Card>
+  );
+}
+
+const Officers = ({ visit: { t }, of: { officers } }: Parts) =>
+  officers.length === 0 ? null : (
+    <Card title={t('consortium.officers')}>
+      <Facts
+        of={officers.map(({ office, person }) => [
+          person?.name ?? t('common.erasedName'),
+          t(`consortium.offices.${office}`),
+        ])}
+      />
+    </Card>
+  );
+
+const Shares = ({ visit: { t }, of: { capTable } }: Parts) =>
+  capTable.length === 0 ? null : (
+    <Table
+      name={t('consortium.shares.title')}
+      title={t('consortium.shares.title')}
+      rows={capTable}
+      pageSize={10}
+      hasSearch={capTable.length > 10}
+      hasDownload={capTable.length > 10}
+      columns={{
+        member: { label: t('funding.member'), value: (one) => one.enterprise?.name ?? t('common.erasedName') },
+        shares: { label: t('consortium.sign.shares'), value: (one) => one.shares, total: true, place: 'key' },
+      }}
+    />
+  );
+
+function Leave(parts: Parts) {
+  const {
+    visit: { t, firm },
+    of,
+  } = parts;
+  if (!firm || !ownShares(parts) || !maySend(of, 'leaveConsortium')) return null;
+  return (
+    <FoldedForm
+      title={t('consortium.leave.title')}
+      mutation="leaveConsortium"
+      values={{ consortiumId: of.id, enterpriseId: firm.id }}
+      submit={t('consortium.leave.submit', { firm: firm.name })}
+      look="danger"
+    >
+      <p>{t('consortium.leave.help')}</p>
+    </FoldedForm>
   );
 }

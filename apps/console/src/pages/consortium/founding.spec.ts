@@ -4,7 +4,7 @@ it('A member who has not signed is not told that nobody has, since it does not s
   const consortium = {
     ...{ id: 'consortium_1', title: 'REOP plc', phase: 'SIGNING', currency: 'ETB', exchange: null, accounts: null },
     ...{ statutesVersion: 1, signatures: [], rules: [], law: [], officers: [], capTable: [], viewerActions: [] },
-    ...{ meetings: { nodes: [] }, rejectedPapers: [] },
+    ...{ meetings: { nodes: [] }, rejectedPapers: [], fundings: [] },
   };
   const page = (roles: string[], firm?: object) =>
     shown(

@@ -1,9 +1,8 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Field, FoldedForm, MutationForm, NumberField, SelectByName, EvidenceField } from '../../forms';
+import { Card, EvidenceField, Facts, Field, Form, NumberField, SelectByName, Steps } from '../../components';
 import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
-import { Rate, rateOf } from '../exchange';
 import { membersByName } from '../parties/members-by-name';
 
 export const foundingFields = graphql(`
@@ -44,7 +43,7 @@ export const foundingFields = graphql(`
   }
 `);
 
-type Founding = ResultOf<typeof foundingFields>;
+export type Founding = ResultOf<typeof foundingFields>;
 type Members = Awaited<ReturnType<typeof membersByName>>;
 
 /**
@@ -61,128 +60,97 @@ interface FoundingProps {
   readonly members: Members;
 }
 
-/** The statutes and who signed them, with the forms to sign, to found the consortium and to register it. */
-export function FoundingSteps({ of, members }: FoundingProps) {
-  const { t, who } = useVisit() as MemberVisit;
-  const isOpen = isSigning(of.phase);
+const stages: Partial<Record<Founding['phase'], number>> = { PROPOSED: 0, SIGNING: 0, FOUNDED: 1, REGISTERED: 2 };
+
+/** The way from the statutes to the first election. */
+export function FoundingStages({ of: { phase } }: Pick<FoundingProps, 'of'>) {
+  const steps = Object.values(useVisit().t.labels('consortium.stages', ['signing', 'registration', 'election']));
+  return stages[phase] === undefined ? null : <Steps steps={steps} current={stages[phase]} />;
+}
+
+/** The forms to sign the statutes, to found the consortium and to register it. */
+export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { readonly holdsShares: boolean }) {
+  const { t, who, firm } = useVisit() as MemberVisit;
+  // Later, an enterprise signs in order to be admitted.
+  const mayJoin = firm && !holdsShares && maySend(of, 'signStatutes');
   return (
     <>
       {maySend(of, 'foundConsortium') && (
-        <section>
-          <h2>{t('consortium.steps.foundConsortium.title')}</h2>
-          <MutationForm mutation="foundConsortium" values={{ consortiumId: of.id }}>
-            <button class="do">{t('consortium.steps.foundConsortium.submit')}</button>
-          </MutationForm>
-        </section>
+        <Card title={t('consortium.steps.foundConsortium.title')} note={t('consortium.sign.help')}>
+          <Form
+            mutation="foundConsortium"
+            values={{ consortiumId: of.id }}
+            submit={t('consortium.steps.foundConsortium.submit')}
+          />
+        </Card>
       )}
       {of.phase === 'FOUNDED' && who.me?.roles.includes('COORDINATOR') && <Register id={of.id} />}
-      <Statutes of={of} isOpen={isOpen} />
-      {isOpen && <Sign of={of} members={members} />}
+      {(isSigning(of.phase) || mayJoin) && <Sign of={of} members={members} />}
     </>
   );
 }
 
-/**
- * The rules of the statutes and, where they have none, those of the law. `exchange` is set if the amounts in the
- * statutes are in another currency than the association's.
- */
-function Statutes({ of, isOpen }: { readonly of: Founding; readonly isOpen: boolean }) {
-  const visit = useVisit();
-  const { t } = visit;
-  const { id: consortiumId, statutesVersion, rules, law, exchange, currency } = of;
-  const ownRules = new Set(rules.map(({ rule }) => rule));
-  return (
-    <details open={isOpen}>
-      <summary>{t('consortium.statutes.title')}</summary>
-      {exchange && <p>{rateOf(visit, exchange, { of: currency, named: exchange.currency })}</p>}
-      {exchange && maySend(of, 'draftStatutes') && (
-        <FoldedForm
-          title={t('purchase.exchange.correct')}
-          mutation="draftStatutes"
-          values={{ consortiumId, statutesVersion, 'exchange.currency': exchange.currency }}
-          class="line"
-        >
-          <Rate of={currency} named={exchange.currency} required />
-          <button>{t('common.save')}</button>
-        </FoldedForm>
-      )}
-      <ul class="rows">
-        {[...rules, ...law.filter(({ rule }) => !ownRules.has(rule))].map(({ rule, value, clause }) => (
-          <li>
-            <span>
-              {t(`consortium.statutes.rules.${rule}`)}
-              <small>{clause}</small>
-            </span>
-            <b>{value}</b>
-          </li>
-        ))}
-      </ul>
-    </details>
-  );
-}
-
-function Sign({ of, members }: { readonly of: Founding; readonly members: Members }) {
+function Sign({ of, members }: FoundingProps) {
   const visit = useVisit() as MemberVisit;
-  const { t, format, firm } = visit;
+  const { t, firm } = visit;
   const { id: consortiumId, statutesVersion, signatures } = of;
   const signerIds = new Set(signatures.map(({ enterprise }) => enterprise?.id));
   const otherMembers = members.filter(({ id }) => !signerIds.has(id));
   const maySign = firm ? maySend(of, 'signStatutes') : otherMembers.length > 0;
+  const hasSigned = firm && signerIds.has(firm.id);
+  // Members see only their own signature, so its number would be wrong for them.
+  const title = keepsBooks(visit)
+    ? t('consortium.sign.signedCount', { count: signatures.length })
+    : t('consortium.sign.title');
   return (
-    <section>
-      {/* Members see only their own signature, so its number would be wrong for them. */}
-      <h2>
-        {keepsBooks(visit)
-          ? t('consortium.sign.signedCount', { count: signatures.length })
-          : t('consortium.sign.title')}
-      </h2>
-      <ul class="rows">
-        {signatures.map(({ enterprise, shares }) => (
-          <li>
-            <span>{enterprise?.name ?? t('common.erasedName')}</span>
-            <b>{format.number(shares)}</b>
-          </li>
-        ))}
-      </ul>
+    <Card title={title}>
+      {signatures.length > 0 && (
+        <Facts
+          of={signatures.map(({ enterprise, shares }) => [
+            enterprise?.name ?? t('common.erasedName'),
+            t('consortium.shares.count', { shares }),
+          ])}
+        />
+      )}
       {maySign && (
-        <MutationForm
+        <Form
           mutation="signStatutes"
           values={{ consortiumId, statutesVersion, enterpriseId: firm?.id }}
-          class="line"
+          submit={firm ? t('consortium.sign.submit', { firm: firm.name }) : t('consortium.sign.record')}
+          look={hasSigned || maySend(of, 'foundConsortium') ? 'plain' : 'primary'}
         >
-          {!firm && <SelectByName name="enterpriseId" label={t('purchase.fields.member')} of={otherMembers} />}
+          {!firm && <SelectByName name="enterpriseId" label={t('funding.member')} of={otherMembers} />}
           <NumberField
             name="shares"
             label={t('consortium.sign.shares')}
+            hint={isSigning(of.phase) && t('consortium.sign.help')}
             inputMode="numeric"
-            size={4}
             value="1"
             required
           />
-          {!firm && <EvidenceField required />}
-          <button class="do">{firm ? t('consortium.sign.submit', { firm: firm.name }) : t('common.save')}</button>
-          <p class="small wide">{t('consortium.sign.help')}</p>
-        </MutationForm>
+          {!firm && <EvidenceField label={t('equipment.onBehalf.paper')} required />}
+        </Form>
       )}
-      {firm && signerIds.has(firm.id) && maySend(of, 'leaveConsortium') && (
-        <MutationForm mutation="leaveConsortium" values={{ consortiumId, enterpriseId: firm.id }}>
-          <button class="link">{t('consortium.sign.withdraw')}</button>
-        </MutationForm>
+      {hasSigned && maySend(of, 'leaveConsortium') && (
+        <Form
+          mutation="leaveConsortium"
+          values={{ consortiumId, enterpriseId: firm.id }}
+          submit={t('consortium.sign.withdraw')}
+          look="danger"
+        />
       )}
-    </section>
+    </Card>
   );
 }
 
 function Register({ id }: { readonly id: string }) {
   const { t } = useVisit();
   return (
-    <section>
-      <h2>{t('consortium.register.title')}</h2>
-      <MutationForm mutation="registerConsortium" values={{ consortiumId: id }} class="line">
-        <Field name="registrationNumber" label={t('consortium.register.number')} size={20} required />
+    <Card title={t('consortium.register.title')}>
+      <Form mutation="registerConsortium" values={{ consortiumId: id }} submit={t('consortium.register.submit')}>
+        <Field name="registrationNumber" label={t('consortium.register.number')} required />
         <EvidenceField label={t('consortium.register.extract')} required />
-        <button class="do">{t('consortium.register.submit')}</button>
-      </MutationForm>
-    </section>
+      </Form>
+    </Card>
   );
 }

@@ -1,4 +1,4 @@
-import { PageHeader } from '../../frame';
+import { Badge, Card, LinkButton, Notice, PageHeader, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
 import { useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../decisions';
@@ -25,49 +25,42 @@ export const meeting: Page = async (visit, id, place) => {
     0,
     items.findIndex(({ result }) => !result),
   );
-  return {
-    title,
-    body: (
-      <>
-        <PageHeader back={[linkTo('consortia', consortium.id), consortium.title]} title={title}>
-          <p class="small">
-            {t('meeting.times', {
-              day: format.day(startsAt),
-              from: format.time(startsAt),
-              until: format.end(endsAt, startsAt),
-            })}
-            {isSecondCall && `. ${t('meeting.secondCall')}`}
-            {isCancelled && `, ${t('meeting.cancelled')}`}
-          </p>
-        </PageHeader>
-        <Steps visit={visit} meeting={found} />
-        <FreeSeats visit={visit} meeting={found} />
-        {items.map((item, index) => (
-          <AgendaItem meeting={found} item={item} firm={firm} place={index + 1} proposals={proposals} />
-        ))}
-        {firm && (
-          <section>
-            <Proxies meeting={found} firm={firm} />
-          </section>
-        )}
-        {minutes?.path && (
-          <p>
-            <a href={minutes.path}>{t('meeting.signedMinutes')}</a>
-          </p>
-        )}
-        <section>
-          <div class="line">
-            <a class="button" href={linkTo('meetings', id, `${current + 1}`)}>
-              {t('meeting.showOnWall')}
-            </a>
-            <a class="button" href={linkTo('print', 'minutes', id)}>
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('consortia', consortium.id), consortium.title]}
+        title={title}
+        note={t('meeting.times', {
+          day: format.day(startsAt),
+          from: format.time(startsAt),
+          until: format.end(endsAt, startsAt),
+        })}
+        badge={
+          (isCancelled || isSecondCall) && <Badge>{t(isCancelled ? 'meeting.cancelled' : 'meeting.secondCall')}</Badge>
+        }
+        actions={
+          <>
+            <LinkButton href={linkTo('meetings', id, `${current + 1}`)}>{t('meeting.showOnWall')}</LinkButton>
+            <LinkButton href={linkTo('print', 'minutes', id)} icon="print">
               {t('meeting.minutes')}
-            </a>
-          </div>
-        </section>
-      </>
-    ),
-  };
+            </LinkButton>
+            {minutes?.path && (
+              <LinkButton href={minutes.path} icon="paper">
+                {t('meeting.signedMinutes')}
+              </LinkButton>
+            )}
+          </>
+        }
+      />
+      <Steps visit={visit} meeting={found} />
+      <FreeSeats visit={visit} meeting={found} />
+      {items.map((item, index) => (
+        <AgendaItem meeting={found} item={item} firm={firm} place={index + 1} proposals={proposals} />
+      ))}
+      {firm && <Proxies meeting={found} firm={firm} />}
+    </>
+  );
+  return { title, body, isNarrow: true };
 };
 
 interface OnAgendaProps {
@@ -80,20 +73,32 @@ interface OnAgendaProps {
 }
 
 function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
-  const visit = useVisit();
-  const { t, format } = visit;
+  const visit = useVisit() as MemberVisit;
+  const { t, format, linkTo } = visit;
   // `standing` is the presence while voting is open; before and after that, it is null.
   const { standing, result, ballots } = item;
   const notVoted = ballots.filter(({ choice, proxy }) => !choice && !proxy);
   return (
-    <section>
-      <p class="small">{t('meeting.itemNumber', { place, all: meeting.items.length })}</p>
-      <h2 id={item.id}>{questionOf(visit, item)}</h2>
+    <Card
+      title={<span id={item.id}>{questionOf(visit, item)}</span>}
+      note={t('meeting.itemNumber', { place, all: meeting.items.length })}
+      action={
+        result ? (
+          <Badge tone={result.outcome === 'PASSED' ? 'good' : undefined}>
+            {t(`meeting.outcomes.${result.outcome}`)}
+          </Badge>
+        ) : (
+          standing && <Badge tone="wait">{t('meeting.voteOpen')}</Badge>
+        )
+      }
+    >
+      {!result && !standing && ballots.length === 0 && !meeting.isCancelled && (
+        <small>
+          {t('meeting.voteBegins', { day: format.day(meeting.startsAt), time: format.time(meeting.startsAt) })}
+        </small>
+      )}
       {result && (
         <>
-          <p>
-            <b>{t(`meeting.outcomes.${result.outcome}`)}</b>
-          </p>
           <Why result={result} />
           <SignedList of={item} />
         </>
@@ -109,9 +114,9 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
       {/* The tellers' count waits for a second person. */}
       {item.reportId && (
         <>
-          <p>{t('meeting.countAwaitingApproval')}</p>
+          <Notice tone="wait">{t('meeting.countAwaitingApproval')}</Notice>
           <ProposalsToDecide
-            visit={visit as MemberVisit}
+            visit={visit}
             all={proposalsAbout(meeting.consortium!.id, proposals).filter(
               ({ id }) => id === `proposal_${item.reportId!}`,
             )}
@@ -122,15 +127,13 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
       {standing && !meeting.byTellers && !firm && notVoted.length > 0 && (
         <details>
           <summary>{t('meeting.notVotedCount', { count: notVoted.length })}</summary>
-          <ul class="rows">
+          <Tasks>
             {notVoted.map(({ enterprise }) => (
-              <li>
-                <a href={`../members/${enterprise?.id ?? ''}`}>{enterprise?.name ?? t('common.erasedName')}</a>
-              </li>
+              <Task title={enterprise?.name ?? t('common.erasedName')} href={linkTo('members', enterprise?.id ?? '')} />
             ))}
-          </ul>
+          </Tasks>
         </details>
       )}
-    </section>
+    </Card>
   );
 }

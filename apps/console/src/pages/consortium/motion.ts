@@ -1,10 +1,13 @@
 import type { Visit } from '../../visit';
 import type { Item } from './query';
+import { ruleValue } from './statutes';
 
 /** A motion as a question in the reader's language. */
-export function questionOf({ t, format }: Visit, { motion }: Pick<Item, 'motion'>): string {
+export function questionOf(visit: Visit, { motion }: Pick<Item, 'motion'>): string {
+  const { t, format } = visit;
   const { subject, office, part, enterprise, person, supplier, asset, purchase, amount, rules } = motion;
-  const changedRules = rules?.map(({ clause, value }) => `${clause}: ${value}`) ?? [];
+  if (subject === 'RESOLUTION') return motion.text ?? '';
+  const changedRules = rules?.map((one) => `${one.clause}: ${ruleValue(visit, one)}`) ?? [];
   return t(`meeting.motions.${subject}`, {
     // Without a registered supplier, the question does not say who is paid.
     hasPayee: String(Boolean(supplier)),

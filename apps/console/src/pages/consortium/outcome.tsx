@@ -1,4 +1,4 @@
-import { Bar } from '../../pictures/bar';
+import { Card, Figure, Meter, Row } from '../../components';
 import { useVisit } from '../../visit';
 import type { Item, Result } from './query';
 
@@ -34,48 +34,27 @@ export function SignedList({ of: { signedList } }: { readonly of: Item }) {
 export function Presence({ of }: { readonly of: NonNullable<Item['standing']> | Result }) {
   const { t, format } = useVisit();
   const { electorate, present, quorum } = of;
-  // `mine` and `plain` are only the names of colours in these bars.
   return (
-    <section>
-      <p class="big">
-        <b>{format.number(present)}</b> {t('meeting.result.present', { all: format.number(electorate) })}
-      </p>
-      <Bar
-        whole={electorate}
-        parts={[{ of: 'mine', value: present }]}
-        mark={{
-          at: quorum.votes,
-          says: t('meeting.result.quorum', { votes: format.number(quorum.votes), clause: quorum.clause }),
-        }}
-      />
-    </section>
+    <Card>
+      <Figure value={present} unit={t('meeting.result.present', { all: format.number(electorate) })} />
+      <Meter value={present} of={electorate} limit={quorum.votes} isThick />
+      <p>{t('meeting.result.quorum', { votes: format.number(quorum.votes), clause: quorum.clause })}</p>
+    </Card>
   );
 }
 
 export function Votes({ result }: { readonly result: Result }) {
   const { t, format } = useVisit();
-  const { votesFor, votesAgainst, majority } = result;
+  const { votesFor, votesAgainst, abstained, majority } = result;
   return (
-    <section>
-      <p class="big ends">
-        <span>
-          <b>{format.number(votesFor)}</b> {t('meeting.counts.votesFor')}
-        </span>
-        <span>
-          <b>{format.number(votesAgainst)}</b> {t('meeting.counts.votesAgainst')}
-        </span>
-      </p>
-      <Bar
-        whole={votesFor + votesAgainst}
-        parts={[
-          { of: 'mine', value: votesFor },
-          { of: 'plain', value: votesAgainst },
-        ]}
-        mark={{
-          at: majority.votes,
-          says: t('meeting.result.quorum', { votes: format.number(majority.votes), clause: majority.clause }),
-        }}
-      />
-    </section>
+    <Card>
+      <Row>
+        <Figure value={votesFor} unit={t('meeting.counts.votesFor')} />
+        <Figure value={votesAgainst} unit={t('meeting.counts.votesAgainst')} />
+        {abstained > 0 && <Figure value={abstained} unit={t('meeting.counts.abstained')} />}
+      </Row>
+      <Meter value={votesFor} of={votesFor + votesAgainst} limit={majority.votes} isThick />
+      <p>{t('meeting.result.quorum', { votes: format.number(majority.votes), clause: majority.clause })}</p>
+    </Card>
   );
 }

@@ -1,11 +1,23 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { DateField, Field, MutationForm } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
+import {
+  Badge,
+  Card,
+  DateField,
+  Field,
+  Form,
+  Hidden,
+  LinkButton,
+  PageHeader,
+  RadioField,
+  Row,
+  SelectByName,
+  Stack,
+} from '../../components';
+import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
-import { Cluster, clustersDocument } from '../bulk-purchase/open';
+import { clustersDocument } from '../bulk-purchase/open';
 import { Exchange } from '../exchange';
-import { joinWithCommas } from '../../texts/join-with-commas';
 
 const document = graphql(`
   query Laws {
@@ -48,52 +60,59 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
   const [{ rulePacks }, { clusters }] = await Promise.all([query(document, {}), query(clustersDocument, {})]);
   const law = rulePacks?.find(({ id }) => id === address.searchParams.get('law'));
   const registrationDueAt = new Date(Date.parse(format.now) + daysToRegister * 86_400_000).toISOString();
-  return {
-    title: t('consortium.propose.title'),
-    body: (
-      <>
-        <PageHeader back={[linkTo('consortia'), t('navigation.to.consortia')]} title={t('consortium.propose.title')} />
-        <section>
-          <h2>{t('consortium.propose.law')}</h2>
-          <LawLinks laws={rulePacks ?? []} chosen={law?.id ?? ''} />
-          <MutationForm
-            mutation="proposeConsortium"
-            values={{ rulePackId: law?.id }}
-            then={linkTo('purchases')}
-            class="line"
-          >
-            <Field name="title" label={t('people.name')} size={32} required />
-            <Cluster label={t('purchase.open.cluster')} of={clusters?.nodes} />
-            <DateField
-              name="registrationDueAt"
-              sentMoment="end"
-              label={t('consortium.propose.due')}
-              value={format.field(registrationDueAt)}
-              required
-            />
-            {/* The choice of the currency for the statutes, with the rate of a foreign one. */}
-            <Exchange of={ownCurrency} named={currency} />
-            {currency !== ownCurrency && <input type="hidden" name="exchange.currency" value={currency} />}
-            <StatutesFields law={law} currency={currency} />
-            <button class="do">{t('consortium.propose.submit')}</button>
-            <p class="small wide">{t('consortium.propose.help')}</p>
-          </MutationForm>
-        </section>
-      </>
-    ),
-  };
+  const title = t('consortium.propose.title');
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('consortia'), t('navigation.to.consortia')]}
+        title={title}
+        note={t('consortium.propose.help')}
+      />
+      <Card title={t('consortium.propose.law')}>
+        <LawLinks laws={rulePacks ?? []} chosen={law?.id ?? ''} />
+      </Card>
+      <Card>
+        <Form
+          mutation="proposeConsortium"
+          values={{ rulePackId: law?.id }}
+          then={linkTo('consortia', '{id}')}
+          submit={t('consortium.propose.submit')}
+          cancel={linkTo('consortia')}
+        >
+          {/* The choice of the currency for the statutes, with the rate of a foreign one. */}
+          <Exchange of={ownCurrency} named={currency} />
+          {currency !== ownCurrency && <Hidden values={{ 'exchange.currency': currency }} />}
+          <Field name="title" label={t('equipment.name')} required />
+          {clusters && clusters.nodes.length > 1 && (
+            <SelectByName name="clusterId" label={t('campaign.start.cluster')} of={clusters.nodes} />
+          )}
+          <DateField
+            name="registrationDueAt"
+            sentMoment="end"
+            label={t('consortium.propose.due')}
+            value={format.field(registrationDueAt)}
+            required
+          />
+          <StatutesFields law={law} currency={currency} />
+        </Form>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
 }
 
 function LawLinks({ laws, chosen }: { readonly laws: Laws; readonly chosen: string }) {
   const visit = useVisit();
   return (
-    <p class="as">
-      {[...laws, { id: '', name: visit.t('consortium.propose.noLaw') }].map(({ id, name }) => (
-        <a href={withParameter(visit, 'law', id)} aria-current={id === chosen ? 'true' : undefined}>
-          {name}
-        </a>
-      ))}
-    </p>
+    <Row>
+      {[...laws, { id: '', name: visit.t('consortium.propose.noLaw') }].map(({ id, name }) =>
+        id === chosen ? (
+          <Badge tone="good">{name}</Badge>
+        ) : (
+          <LinkButton href={withParameter(visit, 'law', id)}>{name}</LinkButton>
+        ),
+      )}
+    </Row>
   );
 }
 
@@ -103,33 +122,36 @@ interface StatutesProps {
 }
 
 /**
- * The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. The first two are
+ * The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. The first three are
  * shown, and the others are folded.
  */
 function StatutesFields({ law, currency }: StatutesProps) {
-  const { t } = useVisit();
-  const fields = Object.entries(usualRules).map(([rule, value], index) => (
-    <>
-      <input type="hidden" name={`rules.${index}.rule`} value={rule} />
-      <input type="hidden" name={`rules.${index}.clause`} value={`art. ${index + 1}`} />
-      <Field
-        name={`rules.${index}.value`}
-        label={joinWithCommas(
-          t(`consortium.statutes.rules.${rule as keyof typeof usualRules}`),
-          rule === 'SHARE_PRICE' && currency,
+  const { t, refused } = useVisit();
+  const fields = (Object.keys(usualRules) as (keyof typeof usualRules)[]).map((rule, index) => {
+    const label = t(`consortium.statutes.rules.${rule}`);
+    const value = law?.rules.find((one) => one.rule === rule)?.value ?? usualRules[rule];
+    const field = { name: `rules.${index}.value`, value, required: true };
+    return (
+      <>
+        <Hidden values={{ [`rules.${index}.rule`]: rule, [`rules.${index}.clause`]: `art. ${index + 1}` }} />
+        {rule === 'VOTES_BY_SHARES' ? (
+          <RadioField
+            {...field}
+            label={label}
+            options={{ 0: t('consortium.votes.byMember'), 1: t('consortium.votes.byShare') }}
+          />
+        ) : (
+          <Field {...field} label={rule === 'SHARE_PRICE' ? `${label} (${currency})` : label} />
         )}
-        value={law?.rules.find((one) => one.rule === rule)?.value ?? value}
-        size={8}
-        required
-      />
-    </>
-  ));
+      </>
+    );
+  });
   return (
     <>
-      {fields.slice(0, 2)}
-      <details class="plain wide">
-        <summary>{t('consortium.statutes.title')}</summary>
-        <div class="line">{fields.slice(2)}</div>
+      {fields.slice(0, 3)}
+      <details open={refused !== undefined}>
+        <summary>{t('consortium.statutes.more')}</summary>
+        <Stack>{fields.slice(3)}</Stack>
       </details>
     </>
   );

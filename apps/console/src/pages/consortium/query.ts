@@ -43,6 +43,7 @@ export const meetingDocument = graphql(
               subject
               office
               part
+              text
               enterprise {
                 name
               }
@@ -63,6 +64,7 @@ export const meetingDocument = graphql(
                 currency
               }
               rules {
+                rule
                 clause
                 value
               }

@@ -23,8 +23,8 @@ const item = (outcome: string, motion: object) => {
 
 it('A meeting is called a second time once', async () => {
   const items = [item('NO_QUORUM', { subject: 'DISSOLVE' })];
-  expect(await pageOf({ items, isCalledAgain: false })).toContain('Call it a second time');
-  expect(await pageOf({ items, isCalledAgain: true })).not.toContain('Call it a second time');
+  expect(await pageOf({ items, isCalledAgain: false })).toContain('Call a second meeting');
+  expect(await pageOf({ items, isCalledAgain: true })).not.toContain('Call a second meeting');
 });
 
 it('A seat on the board that stayed free after the election is named, with the next step', async () => {

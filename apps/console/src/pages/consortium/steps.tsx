@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { NumberField, EvidenceField } from '../../forms';
+import { EvidenceField, Hidden, Notice, NumberField, Row } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../next-steps';
 import { MeetingTimes } from './call';
@@ -39,7 +39,7 @@ export function Steps({ visit, meeting }: StepsProps) {
         if (step === 'callMeeting')
           return (
             <>
-              <input type="hidden" name="then" value={visit.linkTo('consortia', consortium!.id)} />
+              <Hidden values={{ then: visit.linkTo('consortia', consortium!.id) }} />
               <MeetingTimes visit={visit} />
             </>
           );
@@ -47,10 +47,12 @@ export function Steps({ visit, meeting }: StepsProps) {
         // The fields of `reportVotes`.
         return (
           <>
-            <p class="wide">{questionOf(visit, uncounted!)}</p>
-            {(['votesFor', 'votesAgainst', 'abstained'] as const).map((name) => (
-              <NumberField name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} required />
-            ))}
+            <b>{questionOf(visit, uncounted!)}</b>
+            <Row>
+              {(['votesFor', 'votesAgainst', 'abstained'] as const).map((name) => (
+                <NumberField name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} required />
+              ))}
+            </Row>
             <EvidenceField label={t('meeting.signedList')} required />
           </>
         );
@@ -70,13 +72,9 @@ export function FreeSeats({ visit: { t, linkTo }, meeting: { items, consortium }
   const freeSeats = Number(seats?.value ?? 0) - officers.filter(({ office }) => office === 'BOARD').length;
   if (!hasElectedBoard || freeSeats <= 0) return null;
   return (
-    <section>
-      <p>{t('meeting.freeSeats', { count: freeSeats })}</p>
-      {maySend(consortium!, 'callMeeting') && (
-        <a class="button" href={linkTo('consortia', id, 'call')}>
-          {t('meeting.call.title')}
-        </a>
-      )}
-    </section>
+    <Notice>
+      {t('meeting.freeSeats', { count: freeSeats })}{' '}
+      {maySend(consortium!, 'callMeeting') && <a href={linkTo('consortia', id, 'call')}>{t('meeting.call.title')}</a>}
+    </Notice>
   );
 }

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { MutationForm, SelectByName } from '../../forms';
+import { FoldedForm, Form, MutationForm, Notice, Row, SelectByName } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import type { Item, Meeting } from './query';
 
@@ -18,10 +18,10 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
   if (!ballot || byTellers || !item.standing || !maySend(consortium!, 'castBallot')) return null;
   const represented = item.ballots.filter(({ proxy, choice }) => proxy?.id === firm.id && !choice);
   return (
-    <MutationForm mutation="castBallot" values={{ itemId: item.id, enterpriseId: firm.id }} class="line">
+    <MutationForm mutation="castBallot" values={{ itemId: item.id, enterpriseId: firm.id }} class="form">
       <fieldset>
         <legend>{t('meeting.vote.title', { firm: firm.name })}</legend>
-        <span class="line">
+        <Row>
           {(['FOR', 'AGAINST', 'ABSTAIN'] as const).map((choice) => {
             const id = `${item.id}-${firm.id}-${choice}`;
             return (
@@ -32,20 +32,20 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
                 aria-labelledby={`${id} ${item.id}`}
                 name="choice"
                 value={choice}
-                class={ballot.choice === choice ? 'do' : undefined}
+                class={ballot.choice === choice ? 'primary' : undefined}
               >
                 {ballot.choice === choice && '✓ '}
                 {t(`meeting.choices.${choice}`)}
               </button>
             );
           })}
-        </span>
+        </Row>
       </fieldset>
-      <p class="small wide">
+      <small>
         {represented.length > 0 &&
           `${t('meeting.vote.alsoFor', { firms: format.list(represented.map(({ enterprise }) => enterprise?.name ?? t('common.erasedName'))) })} `}
         {ballot.choice && t('meeting.vote.changeUntil', { time: format.end(endsAt, format.now) })}
-      </p>
+      </small>
     </MutationForm>
   );
 }
@@ -70,27 +70,26 @@ export function Proxies({ meeting, firm }: Omit<BallotProps, 'item'>) {
       {proxies
         .filter((one) => one === ownProxy || one.proxy?.id === firm.id)
         .map(({ enterprise, proxy }) => (
-          <p>
+          <Notice>
             {t('meeting.proxy.given', {
               holder: proxy?.name ?? t('common.erasedName'),
               firm: enterprise?.name ?? t('common.erasedName'),
             })}
-          </p>
+          </Notice>
         ))}
       {/* Without a holder, the mutation withdraws the proxy. */}
       {ownProxy && mayChange && (
-        <MutationForm mutation="giveProxy" values={ids}>
-          <button>{t('meeting.proxy.revoke', { firm: firm.name })}</button>
-        </MutationForm>
+        <Form mutation="giveProxy" values={ids} submit={t('meeting.proxy.revoke', { firm: firm.name })} look="plain" />
       )}
       {!ownProxy && mayChange && others.length > 0 && (
-        <details>
-          <summary>{t('meeting.proxy.title')}</summary>
-          <MutationForm mutation="giveProxy" values={ids} class="line">
-            <SelectByName name="holderId" label={t('meeting.proxy.holder')} of={others} />
-            <button>{t('meeting.proxy.submit', { firm: firm.name })}</button>
-          </MutationForm>
-        </details>
+        <FoldedForm
+          title={t('meeting.proxy.title')}
+          mutation="giveProxy"
+          values={ids}
+          submit={t('meeting.proxy.submit', { firm: firm.name })}
+        >
+          <SelectByName name="holderId" label={t('meeting.proxy.holder')} of={others} />
+        </FoldedForm>
       )}
     </>
   );

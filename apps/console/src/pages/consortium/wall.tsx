@@ -1,3 +1,4 @@
+import { Card, Columns, Figure, LinkButton, PageHeader } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { questionOf } from './motion';
@@ -22,19 +23,20 @@ export function onWall(
     isForWall: true,
     body: (
       <>
-        <header>
-          <p class="ends small">
-            <span>
-              {title}, {format.day(startsAt)}
-            </span>
-            <span>{t('meeting.itemNumber', { place, all: items.length })}</span>
-          </p>
-          <h1>{questionOf(visit, item)}</h1>
-        </header>
-        <section class="result">
-          <p class="big">
-            <b>{result ? t(`meeting.outcomes.${result.outcome}`) : standing && t('meeting.voteOpen')}</b>
-          </p>
+        <PageHeader
+          back={[linkTo('meetings', id), `${title}, ${format.day(startsAt)}`]}
+          title={questionOf(visit, item)}
+          note={t('meeting.itemNumber', { place, all: items.length })}
+          actions={
+            place < items.length && (
+              <LinkButton href={linkTo('meetings', id, `${place + 1}`)}>{t('meeting.nextItem')}</LinkButton>
+            )
+          }
+        />
+        <Card>
+          {(result ?? standing) && (
+            <Figure value={result ? t(`meeting.outcomes.${result.outcome}`) : t('meeting.voteOpen')} />
+          )}
           {result ? (
             <Why result={result} />
           ) : (
@@ -48,21 +50,12 @@ export function onWall(
               </p>
             )
           )}
-        </section>
-        <div class="two">
+        </Card>
+        <Columns>
           {(result ?? standing)?.present ? <Presence of={(result ?? standing)!} /> : null}
           {result && result.outcome !== 'NO_QUORUM' && <Votes result={result} />}
-        </div>
-        <p class="ends small">
-          <a href={linkTo('meetings', id)}>‹ {t('meeting.title')}</a>
-          {result && result.abstained > 0 && (
-            <span>
-              {format.number(result.abstained)} {t('meeting.counts.abstained')}
-            </span>
-          )}
-          {result && <SignedList of={item} />}
-          {place < items.length && <a href={linkTo('meetings', id, `${place + 1}`)}>{t('meeting.nextItem')} ›</a>}
-        </p>
+        </Columns>
+        {result && <SignedList of={item} />}
       </>
     ),
   };

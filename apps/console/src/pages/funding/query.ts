@@ -44,6 +44,10 @@ export const fundingFields = graphql(`
     grants {
       id
       grantor
+      borne {
+        amount
+        currency
+      }
       amount {
         amount
         currency

@@ -49,12 +49,12 @@ const statusTones = {
 export function Contributors({ action }: { readonly action: Funded }) {
   const { t } = useVisit();
   const fundings = action.fundings.filter((one) => one.outcome !== 'FAILED');
-  const rows = fundings.flatMap(({ grants, pledges }) => [
-    ...grants.map(({ grantor, amount }) => ({
+  const rows = fundings.flatMap(({ grants, pledges, outcome }) => [
+    ...grants.map(({ grantor, amount, borne }) => ({
       name: grantor,
       status: 'GRANT' as const,
       pledged: amount,
-      share: undefined,
+      share: borne ?? (outcome ? amount : undefined),
     })),
     ...pledges.filter(counts).map((pledge) => ({
       name: pledge.enterprise?.name,

@@ -1,7 +1,15 @@
 import { maySend } from '../../api/mutations';
-import { Field, MutationForm, SelectByName, EvidenceField } from '../../forms';
+import {
+  Card,
+  EvidenceField,
+  Field,
+  FoldedForm,
+  Form,
+  LongTextField,
+  SelectByName,
+  showsNextRow,
+} from '../../components';
 import type { MemberVisit } from '../../visit';
-import { TextRows } from '../programme/text-rows';
 import type { Holder, Mark } from './query';
 
 interface ApplyProps {
@@ -15,36 +23,45 @@ interface ApplyProps {
 export function Apply({ visit, mark, members }: ApplyProps) {
   // The member that the viewer acts for. Undefined for people with a role, who apply for one of `members`.
   const { t, firm } = visit;
-  const own = mark.holders.nodes.find(({ enterprise }) => enterprise?.id === firm?.id);
+  const own = mark.holders.find(({ enterprise }) => enterprise?.id === firm?.id);
   // Versions are numbered from 1, so the number of versions is the latest one.
   const values = { markId: mark.id, enterpriseId: firm?.id, criteriaVersion: mark.criteria.length };
   const isHeld = own?.standing === 'VALID' || own?.standing === 'SUSPENDED';
   if (firm ? !maySend(mark, 'applyForMark') : members.length === 0) return null;
+  const products = [...(own?.licences.at(-1)?.products ?? []), ...Array<undefined>(10)];
+  const ending = t(own?.application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
   return (
-    <section>
+    <>
       {firm && own && maySend(mark, 'answerMarkNotice') && isToAnswer(own, visit.format.now) && (
         <Answer mark={mark} firm={firm.id} own={own} visit={visit} />
       )}
-      <details open={firm && !own}>
-        <summary>{isHeld ? t('qualityMark.apply.renew') : t('qualityMark.apply.title')}</summary>
-        <MutationForm mutation="applyForMark" values={values} class="line">
-          {!firm && <SelectByName name="enterpriseId" label={t('purchase.fields.member')} of={members} />}
-          <TextRows name="products" title={t('qualityMark.products')} texts={own?.licences.at(-1)?.products} />
-          {!firm && <EvidenceField required />}
-          <button class="do">{t('qualityMark.apply.submit')}</button>
-          <p class="small wide">{t('qualityMark.apply.help')}</p>
-        </MutationForm>
-      </details>
+      <FoldedForm
+        title={t(isHeld ? 'qualityMark.apply.renew' : firm ? 'qualityMark.apply.title' : 'qualityMark.apply.onPaper')}
+        isOpen={firm !== undefined && !own}
+        mutation="applyForMark"
+        values={values}
+        submit={t('qualityMark.apply.submit')}
+      >
+        <small>{t('qualityMark.apply.help')}</small>
+        {!firm && <SelectByName name="enterpriseId" label={t('funding.member')} of={members} />}
+        {products.map((product, place) => (
+          <fieldset>
+            <Field
+              name={`products.${place}`}
+              label={t('qualityMark.product', { number: place + 1 })}
+              value={product}
+              placeholder={showsNextRow}
+              required={place === 0}
+            />
+          </fieldset>
+        ))}
+        {!firm && <EvidenceField label={t('equipment.onBehalf.paper')} required />}
+      </FoldedForm>
+      {/* Without products, the mutation withdraws the application or gives the licence up. */}
       {firm && (isHeld || own?.application) && (
-        <details>
-          <summary>{own?.application ? t('qualityMark.apply.withdraw') : t('qualityMark.apply.giveUp')}</summary>
-          <MutationForm mutation="applyForMark" values={values}>
-            {/* Without products, the mutation withdraws the application or gives the licence up. */}
-            <button>{own?.application ? t('qualityMark.apply.withdraw') : t('qualityMark.apply.giveUp')}</button>
-          </MutationForm>
-        </details>
+        <FoldedForm title={ending} mutation="applyForMark" values={values} submit={ending} look="danger" />
       )}
-    </section>
+    </>
   );
 }
 
@@ -67,13 +84,15 @@ interface AnswerProps {
 function Answer({ visit: { t, format }, mark, firm, own }: AnswerProps) {
   const { findings, decidableAt } = openNotice(own, format.now)!;
   return (
-    <>
-      <h2>{t('qualityMark.answer.title', { day: format.day(decidableAt!) })}</h2>
+    <Card title={t('qualityMark.answer.title', { day: format.day(decidableAt!) })}>
       <p>{findings}</p>
-      <MutationForm mutation="answerMarkNotice" values={{ markId: mark.id, enterpriseId: firm }} class="line">
-        <Field name="reply" label={t('qualityMark.answer.reply')} size={32} required />
-        <button class="do">{t('qualityMark.answer.submit')}</button>
-      </MutationForm>
-    </>
+      <Form
+        mutation="answerMarkNotice"
+        values={{ markId: mark.id, enterpriseId: firm }}
+        submit={t('qualityMark.answer.submit')}
+      >
+        <LongTextField name="reply" label={t('qualityMark.answer.reply')} />
+      </Form>
+    </Card>
   );
 }

@@ -1,8 +1,20 @@
 import { graphql } from '../../api/graphql';
-import { Field, LongTextField, MutationForm, NumberField, EvidenceField } from '../../forms';
-import { PageHeader } from '../../frame';
+import {
+  Card,
+  EmptyState,
+  EvidenceField,
+  Field,
+  Form,
+  LinkButton,
+  LongTextField,
+  NumberField,
+  PageHeader,
+  Task,
+  Tasks,
+} from '../../components';
+import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
-import { useVisit } from '../../visit';
+import type { MemberVisit } from '../../visit';
 import { mark } from './mark';
 
 const document = graphql(`
@@ -18,48 +30,60 @@ const document = graphql(`
 
 /** `/marks`: the quality marks that the association gives to members' products, or one of them. */
 export const marks: Page = async (visit, id) => {
-  if (id !== undefined) return mark(visit, id);
   const { t, linkTo, who } = visit;
-  const all = (await visit.query(document, {})).qualityMarks?.nodes ?? [];
   const isCoordinator = who.me?.roles.includes('COORDINATOR');
-  return {
-    title: t('qualityMark.listTitle'),
-    body: (
-      <>
-        <PageHeader title={t('qualityMark.listTitle')} />
-        {all.length === 0 && <p>{t('qualityMark.empty')}</p>}
-        <ul class="rows large">
-          {all.map(({ id: markId, title }) => (
-            <li>
-              <a href={linkTo('marks', markId)}>{title}</a>
-            </li>
+  if (id === 'new') return isCoordinator ? createMark(visit) : undefined;
+  if (id !== undefined) return mark(visit, id);
+  const all = (await visit.query(document, {})).qualityMarks?.nodes ?? [];
+  const title = t('qualityMark.listTitle');
+  const create = isCoordinator && (
+    <LinkButton href={linkTo('marks', 'new')} look="primary" icon="add">
+      {t('qualityMark.create.title')}
+    </LinkButton>
+  );
+  const body = (
+    <>
+      <PageHeader title={title} actions={all.length > 0 && create} />
+      <Card isFlush>
+        {all.length === 0 && (
+          <EmptyState icon="audit" title={t('qualityMark.empty')} action={create}>
+            {t('qualityMark.help')}
+          </EmptyState>
+        )}
+        <Tasks>
+          {all.map((one) => (
+            <Task icon="audit" title={one.title} href={linkTo('marks', one.id)} />
           ))}
-        </ul>
-        {isCoordinator && <SetUp isFirst={all.length === 0} />}
-      </>
-    ),
-  };
+        </Tasks>
+      </Card>
+    </>
+  );
+  return { title, body };
 };
 
-function SetUp({ isFirst }: { readonly isFirst: boolean }) {
-  const { t } = useVisit();
-  return (
-    <details open={isFirst}>
-      <summary>{t('qualityMark.create.title')}</summary>
-      <MutationForm mutation="setUpQualityMark" class="line">
-        <Field name="title" label={t('qualityMark.create.name')} size={32} required />
-        <LongTextField name="requirements" label={t('qualityMark.create.requirements')} />
-        <NumberField
-          name="years"
-          label={t('qualityMark.create.years')}
-          inputMode="numeric"
-          size={4}
-          value="1"
-          required
-        />
-        <EvidenceField label={t('qualityMark.create.paper')} required />
-        <button class="do">{t('qualityMark.create.submit')}</button>
-      </MutationForm>
-    </details>
+function createMark({ t, linkTo }: MemberVisit): PageContent {
+  const title = t('qualityMark.create.title');
+  const body = (
+    <>
+      <PageHeader back={[linkTo('marks'), t('qualityMark.listTitle')]} title={title} note={t('qualityMark.help')} />
+      <Card>
+        <Form
+          mutation="setUpQualityMark"
+          then={linkTo('marks', '{id}')}
+          submit={t('qualityMark.create.submit')}
+          cancel={linkTo('marks')}
+        >
+          <Field name="title" label={t('qualityMark.create.name')} required />
+          <LongTextField
+            name="requirements"
+            label={t('qualityMark.create.requirements')}
+            hint={t('qualityMark.create.requirementsHelp')}
+          />
+          <NumberField name="years" label={t('qualityMark.create.years')} inputMode="numeric" value="1" required />
+          <EvidenceField label={t('qualityMark.create.paper')} required />
+        </Form>
+      </Card>
+    </>
   );
+  return { title, body, isNarrow: true };
 }

@@ -1,103 +1,98 @@
-import { PageHeader, type PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { allOf } from '../../api/all';
+import { Badge, EmptyState, LinkButton, MoreActions, PageHeader, Row, Table } from '../../components';
+import type { PageContent } from '../../frame';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../decisions';
 import { membersByName } from '../parties/members-by-name';
 import { Apply } from './apply';
 import { Audit } from './audit';
-import { markDocument, type Holder } from './query';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { markDocument, type Holder, type Mark } from './query';
 
 /** A quality mark: who has it and until when, with the forms to apply for it, to check products, and to give it up. */
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, format, linkTo, firm, who } = visit;
-  const { qualityMark: found, proposals } = await visit.query(markDocument, { id, firm: firm?.id ?? null });
-  if (!found) return undefined;
+  const { t, linkTo, firm, who } = visit;
+  const ask = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
+  const { qualityMark, proposals } = await ask(null);
+  if (!qualityMark) return undefined;
+  const holders = await allOf(async (after) => (after ? (await ask(after)).qualityMark : qualityMark)?.holders);
+  const found = { ...qualityMark, holders };
   const { requirements, evidence } = found.criteria.at(-1)!;
-  const holders = found.holders.nodes;
   // Coordinators can apply for any member that signed a paper.
   const members = !firm && who.me?.roles.includes('COORDINATOR') ? await membersByName(visit) : [];
-  return {
-    title: found.title,
-    body: (
-      <>
-        <PageHeader back={[linkTo('marks'), t('qualityMark.listTitle')]} title={found.title}>
-          <p>{requirements}</p>
-          {evidence.path && (
-            <p>
-              <a href={evidence.path}>{t('qualityMark.create.paper')}</a>
-            </p>
-          )}
-        </PageHeader>
-        <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
-        <Audit mark={found} />
-        <Holders visit={visit} holders={holders} />
-        <Apply visit={visit} mark={found} members={members} />
-      </>
-    ),
-    table: {
-      name: found.title,
-      head: [
-        t('purchase.fields.member'),
-        t('qualityMark.products'),
-        t('qualityMark.statusColumn'),
-        t('print.periodUntil'),
-      ],
-      rows: holders.map((one) => [
-        one.enterprise?.name,
-        productsOf(one),
-        stateOf(visit, one),
-        // The last day: the licence ends at the first moment after it.
-        endOf(one) && format.field(new Date(Date.parse(endOf(one)!) - 1).toISOString()),
-      ]),
-    },
-  };
+  const actions = (
+    <>
+      {evidence.path && (
+        <LinkButton href={evidence.path} icon="paper">
+          {t('qualityMark.create.paper')}
+        </LinkButton>
+      )}
+      <MoreActions of={found} />
+    </>
+  );
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('marks'), t('qualityMark.listTitle')]}
+        title={found.title}
+        note={requirements}
+        actions={actions}
+      />
+      <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
+      <Audit mark={found} />
+      <Apply visit={visit} mark={found} members={members} />
+      <Holders mark={found} />
+    </>
+  );
+  return { title: found.title, body };
 }
 
-/** When the latest licence ends. */
-const endOf = ({ licences }: Holder) => licences.at(-1)?.endsAt;
-
-/** Whether the member's licence is in force (its `standing`), and whether the member has applied for one. */
-const stateOf = ({ t }: MemberVisit, { standing, application }: Holder): string =>
-  joinWithCommas(standing && t(`qualityMark.standings.${standing}`), application && t('qualityMark.appliedFor'));
-
-/** The products for which the member has applied or, without an application, those that have the mark. */
-const productsOf = ({ licences, application }: Holder): string =>
-  (application ?? licences.at(-1))?.products.join(', ') ?? '';
-
-interface HoldersProps {
-  readonly visit: MemberVisit;
-  readonly holders: readonly Holder[];
+/** The last day of the latest licence, which ends at the first moment after it. */
+function lastDayOf({ licences }: Holder) {
+  const end = licences.at(-1)?.endsAt;
+  return end && { at: new Date(Date.parse(end) - 1).toISOString() };
 }
+
+const tones = { VALID: 'good', SUSPENDED: 'bad', REVOKED: 'bad', EXPIRED: undefined, GIVEN_UP: undefined } as const;
 
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
-function Holders({ visit, holders }: HoldersProps) {
-  const { t, format } = visit;
+function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
+  const { t } = useVisit();
   return (
-    <section>
-      <h2>{t('qualityMark.holders')}</h2>
-      {holders.length === 0 && <p>{t('qualityMark.noHolders')}</p>}
-      <ul class="rows large">
-        {holders.map((one) => {
-          const name = one.enterprise?.name ?? t('common.erasedName');
-          const end = endOf(one);
-          return (
-            <li>
-              <span>
-                {one.code ? <a href={`/marks/${one.code}`}>{name}</a> : name}
-                <small>{productsOf(one)}</small>
-              </span>
-              <span>
-                {stateOf(visit, one)}
-                {end && (
-                  <small>
-                    {t('print.periodUntil')} {format.lastDay(end)}
-                  </small>
-                )}
-              </span>
-            </li>
-          );
-        })}
-      </ul>
-    </section>
+    <Table
+      name={title}
+      title={t('qualityMark.holders')}
+      rows={holders}
+      hasSearch={holders.length > 10}
+      hasDownload
+      empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
+      columns={{
+        member: {
+          label: t('funding.member'),
+          value: (one) => one.enterprise?.name ?? t('common.erasedName'),
+          href: ({ code }) => (code ? `/marks/${code}` : undefined),
+        },
+        products: {
+          label: t('qualityMark.products'),
+          value: ({ licences, application }) => (application ?? licences.at(-1))?.products.join(', '),
+          place: 'full',
+        },
+        status: {
+          label: t('funding.status'),
+          value: ({ standing, application }) =>
+            joinWithCommas(
+              standing && t(`qualityMark.standings.${standing}`),
+              application && t('qualityMark.appliedFor'),
+            ),
+          cell: ({ standing, application }) => (
+            <Row>
+              {standing && <Badge tone={tones[standing]}>{t(`qualityMark.standings.${standing}`)}</Badge>}
+              {application && <Badge tone="wait">{t('qualityMark.appliedFor')}</Badge>}
+            </Row>
+          ),
+        },
+        until: { label: t('qualityMark.until'), value: lastDayOf },
+      }}
+    />
   );
 }

@@ -9,7 +9,7 @@ import { proposalFields } from '../decisions';
  */
 export const markDocument = graphql(
   `
-    query Mark($id: ID!, $firm: ID) {
+    query Mark($id: ID!, $firm: ID, $after: String) {
       qualityMark(id: $id) {
         id
         title
@@ -20,7 +20,11 @@ export const markDocument = graphql(
             path
           }
         }
-        holders(first: 100) {
+        holders(first: 100, after: $after) {
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
           nodes {
             code
             standing
@@ -58,5 +62,7 @@ export const markDocument = graphql(
   [proposalFields],
 );
 
-export type Mark = NonNullable<ResultOf<typeof markDocument>['qualityMark']>;
-export type Holder = Mark['holders']['nodes'][number];
+type Found = NonNullable<ResultOf<typeof markDocument>['qualityMark']>;
+export type Holder = Found['holders']['nodes'][number];
+/** With the holders of all pages. */
+export type Mark = Omit<Found, 'holders'> & { readonly holders: readonly Holder[] };

@@ -54,7 +54,7 @@ export function Figures({ statement: { uses, utilisation, costRecovery } }: { re
       {recovery !== null && (
         <Stat
           label={t('equipment.figures.recovery')}
-          value={format.percent(recovery)}
+          value={format.number(recovery, { style: 'percent', roundingMode: 'floor' })}
           note={t(Number(result.amount) < 0 ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount })}
         />
       )}
@@ -77,8 +77,7 @@ export async function financesTab(props: AssetProps) {
   const { costRecovery: sums, utilisation } = statement;
   const lines = (names: typeof incomes | typeof costs) =>
     names.map(
-      (name) =>
-        Number(sums[name].amount) !== 0 && ([t(`equipment.figures.${name}`), format.money(sums[name])] as const),
+      (name) => Number(sums[name].amount) !== 0 && ([t(`equipment.lines.${name}`), format.money(sums[name])] as const),
     );
   const rate = (amount: string | null, per: 'HOUR' | 'METER') =>
     amount && rateInWords(visit, asset, { amount, currency: asset.currency }, per);
@@ -105,7 +104,10 @@ export async function financesTab(props: AssetProps) {
                   t('equipment.figures.downtime'),
                   format.number(utilisation.downtimeHours, { maximumFractionDigits: 1 }),
                 ],
-                [t('equipment.figures.noShows'), t('equipment.figures.some', utilisation.noShows)],
+                [
+                  t('equipment.figures.noShows'),
+                  t('equipment.figures.some', { k: utilisation.noShows.k, n: utilisation.noShows.n }),
+                ],
               ]}
             />
           </Card>

@@ -1,3 +1,4 @@
+import { maySend } from '../../api/mutations';
 import { Badge, MoreActions, Notice, PageHeader, Steps, Tabs } from '../../components';
 import { isStaff, useVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
@@ -34,9 +35,9 @@ export function Header({ visit, asset }: AssetProps) {
   const tabs = [
     isOfficer && isUsed && tab('finances'),
     keepsIt && isUsed && tab('upkeep'),
-    isUsed && (isOfficer || asset.runs.nodes.length > 0) && tab('runs'),
+    isUsed && (maySend(asset, 'scheduleRun') || asset.runs.nodes.length > 0) && tab('runs'),
     (isUsed || phase === 'ACQUIRED') && (isOfficer || fundings.length > 0) && tab('funding'),
-    isOfficer && tab('settings'),
+    (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
   ];
   const stage = phase === 'ACQUIRED' ? 2 : Number(phase === 'PROPOSED' && fundings.at(-1)?.outcome === 'REACHED');
   return (

@@ -1,5 +1,5 @@
 // The rules by which members book an asset, in the forms that propose it and change them.
-import { Checkbox, Field, FieldGroup, NumberField, RadioField, SelectField, Stack } from '../../components';
+import { CheckboxWithFields, Field, NumberField, RadioField, SelectField, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { Asset } from './asset.query';
 
@@ -59,13 +59,15 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
             const row = `each.rules.openingHours.${index}.`;
             const { start, end } = opening ?? workingHours;
             return (
-              <FieldGroup label={format.dayOfWeek(place)}>
-                <Checkbox name={row} value={`weekday=${weekday}`} checked={opening !== undefined}>
-                  {t('equipment.open')}
-                </Checkbox>
+              <CheckboxWithFields
+                name={row}
+                value={`weekday=${weekday}`}
+                checked={opening !== undefined}
+                label={format.dayOfWeek(place)}
+              >
                 <Field name={`${row}start`} label={t('equipment.booking.from')} value={start} size={5} />
                 <Field name={`${row}end`} label={t('equipment.booking.until')} value={end} size={5} />
-              </FieldGroup>
+              </CheckboxWithFields>
             );
           })}
         </Stack>

@@ -97,7 +97,7 @@ export function Prices({ asset }: { readonly asset: Asset }) {
           ...coming.map(
             ({ startsAt, member, basis }) =>
               [
-                t('equipment.prices.from', { day: format.shortDay(startsAt) }),
+                t('equipment.priceFrom', { day: format.shortDay(startsAt) }),
                 rateInWords(visit, asset, member, basis),
               ] as const,
           ),

@@ -54,6 +54,15 @@ describe('A decision of the members', () => {
     expect(story.consortium.officers.isEmpty()).toBe(true);
   });
 
+  it('can answer any other question, which needs its text and which officers can’t decide', () => {
+    const story = new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '5000' }) }).elects();
+    const motion: Motion = { subject: 'RESOLUTION', text: 'Shall we open on Sundays?' };
+    expect(story.calls([{ subject: 'RESOLUTION' }]).refusal?.code).toBe('WRONG_MOTION');
+    expect(story.tries(MakeOfficerDecision, { motion }, officer).refusal?.code).toBe('RESERVED');
+    expect(story.decides(motion)).toEqual(['PASSED']);
+    expect(story.events.at(-1)).toMatchObject({ type: 'DecisionTaken', data: { motion } });
+  });
+
   it('replaces the holder of an office', () => {
     const story = new ConsortiumStory().elects();
     story.knows(treasurer).decides({ subject: 'ELECT', personId: treasurer, office: 'CHAIR' });

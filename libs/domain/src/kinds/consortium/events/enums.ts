@@ -25,6 +25,7 @@ export const subjectSchema = enumSchema('DecisionSubject', 'A kind of decision o
     'Pay an amount to the members, in proportion to their shares, from what the consortium has beyond capital and reserves.',
   GUARANTEE: 'Guarantee a part of a member’s debt.',
   DISSOLVE: 'Dissolve the consortium. What is left is shared once the last accounts are approved.',
+  RESOLUTION: 'Answer any other question, given in `text`. The result is recorded, and the system changes nothing.',
 });
 export type Subject = Static<typeof subjectSchema>;
 

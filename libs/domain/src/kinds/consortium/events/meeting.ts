@@ -39,6 +39,7 @@ export const motionSchema = named(
     part: optional(fractionSchema, 'GUARANTEE: the part of the outstanding debt that is covered, such as "7/10".'),
     dueAt: optional(instantSchema, 'BORROW: when the loan is paid back.'),
     closesAt: optional(instantSchema, 'CALL_CAPITAL: the deadline for pledges.'),
+    text: optional(nameSchema, 'RESOLUTION: the question, to be answered with yes or no. It can’t be erased.'),
   }),
 );
 export type Motion = Static<typeof motionSchema>;

@@ -183,6 +183,7 @@ const effects: Readonly<Record<Subject, Effect>> = {
   AWARD: () => [],
   SPEND: () => [],
   BORROW: () => [],
+  RESOLUTION: () => [],
   PAY_OUT: dividendEvents,
   GUARANTEE: guaranteeIssuedEvents,
   // A registered consortium is dissolved once its last accounts are approved. One that is not registered is given up.

@@ -129,6 +129,7 @@ const kinds: Readonly<Record<Subject, Kind>> = {
   PAY_OUT: { takes: ['amount'], refuses: isCoveredBySurplus, byMeetingOnly: true },
   GUARANTEE: { takes: ['enterpriseId', 'supplierId', 'amount', 'part'], refuses: canBeGuaranteed },
   DISSOLVE: { takes: [], refuses: alwaysPossible, ...byMeetingAtAnyTime },
+  RESOLUTION: { takes: ['text'], refuses: alwaysPossible, ...byMeetingAtAnyTime },
 };
 
 /** The refusal if this can't be decided by members or officers at present. */

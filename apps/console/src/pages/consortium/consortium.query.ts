@@ -1,0 +1,66 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { balanceFields } from '../balance';
+import { proposalFields } from '../decisions';
+import { fundingFields } from '../funding/query';
+import { rejectedPaperFields } from '../rejected-papers';
+import { foundingFields } from './founding';
+
+// The book of a consortium has the same id as the consortium. `$firm` is used in `FoundingFields`.
+export const consortiumDocument = graphql(
+  `
+    query Consortium($id: ID!, $firm: ID) {
+      consortium(id: $id) {
+        id
+        title
+        phase
+        shares
+        accounts {
+          perShare {
+            amount
+            currency
+          }
+        }
+        officers {
+          office
+          person {
+            id
+            name
+          }
+        }
+        capTable {
+          shares
+          enterprise {
+            id
+            name
+          }
+        }
+        meetings(first: 50) {
+          nodes {
+            id
+            title
+            startsAt
+            isCancelled
+            items {
+              reportId
+            }
+          }
+        }
+        fundings {
+          ...FundingFields
+        }
+        ...FoundingFields
+        ...RejectedPapers
+      }
+      balanceSheet(book: $id) {
+        ...BalanceFields
+      }
+      proposals {
+        ...ProposalFields
+      }
+    }
+  `,
+  [balanceFields, fundingFields, foundingFields, proposalFields, rejectedPaperFields],
+);
+
+export type Consortium = NonNullable<ResultOf<typeof consortiumDocument>['consortium']>;

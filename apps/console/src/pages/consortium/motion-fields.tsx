@@ -1,0 +1,140 @@
+// The fields of a motion, for an agenda and for a decision of officers.
+import { DateField, Field, MoneyField, SelectByName, SelectField } from '../../components';
+import { useVisit, type Visit } from '../../visit';
+import type { MeetingCallData } from './call.query';
+import { ruleValue } from './statutes';
+
+/** For each kind of motion, the fields to fill in: what its question does not name already. */
+const fieldsOf = {
+  ADMIT: [],
+  TRANSFER: [],
+  DISMISS: [],
+  APPROVE_ACCOUNTS: ['amount'],
+  PAY_OUT: ['amount'],
+  SPEND: ['amount'],
+  CALL_CAPITAL: ['amount', 'closesAt'],
+  INVEST: ['assetId', 'amount'],
+  AWARD: ['purchaseId', 'amount'],
+  BORROW: ['supplierId', 'amount', 'dueAt'],
+  GUARANTEE: ['enterpriseId', 'supplierId', 'amount', 'part'],
+  CHANGE_STATUTES: ['rules'],
+  EXCLUDE: ['enterpriseId'],
+  DISSOLVE: [],
+} as const;
+type Subject = keyof typeof fieldsOf;
+type FieldName = (typeof fieldsOf)[Subject][number];
+
+export interface Motion {
+  readonly label: string;
+  /** What the label says already. */
+  readonly values: { readonly subject: Subject } & Readonly<Record<string, string>>;
+  readonly fields: readonly FieldName[];
+}
+
+type Things = readonly { readonly id: string; readonly name: string | null }[];
+
+/** The things to choose from in each field. The `book` of an asset or a purchase is the consortium that owns it. */
+function choicesIn({
+  consortium,
+  sharedAssets,
+  bulkPurchases,
+  suppliers,
+}: MeetingCallData): Partial<Record<FieldName, Things>> {
+  const ownThings = (things: MeetingCallData['sharedAssets']) =>
+    (things?.nodes ?? []).flatMap(({ id, title, book }) => (book?.id === consortium!.id ? { id, name: title } : []));
+  return {
+    enterpriseId: consortium!.capTable.flatMap(({ enterprise }) => enterprise ?? []),
+    supplierId: suppliers?.nodes ?? [],
+    assetId: ownThings(sharedAssets),
+    purchaseId: ownThings(bulkPurchases),
+  };
+}
+
+const general = [
+  'APPROVE_ACCOUNTS',
+  'PAY_OUT',
+  'SPEND',
+  'CALL_CAPITAL',
+  'INVEST',
+  'AWARD',
+  'BORROW',
+  'GUARANTEE',
+  'CHANGE_STATUTES',
+  'EXCLUDE',
+  'DISSOLVE',
+] as const;
+
+/**
+ * A motion about each signer and each officer, and one of each other kind, unless it has nothing to choose from. A signer
+ * joins the consortium or, if there is a `seller`, takes over that member's shares.
+ */
+export function motionsIn({ t }: Visit, data: MeetingCallData): Motion[] {
+  const { signatures, officers } = data.consortium!;
+  const choices = choicesIn(data);
+  const about = (subject: 'ADMIT' | 'TRANSFER' | 'DISMISS', field: string, one: Things[number] | null): Motion => ({
+    label: t(`meeting.subjectsAbout.${subject}`, { who: one?.name ?? t('common.erasedName') }),
+    values: { subject, [field]: one?.id ?? '' },
+    fields: [],
+  });
+  return [
+    ...signatures.map(({ enterprise, seller }) => about(seller ? 'TRANSFER' : 'ADMIT', 'enterpriseId', enterprise)),
+    ...officers.map(({ person }) => about('DISMISS', 'personId', person)),
+    ...general
+      .filter((subject) => fieldsOf[subject].every((field) => choices[field]?.length !== 0))
+      .map((subject) => ({ label: t(`meeting.subjects.${subject}`), values: { subject }, fields: fieldsOf[subject] })),
+  ];
+}
+
+interface MotionFieldProps {
+  readonly field: FieldName;
+  /** The prefix of the names of its fields. */
+  readonly row: string;
+  readonly of: MeetingCallData;
+}
+
+export function MotionField({ field, row, of }: MotionFieldProps) {
+  const { t } = useVisit();
+  const { currency } = of.consortium!;
+  const name = `${row}${field}`;
+  switch (field) {
+    case 'amount':
+      return <MoneyField name={name} label={t('funding.amount', { currency })} currency={currency} />;
+    case 'closesAt':
+    case 'dueAt':
+      return (
+        <DateField
+          name={name}
+          sentMoment="end"
+          label={t(field === 'dueAt' ? 'meeting.call.until' : 'funding.lastDay')}
+        />
+      );
+    case 'part':
+      return <Field name={name} label={t('meeting.call.guaranteedPart')} size={6} />;
+    case 'rules':
+      return <AmendmentFields row={row} of={of} />;
+    default:
+      return <SelectByName name={name} label={t(`meeting.call.about.${field}`)} of={choicesIn(of)[field]} />;
+  }
+}
+
+/** A clause and its new value. Each option contains the other fields of its rule, which `requestsIn` reads from `with`. */
+function AmendmentFields({ row, of }: Omit<MotionFieldProps, 'field'>) {
+  const visit = useVisit();
+  const { t } = visit;
+  const options = of.consortium!.rules.map(({ rule, subject, value, clause }) => {
+    const fields = { 'rules.0.rule': rule, 'rules.0.clause': clause, ...(subject && { 'rules.0.subject': subject }) };
+    const text = `${clause}, ${t(`consortium.statutes.rules.${rule}`)}: ${ruleValue(visit, { rule, value })}`;
+    return [new URLSearchParams(fields).toString(), text] as const;
+  });
+  return (
+    <>
+      <SelectField name={`${row}with`} label={t('meeting.call.clause')} options={Object.fromEntries(options)} />
+      <Field
+        name={`${row}rules.0.value`}
+        label={t('meeting.call.newValue')}
+        hint={t('meeting.call.newValueHelp')}
+        size={6}
+      />
+    </>
+  );
+}

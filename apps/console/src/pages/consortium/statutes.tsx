@@ -1,0 +1,53 @@
+import { maySend } from '../../api/mutations';
+import { Card, Facts, FoldedForm } from '../../components';
+import { useVisit, type Visit } from '../../visit';
+import { Rate, rateOf } from '../exchange';
+import type { Founding } from './founding';
+
+type Rule = Pick<Founding['rules'][number], 'rule' | 'value'>;
+
+const amounts: readonly Rule['rule'][] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_UP_TO'];
+
+/** The value of a rule as people say it. */
+export function ruleValue({ t, format }: Visit, { rule, value }: Rule, currency = ''): string {
+  if (rule === 'VOTES_BY_SHARES')
+    return t(Number(value) === 0 ? 'consortium.votes.byMember' : 'consortium.votes.byShare');
+  return amounts.includes(rule) && !value.includes('/') ? `${format.number(value)} ${currency}`.trim() : value;
+}
+
+/**
+ * The rules of the statutes and, where they have none, those of the law. `exchange` is set if the amounts in the
+ * statutes are in another currency than the association's.
+ */
+export function Statutes({ of }: { readonly of: Founding }) {
+  const visit = useVisit();
+  const { t } = visit;
+  const { id: consortiumId, statutesVersion, rules, law, exchange, currency } = of;
+  const ownRules = new Set(rules.map(({ rule }) => rule));
+  const facts = [...rules, ...law.filter(({ rule }) => !ownRules.has(rule))].map((one) => {
+    const label = (
+      <>
+        {t(`consortium.statutes.rules.${one.rule}`)} <small>{one.clause}</small>
+      </>
+    );
+    return [label, ruleValue(visit, one, exchange?.currency ?? currency)] as const;
+  });
+  return (
+    <Card
+      title={t('consortium.statutes.title')}
+      note={exchange && rateOf(visit, exchange, { of: currency, named: exchange.currency })}
+    >
+      <Facts of={facts} />
+      {exchange && maySend(of, 'draftStatutes') && (
+        <FoldedForm
+          title={t('purchase.exchange.correct')}
+          mutation="draftStatutes"
+          values={{ consortiumId, statutesVersion, 'exchange.currency': exchange.currency }}
+          submit={t('common.save')}
+        >
+          <Rate of={currency} named={exchange.currency} required />
+        </FoldedForm>
+      )}
+    </Card>
+  );
+}
