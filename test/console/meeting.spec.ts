@@ -56,7 +56,7 @@ describe('A meeting', () => {
     await third.getByText('Presser 0 votes for Presser 2.').waitFor();
 
     await moveClock(server, '2026-02-02T08:00:00Z');
-    const vote = voter.getByRole('link', { name: 'Vote' });
+    const vote = voter.getByRole('listitem').filter({ hasText: 'Vote' }).getByRole('link');
     await eventually(
       () => voter.goto(`${server.url}/village`).then(() => vote.count()),
       (count) => count > 0,

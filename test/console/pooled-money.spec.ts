@@ -93,6 +93,7 @@ describe('Members pool money, in the pages alone', () => {
     }
     await coordinator.goto(machine);
     await send(coordinator, 'Request payment');
+    await openTask(coordinator, 'Record the purchase');
     await send(coordinator, 'Record purchase', { 'Purchase price': '60,000', 'Expected life': '10' });
     await approve(treasurer, machine);
 

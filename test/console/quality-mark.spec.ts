@@ -34,8 +34,8 @@ describe('A quality mark, in the pages of two officers and a member', () => {
     await openTask(treasurer, 'Record a check of products');
     await send(treasurer, 'Record check', { Findings: 'No additives.' });
     await openTask(coordinator, 'Approve this decision on the quality mark?');
-    await coordinator.getByText('Presser 0, give the mark').waitFor();
-    await send(coordinator, 'Yes');
+    expect(await coordinator.getByRole('main').innerText()).toMatch(/Decision\s+give the mark\s+Member\s+Presser 0/);
+    await send(coordinator, 'Approve');
     expect(await standing()).toMatch(/Niger seed oil[^]*valid[^]*5 Jan 2027/);
   });
 
@@ -56,7 +56,7 @@ describe('A quality mark, in the pages of two officers and a member', () => {
     await openTask(member, 'Answer the findings');
     await send(member, 'Send answer', { 'Answer the findings': 'One barrel only.' });
     await coordinator.goto(mark);
-    await send(coordinator, 'Yes');
+    await send(coordinator, 'Approve');
     expect(await standing()).toContain('suspended');
     await send(member, 'Give up the mark');
     expect(await standing()).toContain('given up');

@@ -56,6 +56,7 @@ export const assetKind: Kind = {
 /** The steps of a coordinator before members can book an asset. */
 const steps: Readonly<Partial<Record<AssetPhase, readonly string[]>>> = {
   PROPOSED: ['recordAcquisition'],
+  FUNDING: ['recordAcquisition'],
   ACQUIRED: ['commissionAsset'],
 };
 
@@ -67,8 +68,12 @@ async function toFundOrCommission(
   models: ReadModels,
 ): Promise<ToDo[]> {
   const funding = assets.filter(({ phase }) => phase === 'FUNDING').map(({ id }) => id);
-  const isReady = async ({ id, phase }: AssetDocument): Promise<boolean> =>
-    phase !== 'PROPOSED' || !(await costWaits(id, viewer, models));
+  const isFunded = async (id: string) =>
+    (await models.fundings.of(viewer.association, id)).at(-1)?.outcome === 'REACHED';
+  const isReady = async ({ id, phase }: AssetDocument): Promise<boolean> => {
+    if (phase === 'FUNDING' && !(await isFunded(id))) return false;
+    return (phase !== 'PROPOSED' && phase !== 'FUNDING') || !(await costWaits(id, viewer, models));
+  };
   const underway = (viewer.hasOfficeAnywhere ? await filterAsync(assets, isReady) : []).map(({ id, phase }) => ({
     id,
     steps: steps[phase] ?? [],

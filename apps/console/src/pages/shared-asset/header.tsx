@@ -3,19 +3,32 @@ import { Badge, MoreActions, Notice, PageHeader, Steps, Tabs } from '../../compo
 import { isStaff, useVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
+import { priceWaits } from './steps';
 import { currentTariff, rateInWords } from './tariff';
 
 const tones = {
   PROPOSED: undefined,
   FUNDING: 'wait',
+  FUNDED: 'wait',
   ACQUIRED: 'wait',
   AVAILABLE: 'good',
   OUT_OF_SERVICE: 'bad',
   RETIRED: undefined,
 } as const;
 
-export const PhaseBadge = ({ phase }: Pick<Asset, 'phase'>) => (
-  <Badge tone={tones[phase]}>{useVisit().t(`equipment.phases.${phase}`)}</Badge>
+interface Phased extends Pick<Asset, 'phase'> {
+  readonly fundings: readonly { readonly outcome: string | null }[];
+}
+
+/** The phase that people see. The API's stays `FUNDING` after the funding has ended. */
+export function phaseOf({ phase, fundings }: Phased): keyof typeof tones {
+  const outcome = fundings.at(-1)?.outcome;
+  if (phase !== 'FUNDING' || !outcome) return phase;
+  return outcome === 'REACHED' ? 'FUNDED' : 'PROPOSED';
+}
+
+export const PhaseBadge = ({ of }: { readonly of: Phased }) => (
+  <Badge tone={tones[phaseOf(of)]}>{useVisit().t(`equipment.phases.${phaseOf(of)}`)}</Badge>
 );
 
 export const isBeingSetUp = ({ phase }: Asset): boolean => ['PROPOSED', 'FUNDING', 'ACQUIRED'].includes(phase);
@@ -39,13 +52,13 @@ export function Header({ visit, asset }: AssetProps) {
     (isUsed || phase === 'ACQUIRED') && (isOfficer || fundings.length > 0) && tab('funding'),
     (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
   ];
-  const stage = phase === 'ACQUIRED' ? 2 : Number(phase === 'PROPOSED' && fundings.at(-1)?.outcome === 'REACHED');
+  const stage = phase === 'ACQUIRED' ? 2 : Number(phaseOf(asset) === 'FUNDED' || priceWaits(asset));
   return (
     <>
       <PageHeader
         back={[linkTo('equipment'), t('equipment.title')]}
         title={title}
-        badge={<PhaseBadge phase={phase} />}
+        badge={<PhaseBadge of={asset} />}
         actions={<MoreActions of={asset} />}
         note={tariff && rateInWords(visit, asset, tariff.member, tariff.basis)}
       />

@@ -4,7 +4,7 @@ import { EmptyState, LinkButton, PageHeader, Table } from '../../components';
 import type { Page } from '../../page';
 import { addMachine } from './add';
 import { asset } from './asset';
-import { PhaseBadge } from './header';
+import { PhaseBadge, phaseOf } from './header';
 import { isCoordinator } from './on-behalf';
 import { currentTariff, rateInWords } from './tariff';
 
@@ -20,6 +20,9 @@ const document = graphql(`
         title
         phase
         meterUnit
+        fundings {
+          outcome
+        }
         tariffs {
           basis
           startsAt
@@ -66,8 +69,8 @@ export const equipment: Page = async (visit, id, tab) => {
           price: { label: t('equipment.prices.member'), value: priceOf, place: 'full' },
           status: {
             label: t('funding.status'),
-            value: (one) => t(`equipment.phases.${one.phase}`),
-            cell: (one) => <PhaseBadge phase={one.phase} />,
+            value: (one) => t(`equipment.phases.${phaseOf(one)}`),
+            cell: (one) => <PhaseBadge of={one} />,
             place: 'key',
           },
         }}

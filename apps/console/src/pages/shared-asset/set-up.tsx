@@ -9,7 +9,7 @@ import { FundingSteps, isFunded, membersToPledgeFor } from '../funding/steps';
 import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
 import { RejectedPapers } from '../rejected-papers';
 import type { AssetProps } from './asset.query';
-import { AssetSteps, priceWaits, stepsBeforeService } from './steps';
+import { AssetSteps, isToBeBought, priceWaits, stepsBeforeService } from './steps';
 import { Prices } from './tariff';
 
 const suppliersDocument = graphql(`
@@ -35,7 +35,7 @@ export const suppliersFor = async ({ visit }: AssetProps) =>
 async function money({ visit, asset }: AssetProps) {
   const { firm } = visit;
   const funding = asset.fundings.at(-1);
-  const needsMoney = asset.phase === 'PROPOSED' && !isFunded(asset) && !priceWaits(asset);
+  const needsMoney = isToBeBought(asset) && !isFunded(asset) && !priceWaits(asset);
   return (
     <>
       {firm && <Contribution firm={firm} action={asset} />}
@@ -58,7 +58,7 @@ export async function setUpTab(props: AssetProps) {
   const { visit, asset } = props;
   const suppliers = await suppliersFor(props);
   const steps = stepsBeforeService(asset);
-  const isMoneyFirst = asset.phase === 'PROPOSED' && !isFunded(asset);
+  const isMoneyFirst = isToBeBought(asset) && !isFunded(asset);
   const ownSteps = !visit.firm && (
     <>
       {steps.includes('recordAcquisition') && <FindSupplier visit={visit} of={suppliers} />}

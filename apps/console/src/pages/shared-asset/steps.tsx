@@ -10,7 +10,7 @@ import {
 } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
 import { CreditorField, type Suppliers } from '../funding/creditor';
-import { offered } from '../funding/steps';
+import { isOpen, offered } from '../funding/steps';
 import { NextSteps } from '../next-steps';
 import type { Asset, AssetProps } from './asset.query';
 import { canSayWhen } from './exchanges';
@@ -18,9 +18,12 @@ import { isCoordinator } from './on-behalf';
 import { otherRules, RulesFields } from './rules';
 import { HirePriceFields, TariffFields } from './tariff';
 
+/** The phase stays `FUNDING` until the purchase, also once the funding is closed. */
+export const isToBeBought = ({ phase }: Pick<Asset, 'phase'>): boolean => phase === 'PROPOSED' || phase === 'FUNDING';
+
 /** Whether the price of the asset waits for a second person. */
-export const priceWaits = ({ phase, proposals }: Asset): boolean =>
-  (phase === 'PROPOSED' || phase === 'FUNDING') && proposals.some(({ kind }) => kind === 'INVOICE');
+export const priceWaits = (asset: Asset): boolean =>
+  isToBeBought(asset) && asset.proposals.some(({ kind }) => kind === 'INVOICE');
 
 type Step = keyof ReturnType<typeof fieldsFor>;
 
@@ -73,7 +76,7 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
 /** What a coordinator still does before members can book the asset, the next step first. */
 export const stepsBeforeService = (asset: Asset): Step[] =>
   offered({
-    recordAcquisition: asset.phase === 'PROPOSED' && !priceWaits(asset),
+    recordAcquisition: isToBeBought(asset) && !isOpen(asset) && !priceWaits(asset),
     setTariff: asset.phase === 'ACQUIRED' && asset.tariffs.length === 0,
     commissionAsset: asset.phase === 'ACQUIRED',
     declareHireBaseline: asset.phase === 'ACQUIRED' && asset.hireBaselines.length === 0,
