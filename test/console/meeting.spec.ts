@@ -145,7 +145,10 @@ describe('A meeting', () => {
     for (const count of ['For 1', 'Against 2', 'Abstained 1']) await chair.getByText(count).first().waitFor();
     for (let count = 0; count < 4; count++)
       await chair.getByRole('button', { name: 'Approve', exact: true }).first().click();
-    const outcomes = await chair.locator('section > header > .badge').allInnerTexts();
+    const outcomes = await chair
+      .locator('section', { hasText: /Item \d of 4/ })
+      .locator('header > .badge')
+      .allInnerTexts();
     expect(outcomes).toEqual(['Not passed', 'Passed', 'Not elected', 'Passed']);
     expect(await chair.getByRole('link', { name: 'Signed attendance list' }).count()).toBe(4);
 

@@ -102,6 +102,7 @@ describe('Members pool money, in the pages alone', () => {
     await send(coordinator, 'Save price', { 'Price for members': '2', 'No-show fee': '50' });
     await send(coordinator, 'Save hire price', { 'Hire price': '3', 'Quoted by': 'Mill in Adama' });
     await approve(verifier, machine);
+    await openTask(coordinator, 'Put it into service');
     await send(coordinator, 'Open bookings', { 'Meter reading': '100' });
     await first.goto(machine);
     await first.getByText('50.00 ETB').waitFor();

@@ -11,6 +11,10 @@ interface Underway {
   readonly steps: readonly string[];
 }
 
+/** Asked in advance, a command has no input. A missing meter reading is one of the fields that its form asks for. */
+const isNoObstacle = (refusal?: { readonly code: string } | null): boolean =>
+  !refusal || refusal.code === 'READING_NEEDED';
+
 /** The next step of each joint action, where the viewer has a role and may take it now. */
 export async function nextSteps(
   target: CommandTarget,
@@ -25,7 +29,9 @@ export async function nextSteps(
       if (steps.length === 0 || !(await viewer.within(id)).hasOffice) return [];
       // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
       const commands = await actionsOn(target, { [target.id]: id }, viewer, models, steps);
-      const next = steps.find((step) => commands.some(({ command, refusal }) => command === step && !refusal));
+      const next = steps.find((step) =>
+        commands.some(({ command, refusal }) => command === step && isNoObstacle(refusal)),
+      );
       return next ? [{ command: next, dueAt: null, subjectId: id }] : [];
     }),
   );

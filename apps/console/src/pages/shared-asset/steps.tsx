@@ -58,9 +58,9 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
     // `viewerActions` lists no actions on a single booking. This one is also possible once the asset is retired.
     if (step === 'correctUse')
       return isCoordinator(visit) && canSayWhen(visit, asset) && Boolean(asset.used?.nodes.length);
-    // A higher price needs notice, so the API says that `setTariff` is not possible now. It is possible for a later
-    // day, for the same people who may change the rules.
-    return maySend(asset, step) || (step === 'setTariff' && maySend(asset, 'changeAccessRules'));
+    // The API refuses these two in advance: a higher price needs a later day, and a meter needs its first reading. With
+    // those, they are possible for the same people who may change the rules.
+    return maySend(asset, step === 'setTariff' || step === 'commissionAsset' ? 'changeAccessRules' : step);
   };
   return (
     <NextSteps
