@@ -1,9 +1,10 @@
+import { Badge, Card, Checks, Task, Tasks } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { folders } from '../results';
 import type { Action, Cluster, Plan, Training } from './query';
 import { Ready } from './ready';
 import { TrainingRow } from './training';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { dotted } from '../order-round/words';
 
 interface ActivitiesProps {
   readonly visit: MemberVisit;
@@ -22,13 +23,9 @@ export function Activities({ visit, clusterId, cluster, plan, actions, trainings
   const activities = plan?.activities ?? [];
   const plannedActionIds = new Set(activities.flatMap((one) => one.actions.map(({ id }) => id)));
   const row = ({ __typename, id, title, stage, result }: ActivitiesProps['actions'][number]) => (
-    <li>
-      <span>
-        <a href={linkTo(folders[__typename]!, id)}>{title}</a>
-        {result && <small>{result}</small>}
-      </span>
-      <span>{t(`programme.actionStages.${stage}`)}</span>
-    </li>
+    <Task title={title} href={linkTo(folders[__typename]!, id)} note={result}>
+      <Badge>{t(`programme.actionStages.${stage}`)}</Badge>
+    </Task>
   );
   const trainingRows = (belongs: (activity: string | null) => boolean) =>
     trainings
@@ -41,39 +38,34 @@ export function Activities({ visit, clusterId, cluster, plan, actions, trainings
   return (
     <>
       {plan && plan.objectives.length > 0 && (
-        <section>
-          <h2>{t('programme.plan.objectives')}</h2>
-          <ul>
-            {plan.objectives.map((objective) => (
-              <li>{objective}</li>
-            ))}
-          </ul>
-        </section>
+        <Card title={t('programme.plan.objectives')}>
+          <Checks of={plan.objectives.map((text) => ({ text }))} />
+        </Card>
       )}
       {activities.map((activity) => (
-        <section>
-          <h2>{activity.name}</h2>
-          <p class="small">
-            {joinWithCommas(
-              activity.responsible,
-              t('programme.deadline', { day: format.lastDay(activity.dueAt ?? plan!.endsAt) }),
-            )}
-          </p>
-          {/* Members say whether they would take part only in the current plan, which is the last one. */}
-          {cluster && plan === cluster.plans.at(-1) && (
-            <Ready visit={visit} cluster={cluster} activity={activity.name} />
+        <Card
+          title={activity.name}
+          note={dotted(
+            activity.responsible,
+            t('programme.deadline', { day: format.lastDay(activity.dueAt ?? plan!.endsAt) }),
           )}
-          <ul class="rows">
+          // Members say whether they would take part only in the current plan, which is the last one.
+          action={
+            cluster &&
+            plan === cluster.plans.at(-1) && <Ready visit={visit} cluster={cluster} activity={activity.name} />
+          }
+          isFlush
+        >
+          <Tasks>
             {actions.filter(({ id }) => activity.actions.some((one) => one.id === id)).map(row)}
             {trainingRows((name) => name === activity.name)}
-          </ul>
-        </section>
+          </Tasks>
+        </Card>
       ))}
       {others.length > 0 && (
-        <section>
-          <h2>{t('programme.unplanned')}</h2>
-          <ul class="rows">{others}</ul>
-        </section>
+        <Card title={t(plan ? 'programme.unplanned' : 'programme.levels.ACTIVITY')} isFlush>
+          <Tasks>{others}</Tasks>
+        </Card>
       )}
     </>
   );

@@ -1,13 +1,15 @@
 import {
-  SelectField,
+  Card,
   DateField,
+  EvidenceField,
+  Facts,
   Field,
-  LongTextField,
   FoldedForm,
   FormWithReason,
-  EvidenceField,
+  LongTextField,
+  SelectField,
   showsNextRow,
-} from '../../forms';
+} from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
@@ -29,36 +31,37 @@ export function Bodies({ visit: { t, format }, cluster: { id: clusterId, bodies,
       const minutesOfBody = minutes.filter((one) => one.body === body);
       if (!isPlanner && seats.length + minutesOfBody.length === 0) return null;
       return (
-        <section>
-          <h2>{name}</h2>
-          <ul class="rows">
-            {seats.map((seat) => (
-              <li>
-                {seat.name ?? t('common.erasedName')}
-                <span>{t(`programme.bodies.stakeholders.${seat.stakeholder}`)}</span>
-              </li>
-            ))}
-            {minutesOfBody.map(({ id, heldAt, decided, evidence }) => (
-              <li class="item">
-                <span class="lines">
-                  {decided}
-                  <small>
-                    <PaperLink evidence={evidence}>{format.day(heldAt)}</PaperLink>
-                  </small>
-                </span>
-                {isPlanner && (
-                  <FormWithReason
-                    title={t('programme.bodies.voidMinutes')}
-                    mutation="voidClusterMinutes"
-                    values={{ clusterId, minutesId: id }}
-                  />
-                )}
-              </li>
-            ))}
-          </ul>
+        <Card title={name}>
+          {seats.length > 0 && (
+            <Facts
+              of={seats.map((seat) => [
+                seat.name ?? t('common.erasedName'),
+                t(`programme.bodies.stakeholders.${seat.stakeholder}`),
+              ])}
+            />
+          )}
+          {minutesOfBody.map(({ id, heldAt, decided, evidence }) => (
+            <div>
+              <h3>
+                <PaperLink evidence={evidence}>
+                  {t('programme.bodies.meetingOf', { day: format.day(heldAt) })}
+                </PaperLink>
+              </h3>
+              {decided.split('\n').map((line) => (
+                <p>{line}</p>
+              ))}
+              {isPlanner && (
+                <FormWithReason
+                  title={t('programme.bodies.voidMinutes')}
+                  mutation="voidClusterMinutes"
+                  values={{ clusterId, minutesId: id }}
+                />
+              )}
+            </div>
+          ))}
           {isPlanner && <SeatsForm seats={seats} values={{ clusterId, body }} />}
           {isPlanner && <MinutesForm values={{ clusterId, body }} />}
-        </section>
+        </Card>
       );
     },
   );
@@ -72,9 +75,14 @@ interface FormProps {
 function SeatsForm({ seats, values }: FormProps & { readonly seats: Cluster['bodies'][number]['seats'] }) {
   const { t } = useVisit();
   return (
-    <FoldedForm title={t('programme.bodies.fillSeats')} mutation="seatClusterBody" values={values}>
+    <FoldedForm
+      title={t('programme.bodies.fillSeats')}
+      mutation="seatClusterBody"
+      values={values}
+      submit={t('programme.bodies.saveSeats')}
+    >
       {withEmptyRows(seats, 10).map((seat, row) => (
-        <fieldset class="line">
+        <fieldset class="inline">
           <Field
             name={`seats.${row}.name`}
             label={t('programme.bodies.seatHolder')}
@@ -90,7 +98,6 @@ function SeatsForm({ seats, values }: FormProps & { readonly seats: Cluster['bod
           />
         </fieldset>
       ))}
-      <button>{t('common.save')}</button>
     </FoldedForm>
   );
 }
@@ -102,7 +109,7 @@ function MinutesForm({ values }: FormProps) {
       title={t('programme.bodies.recordMeeting')}
       mutation="recordClusterMinutes"
       values={values}
-      class="line"
+      submit={t('programme.bodies.saveMinutes')}
     >
       <DateField
         name="heldAt"
@@ -113,7 +120,6 @@ function MinutesForm({ values }: FormProps) {
       />
       <LongTextField name="decided" label={t('programme.bodies.decisions')} />
       <EvidenceField required />
-      <button>{t('common.save')}</button>
     </FoldedForm>
   );
 }

@@ -1,9 +1,12 @@
+import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
+import { Card, Checks, Columns, LineChart } from '../../components';
+import type { PageContent } from '../../frame';
 import { Links } from '../../pictures/links';
-import { OverTime } from '../../pictures/over-time';
 import type { MemberVisit } from '../../visit';
 import { PeriodForm, periodIn } from '../print/period';
+import { ClusterHeader, type Chosen } from './header';
+import { monthEndingAt, monthsBefore } from './months';
 
 /**
  * `ties` counts the members that joint actions link. `withoutAgent` leaves out joint actions in which a development
@@ -13,6 +16,7 @@ const document = graphql(`
   query Cycle($id: ID!, $start: DateTime!, $end: DateTime!) {
     cluster(id: $id) {
       months(start: $start, end: $end) {
+        asOf
         members
         plans
         trained
@@ -47,74 +51,79 @@ const parts = {
   trust: ['kept', 'linked'],
 } as const;
 
-const year = 365 * 86_400_000;
+type Cluster = NonNullable<ResultOf<typeof document>['cluster']>;
+
+function Months({ visit, months }: { readonly visit: MemberVisit; readonly months: NonNullable<Cluster['months']> }) {
+  const { t, format } = visit;
+  const labels = months.map(({ asOf }) => monthEndingAt(visit, asOf));
+  const chart = (figure: (typeof parts)[keyof typeof parts][number]) => {
+    // The share of obligations that were kept is null if there were none. 0 % would mean that all were broken.
+    const values = months.map((month) => (month[figure] === null ? null : Math.round(Number(month[figure]))));
+    const [label, last = null] = [t(`programme.cycle.figures.${figure}`), values.at(-1)];
+    return (
+      <div>
+        <p class="row ends">
+          {label} <b>{last === null ? '–' : format.number(last)}</b>
+        </p>
+        <LineChart title={label} across={t('results.month')} labels={labels} series={[{ label, values }]} isSmall />
+      </div>
+    );
+  };
+  return (
+    <Columns>
+      {Object.entries(parts).map(([part, figures]) => (
+        <Card title={t(`programme.cycle.parts.${part as keyof typeof parts}`)}>{figures.map(chart)}</Card>
+      ))}
+    </Columns>
+  );
+}
+
+function Ties({
+  visit: { t, format },
+  ties,
+}: {
+  readonly visit: MemberVisit;
+  readonly ties: NonNullable<Cluster['ties']>;
+}) {
+  const members = format.number(ties.members);
+  return (
+    <Card title={t('programme.cycle.linked', { linked: format.number(ties.linked), members })}>
+      <Links
+        label={t('programme.cycle.picture')}
+        // Only coordinators and treasurers get the members' names.
+        members={Array.from({ length: ties.members }, (_, place) => ties.enterprises[place]?.name ?? undefined)}
+        actions={ties.actions.map(({ places }) => places)}
+      />
+      <Checks
+        of={[
+          {
+            text: t('programme.cycle.density', {
+              share: format.number(ties.density, { style: 'percent', maximumFractionDigits: 0 }),
+            }),
+          },
+          { text: t('programme.cycle.withoutAgent', { linked: format.number(ties.withoutAgent), members }) },
+          { text: t('programme.cycle.withoutFirst', { linked: format.number(ties.withoutFirst), members }) },
+        ]}
+      />
+    </Card>
+  );
+}
 
 /** How a cluster develops, month by month, and who acted together with whom. */
-export async function cycle(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, format, linkTo } = visit;
+export async function cycle(visit: MemberVisit, cluster: Chosen): Promise<PageContent | undefined> {
   const chosenPeriod = periodIn(visit);
-  const end = chosenPeriod.end ?? format.now;
-  const start = chosenPeriod.start ?? new Date(Date.parse(end) - year).toISOString();
-  const { months, ties } = (await visit.query(document, { id, start, end })).cluster!;
+  const end = chosenPeriod.end ?? visit.format.now;
+  const start = chosenPeriod.start ?? monthsBefore(visit, end, 11);
+  const { months, ties } = (await visit.query(document, { id: cluster.id, start, end })).cluster!;
   // Both are null if the viewer may not see totals of all members.
   if (!months || !ties) return undefined;
-  // The share of obligations that were kept is null if there were none. It is not shown as 0 %, which would mean that
-  // all were broken.
-  const rounded = (figure: string | number | null) =>
-    figure === null ? '–' : format.number(figure, { maximumFractionDigits: 0 });
-  return {
-    title: t('programme.cycle.title'),
-    body: (
-      <>
-        <PageHeader back={[linkTo('clusters', id), t('programme.title')]} title={t('programme.cycle.title')} />
-        <section>
-          <PeriodForm visit={visit} />
-        </section>
-        <div class="two">
-          {Object.entries(parts).map(([part, figures]) => (
-            <section>
-              <h2>{t(`programme.cycle.parts.${part as keyof typeof parts}`)}</h2>
-              {figures.map((figure) => (
-                <>
-                  <p class="ends">
-                    {t(`programme.cycle.figures.${figure}`)}
-                    <b>{rounded(months.at(-1)![figure])}</b>
-                  </p>
-                  <OverTime values={months.map((month) => Number(month[figure] ?? 0))} />
-                </>
-              ))}
-            </section>
-          ))}
-        </div>
-        <section>
-          <h2>
-            {t('programme.cycle.linked', { linked: format.number(ties.linked), members: format.number(ties.members) })}
-          </h2>
-          <Links
-            label={t('programme.cycle.picture')}
-            // Only coordinators and treasurers get the members' names.
-            members={Array.from({ length: ties.members }, (_, place) => ties.enterprises[place]?.name ?? undefined)}
-            actions={ties.actions.map(({ places }) => places)}
-          />
-          <p>
-            {t('programme.cycle.density', {
-              share: format.number(ties.density, { style: 'percent', maximumFractionDigits: 0 }),
-            })}
-          </p>
-          <p>
-            {t('programme.cycle.withoutAgent', {
-              linked: format.number(ties.withoutAgent),
-              members: format.number(ties.members),
-            })}
-          </p>
-          <p>
-            {t('programme.cycle.withoutFirst', {
-              linked: format.number(ties.withoutFirst),
-              members: format.number(ties.members),
-            })}
-          </p>
-        </section>
-      </>
-    ),
-  };
+  const body = (
+    <>
+      <ClusterHeader visit={visit} cluster={cluster} seesTotals />
+      <Ties visit={visit} ties={ties} />
+      <PeriodForm visit={visit} />
+      <Months visit={visit} months={months} />
+    </>
+  );
+  return { title: visit.t('programme.cycle.title'), body };
 }

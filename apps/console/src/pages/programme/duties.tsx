@@ -1,7 +1,20 @@
-import { SelectField, DateField, Field, FoldedForm, EvidenceField } from '../../forms';
+import {
+  Badge,
+  Card,
+  DateField,
+  EvidenceField,
+  Field,
+  FoldedForm,
+  SelectByName,
+  SelectField,
+  Task,
+  Tasks,
+} from '../../components';
 import type { MemberVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Programme } from './query';
+
+const tones = { OPEN: 'wait', KEPT: 'good', MISSED: 'bad', WITHDRAWN: undefined } as const;
 
 interface DutiesProps {
   readonly visit: MemberVisit;
@@ -15,53 +28,48 @@ export function Duties({ visit: { t, format }, data: { cluster, suppliers }, isP
   // Only suppliers that support clusters, such as banks and universities, have an `institution`.
   const partners = (suppliers?.nodes ?? []).filter(({ status, institution }) => institution && status === 'ACTIVE');
   if (duties.length + partners.length === 0) return null;
+  const add = isPlanner && partners.length > 0 && (
+    <FoldedForm
+      title={t('programme.duties.add')}
+      mutation="agreeOnDuty"
+      values={{ clusterId }}
+      submit={t('programme.duties.submit')}
+    >
+      <SelectByName name="supplierId" label={t('programme.plan.responsible')} of={partners} />
+      <Field name="task" label={t('programme.plan.activityName')} size={32} required />
+      <DateField name="dueAt" sentMoment="end" label={t('programme.plan.dueOn')} required />
+      <EvidenceField required />
+    </FoldedForm>
+  );
+  const settle = (dutyId: string, outcome: string) => (
+    <FoldedForm
+      title={t('programme.duties.update')}
+      mutation="settleDuty"
+      values={{ clusterId, dutyId }}
+      submit={t('programme.duties.save')}
+    >
+      <SelectField
+        name="outcome"
+        label={t('programme.duties.outcomeLabel')}
+        options={t.labels('programme.duties.outcomes', ['OPEN', 'KEPT', 'MISSED', 'WITHDRAWN'])}
+        value={outcome}
+      />
+      <EvidenceField />
+    </FoldedForm>
+  );
   return (
-    <section>
-      <h2>{t('programme.duties.title')}</h2>
-      <ul class="rows">
+    <Card title={t('programme.duties.title')} footer={add} isFlush>
+      <Tasks>
         {duties.map(({ id, supplier, task, dueAt, outcome, evidence }) => (
-          <li class="item">
-            <span>
-              {supplier?.name ?? t('common.erasedName')}
-              <small>
-                <PaperLink evidence={evidence}>{task}</PaperLink>,{' '}
-                {t('programme.deadline', { day: format.lastDay(dueAt) })}
-              </small>
-            </span>
-            <b>{t(`programme.duties.outcomes.${outcome}`)}</b>
-            {isPlanner && (
-              <FoldedForm
-                title={t('programme.duties.outcomeLabel')}
-                mutation="settleDuty"
-                values={{ clusterId, dutyId: id }}
-                class="line"
-              >
-                <SelectField
-                  name="outcome"
-                  label={t('programme.duties.outcomeLabel')}
-                  options={t.labels('programme.duties.outcomes', ['OPEN', 'KEPT', 'MISSED', 'WITHDRAWN'])}
-                  value={outcome}
-                />
-                <EvidenceField />
-                <button>{t('common.save')}</button>
-              </FoldedForm>
-            )}
-          </li>
+          <Task
+            title={<PaperLink evidence={evidence}>{task}</PaperLink>}
+            note={`${supplier?.name ?? t('common.erasedName')} · ${t('programme.deadline', { day: format.lastDay(dueAt) })}`}
+          >
+            <Badge tone={tones[outcome]}>{t(`programme.duties.outcomes.${outcome}`)}</Badge>
+            {isPlanner && settle(id, outcome)}
+          </Task>
         ))}
-      </ul>
-      {isPlanner && partners.length > 0 && (
-        <FoldedForm title={t('programme.duties.add')} mutation="agreeOnDuty" values={{ clusterId }} class="line">
-          <SelectField
-            name="supplierId"
-            label={t('programme.plan.responsible')}
-            options={Object.fromEntries(partners.map(({ id, name }) => [id, name ?? t('common.erasedName')]))}
-          />
-          <Field name="task" label={t('programme.plan.activityName')} size={32} required />
-          <DateField name="dueAt" sentMoment="end" label={t('programme.plan.dueOn')} required />
-          <EvidenceField required />
-          <button>{t('common.save')}</button>
-        </FoldedForm>
-      )}
-    </section>
+      </Tasks>
+    </Card>
   );
 }

@@ -1,4 +1,13 @@
-import { SelectField, DateField, Field, FoldedForm, FormWithReason, NumberField, EvidenceField } from '../../forms';
+import {
+  Card,
+  DateField,
+  EvidenceField,
+  Field,
+  FoldedForm,
+  FormWithReason,
+  NumberField,
+  SelectField,
+} from '../../components';
 import type { MemberVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster, Plan } from './query';
@@ -15,27 +24,24 @@ export function Figures({ visit: { t, format }, clusterId, plan, figures }: Figu
   // The system computes the targets with an indicator. People count the others.
   const names = (plan?.targets ?? []).filter(({ indicator }) => !indicator).map(({ name }) => [name, name]);
   return (
-    <section>
-      <h2>{t('programme.figures.title')}</h2>
-      <ul class="rows">
-        {figures.map(({ id, name, value, countedAt, method, evidence }) => (
-          <li class="item">
-            <span>
-              {name}
-              <small>
-                {format.day(countedAt)}, <PaperLink evidence={evidence}>{method}</PaperLink>
-              </small>
-            </span>
-            <b>{format.number(value)}</b>
-            <FormWithReason
-              title={t('programme.figures.void')}
-              mutation="voidClusterFigure"
-              values={{ figureId: id }}
-            />
-          </li>
-        ))}
-      </ul>
-      <FoldedForm title={t('programme.figures.add')} mutation="reportClusterFigure" values={{ clusterId }} class="line">
+    <Card title={t('programme.figures.title')} note={t('programme.figures.about')}>
+      {figures.map(({ id, name, value, countedAt, method, evidence }) => (
+        <div>
+          <p class="row ends">
+            {name} <b>{format.number(value)}</b>
+          </p>
+          <small>
+            {format.day(countedAt)} · <PaperLink evidence={evidence}>{method}</PaperLink>
+          </small>
+          <FormWithReason title={t('programme.figures.void')} mutation="voidClusterFigure" values={{ figureId: id }} />
+        </div>
+      ))}
+      <FoldedForm
+        title={t('programme.figures.add')}
+        mutation="reportClusterFigure"
+        values={{ clusterId }}
+        submit={t('programme.figures.submit')}
+      >
         {names.length > 0 ? (
           <SelectField
             name="name"
@@ -55,8 +61,7 @@ export function Figures({ visit: { t, format }, clusterId, plan, figures }: Figu
         />
         <Field name="method" label={t('programme.figures.method')} size={32} required />
         <EvidenceField required />
-        <button>{t('common.save')}</button>
       </FoldedForm>
-    </section>
+    </Card>
   );
 }

@@ -1,145 +1,137 @@
-import { PageHeader } from '../../frame';
+import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Stack, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
+import type { MemberVisit } from '../../visit';
+import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
 import { Activities } from './activities';
 import { Bodies } from './bodies';
 import { cycle } from './cycle';
 import { Duties } from './duties';
 import { Figures } from './figures';
-import { PaperLink } from './paper-link';
-import { Revise } from './revise';
-import { clustersDocument, programmeDocument, type Plan, type Programme } from './query';
+import { ClusterHeader } from './header';
+import { clustersDocument, programmeDocument, type Programme } from './query';
 import { report } from './report';
+import { Revise } from './revise';
 import { Stage } from './stage';
 import { Study } from './study';
 import { Targets } from './targets';
 import { trainingPage } from './training';
-import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
-import { joinWithCommas } from '../../texts/join-with-commas';
-import type { MemberVisit } from '../../visit';
 
 /** The roles that may change the plan. `CDA` is a cluster development agent. */
 const planners = ['COORDINATOR', 'CDA', 'COMMISSION'];
 
-/** `/clusters/…`: what a cluster wants to reach, how far it is, and who does what for it. */
-export const clusters: Page = async (visit, askedId, part, trainingId) => {
-  const { t, format, linkTo, who, address } = visit;
-  const all = (await visit.query(clustersDocument, {})).clusters?.nodes ?? [];
-  const chosenCluster = askedId === undefined ? all[0] : all.find((one) => one.id === askedId);
-  if (!chosenCluster) return undefined;
-  const { id } = chosenCluster;
-  if (part === 'cycle') return cycle(visit, id);
-  if (part === 'report') return report(visit, chosenCluster);
-  if (part === 'training') return trainingPage(visit, id, trainingId);
-  const version = Number(address.searchParams.get('version')) || null;
-  const supplier = searchedSupplier(visit);
-  const data = await visit.query(programmeDocument, { id, version, supplier });
-  const cluster = data.cluster!;
-  const { plans, targets, figures, trainings, stage, stageEvidence } = cluster;
-  const plan = version ? plans.find((one) => one.version === version) : plans.at(-1);
-  // `targets` are the figures reached so far. They are null for viewers who may not see totals of all members.
-  const mayPlan = targets !== null && (who.me?.roles ?? []).some((role) => planners.includes(role));
-  const actions = data.jointActions?.nodes ?? [];
-  // An earlier version of the plan can be adopted again.
-  const title = !plan
-    ? t('programme.plan.write')
-    : version
-      ? t('programme.plan.adoptAgain')
-      : t('programme.plan.revise');
-  const revise = mayPlan && <Revise visit={visit} title={title} clusterId={id} plan={plan} actions={actions} />;
-  return {
-    title: t('programme.title'),
-    body: (
-      <>
-        <PageHeader back={[linkTo(), t('frame.tabs.home')]} title={plan?.vision ?? t('programme.noPlan')}>
-          <p class="small">
-            {joinWithCommas(
-              chosenCluster.name,
-              version !== null && plan && t('programme.earlierPlan', { day: format.day(plan.adoptedAt) }),
-              plan && t('programme.deadline', { day: format.lastDay(plan.endsAt) }),
-            )}
-            <br />
-            <PaperLink evidence={stageEvidence}>{t(`programme.clusterStages.${stage}`)}</PaperLink>
-          </p>
-        </PageHeader>
-        {!plan && revise}
-        <div class="two">
-          <div>
-            {plan && <Targets visit={visit} targets={plan.targets} results={targets} />}
-            {version === null && (
-              <>
-                <Stage visit={visit} cluster={cluster} />
-                {mayPlan && figures && <Figures visit={visit} clusterId={id} plan={plan} figures={figures} />}
-                <Bodies visit={visit} cluster={cluster} isPlanner={mayPlan} />
-                {mayPlan && <FindSupplier visit={visit} of={data.suppliers} />}
-                <Duties visit={visit} data={data} isPlanner={mayPlan} />
-                <Study visit={visit} cluster={cluster} isPlanner={mayPlan} />
-              </>
-            )}
-          </div>
-          <div>
-            <Activities
-              visit={visit}
-              clusterId={id}
-              cluster={cluster}
-              plan={plan}
-              actions={actions}
-              trainings={trainings}
-            />
-            {targets && (
-              <p>
-                <a href={linkTo('clusters', id, 'report')}>{t('programme.report.title')}</a>
-                <br />
-                <a href={linkTo('clusters', id, 'cycle')}>{t('programme.cycle.title')}</a>
-                <br />
-                {mayPlan && <a href={linkTo('clusters', id, 'training')}>{t('programme.training.record')}</a>}
-              </p>
-            )}
-            {plan && revise}
-            <OtherPages
-              visit={visit}
-              data={data}
-              plan={plan}
-              otherClusters={all.filter((one) => one !== chosenCluster)}
-            />
-          </div>
-        </div>
-      </>
-    ),
-  };
-};
-
-interface OtherPagesProps {
+interface Props {
   readonly visit: MemberVisit;
   readonly data: Programme;
-  /** The plan on this page. */
-  readonly plan: Plan | undefined;
-  readonly otherClusters: readonly { readonly id: string; readonly name: string }[];
+  readonly isPlanner: boolean;
 }
 
-/** Links to the other versions of the plan, to other clusters and, if there are any, to the networks. */
-function OtherPages({ visit: { t, format, linkTo }, data, plan, otherClusters }: OtherPagesProps) {
-  const { id, plans } = data.cluster!;
-  const links = [
-    ...plans
-      .filter((one) => one !== plan)
-      .map(({ version, adoptedAt }) => ({
-        href: `${linkTo('clusters', id)}?version=${version}`,
-        name: t('programme.earlierPlan', { day: format.day(adoptedAt) }),
-      })),
-    ...otherClusters.map((one) => ({ href: linkTo('clusters', one.id), name: one.name })),
-    // The query asks for one network only, to know whether there are any.
-    ...(data.networks?.nodes ?? []).map(() => ({
-      href: linkTo('people', 'networks'),
-      name: t('people.networks.title'),
-    })),
-  ];
+/** The current plan, or the version that the address names. An earlier one can be adopted again. */
+function PlanTab({ visit, data, isPlanner, version }: Props & { readonly version: number | null }) {
+  const { t, format, linkTo } = visit;
+  const cluster = data.cluster!;
+  const { id, plans, targets, figures, trainings } = cluster;
+  const plan = version ? plans.find((one) => one.version === version) : plans.at(-1);
+  const actions = data.jointActions?.nodes ?? [];
+  const title = t(!plan ? 'programme.plan.write' : version ? 'programme.plan.adoptAgain' : 'programme.plan.revise');
+  const others = plans.filter((one) => one !== plan);
   return (
-    <ul class="rows">
-      {links.map(({ href, name }) => (
-        <li>
-          <a href={href}>{name}</a>
-        </li>
-      ))}
-    </ul>
+    <>
+      {version && plan && <Notice>{t('programme.earlierPlan', { day: format.day(plan.adoptedAt) })}</Notice>}
+      <Card
+        title={plan?.vision}
+        note={plan && t('programme.period', { start: format.day(plan.startsAt), end: format.lastDay(plan.endsAt) })}
+      >
+        {!plan && (
+          <EmptyState icon="flag" title={t('programme.noPlan')}>
+            {t('programme.about')}
+          </EmptyState>
+        )}
+        {isPlanner && <Revise visit={visit} title={title} clusterId={id} plan={plan} actions={actions} />}
+      </Card>
+      <Columns>
+        <Stack>
+          <Activities
+            visit={visit}
+            clusterId={id}
+            cluster={cluster}
+            plan={plan}
+            actions={actions}
+            trainings={trainings}
+          />
+        </Stack>
+        <Stack>
+          {plan && <Targets visit={visit} targets={plan.targets} results={targets} />}
+          {version === null && isPlanner && figures && (
+            <Figures visit={visit} clusterId={id} plan={plan} figures={figures} />
+          )}
+          {others.length > 0 && (
+            <Card title={t('programme.versions')} isFlush>
+              <Tasks>
+                {others.map((one) => (
+                  <Task
+                    title={t('programme.earlierPlan', { day: format.day(one.adoptedAt) })}
+                    href={`${linkTo('clusters', id).split('?')[0]}?version=${one.version}`}
+                  />
+                ))}
+              </Tasks>
+            </Card>
+          )}
+        </Stack>
+      </Columns>
+    </>
   );
 }
+
+function OrganisationTab({ visit, data, isPlanner }: Props) {
+  const cluster = data.cluster!;
+  return (
+    <Columns>
+      <Stack>
+        <Stage visit={visit} cluster={cluster} />
+        <Study visit={visit} cluster={cluster} isPlanner={isPlanner} />
+      </Stack>
+      <Stack>
+        <Bodies visit={visit} cluster={cluster} isPlanner={isPlanner} />
+        {isPlanner && <FindSupplier visit={visit} of={data.suppliers} />}
+        <Duties visit={visit} data={data} isPlanner={isPlanner} />
+      </Stack>
+    </Columns>
+  );
+}
+
+/** `/clusters/…`: what a cluster wants to reach, how far it is, and who does what for it. */
+export const clusters: Page = async (visit, askedId, part, trainingId) => {
+  const { t, linkTo, who, address } = visit;
+  const all = (await visit.query(clustersDocument, {})).clusters?.nodes ?? [];
+  const found = askedId === undefined ? all[0] : all.find((one) => one.id === askedId);
+  if (!found) return undefined;
+  const [{ id }, cluster] = [found, { ...found, others: all.filter((one) => one !== found) }];
+  if (part === 'cycle') return cycle(visit, cluster);
+  if (part === 'report') return report(visit, cluster);
+  if (part === 'training') return trainingPage(visit, id, trainingId);
+  const version = Number(address.searchParams.get('version')) || null;
+  const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
+  // `targets` are the figures reached so far. They are null for viewers who may not see totals of all members.
+  const seesTotals = data.cluster!.targets !== null;
+  const props = { visit, data, isPlanner: seesTotals && (who.me?.roles ?? []).some((role) => planners.includes(role)) };
+  const actions = (
+    <>
+      {Boolean(data.networks?.nodes.length) && (
+        <LinkButton href={linkTo('people', 'networks')}>{t('people.networks.title')}</LinkButton>
+      )}
+      {props.isPlanner && (
+        <LinkButton href={linkTo('clusters', id, 'training')} icon="add">
+          {t('programme.training.record')}
+        </LinkButton>
+      )}
+    </>
+  );
+  const badge = <Badge>{t(`programme.clusterStages.${data.cluster!.stage}`)}</Badge>;
+  const body = (
+    <>
+      <ClusterHeader visit={visit} cluster={cluster} seesTotals={seesTotals} badge={badge} actions={actions} />
+      {part === 'organisation' ? <OrganisationTab {...props} /> : <PlanTab {...props} version={version} />}
+    </>
+  );
+  return { title: t('programme.title'), body };
+};

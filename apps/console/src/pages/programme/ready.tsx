@@ -1,4 +1,4 @@
-import { MutationForm } from '../../forms';
+import { Badge, MutationForm } from '../../components';
 import type { MemberVisit } from '../../visit';
 import type { Cluster } from './query';
 
@@ -14,7 +14,10 @@ interface ReadyProps {
  */
 export function Ready({ visit: { t, firm }, cluster: { id: clusterId, readiness }, activity }: ReadyProps) {
   const found = readiness.find((one) => one.activity === activity);
-  if (!firm) return found?.members ? <p>{t('programme.readiness.count', { count: found.members })}</p> : null;
+  if (!firm)
+    return found?.members ? (
+      <Badge tone="good">{t('programme.readiness.count', { count: found.members })}</Badge>
+    ) : null;
   const isReady = found?.enterprises.some((one) => one?.id === firm.id);
   return (
     <MutationForm

@@ -1,10 +1,12 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
+import { Card, Table } from '../../components';
+import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { PeriodForm, periodIn } from '../print/period';
 import { Seal, sealFields } from '../print/seal';
 import { Activities } from './activities';
+import { ClusterHeader, type Chosen } from './header';
 import { planFields, trainingFields } from './query';
 import { figureOf } from './targets';
 import { attendanceIn } from './training';
@@ -61,14 +63,9 @@ type Target = NonNullable<NonNullable<ResultOf<typeof document>['cluster']>['tar
 const nameOf = ({ t }: MemberVisit, { indicator, name }: Target): string =>
   indicator ? t(`programme.indicators.${indicator}`) : name;
 
-interface Cluster {
-  readonly id: string;
-  readonly name: string;
-}
-
 /** A cluster’s plan, targets, trainings and joint actions in a period, to print or to save for a spreadsheet. */
-export async function report(visit: MemberVisit, { id, name }: Cluster): Promise<PageContent | undefined> {
-  const { t, format, linkTo } = visit;
+export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageContent | undefined> {
+  const [{ t, format }, { id, name }] = [visit, chosen];
   const { start, end } = periodIn(visit);
   const { cluster, checkpoint } = await visit.query(document, { id, start, end });
   const { targets, results, attendance } = cluster!;
@@ -80,22 +77,19 @@ export async function report(visit: MemberVisit, { id, name }: Cluster): Promise
     title: t('programme.report.title'),
     body: (
       <>
-        <PageHeader
-          back={[linkTo('clusters', id), t('programme.title')]}
+        <ClusterHeader visit={visit} cluster={chosen} seesTotals />
+        <Card
           title={plan?.vision ?? t('programme.report.title')}
+          note={[start && format.day(start), end ? format.lastDay(end) : format.day(format.now)]
+            .filter(Boolean)
+            .join(' – ')}
         >
-          <p>
-            {[name, start && format.day(start), end ? format.lastDay(end) : format.day(format.now)]
-              .filter(Boolean)
-              .join(' – ')}
-          </p>
-        </PageHeader>
-        <PeriodForm visit={visit} />
-        <TargetsTable visit={visit} targets={targets} />
-        <section>
-          <h2>{t('programme.report.trainings')}</h2>
+          <PeriodForm visit={visit} />
+        </Card>
+        {targets.length > 0 && <TargetsTable visit={visit} targets={targets} />}
+        <Card title={t('programme.report.trainings')}>
           <p>{attendanceIn(visit, attendance)}</p>
-        </section>
+        </Card>
         <Activities
           visit={visit}
           clusterId={id}
@@ -145,30 +139,23 @@ export async function report(visit: MemberVisit, { id, name }: Cluster): Promise
 /** Each target with its figure at the start of the period, at its end, and the one to reach. */
 function TargetsTable({ visit, targets }: { readonly visit: MemberVisit; readonly targets: readonly Target[] }) {
   const { t } = visit;
+  const column = (label: string, name: 'first' | 'reached' | 'value') => ({
+    label,
+    value: (target: Target) => (target[name] === null ? null : Number(target[name])),
+    cell: (target: Target) => target[name] && figureOf(visit, target, target[name]),
+  });
   return (
-    <section>
-      <table>
-        <tr>
-          {[
-            t('programme.report.name'),
-            t('programme.report.start'),
-            t('programme.report.end'),
-            t('programme.report.target'),
-          ].map((title, place) => (
-            <th scope="col" class={place > 0 ? 'r' : undefined}>
-              {title}
-            </th>
-          ))}
-        </tr>
-        {targets.map((target) => (
-          <tr>
-            <td>{nameOf(visit, target)}</td>
-            {[target.first, target.reached, target.value].map((value) => (
-              <td class="r">{value && figureOf(visit, target, value)}</td>
-            ))}
-          </tr>
-        ))}
-      </table>
-    </section>
+    <Table
+      name={t('programme.report.targets')}
+      title={t('programme.report.targets')}
+      rows={targets}
+      pageSize={Infinity}
+      columns={{
+        name: { label: t('programme.report.name'), value: (target) => nameOf(visit, target) },
+        first: column(t('programme.report.start'), 'first'),
+        reached: column(t('programme.report.end'), 'reached'),
+        value: column(t('programme.report.target'), 'value'),
+      }}
+    />
   );
 }

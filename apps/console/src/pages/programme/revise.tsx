@@ -1,8 +1,16 @@
-import { SelectField, DateField, Field, LongTextField, FoldedForm, NumberField, showsNextRow } from '../../forms';
+import {
+  DateField,
+  Field,
+  FieldGroup,
+  FoldedForm,
+  LongTextField,
+  NumberField,
+  SelectField,
+  showsNextRow,
+} from '../../components';
 import type { MemberVisit } from '../../visit';
 import type { Action, Plan } from './query';
-import { unitOf } from './targets';
-import { levels } from './targets';
+import { levels, unitOf } from './targets';
 import { TextRows, withEmptyRows } from './text-rows';
 
 interface ReviseProps {
@@ -35,12 +43,13 @@ export function Revise({ visit, title, clusterId, plan, actions }: ReviseProps) 
     <FoldedForm
       title={title}
       isOpen={plan === undefined}
+      submit={t('programme.plan.submit')}
       mutation="adoptClusterPlan"
       values={{ clusterId }}
       then={linkTo('clusters', clusterId)}
     >
       <LongTextField name="vision" label={t('programme.plan.vision')} value={plan?.vision} />
-      <p class="line">
+      <div class="inline">
         <DateField
           name="startsAt"
           sentMoment="start"
@@ -55,11 +64,10 @@ export function Revise({ visit, title, clusterId, plan, actions }: ReviseProps) 
           value={lastDay(visit, plan?.endsAt)}
           required
         />
-      </p>
+      </div>
       <TextRows name="objectives" title={t('programme.plan.objectives')} texts={plan?.objectives} />
       <ActivityFields visit={visit} plan={plan} actions={actions} />
       <TargetFields visit={visit} present={plan?.targets ?? []} />
-      <button class="do">{t('programme.plan.submit')}</button>
     </FoldedForm>
   );
 }
@@ -72,8 +80,7 @@ function ActivityFields({ visit, plan, actions }: Pick<ReviseProps, 'visit' | 'p
   return (
     <>
       {withEmptyRows(plan?.activities, 5).map((activity, row) => (
-        <fieldset class="line">
-          <legend>{t('programme.plan.activity')}</legend>
+        <FieldGroup label={t('programme.plan.activity')}>
           <Field
             name={`activities.${row}.name`}
             label={t('programme.plan.activityName')}
@@ -102,7 +109,7 @@ function ActivityFields({ visit, plan, actions }: Pick<ReviseProps, 'visit' | 'p
               value={id}
             />
           ))}
-        </fieldset>
+        </FieldGroup>
       ))}
     </>
   );
@@ -129,8 +136,7 @@ function TargetFields({ visit, present }: TargetFieldsProps) {
   );
   return (
     <>
-      <fieldset class="line">
-        <legend>{t('programme.plan.automaticTargets')}</legend>
+      <FieldGroup label={t('programme.plan.automaticTargets')}>
         {indicators.map((indicator, row) => {
           const { level = computed[indicator], value, name } = present.find((one) => one.indicator === indicator) ?? {};
           return (
@@ -148,12 +154,11 @@ function TargetFields({ visit, present }: TargetFieldsProps) {
             </>
           );
         })}
-      </fieldset>
+      </FieldGroup>
       {ownTargets.map((target, place) => {
         const row = indicators.length + place;
         return (
-          <fieldset class="line">
-            <legend>{t('programme.plan.ownFigure')}</legend>
+          <FieldGroup label={t('programme.plan.ownFigure')}>
             {target?.indicator && <input type="hidden" name={`targets.${row}.indicator`} value={target.indicator} />}
             <Field
               name={`targets.${row}.name`}
@@ -173,7 +178,7 @@ function TargetFields({ visit, present }: TargetFieldsProps) {
               label={t('programme.figures.value')}
               value={target && format.typed(target.value)}
             />
-          </fieldset>
+          </FieldGroup>
         );
       })}
     </>

@@ -1,5 +1,6 @@
-import { SelectField, FoldedForm, EvidenceField } from '../../forms';
+import { Card, EvidenceField, FoldedForm, Notice, SelectField } from '../../components';
 import type { MemberVisit } from '../../visit';
+import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
 
 const stages = ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'] as const;
@@ -9,32 +10,36 @@ interface StageProps {
   readonly cluster: Cluster;
 }
 
-/** A proposed stage of a cluster, and the form by which a coordinator proposes one with its evidence. */
-export function Stage({ visit: { t, who }, cluster: { id: clusterId, stage, proposedStage } }: StageProps) {
+/** The stage of a cluster, and the form by which a coordinator proposes another with its evidence. */
+export function Stage({
+  visit: { t, who },
+  cluster: { id: clusterId, stage, stageEvidence, proposedStage },
+}: StageProps) {
+  const options = t.labels(
+    'programme.clusterStages',
+    stages.filter((one) => one !== stage),
+  );
   return (
-    <>
+    <Card title={t('programme.stage.title')}>
+      <p>
+        <PaperLink evidence={stageEvidence}>{t(`programme.clusterStages.${stage}`)}</PaperLink>
+      </p>
       {proposedStage && (
-        <p class="small">{`${t(`programme.clusterStages.${proposedStage}`)}, ${t('people.awaitingApproval')}`}</p>
+        <Notice tone="wait">
+          {t('programme.stage.waiting', { stage: t(`programme.clusterStages.${proposedStage}`) })}
+        </Notice>
       )}
       {who.me?.roles.includes('COORDINATOR') && (
         <FoldedForm
           title={t('programme.changeStage')}
           mutation="changeClusterStage"
           values={{ clusterId }}
-          class="line"
+          submit={t('programme.stage.submit')}
         >
-          <SelectField
-            name="stage"
-            label={t('programme.changeStage')}
-            options={t.labels(
-              'programme.clusterStages',
-              stages.filter((one) => one !== stage),
-            )}
-          />
+          <SelectField name="stage" label={t('programme.stage.new')} options={options} />
           <EvidenceField required />
-          <button>{t('common.save')}</button>
         </FoldedForm>
       )}
-    </>
+    </Card>
   );
 }

@@ -1,5 +1,5 @@
 // Where a cluster stands: the section of its page, and the form for a study.
-import { FoldedForm, EvidenceField, Checkbox } from '../../forms';
+import { Card, Checkbox, EvidenceField, FoldedForm } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
 import { declineReasonsIn } from '../bulk-purchase/decline-reasons';
 import { PaperLink } from './paper-link';
@@ -7,6 +7,18 @@ import type { Cluster } from './query';
 import { TextRows } from './text-rows';
 
 const lists = ['strengths', 'weaknesses', 'opportunities', 'threats'] as const;
+
+const Findings = ({ title, all }: { readonly title: string; readonly all: readonly string[] }) =>
+  all.length > 0 && (
+    <div>
+      <h3>{title}</h3>
+      <ul>
+        {all.map((found) => (
+          <li>{found}</li>
+        ))}
+      </ul>
+    </div>
+  );
 
 interface StudyProps {
   readonly visit: MemberVisit;
@@ -22,42 +34,27 @@ export function Study({ visit, cluster, isPlanner }: StudyProps) {
   const reasons = Object.entries(declineReasonsIn(t)).flatMap(([reason, word]) => {
     const { count = 0 } = declined?.find((one) => one.reason === reason) ?? {};
     const isFound = study?.hindrances.some((one) => one === reason);
-    return count > 0 || isFound ? [{ word, count }] : [];
+    if (count > 0) return `${word} · ${t('programme.study.declined', { count })}`;
+    return isFound ? word : [];
   });
   if (!isPlanner && !study && reasons.length === 0) return null;
   return (
-    <section>
-      <h2>{t('programme.study.title')}</h2>
-      {study && (
-        <p class="small">
-          <PaperLink evidence={study.evidence}>{format.day(study.studiedAt)}</PaperLink>
-        </p>
-      )}
-      {reasons.length > 0 && <h3>{t('programme.study.hindrances')}</h3>}
-      <ul class="rows">
-        {reasons.map(({ word, count }) => (
-          <li>
-            <span>{word}</span>
-            {count > 0 && <span>{t('purchase.participants.declined', { count })}</span>}
-          </li>
-        ))}
-      </ul>
-      {lists.map(
-        (list) =>
-          study &&
-          study[list].length > 0 && (
-            <>
-              <h3>{t(`programme.study.${list}`)}</h3>
-              <ul class="rows">
-                {study[list].map((found) => (
-                  <li>{found}</li>
-                ))}
-              </ul>
-            </>
-          ),
-      )}
+    <Card
+      title={t('programme.study.title')}
+      note={
+        study && (
+          <PaperLink evidence={study.evidence}>
+            {t('programme.study.of', { day: format.day(study.studiedAt) })}
+          </PaperLink>
+        )
+      }
+    >
+      <Findings title={t('programme.study.hindrances')} all={reasons} />
+      {lists.map((list) => (
+        <Findings title={t(`programme.study.${list}`)} all={study?.[list] ?? []} />
+      ))}
       {isPlanner && <StudyForm clusterId={id} study={study} />}
-    </section>
+    </Card>
   );
 }
 
@@ -70,8 +67,13 @@ interface StudyFormProps {
 function StudyForm({ clusterId, study }: StudyFormProps) {
   const { t } = useVisit();
   return (
-    <FoldedForm title={t('programme.study.record')} mutation="recordClusterStudy" values={{ clusterId }}>
-      <fieldset class="stack">
+    <FoldedForm
+      title={t('programme.study.record')}
+      mutation="recordClusterStudy"
+      values={{ clusterId }}
+      submit={t('programme.study.submit')}
+    >
+      <fieldset>
         <legend>{t('programme.study.hindrances')}</legend>
         {Object.entries(declineReasonsIn(t)).map(([reason, word]) => (
           <Checkbox name="hindrances" value={reason} checked={study?.hindrances.some((one) => one === reason) ?? false}>
@@ -83,7 +85,6 @@ function StudyForm({ clusterId, study }: StudyFormProps) {
         <TextRows name={list} title={t(`programme.study.${list}`)} texts={study?.[list]} />
       ))}
       <EvidenceField required />
-      <button>{t('common.save')}</button>
     </FoldedForm>
   );
 }

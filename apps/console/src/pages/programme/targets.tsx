@@ -1,4 +1,4 @@
-import { Bar } from '../../pictures/bar';
+import { Card, Meter } from '../../components';
 import type { MemberVisit } from '../../visit';
 import type { Cluster, Target } from './query';
 
@@ -29,12 +29,11 @@ export function Targets({ visit, targets, results }: TargetsProps) {
     const levelRows = rows.filter((row) => row.level === level);
     if (levelRows.length === 0) return null;
     return (
-      <section class="saved">
-        <h2>{t(`programme.levels.${level}`)}</h2>
+      <Card title={t(`programme.levels.${level}`)}>
         {levelRows.map(({ first, reached, ...target }) => (
-          <div class="item">
-            <p class="ends">
-              {target.indicator ? t(`programme.indicators.${target.indicator}`) : target.name}
+          <div>
+            <p class="row ends">
+              {target.indicator ? t(`programme.indicators.${target.indicator}`) : target.name}{' '}
               <span>
                 {/* KEPT is the percentage of obligations that were met. "90 % of 95 %" would be misleading. */}
                 {reached && <b>{figure(target, reached)}</b>}{' '}
@@ -44,15 +43,17 @@ export function Targets({ visit, targets, results }: TargetsProps) {
               </span>
             </p>
             {reached && (
-              <Bar
-                whole={Math.max(Number(target.value), Number(reached)) || 1}
-                parts={[{ of: 'ours', value: Math.max(0, Number(reached)) }]}
+              <Meter
+                value={Number(reached)}
+                of={Number(target.value)}
+                tone={target.indicator === 'SAVED' ? 'gold' : undefined}
+                isThick
               />
             )}
-            {first && <p class="small">{t('programme.startValue', { figure: figure(target, first) })}</p>}
+            {first && <small>{t('programme.startValue', { figure: figure(target, first) })}</small>}
           </div>
         ))}
-      </section>
+      </Card>
     );
   });
 }

@@ -1,4 +1,4 @@
-import { Field } from '../../forms';
+import { Field, FieldGroup } from '../../components';
 
 /** The present rows of a list, with empty ones for more. */
 export const withEmptyRows = <Row,>(rows: readonly Row[] = [], more = 3): readonly (Row | undefined)[] => [
@@ -14,10 +14,9 @@ interface TextRowsProps {
 
 /** The fields of a list of short texts. */
 export const TextRows = ({ name, title, texts }: TextRowsProps) => (
-  <fieldset class="line">
-    <legend>{title}</legend>
+  <FieldGroup label={title}>
     {withEmptyRows(texts).map((text, row) => (
       <Field name={`${name}.${row}`} label={`${row + 1}.`} value={text} size={32} />
     ))}
-  </fieldset>
+  </FieldGroup>
 );

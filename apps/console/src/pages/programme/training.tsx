@@ -1,12 +1,23 @@
 // Trainings and visits: their rows in the plan, and the page that records one.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { SelectField, DateField, Field, MutationForm, EvidenceField, FormWithReason, Checkbox } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
+import {
+  Card,
+  Checkbox,
+  DateField,
+  EvidenceField,
+  Field,
+  Form,
+  FormWithReason,
+  PageHeader,
+  SelectField,
+  Task,
+} from '../../components';
+import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import type { Attendance, Training } from './query';
 import { membersByName } from '../parties/members-by-name';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { dotted } from '../order-round/words';
 
 /** Counts with their words, such as "Members: 12, Women: 7". */
 export const attendanceIn = ({ t, format }: MemberVisit, came: Attendance): string =>
@@ -26,12 +37,11 @@ interface RowProps {
 /** Only people who may see who came get a link. */
 export function TrainingRow({ visit, clusterId, training: { id, topic, place, heldAt, attendance } }: RowProps) {
   return (
-    <li class="item">
-      <span>
-        {attendance ? <a href={visit.linkTo('clusters', clusterId, 'training', id)}>{topic}</a> : topic}
-        <small>{joinWithCommas(visit.format.day(heldAt), place, attendance && attendanceIn(visit, attendance))}</small>
-      </span>
-    </li>
+    <Task
+      title={topic}
+      href={attendance ? visit.linkTo('clusters', clusterId, 'training', id) : undefined}
+      note={dotted(visit.format.day(heldAt), place, attendance && attendanceIn(visit, attendance))}
+    />
   );
 }
 
@@ -75,12 +85,15 @@ export async function trainingPage(
   const then = linkTo('clusters', clusterId);
   return {
     title: t('programme.training.record'),
+    isNarrow: true,
     body: (
       <>
         <PageHeader back={[then, t('programme.title')]} title={training?.topic ?? t('programme.training.record')}>
           {training?.evidence.path && <a href={training.evidence.path}>{t('programme.training.signedList')}</a>}
         </PageHeader>
-        <TrainingForm visit={visit} clusterId={clusterId} cluster={cluster} training={training} members={members} />
+        <Card>
+          <TrainingForm visit={visit} clusterId={clusterId} cluster={cluster} training={training} members={members} />
+        </Card>
         {training && (
           <FormWithReason
             title={t('programme.training.remove')}
@@ -114,11 +127,11 @@ function TrainingForm({ visit, clusterId, cluster, training, members }: Training
   const planned = cluster.plans.at(-1)?.activities.map(({ name }) => name) ?? [];
   const activityOptions = [...planned, ...(training?.activity ? [training.activity] : [])].map((name) => [name, name]);
   return (
-    <MutationForm
+    <Form
       mutation={training ? 'correctTraining' : 'recordTraining'}
       values={{ clusterId, trainingId: training?.id }}
       then={linkTo('clusters', clusterId)}
-      class="line"
+      submit={t('programme.training.submit')}
     >
       <Field name="topic" label={t('programme.training.topic')} value={training?.topic} size={32} required />
       <Field name="place" label={t('programme.training.place')} value={training?.place} size={20} required />
@@ -135,7 +148,7 @@ function TrainingForm({ visit, clusterId, cluster, training, members }: Training
         options={{ '': '–', ...(Object.fromEntries(activityOptions) as Record<string, string>) }}
         value={training?.activity ?? ''}
       />
-      <fieldset class="wide">
+      <fieldset>
         <legend>{t('programme.training.attendees')}</legend>
         {[...presentMembers, ...members.filter((one) => !wasPresent(one))].map((one) => (
           <Checkbox name="enterpriseIds" value={one.id} checked={wasPresent(one)}>
@@ -146,7 +159,6 @@ function TrainingForm({ visit, clusterId, cluster, training, members }: Training
       {/* Members can't open the signed list, since it shows who else came. */}
       <input type="hidden" name="isSignedList" value="true" />
       <EvidenceField label={t('programme.training.signedList')} required={!training} />
-      <button class="do">{t('common.save')}</button>
-    </MutationForm>
+    </Form>
   );
 }

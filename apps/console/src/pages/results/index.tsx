@@ -1,186 +1,121 @@
 import { gatePrice, groupBy } from '@jointly/kernel';
 import { allOf } from '../../api/all';
-import { graphql } from '../../api/graphql';
-import { PageHeader } from '../../frame';
+import { unlessWithheld } from '../../api/withheld';
+import { Card, EmptyState, Notice, PageHeader, Stats, Task, Tasks } from '../../components';
+import { sumOf } from '../../components/table/columns';
+import type { Table } from '../../download';
 import type { Page } from '../../page';
 import type { Money } from '../../texts/formatter';
 import { keepsBooks, type MemberVisit } from '../../visit';
-import { openItems, plus } from '../account/owed';
-import { stageFields } from '../gain';
-import { BigAmount } from '../amount';
-
-const actionsDocument = graphql(
-  `
-    query ActionResults($after: String) {
-      jointActions(first: 20, after: $after) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          __typename
-          id
-          title
-          savings {
-            basis
-            class
-            realised {
-              ...StageFields
-            }
-          }
-        }
-      }
-    }
-  `,
-  [stageFields],
-);
+import { openItems } from '../account/owed';
+import { priced } from '../order-round/words';
+import { monthsBefore } from '../programme/months';
+import { Participation, Trust } from './members';
+import { actionsDocument, figuresDocument } from './query';
+import { basisText, ByAction, ByMonth, Total, type Row } from './savings';
 
 /** The first part of a joint action’s page address, by its type. */
 export const folders: Readonly<Record<string, string>> = {
   BulkPurchase: 'purchases',
+  OrderRound: 'rounds',
   JointSale: 'sales',
   Campaign: 'campaigns',
   SharedAsset: 'equipment',
   Consortium: 'consortia',
 };
 
-const sumOf = (amounts: readonly string[]): number =>
-  Number(amounts.reduce((sum, amount) => sum + Number(amount), 0).toFixed(2));
-
-/** The class of a column. On a phone, only the last two are shown: the saving and the open amount. */
-const figureClass = (place: number): string => (place < 2 ? 'r laptop' : 'r');
-
-/**
- * What joint actions saved, and what members still owe for them. Hard savings are shown, with a total for each basis and
- * currency.
- */
-export const results: Page = async (visit) => {
-  const { t, linkTo } = visit;
-  if (!keepsBooks(visit)) return undefined;
+/** The hard savings, and the number of joint actions that have only soft ones. */
+async function savingsOf(visit: MemberVisit) {
   const [actions, items] = await Promise.all([
     allOf(async (after) => (await visit.query(actionsDocument, { after })).jointActions),
     openItems(visit),
   ]);
-  const owedItems = items.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-  const rows = actions.flatMap(({ __typename, id, title, savings }): Row[] => {
-    const open = sumOf(owedItems.filter(({ action }) => action?.id === id).map((item) => item.open.amount));
-    const action = { id, title, folder: folders[__typename] ?? 'purchases', open };
-    return (savings ?? []).flatMap(({ basis, class: kind, realised }) =>
-      kind === 'HARD' && realised ? [{ ...action, basis, ...realised }] : [],
-    );
-  });
-  const groups = [...groupBy(rows, ({ basis, saving }) => `${basis} ${saving.currency}`).values()];
-  const difference = rows.some(({ basis }) => basis === gatePrice) ? t('results.savingOrGain') : t('results.saving');
-  return {
-    title: t('results.title'),
-    body: (
-      <>
-        <PageHeader back={[linkTo(), t('frame.tabs.home')]} title={t('results.title')}>
-          {groups.length > 1 && <p>{t('results.totalsHelp')}</p>}
-        </PageHeader>
-        {groups.length === 0 && (
-          <section>
-            <h2>{t('home.noSavingsYet')}</h2>
-          </section>
-        )}
-        {groups.map((group) => (
-          <Group visit={visit} rows={group} />
-        ))}
-      </>
-    ),
-    table: {
-      name: t('results.title'),
-      head: [
-        t('results.action'),
-        t('results.alone'),
-        t('results.together'),
-        difference,
-        t('results.unpaid'),
-        t('results.currency'),
-        t('results.basis'),
-      ],
-      rows: rows.map(({ title, basis, baselineCost, jointCost, saving, open }) => [
-        title,
-        ...[baselineCost, jointCost, saving].map(({ amount }) => Number(amount)),
-        open,
-        saving.currency,
-        basisText(visit, basis),
-      ]),
-    },
-  };
-};
-
-const basisText = ({ t }: MemberVisit, basis: string): string | undefined => t.optional(`results.bases.${basis}`);
-
-/** A joint action: its amounts alone and together, and the difference. */
-interface Row {
-  readonly id: string;
-  readonly title: string;
-  /** The first part of its page address. */
-  readonly folder: string;
-  readonly basis: string;
-  readonly baselineCost: Money;
-  readonly jointCost: Money;
-  readonly saving: Money;
-  /** What members owe for it. */
-  readonly open: number;
-}
-
-/** Joint actions with the same basis and currency, at least one, and their total. */
-function Group({ visit, rows }: { readonly visit: MemberVisit; readonly rows: readonly Row[] }) {
-  const { t, format, linkTo } = visit;
-  const {
-    basis,
-    saving: { currency },
-  } = rows[0]!;
-  // The amounts of a sale are income, not costs.
-  const words = t.labels(basis === gatePrice ? 'results.sale' : 'results', ['saved', 'alone', 'together', 'saving']);
-  const total = (column: 'baselineCost' | 'jointCost' | 'saving'): Money => ({
-    amount: rows.map((row) => row[column].amount).reduce(plus),
-    currency,
-  });
-  const figure = (amount: Money | number) =>
-    typeof amount === 'number' ? format.number(amount, { minimumFractionDigits: 2 }) : format.exact(amount);
-  const allOpen = sumOf(rows.map(({ open }) => `${open}`));
-  return (
-    <section>
-      <h2>{words.saved}</h2>
-      <BigAmount of={total('saving')} />
-      <p class="small">{basisText(visit, basis)}</p>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{t('results.action')}</th>
-            {[words.alone, words.together, words.saving, t('results.unpaid')].map((title, place) => (
-              <th scope="col" class={figureClass(place)}>
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ id, title, folder, baselineCost, jointCost, saving, open }) => (
-            <tr>
-              <td>
-                <a href={linkTo(folder, id)}>{title}</a>
-              </td>
-              {[baselineCost, jointCost, saving, open].map((amount, place) => (
-                <td class={figureClass(place)}>{figure(amount)}</td>
-              ))}
-            </tr>
-          ))}
-          <tr>
-            <td>
-              <b>{t('results.total')}</b>
-            </td>
-            {[total('baselineCost'), total('jointCost'), total('saving'), allOpen].map((amount, place) => (
-              <td class={figureClass(place)}>
-                <b>{figure(amount)}</b>
-              </td>
-            ))}
-          </tr>
-        </tbody>
-      </table>
-    </section>
+  const owed = groupBy(
+    items.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'),
+    ({ action }) => action?.id,
   );
+  const rows = actions.flatMap(({ __typename, id, title, savings }) =>
+    (savings ?? []).flatMap(({ basis, class: kind, realised }): Row | [] => {
+      if (kind !== 'HARD' || !realised) return [];
+      const open = (sumOf(owed.get(id)?.map((item) => item.open) ?? []) ??
+        priced({ ...realised.saving, amount: '0' })) as Money;
+      return { title, href: visit.linkTo(folders[__typename] ?? 'purchases', id), basis, open, ...realised };
+    }),
+  );
+  const classesOf = ({ savings }: (typeof actions)[number]) =>
+    (savings ?? []).flatMap((one) => (one.realised ? one.class : []));
+  return { rows, unproven: actions.map(classesOf).filter((all) => all.length > 0 && !all.includes('HARD')).length };
 }
+
+function sheetOf(visit: MemberVisit, rows: readonly Row[]): Table {
+  const { t } = visit;
+  const difference = t(rows.some(({ basis }) => basis === gatePrice) ? 'results.savingOrGain' : 'results.saving');
+  return {
+    name: t('results.title'),
+    head: [
+      t('results.action'),
+      t('results.alone'),
+      t('results.together'),
+      difference,
+      t('results.unpaid'),
+      t('results.currency'),
+      t('results.basis'),
+    ],
+    rows: rows.map(({ title, basis, baselineCost, jointCost, saving, open }) => [
+      title,
+      ...[baselineCost, jointCost, saving, open].map(({ amount }) => Number(amount)),
+      saving.currency,
+      basisText(visit, basis),
+    ]),
+  };
+}
+
+/** What joint actions saved, who took part, and how well members kept their commitments. */
+export const results: Page = async (visit) => {
+  const { t, linkTo, format } = visit;
+  if (!keepsBooks(visit)) return undefined;
+  const [{ rows, unproven }, figures] = await Promise.all([
+    savingsOf(visit),
+    visit.query(figuresDocument, { start: monthsBefore(visit, format.now, 12), end: format.now }),
+  ]);
+  const [months, participation] = [
+    unlessWithheld(() => figures.figuresByMonth) ?? [],
+    unlessWithheld(() => figures.participation),
+  ];
+  const groups = [...groupBy(rows, ({ basis, saving }) => `${basis} ${saving.currency}`).values()];
+  const body = (
+    <>
+      <PageHeader title={t('results.title')} note={groups.length > 1 ? t('results.totalsHelp') : t('results.about')} />
+      {groups.length === 0 ? (
+        <Card>
+          <EmptyState icon="chart" title={t('results.empty')}>
+            {t('results.emptyHelp')}
+          </EmptyState>
+        </Card>
+      ) : (
+        <Stats>
+          {groups.map((group) => (
+            <Total rows={group} />
+          ))}
+        </Stats>
+      )}
+      {unproven > 0 && <Notice>{t('results.unproven', { count: unproven })}</Notice>}
+      {groups.map((group, place) => (
+        <>
+          <ByMonth rows={group} months={months} />
+          <ByAction rows={group} id={`savings${place}`} />
+        </>
+      ))}
+      {participation && <Participation participation={participation} months={months.slice(1)} />}
+      {participation && <Trust participation={participation} months={months.slice(1)} />}
+      <Card title={t('results.network')} isFlush>
+        <Tasks>
+          {figures.clusters?.nodes.map(({ id, name }) => (
+            <Task icon="share" title={name} note={t('results.networkHelp')} href={linkTo('clusters', id, 'cycle')} />
+          ))}
+        </Tasks>
+      </Card>
+    </>
+  );
+  return { title: t('results.title'), body, table: sheetOf(visit, rows) };
+};

@@ -28,9 +28,9 @@ describe('The results of joint actions', () => {
   it('have a total for each basis, which is the sum of the rows above it', async () => {
     const text = await textWith(fair, table, cloth);
     expect(text).toMatch(
-      /1,210\.10 USD Compared with buying alone.* Fair .* Cloth .* All 5,500\.10 4,290\.00 1,210\.10/,
+      /1,210\.10 USD Compared with buying alone.* Fair .* Cloth .* Total 5,500\.10 4,290\.00 1,210\.10/,
     );
-    expect(text).toMatch(/222\.30 USD Compared with hiring.* Table [\d. ]+ All 376\.20 153\.90 222\.30/);
+    expect(text).toMatch(/222\.30 USD Compared with hiring.* Table [\d.% ]+ Total 376\.20 153\.90 222\.30/);
     expect(text).not.toContain('845.10');
   });
 
@@ -47,6 +47,24 @@ describe('The results of joint actions', () => {
     expect(await textWith(fair, cloth)).not.toContain('has its own total');
   });
 
+  it('say how many joint actions are left out for lack of proof', async () => {
+    const round = action('Round', figure('BENCHMARK', ['30.00', '20.00', '10.00'], { kind: 'SOFT' }));
+    expect(await textWith(fair, table, round)).toContain('1 joint action is not counted here');
+  });
+
+  it('have what each month added to the savings', async () => {
+    const figuresByMonth = ['100.00', '350.10', '1200.00'].map((saved, month) => ({
+      asOf: `2026-0${month + 1}-01T00:00:00Z`,
+      savings: [figure('STANDALONE', ['0', '0', saved])],
+    }));
+    const lists = { jointActions: { nodes: [fair], pageInfo: noMore }, accountItems: { nodes: [], pageInfo: noMore } };
+    const page = await shown(
+      visitBy(['TREASURER'], () => ({ ...lists, figuresByMonth })),
+      'results',
+    );
+    expect(page.replaceAll(/(<[^>]*>|\s)+/g, ' ')).toMatch(/Jan 250(\.1)? Feb (849\.9|850)/);
+  });
+
   it('are not added up across currencies', async () => {
     const seed = action('Seed', figure('STANDALONE', ['30.00', '20.00', '10.00'], { currency: 'EUR' }));
     expect((await textWith(fair, seed)).match(/[\d,.]+ (USD|EUR)/g)).toEqual(['1,200.00 USD', '10.00 EUR']);
@@ -54,7 +72,9 @@ describe('The results of joint actions', () => {
 
   it('call the gain of a sale extra income, and no saving', async () => {
     const text = await textWith(action('Cocoa', figure('GATE_PRICE', ['224184.00', '270508.00', '46324.00'])));
-    expect(text).toMatch(/Gained by selling together 46,324\.00 .* Income alone Income together Extra income/);
+    expect(text).toMatch(
+      /Gained by selling together 46,324\.00 .* Income alone \(USD\) Income together \(USD\) Extra income/,
+    );
     expect(text).not.toContain('Saved');
   });
 
