@@ -47,7 +47,7 @@ export function Bodies({ visit: { t, format }, cluster: { id: clusterId, bodies,
                   {t('programme.bodies.meetingOf', { day: format.day(heldAt) })}
                 </PaperLink>
               </h3>
-              {decided.split('\n').map((line) => (
+              {decided?.split('\n').map((line) => (
                 <p>{line}</p>
               ))}
               {isPlanner && (

@@ -2,12 +2,10 @@ import { gatePrice, groupBy } from '@jointly/kernel';
 import { allOf } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Notice, PageHeader, Stats, Task, Tasks } from '../../components';
-import { sumOf } from '../../components/table/columns';
 import type { Table } from '../../download';
 import type { Page } from '../../page';
-import type { Money } from '../../texts/formatter';
 import { keepsBooks, type MemberVisit } from '../../visit';
-import { openItems } from '../account/owed';
+import { openItems, plus } from '../account/owed';
 import { priced } from '../order-round/words';
 import { monthsBefore } from '../programme/months';
 import { Participation, Trust } from './members';
@@ -32,13 +30,13 @@ async function savingsOf(visit: MemberVisit) {
   ]);
   const owed = groupBy(
     items.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'),
-    ({ action }) => action?.id,
+    ({ action }) => action?.id ?? '',
   );
   const rows = actions.flatMap(({ __typename, id, title, savings }) =>
     (savings ?? []).flatMap(({ basis, class: kind, realised }): Row | [] => {
       if (kind !== 'HARD' || !realised) return [];
-      const open = (sumOf(owed.get(id)?.map((item) => item.open) ?? []) ??
-        priced({ ...realised.saving, amount: '0' })) as Money;
+      const amounts = (owed.get(id) ?? []).map((item) => item.open.amount);
+      const open = priced({ ...realised.saving, amount: amounts.reduce(plus, '0') });
       return { title, href: visit.linkTo(folders[__typename] ?? 'purchases', id), basis, open, ...realised };
     }),
   );
