@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../journeys/spawned-server';
 import { found, giveRole, type Village } from '../journeys/village';
 import { download, flawsOf, withScript } from './browser';
-import { paper, signIn, type Page } from './driver';
+import { paper, send, signIn, type Page } from './driver';
 
 describe('A cluster’s plan', () => {
   let server: SpawnedServer;
@@ -33,7 +33,7 @@ describe('A cluster’s plan', () => {
     await agent.getByRole('link', { name: 'Plan', exact: true }).click();
     const page = await withScript(agent);
     await page.getByRole('heading', { name: 'There is no plan yet' }).waitFor();
-    await page.getByLabel('What we want to be').fill(vision);
+    await page.getByLabel('Vision').fill(vision);
     await page.getByLabel('Members taking part').fill('12');
     await page.getByLabel('By', { exact: true }).first().fill('2026-12-31');
     const jobs = row(page, 'A figure that we count ourselves');
@@ -48,7 +48,7 @@ describe('A cluster’s plan', () => {
     await page.getByRole('heading', { name: vision }).waitFor();
     const text = await page.getByRole('main').innerText();
     expect(text).toMatch(/Members taking part\s+0 of 12/);
-    expect(text).toContain('Chamber <b>, until 30 June');
+    expect(text).toContain('Chamber <b> · Due 30 June');
   });
 
   it('shows the latest figure that was reported for a target, until it is voided', async () => {
@@ -58,32 +58,32 @@ describe('A cluster’s plan', () => {
     await agent.getByLabel('How it was counted').fill('Survey');
     await agent.getByLabel('Photo or PDF').first().setInputFiles(paper);
     await agent.getByLabel('Counted on').fill('2031-01-01');
-    await agent.getByRole('button', { name: 'Save' }).first().click();
+    await agent.getByRole('button', { name: 'Save figure' }).click();
     await agent.getByRole('alert').waitFor();
     await agent.getByLabel('Counted on').fill('2026-01-01');
     await agent.getByLabel('Photo or PDF').first().setInputFiles(paper);
-    await agent.getByRole('button', { name: 'Save' }).first().click();
+    await agent.getByRole('button', { name: 'Save figure' }).click();
     await agent.getByText('950 of 1,200').waitFor();
-    await agent.getByText('This figure is wrong').first().click();
+    await agent.getByText('Void this figure').first().click();
     await agent.getByLabel('Why').fill('Counted twice');
-    await agent.getByRole('button', { name: 'This figure is wrong' }).click();
+    await agent.getByRole('button', { name: 'Void this figure' }).click();
     await agent.getByText('target: 1,200').waitFor();
     expect(await agent.getByText('950').count()).toBe(0);
   });
 
   it('begins with a study of where the cluster stands', async () => {
+    await agent.getByRole('link', { name: 'Organisation' }).click();
     await agent.getByText('Record a study').click();
     await agent.getByLabel('Too much to organise').check();
     await row(agent, 'Strengths').getByLabel('1.').fill('Old trade');
-    await agent.getByLabel('Photo or PDF').last().setInputFiles(paper);
-    await agent.getByRole('button', { name: 'Save' }).last().click();
+    await send(agent, 'Save study');
     await agent.getByRole('heading', { name: 'Strengths' }).waitFor();
     expect(await agent.getByRole('main').innerText()).toMatch(/Too much to organise\s+Strengths\s+Old trade/);
   });
 
   it('has trainings beside the activity that they belong to', async () => {
     await agent.getByRole('link', { name: 'Record a training or a visit' }).click();
-    await agent.getByLabel('What it was about').fill('Oil content');
+    await agent.getByLabel('Topic').fill('Oil content');
     await agent.getByLabel('Where').fill('University');
     await agent.getByLabel('Part of').selectOption('Buy seed');
     await agent.getByLabel('Photo of the signed list').setInputFiles(paper);
@@ -93,10 +93,10 @@ describe('A cluster’s plan', () => {
     await agent.getByLabel('Photo of the signed list').setInputFiles(paper);
     await agent.getByRole('button', { name: 'Save' }).click();
     const activity = agent.locator('section', { has: agent.getByRole('heading', { name: 'Buy seed' }) });
-    await activity.getByText('University, members: 1').waitFor();
+    await activity.getByText('University · members: 1').waitFor();
     await activity.getByRole('link', { name: 'Oil content' }).click();
     expect(await agent.getByLabel('Presser 0').isChecked()).toBe(true);
-    await agent.getByLabel('What it was about').fill('Oil content of seed');
+    await agent.getByLabel('Topic').fill('Oil content of seed');
     await agent.getByRole('button', { name: 'Save' }).click();
     await activity.getByRole('link', { name: 'Oil content of seed' }).click();
     await agent.getByRole('link', { name: 'Photo of the signed list' }).waitFor();
@@ -104,7 +104,7 @@ describe('A cluster’s plan', () => {
 
   it('is reported for a period, on paper and for a spreadsheet', async () => {
     await agent.goto(`${server.url}/village/clusters`);
-    await agent.getByRole('link', { name: 'Report for a period' }).click();
+    await agent.getByRole('link', { name: 'Report', exact: true }).click();
     const page = await withScript(agent);
     const listed = async () => page.getByRole('main').innerText();
     expect(await listed()).toMatch(/Members taking part\s+0\s+0\s+12[^]*Oil content of seed/);
@@ -124,9 +124,9 @@ describe('A cluster’s plan', () => {
 
   it('shows how the cluster develops', async () => {
     await agent.goto(`${server.url}/village/clusters`);
-    await agent.getByRole('link', { name: 'How we develop' }).click();
+    await agent.getByRole('link', { name: 'Progress' }).click();
     await agent.getByRole('img', { name: 'Members as dots' }).waitFor();
-    await agent.getByText('Saved by acting together').waitFor();
+    await agent.getByText('Saved by acting together').first().waitFor();
     expect(await agent.getByRole('main').innerText()).toContain(
       '0 of 1 act together without the help of the development agent.',
     );
@@ -135,45 +135,48 @@ describe('A cluster’s plan', () => {
   });
 
   it('loses a training that did not take place', async () => {
-    await agent.getByText('This did not take place').first().click();
+    await agent.getByText('Remove this training').first().click();
     await agent.getByLabel('Why').fill('It rained.');
-    await agent.getByRole('button', { name: 'This did not take place' }).click();
+    await agent.getByRole('button', { name: 'Remove this training' }).click();
     await agent.getByRole('heading', { name: vision }).waitFor();
     expect(await agent.getByText('Oil content of seed').count()).toBe(0);
   });
 
   it('is guided by a commission, which has seats and minutes', async () => {
     const commission = agent.locator('section', { has: agent.getByRole('heading', { name: 'Commission' }) });
-    await commission.getByText('Fill the seats').click();
+    await agent.getByRole('link', { name: 'Organisation' }).click();
+    await commission.getByText('Edit the seats').click();
     await commission.getByLabel('Who has the seat').first().fill('Awash Bank');
-    await commission.getByLabel('For whom').first().selectOption('banks and funds');
+    await commission.getByLabel('Represents').first().selectOption('banks and funds');
     await commission.getByRole('button', { name: 'Save' }).first().click();
     await commission.getByText('Awash Bank').waitFor();
     await commission.getByText('Record a meeting').click();
     await commission.getByLabel('What was decided').fill('Buy seed in May.\nMeet again in June.');
     await commission.getByLabel('Photo or PDF').setInputFiles(paper);
     await commission.getByRole('button', { name: 'Save' }).last().click();
-    expect(await commission.getByText('Buy seed in May.').innerText()).toContain('May.\nMeet');
-    await commission.getByText('These minutes are wrong').first().click();
+    expect(await commission.innerText()).toMatch(/May\.\n+Meet/);
+    await commission.getByText('Void these minutes').first().click();
     await commission.getByLabel('Why').fill('From another year.');
-    await commission.getByRole('button', { name: 'These minutes are wrong' }).click();
+    await commission.getByRole('button', { name: 'Void these minutes' }).click();
     await commission.getByText('Buy seed in May.').waitFor({ state: 'detached' });
   });
 
   it('belongs to a cluster that reaches another stage, as two people confirm by the evidence', async () => {
     await coordinator.goto(`${server.url}/village/clusters`);
-    await coordinator.getByText('Record another stage').first().click();
-    await coordinator.getByLabel('Record another stage').selectOption('Performing cluster');
-    const form = coordinator.locator('form', { has: coordinator.getByLabel('Record another stage') });
+    await coordinator.getByRole('link', { name: 'Organisation' }).click();
+    await coordinator.getByText('Change the stage').first().click();
+    await coordinator.getByLabel('New stage').selectOption('Performing cluster');
+    const form = coordinator.locator('form', { has: coordinator.getByLabel('New stage') });
     await form.getByLabel('Photo or PDF').setInputFiles(paper);
-    await form.getByRole('button', { name: 'Save' }).click();
-    await coordinator.getByText('Performing cluster, waits for a second person').waitFor();
+    await form.getByRole('button', { name: 'Send for approval' }).click();
+    await coordinator.getByText('Waiting for approval: Performing cluster').waitFor();
     await treasurer.goto(`${server.url}/village/tasks`);
     const question = { has: treasurer.getByRole('heading', { name: 'Has the cluster reached this stage?' }) };
     expect(await treasurer.locator('article', question).innerText()).toContain('Performing cluster');
     await treasurer.getByRole('button', { name: 'Approve', exact: true }).click();
     await treasurer.locator('article', question).waitFor({ state: 'detached' });
     await coordinator.goto(`${server.url}/village/clusters`);
+    await coordinator.getByRole('link', { name: 'Organisation' }).click();
     await coordinator.getByRole('link', { name: 'Performing cluster' }).waitFor();
   });
 
@@ -184,18 +187,19 @@ describe('A cluster’s plan', () => {
     await coordinator.getByRole('button', { name: 'Add a supplier' }).click();
     await coordinator.getByText('public authorities', { exact: true }).last().waitFor();
     await agent.goto(`${server.url}/village/clusters`);
-    await agent.getByText('Record what a partner has to do').click();
+    await agent.getByRole('link', { name: 'Organisation' }).click();
+    await agent.getByText('Add a partner’s commitment').click();
     const form = agent.locator('form', { has: agent.locator('[name=task]') });
     await form.locator('[name=task]').fill('Pave the road');
     await form.getByLabel('By').fill('2026-06-30');
     await form.getByLabel('Photo or PDF').setInputFiles(paper);
     await form.getByRole('button', { name: 'Save' }).click();
     const duty = agent.getByRole('listitem').filter({ hasText: 'Municipality of Adama' });
-    await duty.getByText('to be done', { exact: true }).first().waitFor();
-    await duty.getByText('What became of it').first().click();
-    await duty.getByRole('combobox').selectOption('not done in time');
+    await duty.getByText('To do', { exact: true }).first().waitFor();
+    await duty.getByText('Update').first().click();
+    await duty.getByRole('combobox').selectOption('Missed');
     await duty.getByRole('button', { name: 'Save' }).click();
-    await duty.locator('b', { hasText: 'not done in time' }).waitFor();
+    await duty.locator('.badge', { hasText: 'Missed' }).waitFor();
   });
 
   it('has activities in which members say that they would take part, and take it back', async () => {
@@ -205,16 +209,16 @@ describe('A cluster’s plan', () => {
     };
     await member.goto(`${server.url}/village/clusters`);
     await member.getByRole('button', { name: 'We would take part' }).click();
-    await member.getByRole('button', { name: 'We would not take part after all' }).waitFor();
+    await member.getByRole('button', { name: 'Withdraw our interest' }).waitFor();
     expect(await counted()).toBe(1);
-    await member.getByRole('button', { name: 'We would not take part after all' }).click();
+    await member.getByRole('button', { name: 'Withdraw our interest' }).click();
     await member.getByRole('button', { name: 'We would take part' }).waitFor();
     expect(await counted()).toBe(0);
   });
 
   it('is revised, and can still be read as it was', async () => {
     await agent.getByText('Revise the plan').click();
-    await agent.getByLabel('What we want to be').fill('We press for export.');
+    await agent.getByLabel('Vision').fill('We press for export.');
     await agent.getByRole('button', { name: 'Adopt this plan' }).click();
     await agent.getByRole('heading', { name: 'We press for export.' }).waitFor();
     expect(await agent.getByRole('main').innerText()).toContain('target: 1,200');
@@ -271,7 +275,7 @@ describe('A cluster’s plan', () => {
   it('has nothing that axe finds hard to use', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     expect(await flawsOf(agent)).toEqual([]);
-    for (const name of ['How we develop', 'Report for a period', 'Record a training or a visit']) {
+    for (const name of ['Organisation', 'Progress', 'Report', 'Record a training or a visit']) {
       await agent.getByRole('link', { name }).click();
       expect(await flawsOf(agent)).toEqual([]);
       await agent.goBack();

@@ -233,7 +233,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
   });
 
   it('see what came of it, and take the list home', async () => {
-    const total = coordinator.locator('.big b');
+    const total = coordinator.locator('.saved .figure b');
     await eventually(
       () => coordinator.goto(`${server.url}/village/results`).then(() => total.allInnerTexts()),
       ([saved]) => saved === '10,000.00',

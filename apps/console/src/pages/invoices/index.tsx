@@ -41,12 +41,14 @@ function sheetsPage({ t, linkTo }: MemberVisit, title: string, all: readonly Inv
   const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
   const body = (
     <>
-      <PageHeader
-        title={title}
-        note={t('invoices.howToPrint')}
-        back={[linkTo('invoices'), t('invoices.title')]}
-        actions={actions}
-      />
+      <div class="no-print">
+        <PageHeader
+          title={title}
+          note={t('invoices.howToPrint')}
+          back={[linkTo('invoices'), t('invoices.title')]}
+          actions={actions}
+        />
+      </div>
       {all.map((invoice) => (
         <InvoiceSheet invoice={invoice} />
       ))}

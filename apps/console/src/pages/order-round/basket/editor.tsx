@@ -11,6 +11,7 @@ import {
   Notice,
   NumberField,
   Row,
+  Stack,
   SelectField,
 } from '../../../components';
 import { Checkout, Product, updateButtonId } from '../../../components/checkout';
@@ -158,25 +159,30 @@ export function BasketEditor({
     ? { then: linkTo('rounds', roundId, 'baskets'), done: t('done.setBaskets') }
     : { then: linkTo('rounds', roundId) };
   return (
-    <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} class="stack" {...next}>
-      <Hidden values={{ searched: place.key, after: place.after }} />
-      {problem && !refused && (
-        <Notice tone="bad" role="alert">
-          {problem}
-        </Notice>
-      )}
-      <Search editing={editing} />
-      <Articles editing={editing} />
-      {isFromPaper && <EvidenceField label={t('round.paper.signed')} hint={t('round.paper.attachLast')} />}
-      <Checkout
-        label={t(isFromPaper ? 'round.atMost' : 'round.basket.youPayAtMost')}
-        total={problem ? undefined : quote?.limitWithTax}
-        saving={
-          !problem && saving && isPositive(saving.amount) && t('round.basket.youSave', { amount: format.exact(saving) })
-        }
-      >
-        <button class="primary">{t('round.basket.save')}</button>
-      </Checkout>
+    <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...next}>
+      <Stack>
+        <Hidden values={{ searched: place.key, after: place.after }} />
+        {problem && !refused && (
+          <Notice tone="bad" role="alert">
+            {problem}
+          </Notice>
+        )}
+        <Search editing={editing} />
+        <Articles editing={editing} />
+        {isFromPaper && <EvidenceField label={t('round.paper.signed')} hint={t('round.paper.attachLast')} />}
+        <Checkout
+          label={t(isFromPaper ? 'round.atMost' : 'round.basket.youPayAtMost')}
+          total={problem ? undefined : quote?.limitWithTax}
+          saving={
+            !problem &&
+            saving &&
+            isPositive(saving.amount) &&
+            t('round.basket.youSave', { amount: format.exact(saving) })
+          }
+        >
+          <button class="primary">{t('round.basket.save')}</button>
+        </Checkout>
+      </Stack>
     </MutationForm>
   );
 }

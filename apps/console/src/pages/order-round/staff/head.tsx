@@ -99,7 +99,7 @@ export function tabOf({ visit, round }: StaffProps, content: ComponentChildren):
   return { title, body };
 }
 
-/** A page below the round, with the way back to it. */
+/** A page below the round, with the way back to it. A printed sheet has a heading of its own. */
 export function partOf(
   { visit, round }: StaffProps,
   header: Omit<Parameters<typeof PageHeader>[0], 'title'> & { title: string },
@@ -107,7 +107,9 @@ export function partOf(
 ): PageContent {
   const body = (
     <>
-      <PageHeader back={[visit.linkTo('rounds', round.id), round.title]} {...header} />
+      <div class="no-print">
+        <PageHeader back={[visit.linkTo('rounds', round.id), round.title]} {...header} />
+      </div>
       {content}
     </>
   );

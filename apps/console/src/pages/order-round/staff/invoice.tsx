@@ -11,6 +11,7 @@ import {
   NumberField,
   PercentField,
   Row,
+  Stack,
   Table,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -144,24 +145,25 @@ export function invoicePage(props: StaffProps): PageContent | undefined {
       values={{ roundId: id, credits }}
       then={linkTo('rounds', id)}
       done={credits && t('round.credit.done')}
-      class="stack"
     >
-      <Lines {...props} />
-      <Card>
-        <div class="form">
-          <MoneyField
-            name="freight"
-            currency={currency}
-            label={t('round.invoice.freight')}
-            value={format.typed(billing.supplierFreight.amount)}
-            required
-          />
-          <DocumentFields {...props} />
-          <Row>
-            <button class="primary">{t(credits ? 'round.credit.submit' : 'round.invoice.submit')}</button>
-          </Row>
-        </div>
-      </Card>
+      <Stack>
+        <Lines {...props} />
+        <Card>
+          <div class="form">
+            <MoneyField
+              name="freight"
+              currency={currency}
+              label={t('round.invoice.freight')}
+              value={format.typed(billing.supplierFreight.amount)}
+              required
+            />
+            <DocumentFields {...props} />
+            <Row>
+              <button class="primary">{t(credits ? 'round.credit.submit' : 'round.invoice.submit')}</button>
+            </Row>
+          </div>
+        </Card>
+      </Stack>
     </MutationForm>,
   );
 }

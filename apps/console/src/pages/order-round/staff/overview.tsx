@@ -61,7 +61,7 @@ function Articles({ visit, round: { order, receivedAt, orderedAt, reference } }:
         price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },
         wanted: quantity(t('round.wanted'), 'wanted'),
         ordered: quantity(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
-        cases: !orderedAt && { label: t('round.cases.title'), cell: (one) => <Cases line={one} /> },
+        cases: !orderedAt && { label: t('round.cases.title'), cell: (one) => <Cases line={one} />, place: 'brief' },
         received: receivedAt !== null && quantity(t('round.received'), 'received'),
         taken: receivedAt !== null && quantity(t('round.taken'), 'taken'),
         amount: { label: t('round.amount'), value: (one) => one.amount, total: true, place: 'key' },
