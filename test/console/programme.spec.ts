@@ -54,14 +54,14 @@ describe('A cluster’s plan', () => {
   it('shows the latest figure that was reported for a target, until it is voided', async () => {
     await agent.reload();
     await agent.getByText('Report a figure').click();
-    await agent.getByLabel('Figure').first().fill('950');
+    await agent.locator('[name=value]').fill('950');
     await agent.getByLabel('How it was counted').fill('Survey');
-    await agent.getByLabel('Photo or PDF').first().setInputFiles(paper);
+    await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
     await agent.getByLabel('Counted on').fill('2031-01-01');
     await agent.getByRole('button', { name: 'Save figure' }).click();
     await agent.getByRole('alert').waitFor();
     await agent.getByLabel('Counted on').fill('2026-01-01');
-    await agent.getByLabel('Photo or PDF').first().setInputFiles(paper);
+    await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
     await agent.getByRole('button', { name: 'Save figure' }).click();
     await agent.getByText('950 of 1,200').waitFor();
     await agent.getByText('Void this figure').first().click();
@@ -152,7 +152,7 @@ describe('A cluster’s plan', () => {
     await commission.getByText('Awash Bank').waitFor();
     await commission.getByText('Record a meeting').click();
     await commission.getByLabel('What was decided').fill('Buy seed in May.\nMeet again in June.');
-    await commission.getByLabel('Photo or PDF').setInputFiles(paper);
+    await commission.getByLabel('Photos or a PDF').setInputFiles(paper);
     await commission.getByRole('button', { name: 'Save' }).last().click();
     expect(await commission.innerText()).toMatch(/May\.\n+Meet/);
     await commission.getByText('Void these minutes').first().click();
@@ -167,7 +167,7 @@ describe('A cluster’s plan', () => {
     await coordinator.getByText('Change the stage').first().click();
     await coordinator.getByLabel('New stage').selectOption('Performing cluster');
     const form = coordinator.locator('form', { has: coordinator.getByLabel('New stage') });
-    await form.getByLabel('Photo or PDF').setInputFiles(paper);
+    await form.getByLabel('Photos or a PDF').setInputFiles(paper);
     await form.getByRole('button', { name: 'Send for approval' }).click();
     await coordinator.getByText('Waiting for approval: Performing cluster').waitFor();
     await treasurer.goto(`${server.url}/village/tasks`);
@@ -192,7 +192,7 @@ describe('A cluster’s plan', () => {
     const form = agent.locator('form', { has: agent.locator('[name=task]') });
     await form.locator('[name=task]').fill('Pave the road');
     await form.getByLabel('By').fill('2026-06-30');
-    await form.getByLabel('Photo or PDF').setInputFiles(paper);
+    await form.getByLabel('Photos or a PDF').setInputFiles(paper);
     await form.getByRole('button', { name: 'Save' }).click();
     const duty = agent.getByRole('listitem').filter({ hasText: 'Municipality of Adama' });
     await duty.getByText('To do', { exact: true }).first().waitFor();
@@ -267,7 +267,7 @@ describe('A cluster’s plan', () => {
       'village/money',
       'my-day',
     ])
-      expect((await page.goto(`${server.url}/${path}`))!.status()).toBe(200);
+      expect([path, (await page.goto(`${server.url}/${path}`))!.status()]).toEqual([path, 200]);
     await page.goto(`${server.url}/village/clusters`);
     await page.getByText('Revise the plan').waitFor();
   });

@@ -34,7 +34,7 @@ export function Study({ visit, cluster, isPlanner }: StudyProps) {
   const reasons = Object.entries(declineReasonsIn(t)).flatMap(([reason, word]) => {
     const { count = 0 } = declined?.find((one) => one.reason === reason) ?? {};
     const isFound = study?.hindrances.some((one) => one === reason);
-    if (count > 0) return `${word} · ${t('programme.study.declined', { count })}`;
+    if (count > 0) return `${word} · ${t('programme.declined', { count })}`;
     return isFound ? word : [];
   });
   if (!isPlanner && !study && reasons.length === 0) return null;
@@ -44,7 +44,7 @@ export function Study({ visit, cluster, isPlanner }: StudyProps) {
       note={
         study && (
           <PaperLink evidence={study.evidence}>
-            {t('programme.study.of', { day: format.day(study.studiedAt) })}
+            {t('programme.studyOf', { day: format.day(study.studiedAt) })}
           </PaperLink>
         )
       }

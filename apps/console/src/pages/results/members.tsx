@@ -27,7 +27,7 @@ export function Participation({ participation: { funnel }, months }: Props) {
   const label = t('results.funnel.committed');
   return (
     <Columns>
-      <Card title={t('results.funnel.title')} note={t('results.funnel.about', { count: funnel.invited })}>
+      <Card title={t('results.funnel.title')} note={t('results.invited', { count: funnel.invited })}>
         {(['responded', 'committed', 'fulfilled'] as const).map((step) => (
           <Share label={t(`results.funnel.${step}`)} k={funnel[step].k} n={funnel.invited} />
         ))}
