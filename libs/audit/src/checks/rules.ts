@@ -16,6 +16,7 @@ import { digestOf, Figures, formulaOf } from '../figures';
 import { History } from '../history';
 import { isOfParties } from '../scope';
 import { fault, harmless, type Check, type Remark } from './check';
+import { wasAllowedFormerly } from './former-rules';
 import { invariants } from './invariants';
 
 const commands = new Map(allCommands.map((command) => [command.type, command]));
@@ -106,6 +107,8 @@ async function authority(event: RecordedEvent, history: History): Promise<Remark
   if (why) return [fault(`nobody can check whether ${actor} was allowed to do this: ${why}`)];
   const refusal = await refusalOf(event, history);
   if (!refusal || !refusalsForLackOfRights.has(refusal.code)) return [];
+  if (wasAllowedFormerly(event, refusal, history))
+    return [harmless(`${actor} did what only earlier releases allowed: ${refusal.message}`)];
   const overtaken = reliedOn.find(({ stream, revision }) => history.at(stream).revision > revision);
   if (!overtaken) return [fault(`${actor} was not allowed to do this: ${refusal.message}`)];
   const { stream, revision } = overtaken;

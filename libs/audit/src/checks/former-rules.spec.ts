@@ -1,0 +1,52 @@
+import { associationStream, EndMembership, NameCustodians, ScheduleMaintenance } from '@jointly/domain';
+import {
+  AssetStory,
+  coordinator,
+  delegateOf,
+  memberId,
+  monday,
+  oilCluster,
+  roleGranted,
+  Story,
+  testAssociation,
+} from '@jointly/domain/testing';
+import type { PersonId, RecordedEvent } from '@jointly/kernel';
+import { entriesOf, exported, verified } from '../testing/story-log';
+
+/** Verifies a log in which another person wrote the event of this type. Resolves to its faults and notes. */
+async function verifiedWith(log: readonly RecordedEvent[], type: string, actor: PersonId) {
+  const events = log.map((one) => (one.type === type ? { ...one, metadata: { ...one.metadata, actor } } : one));
+  const { faults, remarks } = await verified(exported(entriesOf(events)));
+  return [faults, remarks].map((all) => all.map(({ says }) => says));
+}
+
+const onlyANote = [[], [expect.stringContaining('earlier releases allowed')]];
+
+function expelledByCoordinatorOf(clusterId: string) {
+  const story = new Story();
+  const local = delegateOf(memberId(2));
+  story.world.tell(associationStream(testAssociation), roleGranted(local, 'COORDINATOR', { clusterIds: [clusterId] }));
+  story.does(EndMembership, { enterpriseId: memberId(1), reason: 'It left.' }, coordinator);
+  return verifiedWith(story.world.log, 'MembershipEnded', local);
+}
+
+describe('A log of an earlier release', () => {
+  it('verifies if the coordinator of a cluster ended a membership in that cluster', async () => {
+    expect(await expelledByCoordinatorOf(oilCluster)).toEqual(onlyANote);
+  });
+
+  it('has a fault if the coordinator of another cluster did', async () => {
+    expect((await expelledByCoordinatorOf('cluster_other'))[0]).toEqual([expect.stringContaining('was not allowed')]);
+  });
+
+  it('verifies if a custodian scheduled maintenance over a booking of its own enterprise', async () => {
+    const own = delegateOf(memberId(1));
+    const story = new AssetStory().knows(own);
+    story.does(NameCustodians, { custodians: [own] });
+    story.book(1, monday('10:00'), monday('12:00'));
+    story
+      .at(monday('09:30'))
+      .does(ScheduleMaintenance, { title: 'Oil', start: monday('10:00'), end: monday('11:00') }, coordinator);
+    expect(await verifiedWith(story.world.log, 'MaintenanceScheduled', own)).toEqual(onlyANote);
+  });
+});

@@ -1,0 +1,16 @@
+// What earlier releases allowed and today's rules refuse. A log does not say which release wrote it, so it must still verify.
+import { associationStream, holdsRole, type ActiveAssociation } from '@jointly/domain';
+import { parseStreamId, type RecordedEvent, type Refusal } from '@jointly/kernel';
+import type { History } from '../history';
+
+/** Whether the refusal comes from a right that has been narrowed since. */
+export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, history: History): boolean {
+  const { stream, association, data, recordedAt, metadata } = event;
+  if (code === 'OWN_MATTER') return metadata.command === 'ScheduleMaintenance';
+  if (code !== 'NOT_PERMITTED' || parseStreamId(stream).category !== 'enterprise') return false;
+  // The coordinator of a cluster had a say about its members.
+  const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };
+  const { grants } = history.at(associationStream(association)).state as ActiveAssociation;
+  const coordinates = (place: string[]) => holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt, place);
+  return coordinates([clusterId]) && !coordinates([]);
+}
