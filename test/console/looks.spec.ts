@@ -81,10 +81,10 @@ describeInBrowser('The console', () => {
     const page = await enter(links[0]!);
     await page.goto(`${server.url}/village/sales`);
     await page.getByRole('link', { name: 'Cocoa' }).click();
-    const fermented = page.getByRole('group', { name: 'fermented' }).getByLabel('kg', { exact: true });
+    const fermented = page.getByRole('group', { name: 'fermented' }).getByLabel('Quantity (kg)');
     await fermented.fill('1,250');
     await page.getByRole('button', { name: 'Promise this for Presser 0' }).click();
-    await page.getByRole('heading', { name: 'I promised' }).waitFor();
+    await page.getByRole('heading', { name: 'Your promise' }).waitFor();
     expect(await fermented.inputValue()).toBe('1,250');
 
     await contractCocoa(village, saleId);
@@ -101,8 +101,8 @@ describeInBrowser('The console', () => {
     );
     await toDo.click();
     await page.getByRole('button', { name: 'Approve', exact: true }).click();
-    await page.getByRole('heading', { name: 'Credited to me so far' }).waitFor();
-    expect(await page.locator('.big b').first().innerText()).toBe('600.00');
+    await page.getByRole('heading', { name: 'Credited to you so far' }).waitFor();
+    expect(await page.locator('.figure b').first().innerText()).toBe('600.00');
   });
 
   it('asks members at home to give for a campaign, and shows them what they pay and where the money goes', async () => {
@@ -207,10 +207,10 @@ describeInBrowser('The console', () => {
     await page.getByRole('link', { name: 'Presser 2' }).click();
     await page.getByRole('link', { name: 'Purchases' }).click();
     await page.getByRole('link', { name: 'Oilseed for spring' }).click();
-    await page.getByLabel('I buy').fill('100');
-    await page.getByLabel('I buy').press('Enter');
-    await page.getByRole('button', { name: 'Ask for this much for Presser 2' }).click();
-    await page.getByText('I asked for 100 kg.').waitFor();
+    await page.getByLabel('Quantity (kg)').fill('100');
+    await page.getByLabel('Quantity (kg)').press('Enter');
+    await page.getByRole('button', { name: 'Request this quantity for Presser 2' }).click();
+    await page.getByText('You requested 100 kg.').waitFor();
     expect(await page.locator('.as [aria-current]').innerText()).toBe('Presser 2');
   });
 });

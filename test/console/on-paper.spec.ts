@@ -1,7 +1,9 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { eventually, proposals, verdict } from '../journeys/client';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { birr, evidence, found, opening, type Village } from '../journeys/village';
-import { flawsOf } from './browser';
+import { flawsOf, withScript } from './browser';
 import { paper, signIn, type Page } from './driver';
 
 interface Participant {
@@ -10,6 +12,9 @@ interface Participant {
   readonly demand: { readonly quantity: { readonly value: string } } | null;
   readonly commitment: Participant['demand'];
 }
+
+const jpegHead = 'ffd8ffc0001108012c019003011100021100031100ffda0002ffd9';
+const onePixelBitmap = '424d1e000000000000001a0000000c0000000100010001001800ffffff00';
 
 describe('Members without a phone, whose answers a coordinator types in after a meeting', () => {
   let server: SpawnedServer;
@@ -30,23 +35,23 @@ describe('Members without a phone, whose answers a coordinator types in after a 
   });
   afterAll(() => server?.discard());
 
-  const row = (name: string) => coordinator.locator('.slips > li').filter({ hasText: name });
+  const row = (name: string) => coordinator.locator('tbody tr').filter({ hasText: name });
 
   /** Types the answers, and returns how the page names them before they are saved. */
   const typeIn = async (answers: Record<string, string>): Promise<string[]> => {
     await coordinator.goto(`${server.url}/village/purchases/${purchaseId}/answers`);
     for (const [name, answer] of Object.entries(answers))
-      if (answer === 'as asked') await row(name).getByLabel('as asked for').check();
+      if (answer === 'as asked') await row(name).getByLabel('as requested').check();
       else await row(name).getByLabel(name).fill(answer);
-    await coordinator.getByRole('button', { name: 'Check the answers' }).click();
+    await coordinator.getByRole('button', { name: 'Review answers' }).click();
     await coordinator.getByRole('heading', { name: /to save$/ }).waitFor();
-    return coordinator.locator('section .rows > li').allInnerTexts();
+    return coordinator.locator('.facts > div').allInnerTexts();
   };
 
   const save = async (): Promise<void> => {
-    await coordinator.getByLabel('Photo of the signed list').setInputFiles(paper);
-    await coordinator.getByRole('button', { name: 'Save' }).click();
-    await coordinator.getByRole('link', { name: 'Answers from a meeting' }).waitFor();
+    await coordinator.getByLabel('Photos of the signed list').setInputFiles(paper);
+    await coordinator.getByRole('button', { name: /^Save \d/ }).click();
+    await coordinator.getByRole('link', { name: 'Enter answers from a meeting' }).waitFor();
   };
 
   const participants = async () => {
@@ -64,7 +69,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     expect(await typeIn({ 'Presser 0': '3000', 'Presser 1': '200', 'Presser 3': '200' })).toHaveLength(3);
     await save();
     const corrected = await typeIn({ 'Presser 0': '300', 'Presser 2': '0' });
-    expect(corrected.map((text) => text.replace(/\s+/g, ' '))).toEqual(['Presser 0 300 kg', 'Presser 2 does not buy']);
+    expect(corrected.map((text) => text.replace(/\s+/g, ' '))).toEqual(['Presser 0 300 kg', 'Presser 2 Not ordering']);
     await save();
     const expected = [
       'Presser 0: JOINED 300',
@@ -73,6 +78,23 @@ describe('Members without a phone, whose answers a coordinator types in after a 
       'Presser 3: JOINED 200',
     ];
     expect((await eventually(participants, (now) => now.includes(expected[2]!))).sort()).toEqual(expected);
+  });
+
+  it('sign a list of several pages, whose photos are kept as one paper', async () => {
+    await coordinator.goto(`${server.url}/village/purchases/${purchaseId}/answers`);
+    const phone = await withScript(coordinator);
+    await phone.getByLabel('Presser 1').fill('200');
+    await phone.getByRole('button', { name: 'Review answers' }).click();
+    // The script makes a JPEG of every photo. Without a browser they have to be JPEGs already.
+    const buffer = phone === coordinator ? Buffer.from(jpegHead, 'hex') : Buffer.from(onePixelBitmap, 'hex');
+    const pages = [1, 2, 3].map((page) => ({ name: `page-${page}`, mimeType: 'image/bmp', buffer }));
+    await phone.getByLabel('Photos of the signed list').setInputFiles(pages);
+    await phone.getByRole('button', { name: 'Save 1 answer' }).click();
+    await phone.getByText('1 answer is saved.').waitFor();
+    const kept = readdirSync(server.directory, { recursive: true, encoding: 'utf8' })
+      .filter((file) => /evidence.*[\da-f]{64}$/.test(file))
+      .map((file) => readFileSync(join(server.directory, file), 'latin1'));
+    expect(kept.filter((text) => /^%PDF[^]*\/Count 3>>/.test(text))).toHaveLength(1);
   });
 
   it('order what they asked for, another quantity or nothing, and only who signed is recorded', async () => {
@@ -89,15 +111,15 @@ describe('Members without a phone, whose answers a coordinator types in after a 
 
     const answers = { 'Presser 0': 'as asked', 'Presser 1': '0', 'Presser 2': '1000' };
     expect((await typeIn(answers)).map((text) => text.replace(/\s+/g, ' '))).toEqual([
-      'Presser 0 300 kg, at most 90.00 ETB a kg',
-      'Presser 1 does not buy',
-      'Presser 2 1,000 kg, at most 90.00 ETB a kg',
+      'Presser 0 300 kg, at most 90.00 ETB per kg',
+      'Presser 1 Not ordering',
+      'Presser 2 1,000 kg, at most 90.00 ETB per kg',
     ]);
     expect(await flawsOf(coordinator)).toEqual([]);
     await save();
     await typeIn({ 'Presser 2': '100' });
     await row('Presser 2')
-      .getByText(/1000 kg.*\(waits for a second person\)/)
+      .getByText(/1000 kg.*\(waiting for approval\)/)
       .waitFor({ state: 'attached' });
     await save();
 
@@ -138,7 +160,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     await member.goto(`${server.url}/village/purchases/${purchaseId}`);
     await member.getByText('Not this time').first().click();
     await member.getByRole('button', { name: 'Not this time' }).click();
-    await member.getByText('My answer is saved: not this time.').waitFor();
+    await member.getByText('You are not ordering this time.').waitFor();
     const declined = ['Presser 0: DECLINED 300', 'Presser 3: DECLINED -'];
     const now = await eventually(participants, (all) => declined.every((one) => all.includes(one)));
     expect(now).toEqual(expect.arrayContaining(declined));

@@ -32,37 +32,39 @@ describe('A purchase of bags that members pay for before the order, in the conso
     await coordinator.goto(`${server.url}/village/purchases/new`);
     const said = {
       Name: 'Feed in bags',
-      'What, exactly': 'Feed',
-      'It goes ahead from': '200',
-      'Size of a package in the same unit, if there are packages': '25',
-      'Members, at least': '2',
-      'Members say how much until': '2026-01-20',
-      'They order until': '2026-02-10',
+      Product: 'Feed',
+      'Total quantity': '200',
+      'Pack size': '25',
+      'Number of members': '2',
+      'Last day for requests': '2026-01-20',
+      'Last day for orders': '2026-02-10',
     };
-    await coordinator.getByLabel('Members pay before the order').selectOption({ label: 'half' });
-    await send(coordinator, 'Open it', { ...said, 'They pay it until': '2026-02-15' });
-    await coordinator.getByRole('link', { name: 'Feed in bags' }).click();
+    await send(coordinator, 'Create purchase', {
+      ...said,
+      'Share of the cost': '50%',
+      'Last day to pay': '2026-02-15',
+    });
     purchase = new URL(coordinator.url()).pathname;
-    await coordinator.getByText('It comes in packages of 25 kg.').waitFor();
-    await coordinator.getByText(/^Members pay 50% of the cost by .*15 Feb/).waitFor();
-    await send(coordinator, 'Invite them');
+    await coordinator.getByText('Sold in packs of 25 kg.').waitFor();
+    await coordinator.getByText(/Members pay 50% of the cost by .*15 Feb/).waitFor();
+    await send(coordinator, 'Invite members');
   });
 
   it('takes whole bags, and adds one with each press', async () => {
     const [page] = members as [Page];
     await at(page);
-    await page.getByText('It comes in packages of 25 kg.').waitFor();
+    await page.getByText('Sold in packs of 25 kg.').waitFor();
     await page.getByText('Members pay 50% of the cost by 15 February, before the order.').waitFor();
     await page.getByRole('link', { name: '25 kg more' }).click();
     await page.getByRole('link', { name: '25 kg more' }).click();
-    expect(await page.getByLabel('I buy').inputValue()).toBe('50');
-    await page.getByLabel('I buy').fill('105');
-    await page.getByRole('button', { name: /^Ask for/ }).click();
+    expect(await page.getByLabel('Quantity (kg)').inputValue()).toBe('50');
+    await page.getByLabel('Quantity (kg)').fill('105');
+    await page.getByRole('button', { name: /^Request this/ }).click();
     await page.getByText('Take 100 kg or 125 kg.').waitFor();
     for (const [index, member] of members.entries()) {
       await at(member);
-      await member.getByLabel('I buy').fill(`${(index + 1) * 100}`);
-      await member.getByRole('button', { name: /^Ask for/ }).click();
+      await member.getByLabel('Quantity (kg)').fill(`${(index + 1) * 100}`);
+      await member.getByRole('button', { name: /^Request this/ }).click();
     }
   });
 
@@ -74,7 +76,7 @@ describe('A purchase of bags that members pay for before the order, in the conso
     for (const page of members) {
       await at(page);
       await page.getByText('before the goods are ordered').waitFor();
-      await page.getByRole('button', { name: /^Buy/ }).click();
+      await page.getByRole('button', { name: /^Order/ }).click();
     }
     const [page] = members as [Page];
     await eventually(
@@ -85,7 +87,7 @@ describe('A purchase of bags that members pay for before the order, in the conso
     await page.getByText('1000 2000 3000').waitFor();
     expect(await flawsOf(page)).toEqual([]);
     await at(page);
-    await page.getByRole('heading', { name: /^I pay by .*15 Feb/ }).waitFor();
+    await page.getByText(/^Due .*15 Feb/).waitFor();
   });
 
   it('waits for the payments from the bank’s list, and leaves out who has not paid after the last day', async () => {
@@ -97,23 +99,26 @@ describe('A purchase of bags that members pay for before the order, in the conso
     await treasurer.goto(`${server.url}/village/money/confirm`);
     await send(treasurer, 'Approve selected');
     await at(members[0]!);
-    await members[0]!.getByRole('heading', { name: 'Paid before the order' }).waitFor();
+    await members[0]!
+      .locator('section', { hasText: 'Payment in advance' })
+      .getByText('Paid', { exact: true })
+      .waitFor();
     await members[0]!.goto(`${server.url}/village/money`);
     await members[0]!.getByRole('link', { name: 'Payment before the order' }).waitFor();
     await at(coordinator);
-    await coordinator.getByRole('heading', { name: '1 still to pay' }).waitFor();
-    expect(await coordinator.getByRole('heading', { name: 'The supplier will not deliver' }).count()).toBe(0);
-    expect(await coordinator.getByRole('button', { name: 'It goes ahead' }).count()).toBe(0);
+    await coordinator.getByText('Not paid yet (1)').waitFor();
+    expect(await coordinator.getByRole('heading', { name: 'Replace the supplier' }).count()).toBe(0);
+    expect(await coordinator.getByRole('button', { name: 'Confirm purchase' }).count()).toBe(0);
     await moveClock(server, '2026-02-16T08:00:00Z');
     await coordinator.goto(`${server.url}/village`);
-    await coordinator.getByText('Leave out who has not paid').waitFor();
+    await coordinator.getByText('Leave out members who have not paid').waitFor();
     await at(coordinator);
     await send(coordinator, 'Leave them out');
-    await send(coordinator, 'It goes ahead');
+    await send(coordinator, 'Confirm purchase');
   });
 
   it('owes the money back when it is called off, and the treasurer pays it', async () => {
-    await send(coordinator, 'Call it off', { Why: 'The supplier has none.' });
+    await send(coordinator, 'Cancel purchase', { Why: 'The supplier has none.' });
     const back = () => cashier.getByRole('row').filter({ hasText: 'Presser' }).allInnerTexts();
     await eventually(
       () => cashier.goto(`${server.url}/village/money/pay`).then(back),

@@ -36,9 +36,9 @@ describe('Sealed bids from phones', () => {
     await coordinator.goto(purchase);
     await coordinator.getByText('Ask suppliers for sealed bids').click();
     for (const box of await coordinator.locator('[name=supplierIds]').all()) await box.check();
-    await send(coordinator, 'Prepare the invitation', {
+    await send(coordinator, 'Prepare invitation', {
       'Where and when to deliver': 'Our store, first week of March',
-      'Bids until': '2026-01-12T18:00',
+      'Deadline for bids': '2026-01-12T18:00',
     });
     expect(await halves(coordinator)).toEqual([]);
     await approver.goto(purchase);
@@ -51,7 +51,7 @@ describe('Sealed bids from phones', () => {
     await approver.getByText('the half of the link that Almaz sends').waitFor();
     for (const page of [coordinator, approver]) {
       await page.goto(purchase);
-      await send(page, 'I sent them');
+      await send(page, 'Mark links as sent');
     }
     expect(await approver.getByText('the half of the link').count()).toBe(0);
     for (const [place, half] of first.entries()) {
@@ -59,8 +59,8 @@ describe('Sealed bids from phones', () => {
       await phone.goto(half);
       await phone.getByRole('heading', { name: 'Open the second link too' }).waitFor();
       await phone.goto(second[place]!);
-      await phone.getByText('Bids until 12 January, 18:00').waitFor();
-      await phone.getByText('in packages of 50 kg').waitFor();
+      await phone.getByText('Bids close 12 January, 18:00').waitFor();
+      await phone.getByText('50 kg', { exact: true }).waitFor();
       suppliers.push(phone);
     }
   });
@@ -68,18 +68,18 @@ describe('Sealed bids from phones', () => {
   it('are sent by suppliers, who get a receipt, can replace their bid and never see it again', async () => {
     const [far, second, late, none] = suppliers as [Page, Page, Page, Page];
     const near = await withScript(second);
-    const signed = 'Photo or PDF of your signed offer, if you have one';
+    const signed = 'Photos or a PDF of your signed offer';
     const seals = async (page: Page, price: string, freight: string): Promise<void> => {
-      await page.getByLabel('ETB a kg').first().fill(price);
-      await page.getByLabel('Freight, ETB').fill(freight);
-      await page.getByLabel('Good until').fill('2026-03-01');
-      await page.getByRole('button', { name: 'Seal my bid' }).click();
+      await page.getByLabel('ETB per kg').first().fill(price);
+      await page.getByLabel('Freight (ETB)').fill(freight);
+      await page.getByLabel('Valid until').fill('2026-03-01');
+      await page.getByRole('button', { name: 'Send sealed bid' }).click();
     };
     const bids = async (page: Page, price: string, freight: string): Promise<void> => {
       await page.reload();
       await seals(page, price, freight);
-      const answer = page.locator('[role=alert], main [role=status] h2');
-      expect(await answer.innerText()).toBe('Your bid is sealed');
+      const answer = page.locator('[role=alert], main [role=status] b');
+      expect(await answer.innerText()).toBe('Your bid is sealed.');
     };
     await bids(far, '590', '210,000');
     expect(await far.getByRole('status').last().innerText()).toMatch(/sealed[^]*Receipt: [0-9a-f]{12}/);
@@ -93,17 +93,17 @@ describe('Sealed bids from phones', () => {
     await near.getByLabel(signed).setInputFiles(paper);
     await seals(near, '630', '6,000');
     await near.getByRole('status').getByText('Receipt:').waitFor();
-    await none.getByRole('button', { name: 'Withdraw my bid' }).click();
-    await none.getByText('There is no bid of yours now').waitFor();
+    await none.getByRole('button', { name: 'Withdraw bid' }).click();
+    await none.getByText('You have no bid now').waitFor();
     expect([await flawsOf(near), await flawsOf(none)]).toEqual([[], []]);
     await coordinator.goto(purchase);
-    await send(coordinator, 'Tell all of them', { Question: 'In bags?', Answer: 'Yes, of 50 kg.' });
+    await send(coordinator, 'Publish answer', { Question: 'In bags?', Answer: 'Yes, of 50 kg.' });
     await moveClock(server, '2026-01-11T16:00:00Z');
     await coordinator.goto(`${server.url}/village`);
     await coordinator.getByText('Remind the suppliers').waitFor();
     const reminders = await messages(coordinator);
     expect(reminders.map((text) => text.includes('Reminder from Village'))).toEqual([true, true, true, true]);
-    await send(coordinator, 'I reminded them');
+    await send(coordinator, 'Mark reminders as sent');
     expect(await coordinator.getByText('Remind the suppliers').count()).toBe(0);
     await late.reload();
     await late.getByText('Yes, of 50 kg.').waitFor();
@@ -116,7 +116,7 @@ describe('Sealed bids from phones', () => {
     await coordinator.goto(purchase);
     await coordinator.getByText('Add an offer').click();
     await coordinator.getByLabel('Supplier').first().selectOption('Wollo Seed');
-    await send(coordinator, 'Save', { 'ETB a kg': '1,000', 'Good until': '2026-03-01' });
+    await send(coordinator, 'Add offer', { 'ETB per kg': '1,000', 'Valid until': '2026-03-01' });
     await approver.goto(purchase);
     await approver.getByText('Wollo Seed, 0: 1000 ETB').waitFor();
     await send(approver, 'Approve');
@@ -124,26 +124,21 @@ describe('Sealed bids from phones', () => {
 
   it('are opened by two officers and ranked by what members pay, and a reason is needed for the dearest', async () => {
     await coordinator.goto(purchase);
-    await send(coordinator, 'Open them');
+    await send(coordinator, 'Open bids');
     await approver.goto(purchase);
     await approver.getByText('agreed to open the bids').waitFor();
-    await send(approver, 'Open them');
+    await send(approver, 'Open bids');
     await coordinator.goto(purchase);
     await coordinator.getByText('No bid came from Metema House.').waitFor();
-    const costs = coordinator.locator('section', { hasText: 'What 600 kg cost with freight and fees' });
-    const rows = await costs.locator('li').allInnerTexts();
-    expect(rows.map((row) => /[\d,.]+ ETB a kg/.exec(row)![0])).toEqual([
-      '640.00 ETB a kg',
-      '700.00 ETB a kg',
-      '940.00 ETB a kg',
-      '1,000.00 ETB a kg',
-    ]);
+    const costs = coordinator.getByRole('table', { name: 'Offers' });
+    const prices = await costs.locator('[data-label^="All included"]').allInnerTexts();
+    expect(prices.map((cell) => /[\d,.]+/.exec(cell)![0])).toEqual(['640.00', '700.00', '940.00', '1,000.00']);
     expect(await costs.getByText('View the document').count()).toBe(2);
-    await coordinator.getByLabel('Offer').selectOption({ index: 1 });
-    await coordinator.getByRole('button', { name: 'Propose it' }).click();
+    await coordinator.getByLabel('Offer', { exact: true }).selectOption({ index: 1 });
+    await coordinator.getByRole('button', { name: 'Propose this offer' }).click();
     await coordinator.getByRole('alert').getByText('Another offer costs less').waitFor();
-    await coordinator.getByLabel('Offer').selectOption({ index: 0 });
-    await send(coordinator, 'Propose it');
+    await coordinator.getByLabel('Offer', { exact: true }).selectOption({ index: 0 });
+    await send(coordinator, 'Propose this offer');
     await approver.goto(purchase);
     await send(approver, 'Approve');
     const results = await Promise.all(

@@ -25,13 +25,13 @@ describe('A coordinator and a treasurer, with nobody else', () => {
 
   /** The coordinator types in what the member without a phone wrote on the list. */
   const typeAnswer = async (quantity: string, fields: Record<string, string> = {}): Promise<void> => {
-    await coordinator.getByRole('link', { name: 'Answers from a meeting' }).click();
-    const row = coordinator.getByRole('listitem').filter({ hasText: 'Presser 1' });
+    await coordinator.getByRole('link', { name: 'Enter answers from a meeting' }).click();
+    const row = coordinator.getByRole('row').filter({ hasText: 'Presser 1' });
     await row.getByLabel('Presser 1').fill(quantity);
     for (const [label, value] of Object.entries(fields)) await row.getByLabel(label).fill(value);
-    await coordinator.getByRole('button', { name: 'Check the answers' }).click();
-    await coordinator.getByLabel('Photo of the signed list').setInputFiles(paper);
-    await coordinator.getByRole('button', { name: 'Save' }).click();
+    await coordinator.getByRole('button', { name: 'Review answers' }).click();
+    await coordinator.getByLabel('Photos of the signed list').setInputFiles(paper);
+    await coordinator.getByRole('button', { name: 'Save 1 answer' }).click();
     expect(await coordinator.getByRole('alert').allTextContents()).toEqual([]);
   };
 
@@ -56,38 +56,38 @@ describe('A coordinator and a treasurer, with nobody else', () => {
 
   it('ask all members, with and without a phone', async () => {
     await coordinator.goto(`${server.url}/village/purchases/new`);
-    await send(coordinator, 'Open it', {
+    await send(coordinator, 'Create purchase', {
       Name: 'Seed',
-      'What, exactly': 'Niger seed',
-      'It goes ahead from': '500',
-      'Members, at least': '2',
-      'Members say how much until': '2026-01-20',
-      'They order until': '2026-02-10',
+      Product: 'Niger seed',
+      'Total quantity': '500',
+      'Number of members': '2',
+      'Last day for requests': '2026-01-20',
+      'Last day for orders': '2026-02-10',
     });
     await openTask(coordinator, 'Invite members');
-    await send(coordinator, 'Invite them');
+    await send(coordinator, 'Invite members');
     // No codes, no names, no quantities: everybody in the group reads it.
     expect(await coordinator.getByLabel('For the group').textContent()).toBe(
       `Seed: say how much you need, until 20 January.\n${coordinator.url()}\nSign in there, type your quantity and send it. It binds you to nothing yet.`,
     );
     await openTask(member, 'Seed');
-    await member.getByLabel('I buy').fill('300');
-    await member.getByRole('button', { name: 'Ask for this much for Presser 0' }).click();
-    await member.getByText('I asked for 300 kg.').waitFor();
-    await openTask(coordinator, 'What it costs alone');
+    await member.getByLabel('Quantity (kg)').fill('300');
+    await member.getByRole('button', { name: 'Request this quantity for Presser 0' }).click();
+    await member.getByText('You requested 300 kg.').waitFor();
+    await openTask(coordinator, 'Add the shop price');
     await typeAnswer('200');
   });
 
   it('find a supplier, and agree on its offer', async () => {
-    await send(coordinator, 'Save', {
-      'From this quantity, kg': '0',
-      'ETB a kg': '100',
-      'Where the price is from': 'Merkato',
+    await send(coordinator, 'Save shop price', {
+      'From quantity (kg)': '0',
+      'ETB per kg': '100',
+      'Shop or source': 'Merkato',
     });
     await openTask(treasurer, 'Verify the shop price');
     await send(treasurer, 'Approve');
     await coordinator.reload();
-    await send(coordinator, 'Take no more answers');
+    await send(coordinator, 'Close requests');
     const phone = { id: village.supplierId, phone: '+251911000009' };
     await village.by.treasurer.does(
       'decide',
@@ -108,31 +108,38 @@ describe('A coordinator and a treasurer, with nobody else', () => {
       await coordinator.getByRole('button', { name: 'Search' }).click();
       expect(await eventually(names, ([found]) => found === name)).toEqual([name]);
     }
-    await send(coordinator, 'Save', { 'From this quantity, kg': '1', 'ETB a kg': '80', 'Good until': '2026-03-01' });
+    await send(coordinator, 'Add offer', {
+      'From quantity (kg)': '1',
+      'ETB per kg': '80',
+      'Valid until': '2026-03-01',
+    });
     await openTask(coordinator, 'Choose an offer');
-    await send(coordinator, 'Propose it', { Why: 'The only one.' });
-    await coordinator.getByText('Proposed: Seed Union').waitFor();
+    await send(coordinator, 'Propose this offer', { Why: 'The only one.' });
+    await coordinator.getByRole('row').filter({ hasText: 'Seed Union' }).getByText('Proposed').waitFor();
     await openTask(treasurer, 'Accept this offer?');
     await send(treasurer, 'Approve');
   });
 
   it('order, and check what comes', async () => {
     await openTask(member, 'Seed');
-    await member.getByRole('button', { name: 'Buy 300 kg for Presser 0' }).click();
-    await member.getByText('I buy 300 kg.').waitFor();
+    await member.getByRole('button', { name: 'Order 300 kg for Presser 0' }).click();
+    await member.getByText('You ordered 300 kg.').waitFor();
     await coordinator.reload();
-    await coordinator.getByRole('link', { name: 'Answers from a meeting' }).click();
-    const slip = coordinator.getByRole('listitem').filter({ hasText: 'Presser 1' });
-    expect(await slip.textContent()).toMatch(/^Seed, Niger seed, \d+ January 2026\. I pay at most 80\.00 ETB a kg\./);
-    expect(await slip.getByLabel('At most, ETB a kg').inputValue()).toBe('80');
+    await coordinator.getByRole('link', { name: 'Enter answers from a meeting' }).click();
+    const row = coordinator.getByRole('row').filter({ hasText: 'Presser 1' });
+    expect(await row.getByLabel('Maximum price').inputValue()).toBe('80');
+    await coordinator.getByRole('link', { name: 'Print list to sign' }).click();
+    expect(await row.textContent()).toMatch(
+      /Seed · Niger seed · \d+ January 2026 .* You pay at most 80\.00 ETB per kg/,
+    );
     await lookAt(coordinator, async (shown) => {
       await shown.emulateMedia({ media: 'print' });
       await shown.setViewportSize({ width: 680, height: 900 });
-      const signature = shown.getByRole('listitem').filter({ hasText: 'Presser 1' }).locator('.signature');
+      const signature = shown.getByRole('row').filter({ hasText: 'Presser 1' }).locator('.sign').last();
       expect((await signature.boundingBox())!.width).toBeGreaterThanOrEqual(260);
     });
-    await coordinator.goBack();
-    await typeAnswer('200', { 'At most, ETB a kg': '90' });
+    await coordinator.getByRole('link', { name: 'Seed', exact: true }).click();
+    await typeAnswer('200', { 'Maximum price': '90' });
     // The signed list also shows what the others take.
     const { by } = village.members[1]!;
     const { proposals } = await eventually(
@@ -143,11 +150,11 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await openTask(treasurer, 'Is this what the paper says?');
     for (const line of ['Quantity 200 kg', 'Highest price per unit 90 ETB']) await treasurer.getByText(line).waitFor();
     await send(treasurer, 'Approve');
-    await openTask(coordinator, 'Confirm that it goes ahead');
-    await send(coordinator, 'It goes ahead');
+    await openTask(coordinator, 'Confirm the purchase');
+    await send(coordinator, 'Confirm purchase');
     await coordinator.getByRole('heading', { name: 'Send the order to Seed Union' }).waitFor();
     const order =
-      'Hello Seed Union, Village orders:\nNiger seed, 500 kg, 80.00 ETB a kg\nPlease confirm the order and say when you deliver.';
+      'Hello Seed Union, Village orders:\nNiger seed, 500 kg, 80.00 ETB per kg\nPlease confirm the order and say when you deliver.';
     expect(await coordinator.getByLabel('The order').textContent()).toBe(order);
     const message = new URL((await coordinator.getByRole('link', { name: 'SMS' }).getAttribute('href'))!);
     expect([message.pathname, message.searchParams.get('body')]).toEqual(['+251911000009', order]);
@@ -163,12 +170,14 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await treasurer.goto(`${server.url}/village/money/pay`);
     await treasurer.getByRole('heading', { name: 'Paid in advance' }).waitFor();
     await moveClock(server, '2026-02-12T08:00:00Z');
-    await openTask(coordinator, 'Delivery');
-    await send(coordinator, 'Save', { 'Where and when members collect it': 'Store 4, Monday from 9' });
-    await openTask(treasurer, 'Check the delivery');
-    await send(treasurer, 'Checked');
-    await openTask(treasurer, 'The supplier’s invoice');
-    await send(treasurer, 'Save', { 'Invoice number': 'SU-1', 'Goods, ETB': '40,000' });
+    await openTask(coordinator, 'Record a delivery');
+    await send(coordinator, 'Record delivery', {
+      'Where and when members collect the goods': 'Store 4, Monday from 9',
+    });
+    await openTask(treasurer, 'Inspect the delivery');
+    await send(treasurer, 'Save inspection');
+    await openTask(treasurer, 'Record the supplier’s invoice');
+    await send(treasurer, 'Record invoice', { 'Invoice number': 'SU-1', 'Goods (ETB)': '40,000' });
   });
 
   it('say where to pay, take cash, and pay the supplier, each confirmed by the other', async () => {
@@ -240,9 +249,9 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     );
     expect((await download(coordinator, 'CSV')).name).toBe('Results.csv');
     await coordinator.goto(`${server.url}/village/purchases`);
-    expect(await coordinator.getByRole('row').filter({ hasText: 'Seed' }).innerText()).toMatch(/done/i);
+    expect(await coordinator.getByRole('row').filter({ hasText: 'Seed' }).innerText()).toContain('Complete');
     await coordinator.getByRole('link', { name: 'Seed' }).first().click();
-    await coordinator.getByText('This purchase is done. Together, the members saved 10,000.00 ETB.').waitFor();
+    expect(await coordinator.locator('.stat').first().innerText()).toMatch(/Members saved\s+10,000\.00 ETB/);
   });
 
   it('take back a payment that was entered wrongly', async () => {

@@ -29,6 +29,6 @@ describe('A figure that can be read in two ways', () => {
     expect(await coordinator.locator('[aria-invalid]').getAttribute('name')).toBe('terms.minimumQuantity.value');
     await fill('terms.minimumQuantity.value', '2000');
     await opens.click();
-    await coordinator.getByRole('link', { name: 'Graines' }).waitFor();
+    await coordinator.getByRole('heading', { name: 'Graines' }).waitFor();
   });
 });

@@ -29,20 +29,19 @@ describe('A whole purchase from the console alone', () => {
   it('is opened, and every member says how much', async () => {
     const { coordinator } = staff;
     await coordinator.goto(`${server.url}/village/purchases/new`);
-    await send(coordinator, 'Open it', {
+    await send(coordinator, 'Create purchase', {
       Name: 'Oilseed for spring',
-      'What, exactly': 'Niger seed',
-      'It goes ahead from': '500',
-      'Members, at least': '2',
-      'Members say how much until': '2026-01-20',
-      'They order until': '2026-02-10',
+      Product: 'Niger seed',
+      'Total quantity': '500',
+      'Number of members': '2',
+      'Last day for requests': '2026-01-20',
+      'Last day for orders': '2026-02-10',
     });
-    await coordinator.getByRole('link', { name: 'Oilseed for spring' }).click();
     purchase = new URL(coordinator.url()).pathname;
-    await send(coordinator, 'Invite them');
+    await send(coordinator, 'Invite members');
     await at(members[0]!);
     await lookAt(members[0]!, async (shown) => {
-      expect((await shown.getByLabel('I buy').boundingBox())!.width).toBeGreaterThan(48);
+      expect((await shown.getByLabel('Quantity (kg)').boundingBox())!.width).toBeGreaterThan(48);
     });
     const phone = await withScript(members[0]!);
     await phone.getByRole('link', { name: '200 kg more' }).click();
@@ -50,79 +49,78 @@ describe('A whole purchase from the console alone', () => {
       async () => phone.url(),
       (url) => url.includes('quantity=200'),
     );
-    expect(await phone.getByLabel('I buy').inputValue()).toBe('200');
+    expect(await phone.getByLabel('Quantity (kg)').inputValue()).toBe('200');
     // This member changes its mind below.
     await at(members[2]!);
     await members[2]!.locator('summary', { hasText: 'Not this time' }).click();
     await members[2]!.getByRole('button', { name: 'Not this time' }).click();
-    await members[2]!.getByText('My answer is saved: not this time. I can change this until').waitFor();
+    await members[2]!.getByText('You are not ordering this time. You can change this until').waitFor();
     for (const [index, page] of [phone, ...members.slice(1)].entries()) {
       await at(page);
-      await page.getByLabel('I buy').fill(`${(index + 1) * 100}`);
-      await page.getByLabel('I buy').press('Enter');
-      await page.getByRole('button', { name: /^Ask for/ }).click();
-      await page.getByText(`I asked for ${(index + 1) * 100} kg.`).waitFor();
+      await page.getByLabel('Quantity (kg)').fill(`${(index + 1) * 100}`);
+      await page.getByLabel('Quantity (kg)').press('Enter');
+      await page.getByRole('button', { name: /^Request this/ }).click();
+      await page.getByText(`You requested ${(index + 1) * 100} kg.`).waitFor();
     }
   });
 
   it('gets its price alone, an offer, and a second person’s word on both', async () => {
     const { coordinator, verifier, approver } = staff;
     await at(coordinator);
-    await send(coordinator, 'Save', {
-      'From this quantity, kg': '0',
-      'ETB a kg': '100',
-      'Where the price is from': 'Merkato list',
+    await send(coordinator, 'Save shop price', {
+      'From quantity (kg)': '0',
+      'ETB per kg': '100',
+      'Shop or source': 'Merkato list',
       'Date of the price': '2026-01-04',
     });
     await at(verifier);
     await send(verifier, 'Approve');
     await at(coordinator);
-    await send(coordinator, 'Take no more answers');
-    await send(coordinator, 'Save', {
-      'From this quantity, kg': '1',
-      'ETB a kg': '84.50',
-      'Freight, ETB': '600',
-      'Good until': '2026-03-01',
+    await send(coordinator, 'Close requests');
+    await send(coordinator, 'Add offer', {
+      'From quantity (kg)': '1',
+      'ETB per kg': '84.50',
+      'Freight (ETB)': '600',
+      'Valid until': '2026-03-01',
     });
-    await send(coordinator, 'Save', {
-      'From this quantity, kg': '1',
-      'ETB a kg': '80',
-      'Freight, ETB': '15000',
-      'Good until': '2026-03-01',
+    await send(coordinator, 'Add offer', {
+      'From quantity (kg)': '1',
+      'ETB per kg': '80',
+      'Freight (ETB)': '15000',
+      'Valid until': '2026-03-01',
     });
-    const costs = coordinator.locator('section', { hasText: 'What 600 kg cost with freight and fees' });
-    expect(await costs.locator('li b').allTextContents()).toEqual(['51,300.00 ETB', '60,000.00 ETB', '63,000.00 ETB']);
-    expect(await costs.locator('li').allInnerTexts()).toEqual([
-      expect.stringMatching(/85\.50 ETB a kg.*86\.50 for half.*85\.00 for double/s),
-      expect.stringContaining('100.00 ETB a kg'),
-      expect.stringMatching(/105\.00 ETB a kg.*130\.00 for half.*92\.50 for double/s),
+    await coordinator.getByText('Compared for 600 kg, with freight and fees').waitFor();
+    expect(await coordinator.getByRole('table', { name: 'Offers' }).locator('tbody tr').allInnerTexts()).toEqual([
+      expect.stringMatching(/Lowest cost.*85\.50.*86\.50 for half.*85\.00 for double.*51,300\.00/s),
+      expect.stringMatching(/Buying alone.*100\.00.*60,000\.00/s),
+      expect.stringMatching(/105\.00.*130\.00 for half.*92\.50 for double.*63,000\.00/s),
     ]);
-    await coordinator.getByLabel('Offer').selectOption({ index: 1 });
-    await coordinator.getByRole('button', { name: 'Propose it' }).click();
+    await coordinator.getByLabel('Offer', { exact: true }).selectOption({ index: 1 });
+    await coordinator.getByRole('button', { name: 'Propose this offer' }).click();
     await coordinator.getByRole('alert').getByText('Another offer costs less').waitFor();
-    await send(coordinator, 'Propose it', { Why: 'It has the lowest price.' });
+    await send(coordinator, 'Propose this offer', { Why: 'It has the lowest price.' });
     await at(approver);
     await approver.getByText('It costs 11,700 ETB more than the offer of').waitFor();
     await approver.getByText('It costs 3,000 ETB more than buying alone').waitFor();
     await send(approver, 'Reject request', { Why: 'The freight makes it expensive.' });
     await at(coordinator);
-    await send(coordinator, 'Propose it');
+    await send(coordinator, 'Propose this offer');
     await at(approver);
-    expect(await approver.locator('.alert').count()).toBe(0);
+    expect(await approver.locator('.notice.bad').count()).toBe(0);
     await send(approver, 'Approve');
-    expect(await stage(approver)).toContain('Buy');
+    expect(await stage(approver)).toContain('Orders');
   });
 
   it('records no quantity but the one that the button names and the field holds', async () => {
     for (const page of [await withScript(members[0]!), members[0]!]) {
       await at(page);
-      const field = page.getByLabel('I buy');
+      const field = page.getByLabel('Quantity (kg)');
       expect(await field.inputValue()).toBe('100');
       await field.fill('2000');
-      await page.getByRole('button', { name: 'Buy 100 kg for Presser 0' }).click();
+      await page.getByRole('button', { name: 'Order 100 kg for Presser 0' }).click();
       await page.getByRole('alert').getByText('Nothing was sent').waitFor();
       expect(await field.inputValue()).toBe('2,000');
-      expect(await page.getByRole('button', { name: 'Buy 2,000 kg for Presser 0' }).count()).toBe(1);
+      expect(await page.getByRole('button', { name: 'Order 2,000 kg for Presser 0' }).count()).toBe(1);
     }
     const { bulkPurchases } = await village.by.coordinator.ask(
       '{ bulkPurchases(first: 1) { nodes { committed { members } } } }',
@@ -133,26 +131,30 @@ describe('A whole purchase from the console alone', () => {
   it('is committed to by members who see what they pay at most, and confirmed', async () => {
     for (const page of [await withScript(members[0]!), ...members.slice(1)]) {
       await at(page);
-      await page.getByRole('heading', { name: 'I pay at most' }).waitFor();
-      await page.getByRole('button', { name: /^Buy/ }).click();
-      await page.getByText(/^I buy \d/).waitFor();
+      await page.getByRole('heading', { name: 'You pay at most' }).waitFor();
+      await page.getByRole('button', { name: /^Order/ }).click();
+      await page.getByText(/^You ordered \d/).waitFor();
     }
     const { coordinator } = staff;
     await at(coordinator);
-    await send(coordinator, 'It goes ahead');
-    expect(await stage(coordinator)).toBe('Deliver');
+    await send(coordinator, 'Confirm purchase');
+    expect(await stage(coordinator)).toBe('Delivery');
   });
 
   it('is delivered, checked, billed and shared', async () => {
     const { coordinator, inspector, treasurer } = staff;
     await moveClock(server, '2026-02-12T08:00:00Z');
     await at(coordinator);
-    await send(coordinator, 'Save');
+    await send(coordinator, 'Record delivery');
     await at(inspector);
-    await send(inspector, 'Checked');
+    await send(inspector, 'Save inspection');
     await at(treasurer);
-    await send(treasurer, 'Save', { 'Invoice number': 'SU-1', 'Goods, ETB': '50,700', 'Freight, ETB': '600' });
-    expect(await stage(treasurer)).toBe('Pay');
+    await send(treasurer, 'Record invoice', {
+      'Invoice number': 'SU-1',
+      'Goods (ETB)': '50,700',
+      'Freight (ETB)': '600',
+    });
+    expect(await stage(treasurer)).toBe('Payment');
   });
 
   it('is disputed by a member from its bill, which somebody answers, and two who have no part in it settle', async () => {
@@ -226,7 +228,7 @@ describe('A whole purchase from the console alone', () => {
       (count) => count > 0,
     );
     await saved.click();
-    await page!.getByText('Checked by verifier.').waitFor();
-    expect(await page!.locator('.sum > :last-child').innerText()).toContain('1,450.00');
+    await page!.getByText('Verified by verifier.').waitFor();
+    expect(await page!.locator('.facts .total').first().innerText()).toContain('1,450.00');
   });
 });

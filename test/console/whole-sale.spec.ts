@@ -30,35 +30,33 @@ describe('A whole joint sale from the console alone', () => {
   it('is opened, and every member is asked to promise', async () => {
     const { coordinator } = staff;
     await coordinator.goto(`${server.url}/village/sales/new`);
-    await send(coordinator, 'Open it', {
+    await send(coordinator, 'Create sale', {
       Name: 'Cocoa',
-      'What, exactly': 'Beans',
+      Product: 'Beans',
       'Grade 1': 'fermented',
       'Target quantity': '1,000',
       'Source of the price for selling alone': 'Two named traders',
     });
-    await coordinator.getByRole('link', { name: 'Cocoa' }).click();
     sale = new URL(coordinator.url()).pathname;
     for (const [place, page] of members.entries()) {
       await openTask(page, 'Cocoa');
-      await send(page, `Promise this for Presser ${place}`, { kg: '400' });
+      await send(page, `Promise this for Presser ${place}`, { 'Quantity (kg)': '400' });
     }
   });
 
   it('has its offers compared with selling alone, and one of them approved by a second person', async () => {
     const { coordinator, verifier, approver } = staff;
     await at(verifier);
-    await send(verifier, 'Save', { 'fermented, ETB a kg': '2' });
+    await send(verifier, 'Save prices', { 'fermented (ETB per kg)': '2' });
     await at(coordinator);
-    const until = { 'Members hand over until': '2026-03-01', 'Good until': '2026-02-01' };
+    const until = { 'Last day for deliveries': '2026-03-01', 'Valid until': '2026-02-01' };
     await coordinator.getByRole('link', { name: 'EUR' }).click();
-    const offer = { 'fermented, EUR a kg': '0.03', ...until };
-    await send(coordinator, 'Save', { ...offer, ...rate('100'), 'Date of the rate': '2026-01-02' });
-    await coordinator.getByText('Offer: Seed Union').waitFor();
-    const shown = await coordinator.getByRole('listitem').filter({ hasText: 'Offer: Seed Union' }).innerText();
+    const offer = { 'fermented (EUR per kg)': '0.03', ...until };
+    await send(coordinator, 'Add offer', { ...offer, ...rate('100'), 'Date of the rate': '2026-01-02' });
+    const shown = await coordinator.getByRole('row').filter({ hasText: 'Seed Union' }).innerText();
     expect(shown).toContain('2,400.00');
     expect(shown).toContain('1 EUR = 100 ETB, National Bank');
-    await send(coordinator, 'Propose it', { Why: 'It pays most.' });
+    await send(coordinator, 'Propose this buyer', { Why: 'It pays most.' });
     await at(approver);
     await send(approver, 'Approve');
   });
@@ -68,32 +66,35 @@ describe('A whole joint sale from the console alone', () => {
     for (const [place, page] of members.entries()) {
       await at(inspector);
       await inspector.getByLabel('Member').selectOption({ label: `Presser ${place}` });
-      await send(inspector, 'Save', { 'Weighs, kg': '400' });
+      await send(inspector, 'Record delivery', { 'Weight (kg)': '400' });
       await openTask(page, 'Cocoa');
       await send(page, 'Approve');
     }
     await at(coordinator);
-    await send(coordinator, 'It is on its way', { 'Waybill, number': '17' });
+    await send(coordinator, 'Mark lot as sent', { 'Waybill number': '17' });
     await at(treasurer);
-    await send(treasurer, 'Save', { 'Good, kg': '800', ...rate('110') });
-    const lot = treasurer.getByRole('listitem').filter({ hasText: 'fermented, 800 kg good' });
+    await send(treasurer, 'Save result', { 'Accepted (kg)': '800', ...rate('110') });
+    const lot = treasurer
+      .getByRole('table', { name: 'Lots' })
+      .getByRole('row')
+      .filter({ hasText: /fermented[^]*800 kg[^]*800 kg/ });
     expect(await lot.innerText()).toContain('2,640.00');
-    const again = treasurer.locator('details', { hasText: 'The buyer’s result for a lot' });
+    const again = treasurer.locator('details', { hasText: 'Record what the buyer accepted' });
     await again.locator('summary').click();
-    await again.getByLabel('Good, kg').fill('800');
+    await again.getByLabel('Accepted (kg)').fill('800');
     await again.locator('input[type=file]').setInputFiles(paper);
-    await again.getByRole('button', { name: 'Save' }).click();
+    await again.getByRole('button', { name: 'Save result' }).click();
     expect(await lot.innerText()).toContain('2,400.00');
   });
 
   it('has a cost, which is corrected and then removed', async () => {
     const { treasurer } = staff;
     await at(treasurer);
-    await send(treasurer, 'Save', { 'What for': 'Transport', ETB: '500' });
-    const cost = treasurer.getByRole('listitem').filter({ hasText: 'Transport' });
+    await send(treasurer, 'Add cost', { 'What for': 'Transport', ETB: '500' });
+    const cost = treasurer.getByRole('row').filter({ hasText: 'Transport' });
     expect(await cost.innerText()).toContain('500.00');
     const corrects = async (amount: string) => {
-      const wrong = treasurer.locator('details', { hasText: 'A cost is wrong' });
+      const wrong = cost.locator('details');
       await wrong.locator('summary').click();
       await wrong.getByLabel('ETB').fill(amount);
       await wrong.getByRole('button', { name: 'Save' }).click();
@@ -123,7 +124,7 @@ describe('A whole joint sale from the console alone', () => {
     await treasurer.goto(`${server.url}/village/money/confirm`);
     await send(treasurer, 'Approve selected');
     await at(treasurer);
-    await send(treasurer, 'Share it out');
+    await send(treasurer, 'Share proceeds');
     const payment = cashier.getByRole('link', { name: 'Record payment' });
     for (const _ of members) {
       await eventually(
@@ -136,8 +137,8 @@ describe('A whole joint sale from the console alone', () => {
     await treasurer.goto(`${server.url}/village/money/confirm`);
     await send(treasurer, 'Approve selected');
     await at(members[0]!);
-    await members[0]!.getByRole('heading', { name: 'Credited to me so far' }).waitFor();
-    expect(await members[0]!.locator('.big b').first().innerText()).toBe('1,200.00');
+    await members[0]!.getByRole('heading', { name: 'Credited to you so far' }).waitFor();
+    expect(await members[0]!.locator('.figure b').first().innerText()).toBe('1,200.00');
     await at(verifier);
     await send(verifier, 'Approve');
     expect(await verifier.locator('.steps .done').count()).toBe(4);

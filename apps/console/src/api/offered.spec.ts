@@ -18,7 +18,7 @@ const withoutPage: Readonly<Record<string, string>> = {
   'A use is billed by itself when its review period ends': 'billBooking',
   'The association has no page for it yet': `createCluster dismissLeader electLeader eraseEntry formNetwork joinNetwork
     leaveNetwork writeRulePack`,
-  'The joint action has no page for it yet': 'openBulkPurchaseAgain recordHandOut',
+  'The joint action has no page for it yet': 'openBulkPurchaseAgain',
 };
 
 const source = readdirSync(join(__dirname, '..'), { recursive: true, encoding: 'utf8' })

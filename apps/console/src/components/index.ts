@@ -13,3 +13,4 @@ export type { Column } from './table/columns';
 export { pageOf } from './table/state';
 export { Table } from './table/table';
 export * from './more-actions';
+export * from './saving-bar';

@@ -23,6 +23,10 @@ export const print = `
   .print .table tr > :is(th, td) { padding: .4375rem .5rem; padding-inline-start: 0 }
   .print .table .lead { inline-size: 25% }
   .print .table tr > .sign { inline-size: 24%; padding-inline-end: 0; padding-inline-start: .5rem; border-inline-start: 1px solid var(--line) }
+  /* A figure to write in, and room for a thumbprint. */
+  .print .table tr > .sign:has(+ .sign) { inline-size: 14% }
+  .print .table tr > .sign + .sign { inline-size: 40% }
+  .print .table .lead:has(+ .sign + .sign) { inline-size: auto }
   .print .table tbody tr:hover { background: none }
 }
 @page { size: A4; margin: 12mm }

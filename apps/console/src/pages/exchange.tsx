@@ -1,4 +1,4 @@
-import { DateField, Field, NumberField } from '../forms';
+import { DateField, Field, NumberField, Tabs } from '../components';
 import { useVisit, withParameter, type Visit } from '../visit';
 
 /** The currencies in which suppliers and buyers from abroad usually trade. */
@@ -45,18 +45,12 @@ export function Rate({ of, named, required }: ExchangeProps & { readonly require
 /** Links that choose the currency in which prices are entered. */
 export function Currencies({ all, named }: { readonly all: readonly string[]; readonly named: string }) {
   const visit = useVisit();
-  return (
-    <p class="small wide">
-      {visit.t('purchase.exchange.pricesIn')}{' '}
-      {all.map((one) => (
-        <>
-          <a href={withParameter(visit, 'currency', one)} aria-current={one === named ? 'true' : undefined}>
-            {one}
-          </a>{' '}
-        </>
-      ))}
-    </p>
-  );
+  const tabs = all.map((one) => ({
+    href: withParameter(visit, 'currency', one),
+    label: one,
+    isCurrent: one === named,
+  }));
+  return <Tabs label={visit.t('purchase.exchange.pricesIn')} tabs={tabs} />;
 }
 
 interface StatedRate {

@@ -1,9 +1,8 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../api/graphql';
-import { Bar } from '../pictures/bar';
+import { Card, Figure, Meter } from '../components';
 import type { Key, Translate } from '@jointly/languages';
 import { useVisit } from '../visit';
-import { BigAmount } from './amount';
 
 /** What something costs or brings alone and together. */
 export const stageFields = graphql(`
@@ -40,31 +39,23 @@ export function Gain({ of, title, comparison, note }: GainProps) {
   if (!of || Number(of.saving.amount) <= 0) return null;
   const { baselineCost: alone, jointCost: together, saving } = of;
   // Together, a purchase costs less, but a sale brings more. So either of the two amounts can be the larger one.
-  const [less, more] = [Number(alone.amount), Number(together.amount)].sort((a, b) => a - b) as [number, number];
+  const less = Math.min(Number(alone.amount), Number(together.amount));
+  const compared = t(comparison, { together: format.exact(together), alone: format.exact(alone) });
   return (
-    <section>
-      <h2>{title}</h2>
-      <BigAmount of={saving} />
-      <Bar
-        whole={more}
-        parts={[
-          { of: 'mine', value: less },
-          { of: 'ours', value: more - less },
-        ]}
-      />
-      <p class="small">
-        {t(comparison, { together: format.exact(together), alone: format.exact(alone) })}
-        {note && ` ${note}`}
-      </p>
-    </section>
+    <Card title={title} action={<Figure value={saving} />}>
+      <Meter value={Number(saving.amount)} of={less + Number(saving.amount)} tone="gold" isThick />
+      <small>
+        {compared} {note}
+      </small>
+    </Card>
   );
 }
 
 /** The figure of class HARD: a saving that prices and invoices prove. */
-export const provenSaving = <Figure extends { readonly class: string }>(all: readonly Figure[] | null | undefined) =>
+export const provenSaving = <One extends { readonly class: string }>(all: readonly One[] | null | undefined) =>
   all?.find((one) => one.class === 'HARD');
 
-interface Figure {
+interface Savings {
   readonly basis: string;
   readonly class: string;
   readonly realised: { readonly saving: { readonly amount: string; readonly currency: string } } | null;
@@ -80,7 +71,7 @@ export const isOtherGain = (basis: string): basis is (typeof otherGains)[number]
  * What an enterprise saved by buying together, and its other advantages, such as what it gained by selling together. These
  * figures are never added up.
  */
-export function savingsIn(t: Translate, all: readonly Figure[] | null | undefined) {
+export function savingsIn(t: Translate, all: readonly Savings[] | null | undefined) {
   const others = (all ?? []).flatMap(({ basis, realised }) => {
     const what = isOtherGain(basis) && t(`home.otherGains.${basis}`);
     return what && realised && Number(realised.saving.amount) > 0 ? [{ what, saving: realised.saving }] : [];

@@ -87,7 +87,14 @@ describe('The page of a purchase for officers', () => {
       currency: 'ETB',
     },
     ...{ demandClosesAt: '2026-03-01T00:00:00Z', commitmentsCloseAt: '2026-03-09T00:00:00Z' },
-    ...{ packSize: null, terms: { prepayment: null }, threshold: kg, demanded: kg, committed: kg, gap: kg },
+    ...{
+      packSize: null,
+      terms: { prepayment: null },
+      threshold: kg,
+      demanded: kg,
+      committed: kg,
+      openedAt: '2026-02-01T08:00:00Z',
+    },
     ...{ baselines: [], offers: [], offerComparison: null, tender: null, conflictsOfInterest: [], award: null },
     ...{ confirmation: null, deliveries: [], invoices: [], participants: { nodes: [], pageInfo: noMore } },
     ...{ waiting: [], rejectedPapers: [], viewerActions: [] },
@@ -102,7 +109,7 @@ describe('The page of a purchase for officers', () => {
 
   it('names the end of the answers as the next step once enough is asked for', async () => {
     const viewerActions = [{ command: 'closeDemand', refusal: null }];
-    const nextStep = /Take no more answers[^]*>Next step</;
+    const nextStep = /Close requests[^]*>Next step</;
     const little = { members: 1, quantity: { value: '100', unit: 'kg' } };
     expect(await pageOf({ phase: 'OPEN', viewerActions, demanded: little })).not.toMatch(nextStep);
     expect(await pageOf({ phase: 'OPEN', viewerActions })).toMatch(nextStep);
@@ -117,18 +124,18 @@ describe('The page of a purchase for officers', () => {
     const supplier = { id: 'supplier_1', name: 'Union' };
     const offer = { id: 'offer_1', supplier, tiers: [], charges, deliveryDays: 14, expiresAt: '2026-04-01T00:00:00Z' };
     const html = await pageOf({ phase: 'ORDERED', offers: [offer], award: { supplier, offerId: offer.id } });
-    expect(html).toContain('Freight, ETB: 1,200.00\nDays from the order to the delivery: 14');
+    expect(html).toContain('Freight (ETB): 1,200.00\nDelivery time (days): 14');
   });
 
   it('tells whoever confirms it of answers on paper that would be left out', async () => {
     const viewerActions = [{ command: 'confirmPurchase', refusal: null }];
     expect(await pageOf({ waiting: [{ kind: 'WORD' }], viewerActions })).toContain(
-      '1 answer from a paper still waits for a second person.',
+      '1 answer on paper is still waiting for approval.',
     );
   });
 
   it.each([
-    ['COMMITTING', 'Ask them whether they agree to at most 55.64 ETB a kg.'],
+    ['COMMITTING', 'Ask them whether they agree to at most 55.64 ETB per kg.'],
     ['FAILED', 'you can open the purchase again'],
   ])('says whose maximum prices keep it from going ahead, and what to do: %s', async (phase, advice) => {
     const price = (amount: string) => ({ amount, currency: 'ETB' });
@@ -137,7 +144,7 @@ describe('The page of a purchase for officers', () => {
     const participants = { nodes: [{ enterprise, commitment, allocations: [] }], pageInfo: noMore };
     const orderPrices = [{ enterprise, unitPrice: price('55.64'), holdsBack: true }];
     const html = await pageOf({ phase, participants, orderPrices });
-    expect(html).toContain('2 members ordered 500 kg, but 1 of them pays at most 55.50 ETB a kg.');
+    expect(html).toContain('2 members ordered 500 kg, but 1 of them pays at most 55.50 ETB per kg.');
     expect(html).toContain(advice);
   });
 });

@@ -1,5 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../api/graphql';
+import { Card, Task, Tasks } from '../components';
 import { joinWithCommas } from '../texts/join-with-commas';
 import type { MemberVisit } from '../visit';
 import { termsInWords } from './decisions';
@@ -33,18 +34,17 @@ export function RejectedPapers({ visit, of: { rejectedPapers } }: RejectedPapers
   const { t, format } = visit;
   if (rejectedPapers.length === 0) return null;
   return (
-    <section>
-      <h2>{t('approval.rejectedPapers')}</h2>
-      <ul class="rows">
+    <Card title={t('approval.rejectedPapers')} isFlush>
+      <Tasks>
         {rejectedPapers.map(({ proposedAt, reason, enterprise, supplier, terms }) => (
-          <li>
-            <span>
-              {joinWithCommas((enterprise ?? supplier)?.name ?? t('common.erasedName'), termsInWords(visit, terms))}
-              <small>{joinWithCommas(format.day(proposedAt), reason)}</small>
-            </span>
-          </li>
+          <Task
+            icon="cross"
+            tone="bad"
+            title={joinWithCommas((enterprise ?? supplier)?.name ?? t('common.erasedName'), termsInWords(visit, terms))}
+            note={joinWithCommas(format.day(proposedAt), reason)}
+          />
         ))}
-      </ul>
-    </section>
+      </Tasks>
+    </Card>
   );
 }

@@ -22,10 +22,10 @@ function shownAt(query: string): string {
 
 describe('Totals of several associations', () => {
   it('are added up in one currency at the rate that the person states', () => {
-    expect(shownAt('?rate-XOF=0.2')).toContain('All 20 8 1,100 ETB');
+    expect(shownAt('?rate-XOF=0.2')).toContain('Total 20 8 1,100 ETB');
   });
 
   it('are not added up while a rate is missing or can’t be read', () => {
-    for (const query of ['', '?rate-XOF=', '?rate-XOF=much']) expect(shownAt(query)).toContain('All 20 8 –');
+    for (const query of ['', '?rate-XOF=', '?rate-XOF=much']) expect(shownAt(query)).toContain('Total 20 8 –');
   });
 });

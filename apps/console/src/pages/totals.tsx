@@ -1,4 +1,4 @@
-import { Field, NumberField } from '../forms';
+import { Card, EmptyState, Field, NumberField, Table } from '../components';
 import type { MemberVisit, Visit } from '../visit';
 
 /** An association with its totals; null if there are none that the person may see. */
@@ -35,59 +35,43 @@ export function Totals({ visit, groups }: { readonly visit: Visit; readonly grou
   const rateOf = (currency: string) =>
     currency === commonCurrency ? 1 : Number(format.read(typedRate(currency), {}) || NaN);
   const all = sumOf(groupsWithTotals.map(({ saved }) => (saved ? Number(saved.amount) * rateOf(saved.currency) : 0)));
-  const rows = [
-    ...groupsWithTotals.map(({ name, members, takingPart, saved }) => [
-      name,
-      members,
-      takingPart,
-      saved && format.money(saved),
-    ]),
-    [
-      t('results.total'),
-      sumOf(groupsWithTotals.map(({ members }) => members)),
-      sumOf(groupsWithTotals.map(({ takingPart }) => takingPart)),
-      Number.isNaN(all) ? null : `${format.number(all, { maximumFractionDigits: 0 })} ${commonCurrency}`,
-    ],
-  ];
+  const form = (
+    <form class="inline">
+      <Field type="date" name="day" label={t('totals.dayInQuarter')} value={dayIn(visit)} />
+      {others.map((currency) => (
+        <NumberField
+          name={`rate-${currency}`}
+          label={t('totals.exchangeRate', { one: currency, other: commonCurrency })}
+          value={typedRate(currency)}
+        />
+      ))}
+      <button>{t('totals.show')}</button>
+    </form>
+  );
   return (
-    <section>
-      <h2>{t('totals.title')}</h2>
-      <form class="line">
-        <Field type="date" name="day" label={t('totals.dayInQuarter')} value={dayIn(visit)} />
-        {others.map((currency) => (
-          <NumberField
-            name={`rate-${currency}`}
-            label={t('totals.exchangeRate', { one: currency, other: commonCurrency })}
-            value={typedRate(currency)}
-          />
-        ))}
-        <button>{t('print.showPeriod')}</button>
-      </form>
-      {groupsWithTotals.length === 0 ? (
-        <p>{t('totals.empty')}</p>
-      ) : (
-        <table>
-          <tr>
-            {[
-              '',
-              t('programme.cycle.figures.members'),
-              t('programme.cycle.figures.takingPart'),
-              t('programme.cycle.figures.saved'),
-            ].map((title) => (
-              <th scope="col">{title}</th>
-            ))}
-          </tr>
-          {rows.map((row) => (
-            <tr>
-              {row.map((cell, place) => (
-                <td class={place > 0 ? 'r' : undefined}>
-                  {typeof cell === 'number' ? format.number(cell) : (cell ?? '–')}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </table>
-      )}
-    </section>
+    <Card title={t('totals.title')} isFlush footer={form}>
+      <Table
+        name={t('totals.title')}
+        isBare
+        rows={groupsWithTotals}
+        pageSize={Infinity}
+        columns={{
+          name: { label: t('totals.association'), value: ({ name }) => name },
+          members: { label: t('purchase.figures.members'), value: ({ members }) => members, total: true },
+          takingPart: { label: t('totals.takingPart'), value: ({ takingPart }) => takingPart, total: true },
+          saved: {
+            label: t('saving.saved'),
+            value: ({ saved }) => saved,
+            cell: ({ saved }) => (saved ? format.money(saved) : '–'),
+            total: Number.isNaN(all) ? '–' : `${format.number(all, { maximumFractionDigits: 0 })} ${commonCurrency}`,
+          },
+        }}
+        empty={
+          <EmptyState icon="chart" title={t('table.empty')}>
+            {t('totals.empty')}
+          </EmptyState>
+        }
+      />
+    </Card>
   );
 }

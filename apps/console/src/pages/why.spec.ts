@@ -13,8 +13,6 @@ it('A calculation leaves out what a wrong invoice had charged', async () => {
   const savings = [{ class: 'HARD', realised }];
   const answer = () => ({ bulkPurchase: { id: 'purchase_1', baselines: [], part: { allocations }, savings } });
   const html = await shown(visitBy([], answer, { firm: { id: 'enterprise_1', name: 'Mill' } }), 'why', 'purchase_1');
-  expect(html.match(/(?<=<span class="item">).*?(?=<\/span><\/span>)/g)).toEqual([
-    '<span>The goods</span><span>800.00',
-    '<span>Our part of the freight</span><span>20.50',
-  ]);
+  const [, costs = ''] = html.split('<h2>Your cost');
+  expect(costs.match(/(?<=<d[td]>)[^<]+/g)).toEqual(['Goods', '800.00', 'Freight', '20.50', 'Total', '820.50']);
 });

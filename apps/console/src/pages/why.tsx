@@ -1,11 +1,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../api/graphql';
-import { PageHeader } from '../frame';
-import { Bar } from '../pictures/bar';
+import { Card, Facts, Figure, PageHeader, SavingBar } from '../components';
 import type { Page } from '../page';
 import type { MemberVisit } from '../visit';
 import { provenSaving, stageFields } from './gain';
-import { BigAmount } from './amount';
 import { plus } from './account/owed';
 
 const document = graphql(
@@ -54,7 +52,7 @@ const document = graphql(
 
 /** Explains a saving: what the member would have paid alone, minus what it paid. Each amount has its source. */
 export const why: Page = async (visit, id) => {
-  const { t, firm, linkAs } = visit;
+  const { t, format, firm, linkAs } = visit;
   if (!firm || !id) return undefined;
   const { bulkPurchase: purchase } = await visit.query(document, { id, firm: firm.id });
   const realised = provenSaving(purchase?.savings)?.realised;
@@ -62,25 +60,28 @@ export const why: Page = async (visit, id) => {
   const { baselineCost, jointCost, saving } = realised;
   return {
     title: purchase.title,
+    isNarrow: true,
     body: (
       <>
         <PageHeader
           back={[linkAs(firm.id, 'purchases', purchase.id), purchase.title]}
           title={t('saving.title', { firm: firm.name })}
         />
-        <div class="two">
-          <section>
-            <BigAmount of={saving} />
-            <Bar
-              whole={Number(baselineCost.amount)}
-              parts={[
-                { of: 'mine', value: Number(jointCost.amount) },
-                { of: 'ours', value: Number(saving.amount) },
-              ]}
-            />
-            <Calculation visit={visit} purchase={purchase} realised={realised} />
-          </section>
-        </div>
+        <Card>
+          <Figure value={saving} />
+          <SavingBar
+            base={[Number(jointCost.amount), t('saving.costPaid')]}
+            saved={[Number(saving.amount), t('saving.saved')]}
+          />
+          <Facts
+            of={[
+              [t('saving.costAlone'), format.exact(baselineCost)],
+              [t('saving.costPaid'), `−${format.exact(jointCost)}`],
+            ]}
+            total={[t('saving.saved'), format.exact(saving)]}
+          />
+        </Card>
+        <Sources visit={visit} purchase={purchase} realised={realised} />
       </>
     ),
   };
@@ -102,31 +103,22 @@ function linesByKind(lines: readonly CostLine[]): CostLine[] {
   return [...sums.values()].filter(({ amount }) => Number(amount.amount) !== 0);
 }
 
-interface CalculationProps {
+interface SourcesProps {
   readonly visit: MemberVisit;
   readonly purchase: NonNullable<ResultOf<typeof document>['bulkPurchase']>;
   readonly realised: ResultOf<typeof stageFields>;
 }
 
-/** What the member would have paid alone, with the source; what it paid for each kind of cost; and the difference. */
-function Calculation({ visit: { t, format }, purchase, realised }: CalculationProps) {
-  const { baselineCost, jointCost, saving } = realised;
+/** Where the price alone comes from, and what the member paid for each kind of cost. */
+function Sources({ visit: { t, format }, purchase, realised }: SourcesProps) {
   const alone = purchase.baselines.find(({ status }) => status === 'VERIFIED');
   const acceptedQuantity = purchase.part?.acceptedQuantity;
   const lines = linesByKind((purchase.part?.allocations ?? []).flatMap((one) => one.lines));
   return (
-    <ol class="sum">
-      <li>
-        <p class="ends">
-          <b>
-            {/* The colour of this part in the bar above. */}
-            <i class="k" />
-            {t('saving.costAlone')}
-          </b>
-          <b>{format.exact(baselineCost)}</b>
-        </p>
-        {alone && acceptedQuantity && (
-          <p class="small">
+    <>
+      {alone && acceptedQuantity && (
+        <Card title={t('saving.costAlone')}>
+          <p>
             {t('saving.baselineSource', {
               amount: format.quantity(acceptedQuantity),
               source: alone.source,
@@ -134,32 +126,14 @@ function Calculation({ visit: { t, format }, purchase, realised }: CalculationPr
             })}{' '}
             {alone.verifiedBy?.name && t('saving.verifiedBy', { name: alone.verifiedBy.name })}
           </p>
-        )}
-      </li>
-      <li>
-        <p class="ends">
-          <b>
-            <i class="k mine" />
-            {t('saving.costPaid')}
-          </b>
-          <b>−{format.exact(jointCost)}</b>
-        </p>
-        {lines.map(({ kind, amount }) => (
-          <span class="item">
-            <span>{t(`saving.costKinds.${kind}`)}</span>
-            <span>{format.exact(amount)}</span>
-          </span>
-        ))}
-      </li>
-      <li>
-        <p class="ends">
-          <b>
-            <i class="k ours" />
-            {t('saving.saved')}
-          </b>
-          <b>{format.exact(saving)}</b>
-        </p>
-      </li>
-    </ol>
+        </Card>
+      )}
+      <Card title={t('saving.costPaid')}>
+        <Facts
+          of={lines.map(({ kind, amount }) => [t(`saving.costKinds.${kind}`), format.exact(amount)])}
+          total={[t('table.total'), format.exact(realised.jointCost)]}
+        />
+      </Card>
+    </>
   );
 }

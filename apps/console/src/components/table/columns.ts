@@ -18,9 +18,10 @@ export interface Column<Row> {
   readonly total?: true | Value;
   /**
    * Its place on a phone, where rows stack. `key` is beside the first column, `full` has a line of its own, `brief` has
-   * its label on the same line, and `wide-only` is left out. `end` is for buttons, and has no heading.
+   * its label on the same line, and `wide-only` is left out. `end` is for buttons, and has no heading. `sign` is
+   * an empty box on a `PrintSheet`.
    */
-  readonly place?: 'key' | 'full' | 'brief' | 'wide-only' | 'end';
+  readonly place?: 'key' | 'full' | 'brief' | 'wide-only' | 'end' | 'sign';
 }
 
 /** By their names in the address. The first one names the row. */

@@ -1,5 +1,6 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { VisitContext } from '../../visit';
 import { visitBy } from '../shown-pages.fixture';
 import { Answers, askedNotOrdered } from './answers';
 
@@ -8,26 +9,31 @@ const member = (name: string, more: object) => ({ enterprise: { id: name, name }
 const ordered = (value: string) => ({ commitment: { status: 'BINDING', quantity: kg(value) } });
 
 describe('The members of a purchase', () => {
+  const visit = visitBy(['COORDINATOR']);
   const listed = (phase: string, participants: readonly object[]): string =>
     renderToString(
-      h(Answers, { visit: visitBy(['COORDINATOR']), purchase: { phase, participants } } as never),
+      h(
+        VisitContext.Provider,
+        { value: visit },
+        h(Answers, { visit, purchase: { phase, participants }, invoices: [] } as never),
+      ),
     ).replaceAll(/<[^>]*>/g, '|');
 
   it('are listed with what each of them gets as soon as a delivery is shared out', () => {
     const share = { ...ordered('400'), acceptedQuantity: kg('360') };
     expect(listed('SETTLING', [member('Mill', share), member('Press', {})])).toMatch(
-      /What 1 member gets\|[^]*Mill\|+360\|/,
+      /Share\|+Mill\|+Ordered\|+360 kg\|+Total/,
     );
     const bill = { settled: false, amount: { amount: '28303.10', currency: 'ETB' } };
     expect(listed('SETTLING', [member('Mill', { ...share, allocations: [bill] })])).toMatch(
-      /1 still to pay\|[^]*Mill\|+28,303.10\|+360 kg\|/,
+      /Not paid yet \(1\)[^]*Mill\|+Not paid yet\|+360 kg\|+28,303.10\|/,
     );
   });
 
   it('are listed with what they received once the purchase is done, under a heading that says so', () => {
     const share = { ...ordered('1820'), acceptedQuantity: kg('1788') };
-    expect(listed('CLOSED', [member('Mill', share)])).toMatch(/What 1 member received\|+Mill\|+1,788\|/);
-    expect(listed('ORDERED', [member('Mill', ordered('1820'))])).toMatch(/1 ordered\|+Mill\|+1,820\|/);
+    expect(listed('CLOSED', [member('Mill', share)])).toMatch(/Share\|+Mill\|+Ordered\|+1,788 kg\|/);
+    expect(listed('ORDERED', [member('Mill', ordered('1820'))])).toMatch(/Quantity\|+Mill\|+Ordered\|+1,820 kg\|/);
   });
 
   it('are listed with all that they still have to pay, also after several invoices', () => {
@@ -41,7 +47,7 @@ describe('The members of a purchase', () => {
 
   it('are listed only as having declined if they had asked for something before', () => {
     const declined = member('Mill', { demand: { quantity: kg('350') }, response: 'DECLINED' });
-    expect(listed('COMMITTING', [declined]).match(/Mill|1 [a-z, ]+/g)).toEqual(['1 declined', 'Mill']);
+    expect(listed('COMMITTING', [declined]).match(/Mill|[\w ]+ \(1\)|350/g)).toEqual(['Declined (1)', 'Mill']);
     expect(askedNotOrdered({ participants: [declined] } as never)).toBe(0);
   });
 

@@ -1,3 +1,4 @@
+import { Card, Figure, Notice, present } from '../../components';
 import { answeredQuantity } from './answer';
 import type { MyPurchase, Parts } from './member.query';
 
@@ -16,17 +17,20 @@ export function finalQuantity(purchase: MyPurchase) {
 /** The member's quantity, while it can't be changed, and why it can't be or is less than the member ordered. */
 export function FinalQuantity({ visit: { t, format }, purchase }: Parts) {
   const quantity = finalQuantity(purchase);
-  if (!quantity) return beforeOrders.includes(purchase.phase) ? null : <p>{t('purchase.myOrder.none')}</p>;
+  if (!quantity) return beforeOrders.includes(purchase.phase) ? null : <Notice>{t('purchase.myOrder.none')}</Notice>;
   const ordered = purchase.part?.commitment?.quantity;
   const isLess = ordered !== undefined && Number(quantity.value) < Number(ordered.value);
+  const isHandedOut = purchase.part?.isHandedOut;
+  const notes = [
+    isHandedOut && ordered && t('purchase.myOrder.handedOut', { ordered: format.quantity(ordered) }),
+    !isHandedOut && isLess && t('purchase.myOrder.reduced', { ordered: format.quantity(ordered) }),
+    purchase.phase === 'ORDERED' && t('purchase.myOrder.confirmed'),
+  ];
   return (
-    <section>
-      <div class="take">
-        <h2>{t('purchase.answer.quantityLabel')}</h2>
-        <p class="big">{format.quantity(quantity)}</p>
-      </div>
-      {isLess && <p class="small">{t('purchase.myOrder.reduced', { ordered: format.quantity(ordered) })}</p>}
-      {purchase.phase === 'ORDERED' && <p class="small">{t('purchase.myOrder.confirmed')}</p>}
-    </section>
+    <Card
+      title={t('purchase.answer.quantityLabel')}
+      note={present(notes).join(' ')}
+      action={<Figure value={format.quantity(quantity)} />}
+    />
   );
 }

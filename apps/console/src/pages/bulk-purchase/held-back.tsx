@@ -1,10 +1,18 @@
 import Decimal from 'decimal.js';
+import { Notice } from '../../components';
 import { useVisit } from '../../visit';
-import type { StaffPurchase } from './staff.query';
+import { perUnit } from '../amount';
+import type { StaffPurchase } from './staff-data';
 
 /** The price to which a member has to agree, so that its order counts as soon as the threshold is reached. */
 export const priceToAgree = ({ orderPrices }: StaffPurchase, enterpriseId: string | undefined) =>
   orderPrices?.find(({ enterprise }) => enterprise?.id === enterpriseId);
+
+/** That price as it is printed for a member without a phone: with two decimals, rounded up. */
+export function priceToSign(purchase: StaffPurchase, enterpriseId: string | undefined) {
+  const price = priceToAgree(purchase, enterpriseId)?.unitPrice;
+  return price && { ...price, amount: new Decimal(price.amount).toFixed(2, Decimal.ROUND_UP) };
+}
 
 /** The members whose maximum prices are too low for a purchase of which enough is ordered. */
 const membersHoldingBack = (purchase: StaffPurchase) =>
@@ -15,19 +23,19 @@ const highest = (amounts: readonly (string | undefined)[]): string =>
 
 /** Says that members' maximum prices keep a purchase from going ahead, whose they are, and what to do. */
 export function HeldBack({ purchase }: { readonly purchase: StaffPurchase }) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const { phase, committed, currency, item } = purchase;
   const members = membersHoldingBack(purchase);
   if (!committed || members.length === 0 || (phase !== 'COMMITTING' && phase !== 'FAILED')) return null;
-  const inWords = (amount: string): string =>
-    `${format.price({ amount, currency })} ${t('common.currencyPerUnit', { currency, unit: item.unit })}`;
+  const inWords = (amount: string): string => perUnit(visit, { amount, currency }, item.unit);
   const most = inWords(highest(members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount)));
   const price = inWords(
     highest(members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount)),
   );
   return (
-    <section>
-      <p class="alert">
+    <Notice tone="bad">
+      <p>
         {t('purchase.heldBack.explanation', {
           members: committed.members,
           quantity: format.quantity(committed.quantity),
@@ -40,7 +48,7 @@ export function HeldBack({ purchase }: { readonly purchase: StaffPurchase }) {
           ? t('purchase.heldBack.adviceAfterFailure', { price })
           : t('purchase.heldBack.adviceWhileOpen', { price })}
       </p>
-      <p class="small">{members.map(({ enterprise }) => enterprise?.name ?? t('common.erasedName')).join(', ')}</p>
-    </section>
+      <small>{members.map(({ enterprise }) => enterprise?.name ?? t('common.erasedName')).join(', ')}</small>
+    </Notice>
   );
 }

@@ -18,23 +18,24 @@ function pageIn(phase: string, invoices: readonly object[]): string {
     invoices,
   };
   const visit = visitBy(['TREASURER']);
-  const steps = h(Steps, { visit, data: { purchase, members: [], suppliers: [] } } as never);
+  const data = { purchase, members: [], suppliers: [] };
+  const steps = [false, true].map((areRare) => h(Steps, { visit, data, areRare } as never));
   return renderToString(h(VisitContext.Provider, { value: visit }, steps));
 }
 
 /** The titles of the steps that a treasurer can take. */
 const stepsIn = (phase: string, invoices: readonly object[]): string[] =>
-  pageIn(phase, invoices).match(/(?<=<(summary|h2)>)[^<]+|A-1, 540\.00/g) ?? [];
+  pageIn(phase, invoices).match(/(?<=<(summary|h2)>)[^<]*[^< ]|A-1, 540\.00/g) ?? [];
 
 describe('A supplier’s invoice', () => {
   it('can be recorded before the goods arrive, since some suppliers want their money first', () => {
-    expect(stepsIn('ORDERED', [])).toEqual(['The supplier’s invoice']);
+    expect(stepsIn('ORDERED', [])).toEqual(['Record the supplier’s invoice']);
   });
 
   it('can be taken back if it is wrong, also after the purchase is closed', () => {
-    const step = ['An invoice is wrong', 'A-1, 540.00'];
+    const step = ['Void an invoice', 'A-1, 540.00'];
     expect(stepsIn('CLOSED', [{ ...invoice, voided: false }])).toEqual(step);
-    expect(stepsIn('SETTLING', [{ ...invoice, voided: false }])).toEqual(['The supplier’s invoice', ...step]);
+    expect(stepsIn('SETTLING', [{ ...invoice, voided: false }])).toEqual(['Record the supplier’s invoice', ...step]);
     expect(stepsIn('CLOSED', [{ ...invoice, voided: true }])).toEqual([]);
   });
 });

@@ -1,24 +1,57 @@
-import { DateField, EvidenceField, Field, MoneyField, ReasonField, SelectByName } from '../../forms';
+import {
+  DateField,
+  EvidenceField,
+  Field,
+  FieldGroup,
+  Hidden,
+  MoneyField,
+  ReasonField,
+  SelectByName,
+  SelectField,
+} from '../../components';
 import { useVisit } from '../../visit';
-import type { StaffData, StaffPurchase } from './staff.query';
+import type { StaffData, StaffPurchase } from './staff-data';
 
 interface FieldsProps {
   readonly data: StaffData;
 }
 
-/** The fields of the supplier's invoice: goods and freight. */
+/** The fields of the supplier's invoice, or of a credit note for an earlier one. */
 export function NewInvoice({ data }: FieldsProps) {
   const { currency, award } = data.purchase;
   const { t } = useVisit();
+  const earlier = validInvoices(data.purchase)
+    .filter(({ creditsId }) => !creditsId)
+    .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
     <>
-      <input type="hidden" name="supplierId" value={award?.supplier?.id} />
+      <Hidden
+        values={{
+          supplierId: award?.supplier?.id,
+          'lines.0.kind': 'GOODS',
+          'lines.1.kind': 'FREIGHT',
+          'lines.2.kind': 'OTHER',
+        }}
+      />
       <Field name="number" label={t('purchase.fields.invoiceNumber')} required />
       <DateField name="invoicedAt" sentMoment="start" label={t('purchase.fields.invoiceDate')} />
-      <input type="hidden" name="lines.0.kind" value="GOODS" />
-      <MoneyField name="lines.0.amount" label={t('purchase.fields.goods', { currency })} currency={currency} required />
-      <input type="hidden" name="lines.1.kind" value="FREIGHT" />
-      <MoneyField name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
+      <FieldGroup label={t('purchase.fields.amounts')}>
+        <MoneyField
+          name="lines.0.amount"
+          label={t('purchase.fields.goods', { currency })}
+          currency={currency}
+          required={earlier.length === 0}
+        />
+        <MoneyField name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
+        <MoneyField name="lines.2.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
+      </FieldGroup>
+      {earlier.length > 0 && (
+        <SelectField
+          name="credits"
+          label={t('purchase.fields.credits')}
+          options={{ '': t('purchase.fields.creditsNothing'), ...Object.fromEntries(earlier) }}
+        />
+      )}
       <EvidenceField required />
     </>
   );

@@ -46,7 +46,12 @@ export const memberDocument = graphql(
         }
         part(enterpriseId: $firm) {
           response
+          isHandedOut
           demand {
+            flexibleMaximum {
+              value
+              unit
+            }
             maximumUnitPrice {
               amount
               currency

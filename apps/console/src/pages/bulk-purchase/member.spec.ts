@@ -32,13 +32,13 @@ describe('The page of a purchase for a member', () => {
     ['took its order back', order('WITHDRAWN')],
   ])('sends nobody to collect and pay for goods who %s', async (_what, part) => {
     const html = await pageOf('ORDERED', part);
-    expect(html).toContain('I buy nothing in this purchase.');
-    expect(html).not.toMatch(/350 kg|I pay at most|Store 4/);
+    expect(html).toContain('You have no order in this purchase.');
+    expect(html).not.toMatch(/350 kg|You pay at most|Store 4/);
   });
 
   it('says that the order was taken back, and lets the member order again', async () => {
     const html = await pageOf('COMMITTING', order('WITHDRAWN'), 'makeCommitment');
-    expect(html).toMatch(/My order is taken back\.[^]*Buy 350 kg for Mill/);
+    expect(html).toMatch(/You withdrew your order\.[^]*Order 350 kg for Mill/);
   });
 
   it.each([
@@ -48,13 +48,13 @@ describe('The page of a purchase for a member', () => {
     'shows the maximum of 90 that the member is bound to, not the price of 80: %s',
     async (phase, command, figures) => {
       const text = (await pageOf(phase, order('BINDING', '90'), command)).replaceAll(/<[^>]*>/g, ' ');
-      expect(text.match(/31,500|28,000|[89]0\.00(?= ETB (a|for|per))/g)).toEqual(figures);
+      expect(text.match(/31,500|28,000|[89]0\.00(?= ETB per kg,)/g)).toEqual(figures);
     },
   );
 
   it('warns a member whose maximum is too low, and offers the order again at the present price', async () => {
     const html = await pageOf('COMMITTING', order('BINDING', '1'), 'makeCommitment');
-    expect(html).toMatch(/I agreed to 1\.00 ETB at most[^]*28,000[^]*Change to 350 kg/);
+    expect(html).toMatch(/You agreed to 1\.00 ETB at most[^]*28,000[^]*Change to 350 kg/);
   });
 
   it('steps from a quantity that is no whole packages to the nearest ones that are', async () => {
@@ -63,12 +63,12 @@ describe('The page of a purchase for a member', () => {
   });
 
   it('says that a confirmed order is final', async () => {
-    expect(await pageOf('ORDERED', order('BINDING'))).toMatch(/350 kg[^]*can’t change it or take it back any more/);
+    expect(await pageOf('ORDERED', order('BINDING'))).toMatch(/no longer change or withdraw it[^]*350 kg/);
   });
 
   it('says why the member gets less than it ordered, and shows the price of what it gets', async () => {
     const html = await pageOf('SETTLING', { ...order('BINDING'), acceptedQuantity: kg('300') });
-    expect(html).toMatch(/300 kg[^]*I ordered 350 kg, but too little came\.[^]*<b>24,000</);
+    expect(html).toMatch(/You ordered 350 kg, but too little was delivered[^]*300 kg[^]*<b>24,000</);
     expect(html).not.toContain('35,000');
   });
 });

@@ -1,19 +1,20 @@
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
-import { SelectField, Field, MutationForm } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
-import { StageBar } from '../../pictures/stage-bar';
+import { Card, Checks, FoldedForm, FormWithReason, Notice, PageHeader, SelectField } from '../../components';
+import type { PageContent } from '../../frame';
 import { QueryFailed, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../decisions';
-import { Quantity, quantityIn, answeredQuantity, AnswerForm, answerMutation, highestPrice, isDeclined } from './answer';
+import { answeredQuantity, AnswerForm, answerMutation, highestPrice, isAnswered, isDeclined } from './answer';
+import { declineReasonsIn } from './decline-reasons';
 import { Ended } from './ended';
 import { FinalQuantity, finalQuantity, isBuyer } from './final-quantity';
 import { memberDocument, type MyPurchase, type Parts } from './member.query';
-import { declineReasonsIn } from './decline-reasons';
+import { invoicesOf } from './outcome.query';
+import { Bill, Prepayment } from './payment';
 import { Pool } from './pool';
 import { Price } from './price';
-import { purchaseProgress } from './stage';
-import { BigAmount } from '../amount';
+import { Quantity, quantityIn, Wishes } from './quantity';
+import { PurchaseStages } from './stage';
 
 /** A purchase for a member: the price, the time to change the answer, and whether the purchase goes ahead. */
 export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
@@ -21,35 +22,35 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
   if (!loaded) return undefined;
   const { parts, proposals } = loaded;
   const { purchase } = parts;
-  return {
-    title: purchase.title,
-    body: (
-      <>
-        <PageHeader back={[visit.linkTo('purchases'), visit.t('frame.tabs.purchases')]} title={purchase.title}>
-          <p>{purchase.item.name}</p>
-        </PageHeader>
-        <StageBar {...purchaseProgress(purchase, visit)} />
-        <Ended purchase={purchase} />
-        <div class="two">
-          <div>
-            <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
-            {answerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
-            <MaximumTooLow {...parts} />
-            <Price {...parts} />
-            <Prepayment {...parts} />
-            <Bill {...parts} />
-            <Collection {...parts} />
-            <AnswerForm {...parts} />
-            <Decline {...parts} />
-          </div>
-          <div>
-            <Pool {...parts} />
-            <Terms {...parts} />
-          </div>
-        </div>
-      </>
-    ),
-  };
+  const invoices = await invoicesOf(visit, purchase, firm.id);
+  // A payment in advance is for what was ordered, so it is not shown beside the price of another quantity.
+  const showsOther = parts.quantity && Number(parts.quantity.value) !== Number(knownQuantity(purchase)?.value);
+  const body = (
+    <>
+      <PageHeader
+        back={[visit.linkTo('purchases'), visit.t('navigation.to.purchases')]}
+        title={purchase.title}
+        note={purchase.item.name}
+      />
+      <PurchaseStages of={purchase} />
+      <Ended purchase={purchase} />
+      <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
+      <MaximumTooLow {...parts} />
+      <Bill {...parts} invoices={invoices} />
+      {answerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
+      {isAnswered(parts) && <AnswerForm {...parts} />}
+      <Price {...parts} />
+      {!showsOther && <Prepayment {...parts} />}
+      <Collection {...parts} />
+      <Pool {...parts} />
+      <Terms {...parts} />
+      <Wishes {...parts} />
+      <Decline {...parts} />
+      {/* The button comes last, so that it stays in view. */}
+      {!isAnswered(parts) && <AnswerForm {...parts} />}
+    </>
+  );
+  return { title: purchase.title, body, isNarrow: true };
 }
 
 /** The quantity of the member's last answer or, when it can't answer any more, what it gets. */
@@ -92,67 +93,14 @@ function MaximumTooLow({ visit: { t, format }, purchase: { part, phase, currency
   const order = part?.commitment;
   if (phase !== 'COMMITTING' || order?.status !== 'BINDING' || order.counts) return null;
   const maximum = `${format.price(order.maximumLandedUnitPrice)} ${currency}`;
-  return <p class="alert">{t('purchase.myOrder.maximumTooLow', { maximum })}</p>;
+  return <Notice tone="bad">{t('purchase.myOrder.maximumTooLow', { maximum })}</Notice>;
 }
 
 /** Where and when members collect their goods. */
 function Collection({ visit: { t }, purchase }: Parts) {
   const { collection } = purchase;
   if (!collection || !isBuyer(purchase)) return null;
-  return (
-    <section>
-      <h2>{t('purchase.collection.title')}</h2>
-      <p>{collection}</p>
-    </section>
-  );
-}
-
-/** What the member pays before the goods are ordered, unless it looks at another quantity than it ordered. */
-function Prepayment({ visit: { t, format }, purchase, quantity }: Parts) {
-  const { part, terms } = purchase;
-  if (!part?.prepayment || !terms.prepayment) return null;
-  if (quantity && Number(quantity.value) !== Number(knownQuantity(purchase)?.value)) return null;
-  const { settled, amount } = part.prepayment;
-  return (
-    <section>
-      <h2>
-        {settled
-          ? t('purchase.prepayment.title')
-          : t('money.bill.payBy', { day: format.lastDay(terms.prepayment.dueAt) })}
-      </h2>
-      <BigAmount of={amount} />
-    </section>
-  );
-}
-
-/** What the member owes after the costs are shared: the exact amount and the due date. */
-function Bill({ visit: { t, format, linkAs, firm }, purchase }: Parts) {
-  const bills = purchase.part?.allocations ?? [];
-  const openBills = bills.filter(({ settled }) => !settled);
-  const latestBill = bills.at(-1);
-  if (!latestBill) return null;
-  return (
-    <section>
-      {openBills.length > 0 ? (
-        openBills.map(({ amount, charge, dueAt }) => (
-          <>
-            <h2>{t('money.bill.payBy', { day: format.lastDay(dueAt) })}</h2>
-            <BigAmount of={charge?.open ?? amount} />
-          </>
-        ))
-      ) : (
-        <h2>{t('purchase.allPaid')}</h2>
-      )}
-      <p>
-        <a href={linkAs(firm!.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>
-      </p>
-      {latestBill.charge && (
-        <p>
-          <a href={linkAs(firm!.id, 'disputes', latestBill.charge.id)}>{t('dispute.title')}</a>
-        </p>
-      )}
-    </section>
-  );
+  return <Card title={t('purchase.collection.title')}>{collection}</Card>;
 }
 
 /** What the member agrees to by its order, in a few sentences. */
@@ -168,62 +116,42 @@ function Terms(parts: Parts) {
   // `present` is the price as things are now. A quote also has the price at the next tier.
   const prepaidAmount =
     terms.prepayment && new Decimal(quote.present.total.amount).times(terms.prepayment.share).toFixed(2);
+  const { currency, item } = purchase;
+  const sentences = [
+    t('purchase.terms.threshold', {
+      threshold: format.quantity(threshold.quantity),
+      members: threshold.members,
+      mine: format.quantity(quote.quantity),
+    }),
+    t('purchase.terms.price', { price: `${format.price(highestPrice(parts)!)} ${currency}`, unit: item.unit }),
+    t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 }),
+    t('purchase.terms.shortfall'),
+    t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) }),
+    prepaidAmount &&
+      t('purchase.prepayment.forMember', {
+        amount: format.money({ amount: prepaidAmount, currency }),
+        day: format.lastDay(terms.prepayment!.dueAt),
+      }),
+  ];
   return (
-    <section>
-      <h2>{t('purchase.terms.title')}</h2>
-      <ol class="terms">
-        <li>
-          {t('purchase.terms.threshold', {
-            threshold: format.quantity(threshold.quantity),
-            members: threshold.members,
-            mine: format.quantity(quote.quantity),
-          })}
-        </li>
-        <li>
-          {t('purchase.terms.price', {
-            price: `${format.price(highestPrice(parts)!)} ${purchase.currency}`,
-            unit: purchase.item.unit,
-          })}
-        </li>
-        <li>{t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 })}</li>
-        <li>{t('purchase.terms.shortfall')}</li>
-        <li>{t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) })}</li>
-        {terms.prepayment && prepaidAmount && (
-          <li>
-            {t('purchase.prepayment.forMember', {
-              amount: format.exact({ amount: prepaidAmount, currency: purchase.currency }),
-              day: format.lastDay(terms.prepayment.dueAt),
-            })}
-          </li>
-        )}
-      </ol>
-    </section>
+    <Card title={t('purchase.terms.title')}>
+      <Checks of={sentences.map((text) => text && { tone: 'good', text })} />
+    </Card>
   );
 }
 
 /** Takes the member's answer back or, if it is not bound by one, declines. */
 function Decline({ visit: { t }, firm, purchase }: Parts) {
-  const ids = { purchaseId: purchase.id, enterpriseId: firm.id };
+  const values = { purchaseId: purchase.id, enterpriseId: firm.id };
   if (maySend(purchase, 'withdrawFromPurchase'))
-    return (
-      <details class="late">
-        <summary>{t('purchase.answer.withdraw')}</summary>
-        <MutationForm mutation="withdrawFromPurchase" values={ids} class="line">
-          <Field name="reason" label={t('common.reason')} required />
-          <button>{t('purchase.answer.withdraw')}</button>
-        </MutationForm>
-      </details>
-    );
+    return <FormWithReason title={t('purchase.answer.withdraw')} mutation="withdrawFromPurchase" values={values} />;
   // While the member can change its mind, the form for its answer says this.
-  if (isDeclined(purchase) && !answerMutation(purchase)) return <p>{t('purchase.answer.declined')}</p>;
+  if (isDeclined(purchase) && !answerMutation(purchase)) return <Notice>{t('purchase.answer.declined')}</Notice>;
   if (!maySend(purchase, 'declineInvitation') || isDeclined(purchase)) return null;
+  const title = t('purchase.answer.decline');
   return (
-    <details class="late">
-      <summary>{t('purchase.answer.decline')}</summary>
-      <MutationForm mutation="declineInvitation" values={ids} class="line">
-        <SelectField name="reason" label={t('common.reason')} options={declineReasonsIn(t)} />
-        <button>{t('purchase.answer.decline')}</button>
-      </MutationForm>
-    </details>
+    <FoldedForm title={title} submit={title} look="plain" mutation="declineInvitation" values={values}>
+      <SelectField name="reason" label={t('common.reason')} options={declineReasonsIn(t)} />
+    </FoldedForm>
   );
 }

@@ -1,4 +1,4 @@
-import { SelectField, DateField, MoneyField, NumberField, QuantityField } from '../../forms';
+import { DateField, FieldGroup, Hidden, MoneyField, NumberField, QuantityField, SelectField } from '../../components';
 import { useVisit } from '../../visit';
 import { Prices } from './prices';
 
@@ -13,19 +13,22 @@ export function OfferFields({ currency, unit }: OfferFieldsProps) {
   return (
     <>
       <Prices name="tiers" rows={4} currency={currency} unit={unit} />
-      <input type="hidden" name="charges.0.kind" value="FREIGHT" />
-      <MoneyField name="charges.0.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
-      <input type="hidden" name="charges.1.kind" value="OTHER" />
-      <MoneyField name="charges.1.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
-      <QuantityField name="minimumOrder" label={t('tender.bid.minimumOrder', { unit })} unit={unit} />
-      <QuantityField name="pack" label={t('tender.bid.pack', { unit })} unit={unit} />
-      <DateField name="expiresAt" sentMoment="end" label={t('purchase.fields.validUntil')} required />
-      <NumberField name="deliveryDays" label={t('tender.bid.deliveryDays')} size={4} />
-      <SelectField
-        name="payment"
-        label={t('tender.bid.payment')}
-        options={t.labels('tender.bid.paymentTerms', ['ON_DELIVERY', 'BEFORE_LOADING', 'IN_30_DAYS', 'IN_60_DAYS'])}
-      />
+      <FieldGroup label={t('purchase.fields.charges')}>
+        <Hidden values={{ 'charges.0.kind': 'FREIGHT', 'charges.1.kind': 'OTHER' }} />
+        <MoneyField name="charges.0.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
+        <MoneyField name="charges.1.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
+      </FieldGroup>
+      <FieldGroup label={t('purchase.offers.terms')}>
+        <DateField name="expiresAt" sentMoment="end" label={t('purchase.fields.validUntil')} required />
+        <NumberField name="deliveryDays" label={t('tender.bid.deliveryDays')} size={4} />
+        <SelectField
+          name="payment"
+          label={t('tender.bid.payment')}
+          options={t.labels('tender.bid.paymentTerms', ['ON_DELIVERY', 'BEFORE_LOADING', 'IN_30_DAYS', 'IN_60_DAYS'])}
+        />
+        <QuantityField name="minimumOrder" label={t('tender.bid.minimumOrder', { unit })} unit={unit} />
+        <QuantityField name="pack" label={t('tender.bid.pack', { unit })} unit={unit} />
+      </FieldGroup>
     </>
   );
 }

@@ -1,16 +1,13 @@
+import { Card } from '../../components';
 import { keepsBooks, type MemberVisit } from '../../visit';
 import { joinWithCommas } from '../../texts/join-with-commas';
+import { perUnit } from '../amount';
 import { TextToCopy } from '../parties/group-message';
 import { Send } from '../parties/send';
-import type { StaffPurchase } from './staff.query';
-
-interface OrderProps {
-  readonly visit: MemberVisit;
-  readonly purchase: StaffPurchase;
-}
+import type { OfPurchase, StaffPurchase } from './staff-data';
 
 /** The order as a text for the supplier, until the first delivery. An officer has to send it. */
-export function Order({ visit, purchase }: OrderProps) {
+export function Order({ visit, purchase }: OfPurchase) {
   const { t, who } = visit;
   const { phase, title, award, book } = purchase;
   if (phase !== 'ORDERED' || !award || !keepsBooks(visit)) return null;
@@ -21,14 +18,10 @@ export function Order({ visit, purchase }: OrderProps) {
     goods: goodsIn(visit, purchase),
   });
   return (
-    <section>
-      <h2>{t('purchase.order.title', { supplier })}</h2>
-      <p class="small">{t('purchase.order.help')}</p>
-      <div class="line">
-        <TextToCopy label={t('purchase.order.textLabel')} text={text} />
-        <Send to={award.supplier} text={text} subject={title} />
-      </div>
-    </section>
+    <Card title={t('purchase.order.title', { supplier })} note={t('purchase.order.help')}>
+      <TextToCopy label={t('purchase.order.textLabel')} text={text} />
+      <Send to={award.supplier} text={text} subject={title} />
+    </Card>
   );
 }
 
@@ -36,7 +29,8 @@ export function Order({ visit, purchase }: OrderProps) {
  * What is ordered, how much, the price of the highest tier that this quantity reaches, and the agreed freight, other
  * charges and time of delivery.
  */
-function goodsIn({ t, format }: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
+function goodsIn(visit: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
+  const { t, format } = visit;
   const quantity = confirmation?.quantity;
   const offer = offers.find(({ id }) => id === award?.offerId);
   const tiers = offer?.tiers ?? [];
@@ -44,7 +38,7 @@ function goodsIn({ t, format }: MemberVisit, { item, offers, award, confirmation
   const goods = joinWithCommas(
     item.name,
     quantity && format.quantity(quantity),
-    price && `${format.price(price)} ${t('common.currencyPerUnit', { currency: price.currency, unit: item.unit })}`,
+    price && perUnit(visit, price, item.unit),
   );
   const charges = (offer?.charges ?? []).map(({ kind, amount }) => {
     const label = kind === 'FREIGHT' ? 'purchase.fields.freight' : 'tender.bid.otherCharges';

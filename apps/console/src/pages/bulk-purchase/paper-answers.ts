@@ -3,7 +3,7 @@ import type { Refusal, Unclear } from '@jointly/console-contract';
 import type { Mutation } from '../../api/mutations';
 import type { Money, Quantity } from '../../texts/formatter';
 import type { Visit } from '../../visit';
-import type { Participant, StaffPurchase } from './staff.query';
+import type { Participant, StaffPurchase } from './staff-data';
 
 /** What was typed in the row of one member, as text. */
 export interface TypedRow {

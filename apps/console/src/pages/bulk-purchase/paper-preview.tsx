@@ -1,8 +1,8 @@
-import { EvidenceField, MutationForm } from '../../forms';
-import { joinWithCommas } from '../../texts/join-with-commas';
-import { useVisit } from '../../visit';
+import { Card, EvidenceField, Facts, Form, Hidden } from '../../components';
+import { useVisit, type Visit } from '../../visit';
+import { perUnit } from '../amount';
 import { mutationForYes, type PaperAnswer } from './paper-answers';
-import type { StaffPurchase } from './staff.query';
+import type { StaffPurchase } from './staff-data';
 
 interface PreviewProps {
   readonly purchase: StaffPurchase;
@@ -11,70 +11,76 @@ interface PreviewProps {
   readonly then: string;
 }
 
-/** Names each answer that is going to be saved, and asks for the photo of the signed list. */
+/** Names each answer that is going to be saved, and asks for the photos of the signed list. */
 export function PaperPreview({ purchase, answers, then }: PreviewProps) {
-  const { t } = useVisit();
-  const { id, termsVersion, phase } = purchase;
+  const visit = useVisit();
+  const { t } = visit;
+  const { id, termsVersion, phase, item } = purchase;
+  const count = answers.length;
   return (
-    <section class="no-print">
-      <h2>{t('purchase.onPaper.answerCount', { count: answers.length })}</h2>
-      <MutationForm mutation={mutationForYes(phase)} then={then} values={{ purchaseId: id, termsVersion }}>
-        <ul class="rows">
-          {answers.map((answer, place) => (
-            <AnswerToSave answer={answer} place={place} purchase={purchase} />
-          ))}
-        </ul>
-        <div class="line">
-          {/* Members can't open this photo, since it shows what the others buy. */}
-          <input type="hidden" name="isSignedList" value="true" />
-          <EvidenceField label={t('purchase.onPaper.photo')} required />
-          <button class="do">{t('common.save')}</button>
-          {phase === 'COMMITTING' && <p class="small wide">{t('purchase.onPaper.approvalHelp')}</p>}
-        </div>
-      </MutationForm>
-    </section>
+    <Card
+      title={t('purchase.onPaper.answerCount', { count })}
+      note={phase === 'COMMITTING' && t('purchase.onPaper.approvalHelp')}
+    >
+      <Form
+        mutation={mutationForYes(phase)}
+        // Members can't open the photos of a signed list, since it shows what the others buy.
+        values={{ purchaseId: id, termsVersion, isSignedList: 'true' }}
+        submit={t('purchase.onPaper.submit', { count })}
+        done={t('purchase.onPaper.done', { count })}
+        then={then}
+      >
+        <Facts of={answers.map((answer) => [nameIn(visit, answer), inWords(visit, answer, item.unit)])} />
+        {answers.map((answer, place) => {
+          // Each row is a request of its own, see `requestsIn`.
+          const fields = Object.entries(fieldsOf(visit, answer, item.unit));
+          return (
+            <Hidden values={Object.fromEntries(fields.map(([name, value]) => [`each..${place}.${name}`, value]))} />
+          );
+        })}
+        <EvidenceField label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} required />
+      </Form>
+    </Card>
   );
 }
 
-interface AnswerProps {
-  readonly answer: PaperAnswer;
-  readonly place: number;
-  readonly purchase: StaffPurchase;
+const nameIn = ({ t }: Visit, { member }: PaperAnswer): string => member.enterprise?.name ?? t('common.erasedName');
+
+function inWords(visit: Visit, { quantity, price }: PaperAnswer, unit: string): string {
+  const { t, format } = visit;
+  if (!quantity) return t('purchase.onPaper.declined');
+  const amount = format.quantity(quantity);
+  return price ? t('purchase.onPaper.atMost', { amount, price: perUnit(visit, price, unit) }) : amount;
 }
 
-/** One answer in words, with the fields that send it. */
-function AnswerToSave({ answer, place, purchase: { item, currency } }: AnswerProps) {
-  const { t, format } = useVisit();
+function fieldsOf(visit: Visit, answer: PaperAnswer, unit: string): Record<string, string | undefined> {
+  const { t, format } = visit;
   const { member, mutation, quantity, price } = answer;
-  const name = member.enterprise?.name ?? t('common.erasedName');
-  const atMost =
-    price &&
-    t('approval.maximumPrice', {
-      price: `${format.price(price)} ${t('common.currencyPerUnit', { currency, unit: item.unit })}`,
-    });
-  const fields = {
+  return {
     do: mutation,
-    about: name,
+    about: nameIn(visit, answer),
     enterpriseId: member.enterprise?.id,
     // Zero stands for a no if the row is refused and shown again.
     'quantity.value': quantity ? format.typed(quantity.value) : '0',
-    'quantity.unit': item.unit,
+    'quantity.unit': unit,
     'maximumLandedUnitPrice.amount': price && format.typed(price.amount),
-    'maximumLandedUnitPrice.currency': price && currency,
+    'maximumLandedUnitPrice.currency': price?.currency,
     // Members choose a reason from a list if they decline, and write one if they take an answer back.
     reason: mutation === 'declineInvitation' ? 'OTHER' : t('purchase.onPaper.declineReason'),
-    declines: mutation === 'withdrawFromPurchase' && 'OTHER',
+    declines: mutation === 'withdrawFromPurchase' ? 'OTHER' : undefined,
+    ...(mutation === 'registerDemand' && keptWishes(visit, answer)),
   };
-  return (
-    <li>
-      <b>{name}</b>
-      <span>
-        {quantity ? joinWithCommas(format.quantity(quantity), atMost) : t('purchase.onPaper.declined')}
-        {/* Each row is a request of its own, see `requestsIn`. */}
-        {Object.entries(fields).map(
-          ([field, value]) => value && <input type="hidden" name={`each..${place}.${field}`} value={value} />,
-        )}
-      </span>
-    </li>
-  );
+}
+
+/** A new request replaces the whole of the earlier one. What the list does not ask for is sent again, if it still fits. */
+function keptWishes({ format }: Visit, { member: { demand }, quantity }: PaperAnswer) {
+  const { flexibleMaximum: most, maximumUnitPrice: price } = demand ?? {};
+  const fits = most && Number(most.value) >= Number(quantity?.value);
+  return {
+    ...(fits && { 'flexibleMaximum.value': format.typed(most.value), 'flexibleMaximum.unit': most.unit }),
+    ...(price && {
+      'maximumUnitPrice.amount': format.typed(price.amount),
+      'maximumUnitPrice.currency': price.currency,
+    }),
+  };
 }

@@ -17,7 +17,16 @@ const participantsDocument = graphql(`
             id
             name
           }
+          isHandedOut
           demand {
+            flexibleMaximum {
+              value
+              unit
+            }
+            maximumUnitPrice {
+              amount
+              currency
+            }
             quantity {
               value
               unit

@@ -1,5 +1,5 @@
 import Decimal from 'decimal.js';
-import { Bar } from '../../pictures/bar';
+import { Card, Figure, SavingBar } from '../../components';
 import { highestPrice } from './answer';
 import type { Parts } from './member.query';
 
@@ -31,35 +31,16 @@ export function Price(parts: Parts) {
   const { most, currency, costAlone, saving } = sums;
   const [pay, alone, save] = [most, costAlone, saving].map((sum) => (sum ? format.number(sum.toFixed()) : ''));
   return (
-    <section>
-      <h2>{t('purchase.price.maximum')}</h2>
-      <p class="big">
-        <b>{pay}</b> {currency}
-      </p>
-      {costAlone && saving && (
-        <>
-          <Bar
-            label={t('purchase.price.description', { alone: alone!, together: pay!, saved: save! })}
-            whole={costAlone.toNumber()}
-            parts={[
-              { of: 'mine', value: most.toNumber() },
-              { of: 'ours', value: saving.toNumber() },
-            ]}
-          />
-          <p class="ends">
-            <span>
-              {/* The colour of this part in the bar above. */}
-              <i class="k mine" />
-              {t('money.bill.title')}
-            </span>
-            <span>
-              <i class="k ours" />
-              {t.rich('purchase.price.saving', { amount: <b>{save}</b> })}
-            </span>
-          </p>
-          <p class="small">{t('purchase.price.allIncluded', { alone: alone! })}</p>
-        </>
+    <Card title={t('purchase.price.maximum')} action={<Figure value={pay!} unit={currency} />}>
+      {saving && (
+        <SavingBar
+          base={[most.toNumber(), t('purchase.price.paying')]}
+          saved={[saving.toNumber(), t.rich('purchase.price.saving', { amount: <b>{save}</b> })]}
+        />
       )}
-    </section>
+      <small>
+        {t('purchase.price.allIncluded')} {costAlone && t('purchase.price.alone', { alone: `${alone} ${currency}` })}
+      </small>
+    </Card>
   );
 }

@@ -1,4 +1,4 @@
-import { MoneyField, NumberField, showsNextRow } from '../../forms';
+import { FieldGroup, MoneyField, NumberField, showsNextRow } from '../../components';
 import { useVisit } from '../../visit';
 
 /**
@@ -7,26 +7,22 @@ import { useVisit } from '../../visit';
  */
 export function Prices({ name, rows, currency, unit }: { name: string; rows: number; currency: string; unit: string }) {
   const { t } = useVisit();
-  return (
-    <>
-      {Array.from({ length: rows }, (_, row) => (
-        <fieldset class="line wide">
-          <NumberField
-            name={`${name}.${row}.from`}
-            label={t('purchase.fields.fromQuantity', { unit })}
-            value={row === 0 ? '0' : undefined}
-            required={row === 0}
-            placeholder={showsNextRow}
-          />
-          <MoneyField
-            name={`${name}.${row}.unitPrice`}
-            label={t('common.currencyPerUnit', { currency, unit })}
-            currency={currency}
-            required={row === 0}
-            placeholder={showsNextRow}
-          />
-        </fieldset>
-      ))}
-    </>
-  );
+  return Array.from({ length: rows }, (_, row) => (
+    <FieldGroup label={t(row === 0 ? 'purchase.fields.firstTier' : 'purchase.fields.furtherTier')}>
+      <NumberField
+        name={`${name}.${row}.from`}
+        label={t('purchase.fields.fromQuantity', { unit })}
+        value={row === 0 ? '0' : undefined}
+        required={row === 0}
+        placeholder={showsNextRow}
+      />
+      <MoneyField
+        name={`${name}.${row}.unitPrice`}
+        label={t('common.currencyPerUnit', { currency, unit })}
+        currency={currency}
+        required={row === 0}
+        placeholder={showsNextRow}
+      />
+    </FieldGroup>
+  ));
 }

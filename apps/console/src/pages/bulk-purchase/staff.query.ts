@@ -1,17 +1,13 @@
 import { graphql } from '../../api/graphql';
-import type { MemberVisit } from '../../visit';
 import { proposalFields } from '../decisions';
 import { rejectedPaperFields } from '../rejected-papers';
-import { searchedSupplier } from '../parties/find-supplier';
-import { membersByName } from '../parties/members-by-name';
-import { participantsOf } from './participants.query';
 
 /**
- * A purchase with everything that officers need, and the actions that they can take now. `gap` is what is missing to
- * reach the threshold. `atHalf` and `atDouble` are an offer's prices if members took half or double the quantity.
+ * A purchase with everything that officers need, and the actions that they can take now.
+ * `atHalf` and `atDouble` are an offer's prices if members took half or double the quantity.
  * `waiting` are the proposals that a second person still has to decide on.
  */
-const staffDocument = graphql(
+export const staffDocument = graphql(
   `
     query Purchase($id: ID!, $supplier: String) {
       bulkPurchase(id: $id) {
@@ -20,6 +16,19 @@ const staffDocument = graphql(
         phase
         book {
           title
+        }
+        openedAt
+        previous {
+          purchase {
+            id
+          }
+          supplier {
+            id
+          }
+        }
+        acceptedQuantity {
+          value
+          unit
         }
         endReason
         termsVersion
@@ -58,13 +67,6 @@ const staffDocument = graphql(
             unit
           }
         }
-        gap {
-          members
-          quantity {
-            value
-            unit
-          }
-        }
         baselines {
           status
           source
@@ -81,6 +83,11 @@ const staffDocument = graphql(
           expired
           expiresAt
           deliveryDays
+          payment
+          minimumOrder {
+            value
+            unit
+          }
           charges {
             kind
             amount {
@@ -225,6 +232,7 @@ const staffDocument = graphql(
           id
           number
           voided
+          creditsId
           awaitsApproval
           allocationId
           total {
@@ -274,23 +282,3 @@ const staffDocument = graphql(
   `,
   [proposalFields, rejectedPaperFields],
 );
-
-/** Everything that officers see of a purchase. Undefined if the purchase does not exist. */
-export async function staffDataOf(visit: MemberVisit, id: string) {
-  const data = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
-  if (!data.bulkPurchase) return undefined;
-  const [participants, members] = await Promise.all([participantsOf(visit, id), membersByName(visit)]);
-  const suppliers = data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
-  return {
-    ...data,
-    // The search needs the whole answer, which says whether there are more suppliers. Forms offer only the active ones.
-    foundSuppliers: data.suppliers,
-    suppliers,
-    members,
-    purchase: { ...data.bulkPurchase, participants },
-  };
-}
-
-export type StaffData = NonNullable<Awaited<ReturnType<typeof staffDataOf>>>;
-export type StaffPurchase = StaffData['purchase'];
-export type Participant = StaffPurchase['participants'][number];

@@ -1,4 +1,4 @@
-import { MoneyField, MutationForm, QuantityField } from '../../forms';
+import { Card, FieldGroup, Form, Hidden, MoneyField, QuantityField } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import type { Sale } from './query';
 
@@ -12,20 +12,21 @@ export function MyPromise({ firm, sale: { id, item, terms, currency, part } }: P
   const { t, format } = useVisit();
   const hasPromised = (part?.promised.length ?? 0) > 0;
   return (
-    <section>
-      <h2>{hasPromised ? t('sale.myPromise') : t('sale.promise.title')}</h2>
-      <p class="small">{t('sale.promise.terms')}</p>
-      <MutationForm mutation="promiseToSell" values={{ saleId: id, enterpriseId: firm.id }}>
+    <Card title={t(hasPromised ? 'sale.myPromise' : 'sale.promise.title')} note={t('sale.promise.terms')}>
+      <Form
+        mutation="promiseToSell"
+        values={{ saleId: id, enterpriseId: firm.id }}
+        submit={t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
+      >
         {terms.grades.map((grade, index) => {
           const { quantity, leastPrice } = part?.promised.find((one) => one.grade === grade) ?? {};
           const name = `promised.${index}`;
           return (
-            <fieldset class="line">
-              <legend>{grade}</legend>
-              <input type="hidden" name={`${name}.grade`} value={grade} />
+            <FieldGroup label={grade}>
+              <Hidden values={{ [`${name}.grade`]: grade }} />
               <QuantityField
                 name={`${name}.quantity`}
-                label={item.unit}
+                label={t('purchase.fields.quantity', { unit: item.unit })}
                 unit={item.unit}
                 value={quantity && format.typed(quantity.value)}
               />
@@ -37,13 +38,10 @@ export function MyPromise({ firm, sale: { id, item, terms, currency, part } }: P
                 currency={currency}
                 value={leastPrice ? format.typed(leastPrice.amount) : undefined}
               />
-            </fieldset>
+            </FieldGroup>
           );
         })}
-        <button class="do">
-          {t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
-        </button>
-      </MutationForm>
-    </section>
+      </Form>
+    </Card>
   );
 }

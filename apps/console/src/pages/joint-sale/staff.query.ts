@@ -2,7 +2,10 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { proposalFields } from '../decisions';
 import { rejectedPaperFields } from '../rejected-papers';
-import type { membersByName } from '../parties/members-by-name';
+import { allOf } from '../../api/all';
+import type { MemberVisit } from '../../visit';
+import { searchedSupplier } from '../parties/find-supplier';
+import { membersByName } from '../parties/members-by-name';
 
 const priceFields = graphql(`
   fragment PriceFields on GradePrice {
@@ -18,7 +21,7 @@ const priceFields = graphql(`
  * A sale with everything that officers need, and the actions that they can take now. Gate prices are those that traders
  * pay a member that sells alone. The `value` of an offer is what everything that members promised would bring.
  */
-export const staffDocument = graphql(
+const staffDocument = graphql(
   `
     query RunSale($id: ID!, $supplier: String) {
       jointSale(id: $id) {
@@ -117,33 +120,6 @@ export const staffDocument = graphql(
             id
           }
         }
-        parts(first: 100) {
-          nodes {
-            enterprise {
-              id
-              name
-            }
-            isExcused
-            promised {
-              grade
-              leastPrice {
-                amount
-              }
-              quantity {
-                value
-              }
-            }
-            deliveries {
-              id
-              grade
-              weighedAt
-              quantity {
-                value
-                unit
-              }
-            }
-          }
-        }
         ...RejectedPapers
         viewerActions {
           command
@@ -170,9 +146,65 @@ export const staffDocument = graphql(
   [priceFields, proposalFields, rejectedPaperFields],
 );
 
-/** What officers see of a sale, with all members by name. */
-export type StaffData = ResultOf<typeof staffDocument> & {
-  readonly members: Awaited<ReturnType<typeof membersByName>>;
-};
-export type StaffSale = NonNullable<StaffData['jointSale']>;
+const partsDocument = graphql(`
+  query PartsOfSale($id: ID!, $after: String) {
+    jointSale(id: $id) {
+      parts(first: 100, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          enterprise {
+            id
+            name
+          }
+          isExcused
+          promised {
+            grade
+            leastPrice {
+              amount
+            }
+            quantity {
+              value
+              unit
+            }
+          }
+          deliveries {
+            id
+            grade
+            weighedAt
+            quantity {
+              value
+              unit
+            }
+          }
+        }
+      }
+    }
+  }
+`);
+
+/** What officers see of a sale, with all members by name. Undefined if the sale does not exist. */
+export async function staffDataOf(visit: MemberVisit, id: string) {
+  const { jointSale, ...data } = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
+  if (!jointSale) return undefined;
+  const [parts, members] = await Promise.all([
+    allOf(async (after) => (await visit.query(partsDocument, { id, after })).jointSale?.parts),
+    membersByName(visit),
+  ]);
+  // A former member still hands over what a contract binds it to.
+  const present = new Set(members.map((member) => member.id));
+  const former = parts.flatMap(({ enterprise }) => (enterprise && !present.has(enterprise.id) ? [enterprise] : []));
+  return { ...data, members: [...members, ...former], sale: { ...jointSale, parts } };
+}
+
+export type StaffData = NonNullable<Awaited<ReturnType<typeof staffDataOf>>>;
+export type StaffSale = StaffData['sale'];
 export type GradePrice = ResultOf<typeof priceFields>;
+
+/** What the parts of the officers' page get. */
+export interface OfSale {
+  readonly visit: MemberVisit;
+  readonly sale: StaffSale;
+}

@@ -1,11 +1,11 @@
-import { noMore, shown, visitBy } from '../shown-pages.fixture';
+import { noMore, shown, visitBy, type Asked } from '../shown-pages.fixture';
 
 const kg = (value: string) => ({ value, unit: 'kg' });
 const sale = {
   ...{ id: 'sale_1', title: 'Cocoa', phase: 'COLLECTING', dueAt: null, currency: 'ETB' },
   ...{ item: { name: 'Cocoa', unit: 'kg' }, terms: { grades: ['fermented'], target: kg('500') } },
   ...{ promised: kg('500'), handedOver: kg('480'), gatePrices: [], offers: [], contract: null, lots: [], costs: [] },
-  ...{ parts: { nodes: [] }, rejectedPapers: [], viewerActions: [] },
+  ...{ parts: { nodes: [], pageInfo: noMore }, rejectedPapers: [], viewerActions: [] },
 };
 const pageOf = (more: object, visit: object = {}) => {
   const answer = () => ({ jointSale: { ...sale, ...more }, enterprises: { nodes: [], pageInfo: noMore } });
@@ -16,7 +16,7 @@ it('A delivery that was weighed wrongly is entered again in place of the earlier
   const delivery = { id: 'delivery_1', grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg('480') };
   const part = { enterprise: { id: 'mill', name: 'Mill' }, isExcused: false, promised: [], deliveries: [delivery] };
   const viewerActions = [{ command: 'recordSaleDelivery', refusal: null }];
-  expect(await pageOf({ parts: { nodes: [part] }, viewerActions })).toMatch(
+  expect(await pageOf({ parts: { nodes: [part], pageInfo: noMore }, viewerActions })).toMatch(
     /name="corrects"[^]*value="delivery_1">Mill, 480 kg, February 2</,
   );
 });
@@ -26,7 +26,7 @@ it('A refused paper is shown to whoever recorded it, with the reason', async () 
   const paper = { proposedAt: '2026-02-02T08:00:00Z', enterprise: { name: 'Mill' }, supplier: null, terms };
   const page = await pageOf({ rejectedPapers: [{ ...paper, reason: 'The slip says <b>48 kg.' }] });
   expect(page).toContain('refused by a second person');
-  expect(page).toContain('Mill, delivered<small>February 2, The slip says &lt;b>48 kg.</small>');
+  expect(page).toContain('Mill, delivered</span><small>February 2, The slip says &lt;b>48 kg.</small>');
 });
 
 describe('A cost that was entered wrongly', () => {
@@ -35,7 +35,7 @@ describe('A cost that was entered wrongly', () => {
 
   it('is corrected with the same creditor and the same bearers', async () => {
     const page = await pageOf({ costs, viewerActions: [{ command: 'recordSaleCost', refusal: null }] });
-    const [, form = ''] = /<summary>A cost is wrong<\/summary><form([^]*?)<\/form>/.exec(page) ?? [];
+    const [, form = ''] = /<summary>Edit<\/summary><form([^]*?)<\/form>/.exec(page) ?? [];
     const values = [...form.matchAll(/name="([\w.]+)" value="([^"]*)"/g)].map(([, name, value]) => [name, value]);
     expect(Object.fromEntries(values)).toMatchObject({
       ...{ do: 'recordSaleCost', saleId: 'sale_1', costId: 'cost_1', borneBy: 'SHORT', supplierId: 'supplier_1' },
@@ -50,12 +50,12 @@ describe('A cost that was entered wrongly', () => {
       form.set(name, value);
     const viewerActions = [{ command: 'recordSaleCost', refusal: null }];
     const page = await pageOf({ costs, viewerActions }, { refused: { form, reasons: [] } });
-    expect(page.match(/<details open[^>]*><summary>[^<]*/g)).toEqual(['<details open><summary>A cost is wrong']);
+    expect(page.match(/<details open[^>]*><summary>[^<]*/g)).toEqual(['<details open><summary>Edit']);
     expect(page.match(/value="Two trucks"/g)).toHaveLength(1);
   });
 
   it('is shown without a form to people who can’t record costs', async () => {
-    expect(await pageOf({ costs })).not.toContain('A cost is wrong');
+    expect(await pageOf({ costs })).not.toContain('<summary>Edit');
   });
 });
 
@@ -67,10 +67,23 @@ it('A contract at 11 USD and a later offer of its buyer at 10 EUR are shown apar
   });
   const offers = [{ ...priced('10', 'EUR'), expiresAt: '2026-04-01T00:00:00Z' }];
   const page = await pageOf({ contract: priced('11', 'USD'), offers });
-  expect(page.match(/(Contract|Offer|Chosen): Exporter|\d+\.00 [A-Z]{3}/g)).toEqual([
-    'Contract: Exporter',
+  expect(page.match(/Exporter|Contract|\d+\.00 [A-Z]{3}/g)).toEqual([
+    'Exporter',
+    'Contract',
     '11.00 USD',
-    'Offer: Exporter',
+    'Exporter',
     '10.00 EUR',
   ]);
+});
+
+it('Officers see who still has to deliver, also beyond the first hundred members', async () => {
+  const promised = [{ grade: 'fermented', leastPrice: null, quantity: kg('400') }];
+  const part = (name: string) => ({ enterprise: { id: name, name }, isExcused: false, promised, deliveries: [] });
+  const contract = { prices: [{ grade: 'fermented', unitPrice: { amount: '3', currency: 'ETB' } }], exchange: null };
+  const answer = ({ after }: Asked) => {
+    const pageInfo = after ? noMore : { hasNextPage: true, endCursor: 'next' };
+    const parts = { nodes: [part(after ? 'Late' : 'Early')], pageInfo };
+    return { jointSale: { ...sale, contract, parts }, enterprises: { nodes: [], pageInfo: noMore } };
+  };
+  expect(await shown(visitBy(['COORDINATOR'], answer), 'sales', 'sale_1')).toMatch(/deliver \(2\)[^]*Early[^]*Late/);
 });

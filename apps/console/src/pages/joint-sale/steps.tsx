@@ -8,7 +8,10 @@ import {
   EvidenceField,
   QuantityField,
   ReasonField,
-} from '../../forms';
+  Checkbox,
+  Hidden,
+  FieldGroup,
+} from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../exchange';
 import { NextSteps, type StepIn } from '../next-steps';
@@ -22,7 +25,7 @@ interface StepProps {
 /** Deliveries that were not sent to the buyer yet. */
 function unsentDeliveries({ parts, lots }: StaffSale) {
   const sent = new Set(lots.flatMap(({ deliveries }) => deliveries.map(({ id }) => id)));
-  return parts.nodes.flatMap(({ enterprise, deliveries }) =>
+  return parts.flatMap(({ enterprise, deliveries }) =>
     deliveries.filter(({ id }) => !sent.has(id)).map((delivery) => ({ ...delivery, enterprise })),
   );
 }
@@ -42,18 +45,18 @@ function Prices({
 }: StepProps & { readonly currency?: string }) {
   const { t } = useVisit();
   return (
-    <>
+    <FieldGroup label={t('sale.fields.prices')}>
       {terms.grades.map((grade, place) => (
         <>
-          <input type="hidden" name={`prices.${place}.grade`} value={grade} />
+          <Hidden values={{ [`prices.${place}.grade`]: grade }} />
           <MoneyField
             name={`prices.${place}.unitPrice`}
-            label={`${grade}, ${t('common.currencyPerUnit', { currency, unit: item.unit })}`}
+            label={`${grade} (${t('common.currencyPerUnit', { currency, unit: item.unit })})`}
             currency={currency}
           />
         </>
       ))}
-    </>
+    </FieldGroup>
   );
 }
 
@@ -138,15 +141,12 @@ const fields = {
     const { t } = visit;
     return (
       <>
-        <fieldset class="wide">
+        <fieldset>
           <legend>{nextLot(sale)[0]!.grade}</legend>
           {nextLot(sale).map((delivery, place) => (
-            <span>
-              <label>
-                <input type="checkbox" name={`deliveries.${place}.deliveryId`} value={delivery.id} checked />{' '}
-                {deliveryInWords(visit, delivery)}
-              </label>
-            </span>
+            <Checkbox name={`deliveries.${place}.deliveryId`} value={delivery.id} checked>
+              {deliveryInWords(visit, delivery)}
+            </Checkbox>
           ))}
         </fieldset>
         <Field name="reference" label={t('sale.fields.waybill')} required />
@@ -183,7 +183,7 @@ const fields = {
     return (
       <>
         <Field name="what" label={t('sale.fields.costPurpose')} required />
-        <MoneyField name="amount" label={currency} currency={currency} required />
+        <MoneyField name="amount" label={t('sale.fields.amount', { currency })} currency={currency} required />
         <SelectByName
           name="supplierId"
           label={t('sale.fields.owedTo')}
@@ -226,6 +226,8 @@ export function Steps({ sale, data }: StepProps) {
     return maySend(sale, step);
   };
   const ifNeeded: readonly Step[] = [
+    // A complete sale asks for no further step.
+    ...(sale.phase === 'CLOSED' ? order.filter((step) => step !== 'recordSaleLotResult') : []),
     ...(haveAllResults(sale) ? (['recordSaleLotResult'] as const) : []),
     'cancelJointSale',
   ];

@@ -1,8 +1,9 @@
 import type { Refusal, Server, Invitation, Receipt } from '@jointly/console-contract';
-import { Field, EvidenceField } from '../../forms';
-import { PageHeader, renderPage, type PageContent } from '../../frame';
+import { Card, EvidenceField, Facts, Field, Hidden, Notice, PageHeader, Task, Tasks } from '../../components';
+import { renderPage, type PageContent } from '../../frame';
 import { Formatter } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
+import { perUnit } from '../amount';
 import { OfferFields } from '../bulk-purchase/offer-fields';
 import { Currencies } from '../exchange';
 import { halvesIn } from './link';
@@ -44,100 +45,82 @@ const otherHalfPage = ({ t, address }: Visit): PageContent => ({
   title: t('tender.bid.title'),
   body: (
     <>
-      <PageHeader title={t('tender.bid.openSecondLink')} />
-      <form class="line">
-        <input type="hidden" name="of" value={address.searchParams.get('of') ?? ''} />
-        <Field name="other" label={t('tender.bid.pasteSecondLink')} size={32} required />
-        <button class="do">{t('signIn.submit')}</button>
-      </form>
+      <PageHeader title={t('tender.bid.openSecondLink')} note={t('tender.bid.twoLinks')} />
+      <Card>
+        <form class="form">
+          <Hidden values={{ of: address.searchParams.get('of') ?? '' }} />
+          <Field name="other" label={t('tender.bid.pasteSecondLink')} required />
+          <button class="primary">{t('tender.bid.continue')}</button>
+        </form>
+      </Card>
     </>
   ),
 });
 
-/**
- * What is wanted, until when, and the form for a bid as long as the server `takes` bids. Afterwards the page says what
- * became of them. `about` is the approximate quantity, and `tellsPrice` whether all suppliers are told the winning
- * price.
- */
+/** What is wanted, and the form for a bid as long as the server `takes` bids. Afterwards it says what became of them. */
 function invitationPage(visit: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
   const { t, format } = visit;
-  const { title, item, about, packSize, specification, delivery, closesAt, answers, takes, result, winningPrice } =
-    invitation;
-  const { unit } = item;
-  const facts = [
-    [
-      ...[item.name, t('tender.bid.approximateQuantity', { quantity: format.quantity({ value: about, unit }) })],
-      ...(packSize ? [t('tender.bid.packSize', { size: format.quantity({ value: packSize, unit }) })] : []),
-    ].join(', '),
-    ...[specification, delivery],
-  ];
-  return {
-    title,
-    body: (
-      <>
-        <PageHeader title={title}>
-          <p class="small">{t('tender.bid.invitedBy', { association: invitation.association })}</p>
-        </PageHeader>
-        {invitation.restoredAt && !receipt && (
-          <Restored
-            at={invitation.restoredAt}
-            says="tender.restored.supplier"
-            then={takes && 'tender.restored.bidAgain'}
-          />
-        )}
-        {receipt && (
-          <section role="status">
-            <h2>{receipt.code ? t('tender.bid.sealed') : t('tender.bid.withdrawn')}</h2>
-            <p>
-              {t('tender.bid.receivedAt', { time: `${format.day(receipt.at)}, ${format.time(receipt.at)}` })}
-              {receipt.code && ` ${t('tender.bid.receiptCode', { code: receipt.code })}`}
-            </p>
-          </section>
-        )}
-        <section>
-          {facts.map((fact) => fact && <p>{fact}</p>)}
-          <p>
-            <b>
-              {takes
-                ? t('tender.deadline', { time: `${format.day(closesAt)}, ${format.time(closesAt)}` })
-                : t(`tender.results.${result}`)}
-            </b>
-          </p>
-          {winningPrice && (
-            <p>
-              {t('tender.winningPrice', {
-                price: `${format.price(winningPrice)} ${t('common.currencyPerUnit', { currency: winningPrice.currency, unit: item.unit })}`,
-              })}
-            </p>
-          )}
-          {takes && (
-            <p class="small">
-              {t('tender.bid.rules')}
-              {invitation.tellsPrice && ` ${t('tender.bid.priceIsTold')}`}
-            </p>
-          )}
-        </section>
-        {answers.length > 0 && <Answers all={answers} />}
-        {takes && <Bid invitation={invitation} />}
-      </>
-    ),
-  };
+  const { title, item, association, restoredAt, answers, takes, result, winningPrice } = invitation;
+  const body = (
+    <>
+      <PageHeader title={title} note={t('tender.bid.invitedBy', { association })} />
+      {restoredAt && !receipt && (
+        <Restored at={restoredAt} says="tender.restored.supplier" then={takes && 'tender.restored.bidAgain'} />
+      )}
+      {receipt && (
+        <Notice tone="good" role="status" title={t(receipt.code ? 'tender.bid.sealed' : 'tender.bid.withdrawn')}>
+          {t('tender.bid.receivedAt', { time: `${format.day(receipt.at)}, ${format.time(receipt.at)}` })}
+          {receipt.code && ` ${t('tender.bid.receiptCode', { code: receipt.code })}`}
+        </Notice>
+      )}
+      {!takes && (
+        <Notice tone={result === 'WON' ? 'good' : undefined} title={t(`tender.results.${result}`)}>
+          {winningPrice && t('tender.winningPrice', { price: perUnit(visit, winningPrice, item.unit) })}
+        </Notice>
+      )}
+      <Wanted invitation={invitation} />
+      {answers.length > 0 && <Answers all={answers} />}
+      {takes && <Bid invitation={invitation} />}
+    </>
+  );
+  return { title, body };
+}
+
+/** `about` is the approximate quantity, and `tellsPrice` whether all suppliers are told the winning price. */
+function Wanted({ invitation }: { readonly invitation: Invitation }) {
+  const { t, format } = useVisit();
+  const { item, about, packSize, specification, delivery, closesAt, takes, tellsPrice } = invitation;
+  const inUnits = (value: string): string => format.quantity({ value, unit: item.unit });
+  return (
+    <Card
+      title={item.name}
+      note={takes && t('tender.deadline', { time: `${format.day(closesAt)}, ${format.time(closesAt)}` })}
+    >
+      <Facts
+        of={[
+          [t('purchase.quantity'), t('tender.bid.approximateQuantity', { quantity: inUnits(about) })],
+          [t('purchase.open.packSize'), packSize && inUnits(packSize)],
+          [t('tender.invite.specification'), specification],
+          [t('purchase.stages.delivery'), delivery],
+        ]}
+      />
+      {takes && (
+        <small>
+          {t('tender.bid.rules')} {tellsPrice && t('tender.bid.priceIsTold')}
+        </small>
+      )}
+    </Card>
+  );
 }
 
 export const Answers = ({ all }: { readonly all: Invitation['answers'] }) => (
-  <section>
-    <h2>{useVisit().t('tender.questions')}</h2>
-    <ul class="rows">
+  <Card title={useVisit().t('tender.questions')} isFlush>
+    <Tasks>
       {all.map(({ question, answer }) => (
-        <li class="item">
-          <span>
-            {question}
-            <b class="wide"> {answer}</b>
-          </span>
-        </li>
+        <Task title={question} note={answer} />
       ))}
-    </ul>
-  </section>
+    </Tasks>
+  </Card>
 );
 
 function Bid({ invitation: { currency: buyersCurrency, currencies = [], item } }: { readonly invitation: Invitation }) {
@@ -145,23 +128,21 @@ function Bid({ invitation: { currency: buyersCurrency, currencies = [], item } }
   const chosenCurrency = address.searchParams.get('currency');
   const all = [buyersCurrency, ...currencies.map((one) => one.currency)];
   const currency = all.find((one) => one === chosenCurrency) ?? buyersCurrency;
+  const withdraw = (
+    <form method="post" encType="multipart/form-data">
+      <button class="danger" name="withdraw" value="true">
+        {t('tender.bid.withdraw')}
+      </button>
+    </form>
+  );
   return (
-    <>
-      <section>
-        <h2>{t('tender.bid.title')}</h2>
-        {currencies.length > 0 && <Currencies all={all} named={currency} />}
-        <form method="post" encType="multipart/form-data" class="line">
-          <OfferFields currency={currency} unit={item.unit} />
-          <EvidenceField label={t('tender.bid.paper')} />
-          <button class="do">{t('tender.bid.submit')}</button>
-          <p class="small wide">{t('tender.bid.replaceHelp')}</p>
-        </form>
-      </section>
-      <form method="post" encType="multipart/form-data">
-        <button class="link" name="withdraw" value="true">
-          {t('tender.bid.withdraw')}
-        </button>
+    <Card title={t('tender.bid.title')} note={t('tender.bid.replaceHelp')} footer={withdraw}>
+      {currencies.length > 0 && <Currencies all={all} named={currency} />}
+      <form method="post" encType="multipart/form-data" class="form">
+        <OfferFields currency={currency} unit={item.unit} />
+        <EvidenceField label={t('tender.bid.paper')} />
+        <button class="primary">{t('tender.bid.submit')}</button>
       </form>
-    </>
+    </Card>
   );
 }

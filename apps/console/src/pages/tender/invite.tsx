@@ -1,4 +1,4 @@
-import { DateField, Field, NumberField, DateTimeField, Checkbox } from '../../forms';
+import { DateField, Field, NumberField, DateTimeField, Checkbox, Stack } from '../../components';
 import { useVisit } from '../../visit';
 
 interface InviteProps {
@@ -10,36 +10,32 @@ interface InviteProps {
 
 /** The fields of an invitation to sealed bids. */
 export function Invite({ data: { purchase, suppliers } }: InviteProps) {
-  const { t } = useVisit();
+  const { t, refused } = useVisit();
   return (
     <>
-      <div class="wide">
+      <fieldset>
+        <legend>{t('tender.invite.suppliers')}</legend>
         {suppliers.map(({ id, name }) => (
-          <p>
-            <Checkbox name="supplierIds" value={id}>
-              {name ?? t('common.erasedName')}
-            </Checkbox>
-          </p>
+          <Checkbox name="supplierIds" value={id}>
+            {name ?? t('common.erasedName')}
+          </Checkbox>
         ))}
-      </div>
-      <Field name="specification" label={t('tender.invite.specification')} size={32} />
-      <Field name="delivery" label={t('tender.invite.delivery')} size={32} required />
+      </fieldset>
+      <Field name="specification" label={t('tender.invite.specification')} />
+      <Field name="delivery" label={t('tender.invite.delivery')} required />
       <DateTimeField name="closesAt" label={t('tender.invite.closesAt')} required />
-      {/* Whether all invited suppliers are told the winning price. */}
-      <span class="wide">
-        <Checkbox name="tellsPrice">{t('tender.invite.tellsPrice')}</Checkbox>
-      </span>
-      <details class="wide">
+      <Checkbox name="tellsPrice">{t('tender.invite.tellsPrice')}</Checkbox>
+      <details open={Boolean(refused?.form.get('currencies.0.currency'))}>
         <summary>{t('tender.invite.allowCurrency')}</summary>
-        <div class="line">
-          <Field name="currencies.0.currency" label={t('tender.invite.currencyCode')} size={4} />
+        <Stack>
+          <Field name="currencies.0.currency" label={t('tender.invite.currencyCode')} />
           <NumberField
             name="currencies.0.rate"
             label={t('tender.invite.exchangeRate', { currency: purchase.currency })}
           />
-          <Field name="currencies.0.source" label={t('purchase.exchange.source')} size={24} />
+          <Field name="currencies.0.source" label={t('purchase.exchange.source')} />
           <DateField name="currencies.0.publishedAt" sentMoment="start" label={t('purchase.exchange.date')} />
-        </div>
+        </Stack>
       </details>
     </>
   );

@@ -1,20 +1,15 @@
 import { maySend } from '../../api/mutations';
-import type { MemberVisit } from '../../visit';
-import type { StaffPurchase } from '../bulk-purchase/staff.query';
+import { Card, Notice, Task, Tasks } from '../../components';
+import type { OfPurchase } from '../bulk-purchase/staff-data';
 import { Send } from '../parties/send';
 import { Answers } from './bid';
 import { Restored } from './restored';
-
-interface InvitedProps {
-  readonly visit: MemberVisit;
-  readonly purchase: StaffPurchase;
-}
 
 /**
  * While bids are sealed: who is invited, and the viewer's half of each link to send. Another person sends the other
  * half, and suppliers need both to bid. Afterwards: who sent no bid.
  */
-export function Invited({ visit, purchase }: InvitedProps) {
+export function Invited({ visit, purchase }: OfPurchase) {
   const { tender, title } = purchase;
   const { t, format, address, who } = visit;
   if (!tender) return null;
@@ -23,7 +18,7 @@ export function Invited({ visit, purchase }: InvitedProps) {
     const bidders = purchase.offers.map(({ supplier }) => supplier?.id);
     const others = tender.invited.filter(({ supplier }) => !bidders.includes(supplier?.id));
     return others.length > 0 ? (
-      <p>{t('tender.noBid', { names: format.list(others.map(({ supplier }) => nameOf(supplier))) })}</p>
+      <Notice>{t('tender.noBid', { names: format.list(others.map(({ supplier }) => nameOf(supplier))) })}</Notice>
     ) : null;
   }
   const otherSenders = tender.linksToBeSentBy.filter(({ id }) => id !== who.me?.person?.id);
@@ -40,17 +35,20 @@ export function Invited({ visit, purchase }: InvitedProps) {
           then={tender.closesAt <= format.now && 'tender.restored.pastDeadline'}
         />
       )}
-      <section>
-        <h2>{tender.approvedBy ? t('tender.deadline', { time: closes }) : t('tender.awaitingApproval')}</h2>
-        {tender.openedBy.map(({ name }) => (
-          <p>{t('tender.awaitingSecondOpener', { name: name ?? t('common.erasedName') })}</p>
-        ))}
-        {otherSenders.length > 0 && <p>{t('tender.linksNotSent', { names: format.list(otherSenders.map(nameOf)) })}</p>}
-        {canSendLinks && <p class="small">{`${t('tender.sendLinksHelp')} ${t('tender.biddersHidden')}`}</p>}
-        <ul class="rows large">
+      {tender.openedBy.map((one) => (
+        <Notice tone="wait">{t('tender.awaitingSecondOpener', { name: nameOf(one) })}</Notice>
+      ))}
+      {otherSenders.length > 0 && (
+        <Notice tone="wait">{t('tender.linksNotSent', { names: format.list(otherSenders.map(nameOf)) })}</Notice>
+      )}
+      <Card
+        title={tender.approvedBy ? t('tender.deadline', { time: closes }) : t('tender.awaitingApproval')}
+        note={canSendLinks && `${t('tender.sendLinksHelp')} ${t('tender.biddersHidden')}`}
+        isFlush
+      >
+        <Tasks>
           {tender.invited.map(({ supplier, link, ...contacts }) => (
-            <li class="to">
-              <span>{nameOf(supplier)}</span>
+            <Task title={nameOf(supplier)}>
               {canSendLinks && link && (
                 <Send
                   to={contacts}
@@ -58,10 +56,10 @@ export function Invited({ visit, purchase }: InvitedProps) {
                   subject={title}
                 />
               )}
-            </li>
+            </Task>
           ))}
-        </ul>
-      </section>
+        </Tasks>
+      </Card>
       {tender.answers.length > 0 && <Answers all={tender.answers} />}
     </>
   );

@@ -1,4 +1,5 @@
 import type { Key } from '@jointly/languages';
+import { Notice } from '../../components';
 import { useVisit } from '../../visit';
 
 interface RestoredProps {
@@ -12,8 +13,8 @@ interface RestoredProps {
 export function Restored({ at, says, then }: RestoredProps) {
   const { t, format } = useVisit();
   return (
-    <p class="alert" role="status">
+    <Notice tone="bad" role="status">
       {t(says, { time: `${format.day(at)}, ${format.time(at)}` })} {then && t(then)}
-    </p>
+    </Notice>
   );
 }

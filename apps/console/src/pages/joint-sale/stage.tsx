@@ -1,5 +1,6 @@
+import { Notice, Steps } from '../../components';
 import type { StageProgress } from '../../pictures/stage-bar';
-import type { Visit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 
 /** The position of each phase among the four stages that people see; 4 is after all of them, and -1 marks none. */
 const stages = {
@@ -24,3 +25,14 @@ export const saleProgress = ({ phase, dueAt }: Staged, { t, format }: Visit): St
   current: stages[phase],
   timeLeft: dueAt ? t('common.daysLeft', { days: format.daysLeft(dueAt) }) : undefined,
 });
+
+/** The stages with the deadline of the current one, or that the sale was cancelled. */
+export function SaleStages({ of }: { readonly of: Staged }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  if (of.phase === 'CANCELLED') return <Notice title={t('sale.cancelled')} />;
+  const { stages: steps, current } = saleProgress(of, visit);
+  return (
+    <Steps steps={steps} current={current} note={of.dueAt && t('purchase.due', { day: format.lastDay(of.dueAt) })} />
+  );
+}

@@ -1,5 +1,6 @@
+import { Steps } from '../../components';
 import type { StageProgress } from '../../pictures/stage-bar';
-import type { Visit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 
 /** The position of each phase among the five stages that people see; 5 is after all of them, and -1 is none. */
 const stages = {
@@ -25,20 +26,37 @@ interface Staged {
   readonly commitmentsCloseAt: string;
 }
 
+/** Only the first and the third stage end at a fixed time. */
+const deadlineOf = ({ phase, demandClosesAt, commitmentsCloseAt }: Staged) =>
+  [demandClosesAt, undefined, commitmentsCloseAt][stages[phase]];
+
 /** The stages of a purchase, its current one, and the days left in it. */
-export function purchaseProgress(
-  { phase, demandClosesAt, commitmentsCloseAt }: Staged,
-  { t, format }: Visit,
-): StageProgress {
-  const current = stages[phase];
-  // Only the first and the third stage end at a fixed time.
-  const end = [demandClosesAt, undefined, commitmentsCloseAt][current];
+export function purchaseProgress(purchase: Staged, { t, format }: Visit): StageProgress {
+  const current = stages[purchase.phase];
+  const end = deadlineOf(purchase);
   return {
     stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
     current,
     timeLeft: end && end > format.now ? t('common.daysLeft', { days: format.daysLeft(end) }) : undefined,
   };
 }
+
+/** The stages, with the deadline of the current one. */
+export function PurchaseStages({ of }: { readonly of: Staged }) {
+  const visit = useVisit();
+  const { stages: steps, current } = purchaseProgress(of, visit);
+  const end = deadlineOf(of);
+  const note = end && end > visit.format.now && visit.t('purchase.closes', { day: visit.format.lastDay(end) });
+  return failedOrWasCancelled(of.phase) ? null : <Steps steps={steps} current={current} note={note} />;
+}
+
+export const isOver = (phase: Phase): boolean => phase === 'CLOSED' || failedOrWasCancelled(phase);
+
+/** Requests are closed, and officers collect offers and choose one. */
+export const comparesOffers = (phase: Phase): boolean => stages[phase] === 1;
+
+/** Whether members can answer now: at first how much they need, and after the award whether they order. */
+export const membersCanAnswer = ({ phase }: Staged): boolean => phase === 'OPEN' || phase === 'COMMITTING';
 
 /** Whether the purchase failed or was cancelled. */
 export const failedOrWasCancelled = (phase: Phase): boolean => stages[phase] === -1;

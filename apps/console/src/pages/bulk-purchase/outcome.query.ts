@@ -1,0 +1,63 @@
+import { allOf } from '../../api/all';
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import type { MemberVisit } from '../../visit';
+import { provenSaving, stageFields } from '../gain';
+import type { Phase } from './stage';
+
+const savingsDocument = graphql(
+  `
+    query SavedByPurchase($id: ID!) {
+      bulkPurchase(id: $id) {
+        savings {
+          class
+          realised {
+            ...StageFields
+          }
+        }
+      }
+    }
+  `,
+  [stageFields],
+);
+
+const invoicesDocument = graphql(`
+  query InvoicesOfPurchase($id: ID!, $firm: ID, $after: String) {
+    memberInvoices(actionId: $id, enterpriseId: $firm, first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        kind
+        number
+        enterprise {
+          id
+        }
+      }
+    }
+  }
+`);
+
+interface Purchase {
+  readonly id: string;
+  readonly phase: Phase;
+}
+
+/** The invoices and credit notes that members got for a purchase, or only those of `firm`. */
+export const invoicesOf = async (visit: MemberVisit, { id, phase }: Purchase, firm: string | null = null) =>
+  phase === 'SETTLING' || phase === 'CLOSED'
+    ? allOf(async (after) => (await visit.query(invoicesDocument, { id, firm, after })).memberInvoices)
+    : [];
+
+export type MemberInvoice = Awaited<ReturnType<typeof invoicesOf>>[number];
+
+/** Members' invoices and, once the purchase is complete, what all of them saved. */
+export async function outcomeOf(visit: MemberVisit, purchase: Purchase) {
+  const [invoices, data] = await Promise.all([
+    invoicesOf(visit, purchase),
+    purchase.phase === 'CLOSED' ? visit.query(savingsDocument, { id: purchase.id }) : undefined,
+  ]);
+  return { invoices, saving: provenSaving(unlessWithheld(() => data?.bulkPurchase?.savings))?.realised?.saving };
+}

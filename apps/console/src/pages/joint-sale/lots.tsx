@@ -1,0 +1,73 @@
+// What was sent to the buyer, and what selling cost.
+import { maySend } from '../../api/mutations';
+import { EvidenceField, Field, FoldedForm, MoneyField, Table } from '../../components';
+import { useVisit } from '../../visit';
+import { totalOf } from './members';
+import type { OfSale, StaffSale } from './staff.query';
+
+export const Lots = ({ visit: { t }, sale: { lots, item } }: OfSale) =>
+  lots.length === 0 ? null : (
+    <Table
+      id="lots"
+      name={t('sale.lots')}
+      title={t('sale.lots')}
+      rows={lots}
+      columns={{
+        lot: { label: t('sale.fields.lot'), value: ({ reference }) => reference, note: ({ grade }) => grade },
+        sent: { label: t('sale.sent'), value: ({ deliveries }) => totalOf(deliveries, item.unit), total: true },
+        accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
+        amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
+      }}
+    />
+  );
+
+export function Costs({ visit: { t }, sale }: OfSale) {
+  if (!sale.costs?.length) return null;
+  return (
+    <Table
+      id="costs"
+      name={t('sale.costs')}
+      title={t('sale.costs')}
+      rows={sale.costs}
+      columns={{
+        what: { label: t('sale.fields.costPurpose'), value: ({ what }) => what },
+        correct: maySend(sale, 'recordSaleCost') && {
+          label: t('sale.correctCosts.title'),
+          cell: (cost) => <Correct sale={sale} cost={cost} />,
+          place: 'end',
+        },
+        amount: { label: t('sale.cost'), value: ({ amount }) => amount, total: true, place: 'key' },
+      }}
+    />
+  );
+}
+
+/**
+ * A corrected cost still has the same creditor and is borne by the same members. What members were credited changes when
+ * somebody shares the proceeds again.
+ */
+function Correct({ sale, cost }: { readonly sale: StaffSale; readonly cost: NonNullable<StaffSale['costs']>[number] }) {
+  const { t, format } = useVisit();
+  const { id: saleId, currency } = sale;
+  const { id: costId, what, amount, borneBy, supplier } = cost;
+  return (
+    <FoldedForm
+      title={t('sale.correctCosts.title')}
+      mutation="recordSaleCost"
+      values={{ saleId, costId, borneBy, supplierId: supplier?.id }}
+      submit={t('sale.correctCosts.submit')}
+      look="plain"
+    >
+      <Field name="what" label={t('sale.fields.costPurpose')} value={what} required />
+      <MoneyField
+        name="amount"
+        label={t('sale.fields.amount', { currency })}
+        hint={t('sale.correctCosts.help')}
+        currency={currency}
+        value={format.typed(amount.amount)}
+        required
+      />
+      <EvidenceField />
+    </FoldedForm>
+  );
+}

@@ -1,0 +1,130 @@
+import Decimal from 'decimal.js';
+import { maySend } from '../../api/mutations';
+import { Card, Figure, Meter, MoreActions, PageHeader, Table } from '../../components';
+import type { PageContent } from '../../frame';
+import type { MemberVisit } from '../../visit';
+import { proposalsAbout, ProposalsToDecide } from '../decisions';
+import { Gain, provenSaving } from '../gain';
+import { MyPromise } from './promise';
+import { saleDocument, type Sale } from './query';
+import { SaleStages } from './stage';
+
+/** A joint sale for a member: its own part, the prices, and how much is promised. */
+export async function memberSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, format, linkTo, firm } = visit;
+  const { jointSale: sale, savings, proposals } = await visit.query(saleDocument, { id, firm: firm?.id ?? null });
+  if (!sale) return undefined;
+  const { title, item, phase, progress, terms } = sale;
+  // The gain that prices and invoices prove, from what was delivered or, before that, from what the member promised.
+  const { realised, contracted } = provenSaving(savings) ?? {};
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('sales'), t('navigation.to.sales')]}
+        title={title}
+        note={item.name}
+        actions={<MoreActions of={sale} />}
+      />
+      <SaleStages of={sale} />
+      <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
+      <Credited visit={visit} sale={sale} />
+      <Gain
+        of={realised ?? contracted}
+        title={t(realised ? 'sale.gain' : 'sale.expectedGain')}
+        comparison="sale.comparison"
+      />
+      {firm && maySend(sale, 'promiseToSell') && <MyPromise firm={firm} sale={sale} />}
+      {phase === 'OPEN' && (
+        <Card title={t('sale.promisedShare', { percent: progress, goal: format.quantity(terms.target) })}>
+          <Meter value={progress} of={100} tone="gold" isThick />
+        </Card>
+      )}
+      <Grades visit={visit} sale={sale} />
+      <Deliveries visit={visit} sale={sale} />
+    </>
+  );
+  return { title, body, isNarrow: true };
+}
+
+interface Parts {
+  readonly visit: MemberVisit;
+  readonly sale: Sale;
+}
+
+/** What the member was credited for its deliveries. */
+function Credited({ visit: { t, format, linkAs, firm }, sale: { id, part } }: Parts) {
+  if (!part || part.deliveries.length === 0) return null;
+  const { credited, share } = part;
+  const hasCosts = share && Number(share.costs.amount) > 0;
+  return (
+    <Card
+      title={t('sale.myCredit')}
+      note={
+        hasCosts && t('sale.myProceeds', { proceeds: format.exact(share.proceeds), costs: format.exact(share.costs) })
+      }
+      action={<Figure value={credited} />}
+      footer={<a href={linkAs(firm?.id, 'disputes', id)}>{t('dispute.title')}</a>}
+    />
+  );
+}
+
+const Deliveries = ({ visit: { t }, sale: { part } }: Parts) =>
+  part && part.deliveries.length > 0 ? (
+    <Table
+      name={t('sale.myDeliveries')}
+      title={t('sale.myDeliveries')}
+      rows={part.deliveries}
+      columns={{
+        day: {
+          label: t('sale.fields.weighedOn'),
+          value: ({ weighedAt }) => ({ at: weighedAt }),
+          note: ({ grade }) => grade,
+        },
+        advance: part.deliveries.some(({ advance }) => Number(advance.amount) > 0) && {
+          label: t('sale.advance'),
+          value: ({ advance }) => advance,
+          place: 'brief',
+        },
+        quantity: { label: t('purchase.quantity'), value: ({ quantity }) => quantity, place: 'key' },
+      }}
+    />
+  ) : null;
+
+const inGrade = <One extends { readonly grade: string }>(all: readonly One[] | undefined, grade: string) =>
+  all?.find((one) => one.grade === grade);
+
+/** For each grade: the promised quantity, and its price alone and together. */
+function Grades({ visit: { t, format }, sale: { contract, gatePrices, part, terms, currency, item } }: Parts) {
+  const alone = gatePrices.at(-1)?.prices;
+  if (!alone) return null;
+  // The buyer may pay in another currency. `rate` converts its prices.
+  const priceIn = (all: typeof alone, rate = '1') => {
+    const value = (grade: string) => {
+      const price = inGrade(all, grade)?.unitPrice;
+      return price && { amount: new Decimal(price.amount).times(rate).toFixed(), currency };
+    };
+    const cell = (grade: string) => value(grade) && format.number(value(grade)!.amount, { minimumFractionDigits: 2 });
+    return { value, cell };
+  };
+  const title = t('sale.pricePerUnit', { unit: item.unit });
+  return (
+    <Table
+      name={title}
+      title={title}
+      rows={terms.grades}
+      pageSize={Infinity}
+      columns={{
+        grade: { label: t('sale.fields.grade'), value: (grade) => grade },
+        promised: Boolean(contract && part) && {
+          label: t('sale.myPromise'),
+          value: (grade) => inGrade(part!.promised, grade)?.quantity,
+        },
+        alone: { label: t('sale.alone'), ...priceIn(alone) },
+        together: contract !== null && {
+          label: t('sale.together'),
+          ...priceIn(contract.prices, contract.exchange?.rate),
+        },
+      }}
+    />
+  );
+}

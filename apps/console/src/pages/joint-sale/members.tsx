@@ -1,0 +1,69 @@
+import Decimal from 'decimal.js';
+import { Badge, Table } from '../../components';
+import type { Quantity } from '../../texts/formatter';
+import type { OfSale, StaffSale } from './staff.query';
+
+export const totalOf = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
+  value: all.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
+  unit,
+});
+
+const tones = { missing: 'wait', complete: 'good', excused: undefined, notBound: undefined } as const;
+
+/** Under a contract, only promises whose lowest price the buyer pays are binding. */
+function rowsOf({ parts, contract, item }: StaffSale) {
+  // The buyer's price in the sale's currency, in which members state their least price. If the buyer takes no goods of
+  // this grade, the price is -1, and no promise of it is binding.
+  const priceFor = (grade: string) =>
+    Number(contract?.prices.find((one) => one.grade === grade)?.unitPrice.amount ?? -1) *
+    Number(contract?.exchange?.rate ?? 1);
+  return parts.map(({ enterprise, isExcused, promised, deliveries }) => {
+    const binding = promised.filter(
+      ({ grade, leastPrice }) => !contract || priceFor(grade) >= Number(leastPrice?.amount ?? 0),
+    );
+    const [owed, delivered] = [totalOf(binding, item.unit), totalOf(deliveries, item.unit)];
+    const isShort = Number(delivered.value) < Number(owed.value);
+    const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : 'notBound';
+    const status: keyof typeof tones = isShort ? (isExcused ? 'excused' : 'missing') : withoutShortfall;
+    return { enterprise, owed, delivered, status };
+  });
+}
+
+/** What each member promised and delivered. Those who still have to deliver come first. */
+export function Members({ visit: { t, linkTo }, sale }: OfSale) {
+  const rows = rowsOf(sale).sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
+  if (rows.length === 0) return null;
+  const hasContract = sale.contract !== null;
+  const missing = rows.filter(({ status }) => status === 'missing').length;
+  return (
+    <Table
+      id="members"
+      name={t('purchase.figures.members')}
+      title={t('purchase.figures.members')}
+      note={hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })}
+      rows={rows}
+      hasSearch={rows.length > 8}
+      hasDownload
+      columns={{
+        name: {
+          label: t('purchase.fields.member'),
+          value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
+          href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
+        },
+        status: hasContract && {
+          label: t('purchase.status.label'),
+          value: ({ status }) => t(`sale.status.${status}`),
+          cell: ({ status }) => <Badge tone={tones[status]}>{t(`sale.status.${status}`)}</Badge>,
+          place: 'key',
+        },
+        promised: { label: t('sale.promisedTotal'), value: ({ owed }) => owed, total: true, place: 'brief' },
+        delivered: hasContract && {
+          label: t('sale.deliveredTotal'),
+          value: ({ delivered }) => delivered,
+          total: true,
+          place: 'brief',
+        },
+      }}
+    />
+  );
+}

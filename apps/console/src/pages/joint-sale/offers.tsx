@@ -1,0 +1,74 @@
+import { Badge, present, Table, type Column } from '../../components';
+import type { Money } from '../../texts/formatter';
+import { rateOf } from '../exchange';
+import type { GradePrice, OfSale, StaffSale } from './staff.query';
+
+interface Row {
+  readonly name: string;
+  readonly note: string;
+  readonly prices: readonly GradePrice[];
+  readonly value?: Money | null;
+  readonly isContract?: boolean;
+}
+
+/** The contract, then the offers with the highest value first, and at the end the price that members would get alone. */
+function rowsOf({ visit, sale: { offers, contract, gatePrices, currency } }: OfSale): Row[] {
+  const { t, format } = visit;
+  const rowOf = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, until?: string): Row => ({
+    name: buyer?.name ?? t('common.erasedName'),
+    note: present([
+      until && t('purchase.offers.validUntil', { day: format.lastDay(until) }),
+      rateOf(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),
+    ]).join(' · '),
+    prices,
+  });
+  const alone = gatePrices.at(-1);
+  return present<Row>([
+    // A later offer of the same buyer does not change the contract.
+    contract && { ...rowOf(contract), isContract: true },
+    ...offers
+      .toSorted((a, b) => Number(b.value?.amount ?? 0) - Number(a.value?.amount ?? 0))
+      .map((offer) => ({ ...rowOf(offer, offer.expiresAt), value: offer.value })),
+    alone && { name: t('sale.alone'), note: format.day(alone.notedAt), prices: alone.prices },
+  ]);
+}
+
+/** Buyers' prices, with a column for each grade. */
+export function Offers({ visit, sale }: OfSale) {
+  const { t, format } = visit;
+  const rows = rowsOf({ visit, sale });
+  if (rows.length === 0) return null;
+  const grades = sale.terms.grades.map((grade, place): [string, Column<Row>] => {
+    const cell = ({ prices }: Row) => {
+      const price = prices.find((one) => one.grade === grade)?.unitPrice;
+      return price && `${format.price(price)} ${price.currency}`;
+    };
+    return [`grade${place}`, { label: grade, cell }];
+  });
+  return (
+    <Table
+      name={t('purchase.offers.title')}
+      title={t('purchase.offers.title')}
+      note={t('sale.pricePerUnit', { unit: sale.item.unit })}
+      rows={rows}
+      pageSize={Infinity}
+      columns={{
+        buyer: {
+          label: t('sale.fields.buyer'),
+          cell: ({ name, isContract }) => (
+            <>
+              {name} {isContract && <Badge tone="good">{t('sale.contract')}</Badge>}
+            </>
+          ),
+          note: ({ note }) => note,
+        },
+        ...Object.fromEntries(grades),
+        value: rows.some(({ value }) => value) && {
+          label: t('sale.offerValue'),
+          value: ({ value }) => value,
+          place: 'full',
+        },
+      }}
+    />
+  );
+}
