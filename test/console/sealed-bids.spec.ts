@@ -133,7 +133,7 @@ describe('Sealed bids from phones', () => {
     const costs = coordinator.getByRole('table', { name: 'Offers' });
     const prices = await costs.locator('[data-label^="All included"]').allInnerTexts();
     expect(prices.map((cell) => /[\d,.]+/.exec(cell)![0])).toEqual(['640.00', '700.00', '940.00', '1,000.00']);
-    expect(await costs.getByText('View the document').count()).toBe(2);
+    expect(await costs.getByText('Written offer').count()).toBe(2);
     await coordinator.getByLabel('Offer', { exact: true }).selectOption({ index: 1 });
     await coordinator.getByRole('button', { name: 'Propose this offer' }).click();
     await coordinator.getByRole('alert').getByText('Another offer costs less').waitFor();

@@ -16,9 +16,7 @@ export async function memberOf(
   const who = whoIn(await server.ask(frame as unknown as string));
   const firms = who.me?.enterprises ?? [];
   const chosenId = visit.address.searchParams.get('for');
-  // A person with a role and several firms first sees the pages for the role, until they choose a firm.
-  const actsForFirstFirm = firms.length === 1 || !who.me?.roles.length;
-  const firm = firms.find(({ id }) => id === chosenId) ?? (actsForFirstFirm ? firms[0] : undefined);
+  const firm = firms.find(({ id }) => id === chosenId) ?? presetFirm(who);
   const linkAs: MemberVisit['linkAs'] = (firmId, ...path) =>
     ['', association, ...path].join('/') + (firmId ? `?for=${firmId}` : '');
   return {
@@ -34,6 +32,17 @@ export async function memberOf(
     keptColumns: server.keptColumns,
     query: query as MemberVisit['query'],
   };
+}
+
+/**
+ * The firm of a person who has not chosen one. A person with a role and several firms first sees the pages for the role.
+ * The leader of a network gets their own firm, and never one that they were only elected for.
+ */
+function presetFirm({ me }: MemberVisit['who']) {
+  if (!me) return undefined;
+  if (me.enterprises.length === 1) return me.enterprises[0];
+  const elected = new Set(me.electedEnterpriseIds);
+  return me.roles.length > 0 ? undefined : me.enterprises.find(({ id }) => !elected.has(id));
 }
 
 /**

@@ -9,6 +9,7 @@ import { asset } from './look/assets';
 import { memberOf } from './member';
 import { pages } from './pages';
 import { signInPage, signIn, enterByLink } from './pages/enter';
+import { choiceOfFirm } from './pages/choose-firm';
 import { myDay } from './pages/my-day';
 import { askToSignIn, messageChoicePage, codeAsked } from './pages/messages';
 import { bidPage } from './pages/tender/bid';
@@ -103,7 +104,7 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
 async function pageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const [name = 'home', ...rest] = path;
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
-  const content = (await page?.(member, ...rest)) ?? nothingFor(member);
+  const content = (page && choiceOfFirm(member, path)) ?? (await page?.(member, ...rest)) ?? nothingFor(member);
   let download = { table: content.table, format: member.address.searchParams.get('download') ?? '' };
   const onDownload = (table: Table, format: string) => void (download = { table, format });
   const shown = renderPage({ ...member, onDownload }, { ...content, ...(member.refused && { status: 422 }) });

@@ -28,6 +28,7 @@ export const frame = graphql(`
         id
         name
       }
+      electedEnterpriseIds
     }
   }
 `);

@@ -189,6 +189,17 @@ export class Viewer {
     return actsFor(state, this.person, this.now);
   }
 
+  /** Whether they act for the enterprise only because they were elected, such as the leader of its network. */
+  async isOnlyElectedFor(enterprise: string): Promise<boolean> {
+    const { state } = await this.load<EnterpriseState>(enterpriseStream(this.association, enterprise));
+    if (state.status === 'ABSENT') return false;
+    return !actsFor(
+      { ...state, mandates: state.mandates.filter(({ isElected }) => !isElected) },
+      this.person,
+      this.now,
+    );
+  }
+
   /** The viewer's enterprises. They are found in a read model and then confirmed by the log. */
   ownEnterprises(directory: DirectoryQueries): Promise<EnterpriseId[]> {
     return this.once(directory, 'own', () => this.findOwn(directory));

@@ -12,6 +12,7 @@ import {
   type PlotDocument,
   type SupplierDocument,
 } from '@jointly/read-models';
+import { filterAsync } from '../../core/queries/filter-async';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import { Fault, notFound } from '../../core/http/fault';
@@ -34,6 +35,10 @@ export const meShape = defineDocument('Me', 'The viewer: the person who sends th
   personId: described(personIdSchema, 'The person, as the association knows them.'),
   roles: described(Type.Array(roleSchema), 'The roles they hold now.'),
   enterpriseIds: described(Type.Array(enterpriseIdSchema), 'The enterprises they act for now.'),
+  electedEnterpriseIds: described(
+    Type.Array(enterpriseIdSchema),
+    'Those of their enterprises that they act for only because they were elected, such as the members of a network that they lead.',
+  ),
 });
 
 export const me = defineQuery({
@@ -43,6 +48,9 @@ export const me = defineQuery({
     personId: viewer.person,
     roles: [...viewer.roles],
     enterpriseIds: await viewer.ownEnterprises(models.directory),
+    electedEnterpriseIds: await filterAsync(await viewer.ownEnterprises(models.directory), (id) =>
+      viewer.isOnlyElectedFor(id),
+    ),
   }),
 });
 
