@@ -91,7 +91,9 @@ function Waiting({ purchase }: OfPurchase) {
   const count = waitingAnswers(purchase).length;
   return (
     <>
-      {count > 0 && <Notice tone="wait">{t('purchase.onPaper.waiting', { count })}</Notice>}
+      {count > 0 && membersCanAnswer(purchase) && (
+        <Notice tone="wait">{t('purchase.onPaper.waiting', { count })}</Notice>
+      )}
       {purchase.waiting.some(({ kind }) => kind === 'HAND_OUT') && (
         <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>
       )}
