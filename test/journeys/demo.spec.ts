@@ -180,6 +180,13 @@ describe('The demonstration', () => {
     expect(await checked.json()).toMatchObject({ mark: 'Made in the Medina', standing: 'VALID' });
   });
 
+  it('has shoemakers with one order round billed and the next one open', async () => {
+    const rounds = '{ orderRounds(first: 9) { nodes { phase } } memberInvoices(first: 9) { nodes { number } } }';
+    const { data } = await ask(rounds, ready.tokens['medina']!['treasurer']!);
+    expect(data!['orderRounds'].nodes).toEqual(expect.arrayContaining([{ phase: 'BILLED' }, { phase: 'OPEN' }]));
+    expect(data!['memberInvoices'].nodes).toHaveLength(6);
+  });
+
   it('has garment makers at a fair, which the municipality paid for in part, and after it', async () => {
     const { data } = await ask(
       example('what-a-fair-brought'),

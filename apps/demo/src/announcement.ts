@@ -59,6 +59,9 @@ export const guestsOf = ({
   { ...officer(equipment.cuttingTable.cast, 'treasurer'), role: 'treasurer of members who share a machine' },
   member('member who sells cocoa', equipment.nursery.cast.members[0]!),
   member('chair of a company', consortia.company.cast.members[0]!),
+  member('member who orders from a price list', consortia.guarantees.cast.members[0]!),
+  { ...officer(consortia.guarantees.cast, 'coordinator'), role: 'coordinator of order rounds' },
+  { ...officer(consortia.guarantees.cast, 'treasurer'), role: 'treasurer of order rounds' },
 ];
 
 /** The text for people: the address, the links, and a query with its answer. */

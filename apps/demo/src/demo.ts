@@ -15,6 +15,7 @@ import { shareEquipment } from './play/equipment/story';
 import { goToFair } from './play/fair';
 import { markShoes } from './play/mark';
 import { planAhead, prepareRefinery, revisePlan } from './play/programme';
+import { orderSupplies } from './play/rounds';
 import { sellCocoa } from './play/sale';
 import { play } from './play/story';
 import { freePort, startServer, type ServerProcess } from './server-process';
@@ -34,7 +35,7 @@ const logSecret = Buffer.alloc(32, 'demonstration');
 
 /**
  * A Monday. The story begins with the founding of companies, an association and a quality mark; then members share
- * machines and a nursery, sell cocoa and go to a fair; then they buy seed.
+ * machines and a nursery, sell cocoa and go to a fair; then they buy seed and order supplies.
  */
 const storyBegins = '2024-01-01T06:00:00.000Z';
 const sharingBegins = instant('2025-03-03T06:00:00.000Z');
@@ -89,9 +90,10 @@ async function playOn(url: string, directory: string, progress: Progress): Promi
   const story = await play(cast, clock, progress);
   await revisePlan(cast, [...story.settled, story.failed]);
   await prepareRefinery(cast, clock.now);
+  await orderSupplies(consortia.guarantees.cast, clock, progress);
   await eventually('the read models do not catch up', async () => (await isCaughtUp(url)) || undefined);
   const { cuttingTable, nursery } = equipment;
-  const casts = [cast, cuttingTable.cast, nursery.cast, consortia.company.cast];
+  const casts = [cast, cuttingTable.cast, nursery.cast, consortia.company.cast, consortia.guarantees.cast];
   const links = await linksFor(url, casts, guestsOf({ cast, consortia, equipment }));
   return {
     url,
