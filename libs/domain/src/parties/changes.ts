@@ -61,7 +61,8 @@ const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
   LeaderElected: {
     leftOut: ['leadership'],
     adds: ({ leadership }) => leadership,
-    effects: joining,
+    effects: (data, network) =>
+      joining(data, { ...network, awaits: network.awaits.deleteAll(network.afterElection ?? []) }),
     before: (_, { previous }) => ({ ...previous, electionId: undefined }),
   },
 };

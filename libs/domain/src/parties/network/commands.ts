@@ -182,11 +182,16 @@ const confirmationFields = {
 type Confirming = Static<TObject<typeof confirmationFields>>;
 
 /**
- * What a confirmation covers: everything that was recorded from signed lists, and the election only if its leader is
- * named.
+ * What a confirmation covers: what was recorded from signed lists, and the election only if its leader is named. An
+ * election does not cover lists that were recorded after it, since whoever confirms it may not have seen them.
  */
-const waitingIn = ({ awaits, leadership }: Network, { personId }: Confirming) =>
-  awaits.filter((_by, id) => id !== leadership?.electionId || leadership.personId === personId);
+function waitingIn(network: Network, { personId }: Confirming) {
+  const election = waitingElection(network);
+  if (!election) return network.awaits;
+  return network.awaits.deleteAll(
+    election.personId === personId ? (network.afterElection ?? []) : [election.electionId],
+  );
+}
 
 /** Whoever recorded a list can confirm only those that others recorded. */
 const deciderIsNotProposer: ActionRule<Network, Confirming> = (network, { actor, data }) => {

@@ -39,6 +39,25 @@ it('Two people who both recorded members of a network on paper confirm each othe
   expect(led()).toEqual([true, true]);
 });
 
+it('Whoever confirms a leader does not confirm members that were recorded after the election', () => {
+  const story = new Story();
+  const personId = 'person_leader' as PersonId;
+  story.world.tell(personStream(testAssociation, personId), personRegistered(personId));
+  const networkId = idIn(story.does(FormNetwork, { name: 'Bonanza' }), 'networkId');
+  const joins = (place: number) =>
+    story.does(JoinNetwork, { networkId, enterpriseId: memberId(place), evidence: paper }, coordinator);
+  const confirms = (more: object) =>
+    story.tries(ConfirmNetwork, { networkId, identity: identityOf(personId), ...more }, secondTreasurer).events[0]
+      ?.data;
+  joins(1);
+  const end = later(story.world.now, days(365));
+  story.does(ElectLeader, { networkId, personId, scopes: ['COMMIT'], end, evidence: paper });
+  joins(2);
+
+  expect(confirms({ personId })).toMatchObject({ enterpriseIds: [memberId(1)], othersWait: true });
+  expect(confirms({})).toMatchObject({ enterpriseIds: [memberId(2)], leadership: { personId } });
+});
+
 it('A member that left before its signed list was confirmed, and joined again, keeps its leader after a restore', () => {
   const story = new Story();
   const personId = 'person_leader' as PersonId;

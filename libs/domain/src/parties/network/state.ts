@@ -154,6 +154,8 @@ export interface Network {
   readonly previous?: Leadership;
   /** What was recorded from signed lists and nobody else has confirmed yet: enterprises, and an election by its id. */
   readonly awaits: Map<string, PersonId>;
+  /** The enterprises that were recorded from signed lists while the last election waited. */
+  readonly afterElection?: Set<EnterpriseId>;
 }
 
 export type NetworkState = { readonly status: 'ABSENT' } | Network;
@@ -174,6 +176,10 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
     ...network,
     enterprises: enterprises.add(enterpriseId),
     awaits: consent.how === 'RECORDED_ON_BEHALF' ? awaits.set(enterpriseId, metadata.actor) : awaits,
+    ...(consent.how === 'RECORDED_ON_BEHALF' &&
+      awaits.has(network.leadership?.electionId ?? '') && {
+        afterElection: (network.afterElection ?? Set<EnterpriseId>()).add(enterpriseId),
+      }),
   }),
   TitleCorrected: unchanged,
   NetworkLeft: ({ enterprises, awaits, ...network }, { data: { enterpriseId } }) => ({
@@ -181,7 +187,7 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
     enterprises: enterprises.delete(enterpriseId),
     awaits: awaits.delete(enterpriseId),
   }),
-  LeaderElected: ({ leadership: previous, ...network }, { data: { leadership }, metadata }) => ({
+  LeaderElected: ({ leadership: previous, afterElection: _, ...network }, { data: { leadership }, metadata }) => ({
     ...network,
     ...(previous && { previous }),
     leadership,
