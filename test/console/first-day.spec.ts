@@ -54,7 +54,7 @@ describe('The first day of an association, by two people with their list of memb
     Promise.all(
       [coordinator, treasurer].map(async (page) => {
         await page.goto(`${server.url}/adama/people/codes`);
-        const row = page.getByRole('listitem').filter({ hasText: person }).first();
+        const row = page.getByRole('row').filter({ hasText: person }).first();
         const message = new URL((await row.getByRole('link', { name: 'WhatsApp' }).getAttribute('href'))!);
         if (to) expect(message.pathname).toBe(to);
         return /http\S+/.exec(message.searchParams.get('text')!)![0];
@@ -66,9 +66,9 @@ describe('The first day of an association, by two people with their list of memb
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByRole('link', { name: 'Add your members' }).click();
     await coordinator.getByLabel('Your list').setInputFiles(file(list));
-    await press(coordinator, 'Look at it');
+    await press(coordinator, 'Preview');
     await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
-    expect(await coordinator.getByText(/^Cell /).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
+    expect(await coordinator.getByText(/^Cell [A-Z]/).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByLabel('What do your members do?').fill('Press oil');
     await coordinator.getByLabel('The list that they signed').setInputFiles(paper);
@@ -108,7 +108,7 @@ describe('The first day of an association, by two people with their list of memb
     await member.getByRole('heading', { name: 'Al-Hassan Press' }).waitFor();
     await coordinator.goto(`${server.url}/adama/people/codes`);
     await coordinator.getByText('1 of 60 people have signed in.').waitFor();
-    const links = coordinator.getByRole('listitem').filter({ hasText: 'Żaneta Łoś' }).getByRole('link');
+    const links = coordinator.getByRole('row').filter({ hasText: 'Żaneta Łoś' }).getByRole('link');
     expect(await links.count()).toBe(0);
   });
 
@@ -119,12 +119,12 @@ describe('The first day of an association, by two people with their list of memb
       ['አለም', 'ዓለም ዘይት'],
     ] as const) {
       await coordinator.goto(`${server.url}/adama/members?q=${search}`);
-      expect(await coordinator.getByRole('listitem').getByRole('link', { name }).count()).toBe(1);
+      expect(await coordinator.getByRole('row').getByRole('link', { name }).count()).toBe(1);
     }
     await coordinator.goto(`${server.url}/adama/members`);
     // Amharic sorts its own letters before Latin ones.
-    const names = await coordinator.locator('.rows li a:not([href^=tel])').allInnerTexts();
-    expect([names.length, ...names.slice(0, 3)]).toEqual([60, 'ዓለም ዘይት', 'Al-Hassan Press', 'Ba’Hailu Oil']);
+    const names = await coordinator.locator('tbody th a').allInnerTexts();
+    expect([names.length, ...names.slice(0, 3)]).toEqual([50, 'ዓለም ዘይት', 'Al-Hassan Press', 'Ba’Hailu Oil']);
     expect(await flawsOf(coordinator)).toEqual([]);
   });
 
@@ -132,18 +132,18 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.goto(`${server.url}/adama/members/import`);
     const changed = list.replace('922000003', '922000033');
     await coordinator.getByLabel('Your list').setInputFiles(file(`${changed}\r\n62;New Press;Sara;0933 000 001;Ambo`));
-    await press(coordinator, 'Look at it');
+    await press(coordinator, 'Preview');
     await coordinator.getByLabel('The list that they signed').setInputFiles(paper);
-    await press(coordinator, 'Enter 61 members');
+    await press(coordinator, 'Enter 2 members');
     await coordinator.getByText('1 new member entered, 1 updated from your list.').waitFor();
     await coordinator.goto(`${server.url}/adama/members`);
-    await coordinator.getByRole('heading', { name: '61 members' }).waitFor();
+    await coordinator.getByText('61 members', { exact: true }).waitFor();
   });
 
   it('sends codes to a changed number once a second person has confirmed it', async () => {
     const phone = async () => {
       await coordinator.goto(`${server.url}/adama/members?q=Al-Hassan`);
-      return coordinator.getByRole('listitem').locator('[href^=tel]').innerText();
+      return coordinator.getByRole('row').locator('[href^=tel]').innerText();
     };
     expect(await phone()).toBe('+251922000003');
     await coordinator.getByRole('link', { name: 'Al-Hassan Press' }).click();
@@ -159,7 +159,7 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.goto(`${server.url}/adama/members/new`);
     const page = await withScript(coordinator);
     await page.getByLabel('Name').first().fill('Late Press');
-    await page.getByLabel('Who speaks for it').fill('Sara');
+    await page.getByLabel('Contact person').fill('Sara');
     // Only the script can keep what was typed: the server refuses this form before it has read it.
     if (page !== coordinator) {
       const buffer = Buffer.alloc(10.5 * 1_048_576, '%PDF-1.7 ');
@@ -170,19 +170,18 @@ describe('The first day of an association, by two people with their list of memb
     }
     await page.getByLabel('Signed paper').setInputFiles(paper);
     await press(page, 'Save');
-    await page.getByRole('heading', { name: '62 members' }).waitFor();
+    await page.getByText('62 members', { exact: true }).waitFor();
   });
 
   it('lets an officer speak for a member with the same sign-in', async () => {
-    await coordinator.goto(`${server.url}/adama/members`);
+    await coordinator.goto(`${server.url}/adama/members?q=Late`);
     await coordinator.getByRole('link', { name: 'Late Press' }).click();
-    await coordinator.getByText('Let somebody else speak for it too').click();
-    await coordinator.getByLabel('Or an officer').selectOption({ label: 'Almaz' });
+    await coordinator.getByText('Add an officer as contact person').click();
+    await coordinator.getByLabel('Officer').selectOption({ label: 'Almaz' });
     await coordinator.getByLabel('Signed paper').last().setInputFiles(paper);
     await coordinator.getByRole('button', { name: 'Save' }).last().click();
     await coordinator
-      .getByRole('listitem')
-      .filter({ hasText: 'Almaz' })
+      .locator('section', { has: coordinator.getByRole('heading', { name: 'Almaz' }) })
       .getByText('waits for a second person')
       .waitFor();
     await treasurer.goto(`${server.url}/adama/tasks`);
@@ -208,16 +207,19 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.locator('select[name=personId]').first().selectOption({ label: 'Żaneta Łoś, Al-Hassan Press' });
     await coordinator.getByLabel('Role').first().selectOption({ label: 'verifier' });
     await press(coordinator, 'Give the role');
-    await coordinator.getByRole('listitem').filter({ hasText: 'Żaneta Łoś' }).getByText('verifier').waitFor();
+    await coordinator.getByRole('row').filter({ hasText: 'Żaneta Łoś' }).getByText('verifier').waitFor();
   });
 
   it('hands an office over to a successor, who first gets a code from the leaving officer and the coordinator', async () => {
     await coordinator.goto(`${server.url}/adama/people?q=sara`);
     await coordinator.locator('select[name=personId]').first().selectOption({ label: 'Sara, Late Press' });
     await coordinator.getByLabel('Role').first().selectOption({ label: 'treasurer' });
-    await coordinator.getByLabel('Who hands it over to them').first().selectOption({ label: 'Bekele' });
+    await coordinator.getByLabel('Takes over from').first().selectOption({ label: 'Bekele' });
     await press(coordinator, 'Give the role');
-    await coordinator.getByText('treasurer, waits for a second person').waitFor();
+    await coordinator
+      .getByRole('row')
+      .filter({ hasText: /treasurer\s*waits for a second person/ })
+      .waitFor();
     await treasurer.goto(`${server.url}/adama/tasks`);
     const roles = treasurer.locator('section', { hasText: 'Approve 2 new roles' });
     await roles.getByText('In place of: Bekele').waitFor();
@@ -232,7 +234,7 @@ describe('The first day of an association, by two people with their list of memb
     await roles.getByRole('button', { name: 'Approve selected' }).click();
     await treasurer.getByText('You have no role in this association at present.').waitFor();
     await coordinator.goto(`${server.url}/adama/people`);
-    const officers = coordinator.getByRole('listitem').filter({ hasText: 'treasurer' });
+    const officers = coordinator.getByRole('row').filter({ hasText: 'treasurer' });
     expect(await officers.getByText('Sara').count()).toBe(1);
     expect(await officers.getByText('Bekele').count()).toBe(0);
     const successor = newPage();
@@ -249,6 +251,6 @@ describe('The first day of an association, by two people with their list of memb
       (count) => count > 0,
     );
     await renew.click();
-    await coordinator.getByText(/^The codes of \d+ people ran out on .*, before they signed in\./).waitFor();
+    await coordinator.getByText(/The codes of \d+ people ran out on .*, before they signed in\./).waitFor();
   });
 });

@@ -172,7 +172,7 @@ describeInBrowser('The console', () => {
     await page.reload();
     await page.locator('.account summary').click();
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
-    await page.getByLabel('My code').waitFor();
+    await page.getByLabel('Your code').waitFor();
     await page.context().setOffline(true);
     await expect(page.goto(`${server.url}${purchase}`)).rejects.toThrow();
   });

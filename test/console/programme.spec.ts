@@ -239,19 +239,20 @@ describe('A cluster’s plan', () => {
 
   it('leads to the networks of members, with who belongs to them', async () => {
     await member.getByRole('link', { name: 'Networks' }).click();
+    await member.getByRole('main').getByRole('link', { name: 'Adama' }).click();
     expect(await member.getByRole('main').innerText()).toMatch(/Adama\s+It has no leader[^]*1 member[^]*Presser 0/);
   });
 
   it('can limit a role, which is taken back and can be given again', async () => {
     await coordinator.goto(`${server.url}/village/people`);
     await coordinator.getByText('Give somebody a role').click();
-    const form = coordinator.locator('form', { has: coordinator.getByLabel('For which group') });
+    const form = coordinator.locator('form', { has: coordinator.getByLabel('Only in this cluster') });
     await form.locator('[name=personId]').selectOption({ label: 'treasurer' });
     await form.locator('[name=role]').selectOption('coordinator');
-    await form.getByLabel('For which group').selectOption('Pressers');
+    await form.getByLabel('Only in this cluster').selectOption('Pressers');
     await form.getByRole('button', { name: 'Give the role' }).click();
-    const given = coordinator.getByRole('listitem').filter({ hasText: 'Pressers, waits for a second person' });
-    await given.getByRole('button', { name: 'Take the role back' }).click();
+    const given = coordinator.getByRole('row').filter({ hasText: /Pressers\s*waits for a second person/ });
+    await given.getByRole('button', { name: 'Remove role' }).click();
     await given.waitFor({ state: 'detached' });
     expect(await form.locator('option').first().innerText()).toBe('treasurer');
   });

@@ -170,14 +170,14 @@ describe('A whole purchase from the console alone', () => {
     await member.getByRole('link', { name: 'Report a problem' }).click();
     await member.getByLabel('Why').selectOption({ label: 'It is not what we agreed on' });
     await member.getByLabel('What happened').fill('Two sacks were wet.');
-    await member.getByRole('button', { name: 'Say so for Presser 0' }).click();
+    await member.getByRole('button', { name: 'Open dispute for Presser 0' }).click();
     await member.getByText('It waits for a mediator.').waitFor();
     expect(await flawsOf(member)).toEqual([]);
 
     await openTask(coordinator, 'A dispute waits for an answer');
-    await send(coordinator, 'Say it', { 'What happened': 'They were weighed dry.' });
+    await send(coordinator, 'Add statement', { 'What happened': 'They were weighed dry.' });
     await openTask(approver, 'A dispute waits for an answer');
-    await send(approver, 'Propose it', { Why: 'The inspector weighed them dry.' });
+    await send(approver, 'Propose outcome', { Why: 'The inspector weighed them dry.' });
     await openTask(cashier, 'Is this how the dispute ends?');
     await send(cashier, 'Approve');
     await member.reload();

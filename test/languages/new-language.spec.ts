@@ -52,7 +52,7 @@ describe('A right-to-left language that is added to the package as one file', ()
 
   it('has English texts where a message is missing, empty or malformed', async () => {
     const shown = await page({ 'accept-language': 'qaa' });
-    for (const text of ['Skip to the content', 'My code', 'No connection.']) expect(shown).toContain(text);
+    for (const text of ['Skip to the content', 'Your code', 'No connection.']) expect(shown).toContain(text);
   });
 
   it('gives refusals in its own words', async () => {

@@ -56,6 +56,15 @@ describe('A person signs in by a code that is sent to them', () => {
     expect(receivers.posts.every(({ to }) => to === '+251911000001')).toBe(true);
   });
 
+  it('also on the first page, which names no association', async () => {
+    const page = await (await fetch(`${server.url}/enter`)).text();
+    expect(page).toMatch(/name="then" value="\/".*Send me a code/);
+    const before = receivers.posts.length;
+    await send('/enter', { to: '+251911000001', then: '/' });
+    await receivers.have(before + 2);
+    expect(receivers.posts.slice(before).map(({ type }) => type)).toEqual(['sign_in.code', 'sign_in.code']);
+  });
+
   it('by e-mail to somebody who types their e-mail address, since the telephone may be lost', async () => {
     await isReachedBy(village, village.members[0]!.personId, { email: 'one@example.org' });
     const before = receivers.posts.length;

@@ -8,10 +8,10 @@ import { renderPage, type PageContent } from './frame';
 import { asset } from './look/assets';
 import { memberOf } from './member';
 import { pages } from './pages';
-import { signInPage, signIn, enterByLink } from './pages/enter';
+import { signIn, enterByLink } from './pages/enter';
 import { choiceOfFirm } from './pages/choose-firm';
 import { myDay } from './pages/my-day';
-import { askToSignIn, messageChoicePage, codeAsked } from './pages/messages';
+import { askToSignIn, firstPage, messageChoicePage, codeAsked } from './pages/messages';
 import { bidPage } from './pages/tender/bid';
 import { languageOf, localeOf } from './texts/language';
 import { Formatter } from './texts/formatter';
@@ -64,7 +64,7 @@ async function signingIn({ request, server, visit }: Call, [code]: readonly stri
   const form = await formOf(request);
   if (server.messages && form?.has('to')) return codeAsked(visit, server.messages, form);
   if (form) return signIn(visit, server, form);
-  return code ? enterByLink(visit, request.headers.get('cookie'), code) : renderPage(visit, signInPage(visit));
+  return code ? enterByLink(visit, request.headers.get('cookie'), code) : firstPage(visit, server.messages);
 }
 
 /** Undefined if no form was sent. */

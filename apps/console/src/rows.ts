@@ -55,7 +55,7 @@ const unknownParty = 'party.kind=MEMBER&party.id=unknown';
  * - `each.agenda.3.ifFilled` is the choice for a row in which the person has filled in anything.
  * - `each.payments.3.who` is a name that the person typed. It is looked up in the field `parties`.
  * - `each..3.quantity.value` belongs to a row that is a request of its own, with all fields outside the rows. Rows
- *   without a quantity are left out. `each..3.do` is the row's own mutation, if it is not the form's.
+ *   without a quantity or a choice are left out. `each..3.do` is the row's own mutation, if it is not the form's.
  * - `isOneRequest` sends all rows at once, where a second request would do the same thing twice.
  * - `same.price.unit` contains the name of another field, and `price.unit` gets the value of that field.
  * - `else.payments.0.reference` is what `payments.0.reference` gets if the person left it empty.
@@ -74,7 +74,7 @@ export function requestsIn(sent: FormData): FormData[] {
   const rows = new Map<string, Row>();
   const shared: Field[] = [];
   for (const [place, [sentName, value]] of [...form].entries()) {
-    const name = sentName.replace(/^(each\.\w+)\.\*\.$/, `$1.${place}.`);
+    const name = sentName.replace(/^(each\.\w*)\.\*\.$/, `$1.${place}.`);
     const [, list, row, field] = /^each\.([\w.]*?)\.(\d+)\.(.*)$/.exec(name) ?? [];
     if (list === undefined || row === undefined) {
       if (name !== 'parties') shared.push([name, value]);
@@ -89,9 +89,11 @@ export function requestsIn(sent: FormData): FormData[] {
   if (rows.size === 0) return [form];
   // Without a key the API refuses the request. A made-up one would be the same for every such form.
   const key = (place: number) => textIn(form, 'idempotencyKey') && `${textIn(form, 'idempotencyKey')}-${place}`;
-  const separateRows = [...rows.values()].filter(({ list, fields }) => list === '' && fields.some(isFilled));
+  const separateRows = [...rows.values()].filter(
+    ({ list, fields, choice }) => list === '' && (choice ?? fields.some(isFilled)),
+  );
   if (separateRows.length > 0)
-    return separateRows.map(({ fields }, place) => formOf([...fields, ...shared], key(place)));
+    return separateRows.map(({ fields, choice = [] }, place) => formOf([...fields, ...choice, ...shared], key(place)));
   const size = form.has('isOneRequest') ? rows.size : batchSize;
   const chosen = [...rows.values()]
     .map(chosenIfFilled)

@@ -16,8 +16,7 @@ const withoutPage: Readonly<Record<string, string>> = {
   'The pages do the same with a list of one, or with a file': 'registerEnterprise importPriceList',
   'The pages enter a person together with a role or a mandate': 'registerPerson',
   'A use is billed by itself when its review period ends': 'billBooking',
-  'The association has no page for it yet': `createCluster dismissLeader electLeader eraseEntry formNetwork joinNetwork
-    leaveNetwork writeRulePack`,
+  'The association has no page for it yet': 'writeRulePack',
   'The joint action has no page for it yet': 'openBulkPurchaseAgain',
 };
 

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Server } from '@jointly/console-contract';
-import { Field } from '../forms';
 import { textIn } from '../form-text';
-import { PageHeader, renderPage, type PageContent } from '../frame';
+import { Card, Field, PageHeader, Row } from '../components';
+import { renderPage, type PageContent } from '../frame';
 import { sentTo } from '../sent-to';
 import type { Visit } from '../visit';
 
@@ -20,30 +20,34 @@ export function signInPage({ t, address }: Visit, code = '', extraContent?: Comp
       <>
         <PageHeader title={t('signIn.title')} />
         {extraContent}
-        <form method="post" action="/enter" class="line">
-          {then && <input type="hidden" name="then" value={then} />}
-          {isWhole ? (
-            <>
-              <input type="hidden" name="code" value={code} />
-              <p class="wide">{t('signIn.linkReady')}</p>
-            </>
-          ) : (
-            <Field
-              label={t('signIn.codeLabel')}
-              name="code"
-              // The person types the other half after the space.
-              value={code && `${code} `}
-              class="code"
-              size={14}
-              autocomplete="one-time-code"
-              autocapitalize="characters"
-              spellcheck={false}
-              required
-            />
-          )}
-          <button class="do">{t('signIn.submit')}</button>
-          {!isWhole && <p class="small wide">{code ? t('signIn.firstHalfReceived') : t('signIn.codeHelp')}</p>}
-        </form>
+        <Card>
+          <form method="post" action="/enter" class="form">
+            {then && <input type="hidden" name="then" value={then} />}
+            {isWhole ? (
+              <>
+                <input type="hidden" name="code" value={code} />
+                <p>{t('signIn.linkReady')}</p>
+              </>
+            ) : (
+              <Field
+                label={t('signIn.codeLabel')}
+                hint={code ? t('signIn.firstHalfReceived') : t('signIn.codeHelp')}
+                name="code"
+                // The person types the other half after the space.
+                value={code && `${code} `}
+                class="code"
+                size={14}
+                autocomplete="one-time-code"
+                autocapitalize="characters"
+                spellcheck={false}
+                required
+              />
+            )}
+            <Row>
+              <button class="primary">{t('signIn.submit')}</button>
+            </Row>
+          </form>
+        </Card>
       </>
     ),
   };

@@ -1,7 +1,7 @@
 import type { MessageServer } from '@jointly/console-contract';
-import { SelectField, Field } from '../forms';
 import { textIn } from '../form-text';
-import { PageHeader, renderPage } from '../frame';
+import { Card, Field, Notice, PageHeader, Row, SelectField } from '../components';
+import { renderPage } from '../frame';
 import type { Visit } from '../visit';
 import { signInPage } from './enter';
 
@@ -9,28 +9,55 @@ import { signInPage } from './enter';
 const noCode = '';
 
 /** The answer to somebody who opens an association's page without being signed in. They can ask for a code. */
-export const askToSignIn = (visit: Visit, messages: MessageServer | undefined): Response =>
-  renderPage(visit, { ...signInPage(visit, noCode, messages && <SendCode visit={visit} />), status: 401 });
+export function askToSignIn(visit: Visit, messages: MessageServer | undefined): Response {
+  const { pathname, search } = visit.address;
+  const sendCode = messages && <SendCode visit={visit} then={pathname + search} />;
+  return renderPage(visit, { ...signInPage(visit, noCode, sendCode), status: 401 });
+}
 
-function SendCode({ visit: { address, t } }: { readonly visit: Visit }) {
+/** The first page. Where the installation sends messages, people can ask for a code on it. */
+export const firstPage = (visit: Visit, messages: MessageServer | undefined): Response =>
+  renderPage(
+    visit,
+    signInPage(
+      visit,
+      noCode,
+      messages && <SendCode visit={visit} then={visit.address.searchParams.get('then') ?? '/'} />,
+    ),
+  );
+
+function SendCode({ visit: { address, t }, then }: { readonly visit: Visit; readonly then: string }) {
   const contact = address.searchParams.get('to');
   return (
-    <form method="post" action="/enter" class="line">
-      <input type="hidden" name="then" value={address.pathname + address.search} />
-      {contact ? (
-        <input type="hidden" name="to" value={contact} />
-      ) : (
-        <Field name="to" label={t('signIn.requestCode.contact')} required />
-      )}
-      <button>{t('signIn.requestCode.submit')}</button>
-    </form>
+    <Card>
+      <form method="post" action="/enter" class="form">
+        <input type="hidden" name="then" value={then} />
+        {contact ? (
+          <input type="hidden" name="to" value={contact} />
+        ) : (
+          <Field name="to" label={t('signIn.requestCode.contact')} required />
+        )}
+        <Row>
+          <button>{t('signIn.requestCode.submit')}</button>
+        </Row>
+      </form>
+    </Card>
   );
 }
 
 /** The answer does not tell who is known here. */
 export function codeAsked(visit: Visit, messages: MessageServer, form: FormData): Response {
   messages.sendCodes(textIn(form, 'to'), textIn(form, 'then'));
-  return renderPage(visit, signInPage(visit, noCode, <p role="status">{visit.t('signIn.requestCode.sent')}</p>));
+  return renderPage(
+    visit,
+    signInPage(
+      visit,
+      noCode,
+      <Notice tone="good" role="status">
+        {visit.t('signIn.requestCode.sent')}
+      </Notice>,
+    ),
+  );
 }
 
 /** The hours from which to choose when messages come. Nothing is sent at night. */
@@ -59,13 +86,15 @@ export async function messageChoicePage(visit: Visit, messages: MessageServer, p
   return renderPage(visit, {
     title: t('message.settings.title'),
     body: (
-      <form method="post" class="line">
+      <form method="post" class="form">
         <PageHeader title={`${t('message.settings.title')}: ${choices[currentChoice]}`} />
-        {Object.entries(choices).map(([value, label]) => (
-          <button name="stopped" value={value}>
-            {value === currentChoice ? t('common.save') : label}
-          </button>
-        ))}
+        <Row>
+          {Object.entries(choices).map(([value, label]) => (
+            <button name="stopped" value={value}>
+              {value === currentChoice ? t('common.save') : label}
+            </button>
+          ))}
+        </Row>
         <SelectField
           name="hour"
           label={t('message.settings.hour')}

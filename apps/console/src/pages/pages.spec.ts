@@ -1,7 +1,7 @@
 import { translatorFor } from '@jointly/languages';
 import { readTable } from '@jointly/tables';
 import { Formatter } from '../texts/formatter';
-import { noMore, shown, visitBy, type Asked } from './shown-pages.fixture';
+import { downloaded, noMore, shown, visitBy, type Asked } from './shown-pages.fixture';
 import { pages } from '.';
 
 describe('The pages for lists that somebody brings', () => {
@@ -36,9 +36,8 @@ it('A list of members is downloaded whole, and not only its first page', async (
   const answer = ({ after }: Asked) => ({
     enterprises: { nodes: [member], pageInfo: after ? noMore : { hasNextPage: true, endCursor: 'next' } },
   });
-  const address = new URL('http://localhost/village/members?download=xlsx');
-  const page = await pages['members']!(visitBy(['COORDINATOR'], answer, { address }));
-  expect(page!.table!.rows).toEqual([1, 2].map(() => ['Mill', 'Ambo', '', '']));
+  const rows = await downloaded(visitBy(['COORDINATOR'], answer), 'members');
+  expect(rows).toEqual([1, 2].map(() => ['Mill', '', 'Ambo', '', '']));
 });
 
 it('An installation that sends no messages says so once, and not beside each person', async () => {
@@ -49,20 +48,27 @@ it('An installation that sends no messages says so once, and not beside each per
 });
 
 it('Officers, suppliers and disputes can be downloaded', async () => {
-  const officer = { role: 'TREASURER', awaits: false, person: { id: 'person_1', name: 'Sara', phone: '+251911' } };
-  const dispute = { openedAt: '2026-02-01T08:00:00Z', reason: 'OTHER', status: 'OPENED', amount: { amount: '5.00' } };
+  const officer = {
+    role: 'TREASURER',
+    clusters: [],
+    actions: [],
+    person: { id: 'person_1', name: 'Sara', phone: '+251911' },
+  };
+  const dispute = {
+    openedAt: '2026-02-01T08:00:00Z',
+    reason: 'OTHER',
+    status: 'OPENED',
+    amount: { amount: '5.00', currency: 'ETB' },
+  };
   const answer = () => ({
     association: { roles: [officer] },
     suppliers: { nodes: [{ name: 'Union', status: 'ACTIVE', record: null }], pageInfo: noMore },
     jointActions: { nodes: [{ title: 'Press', disputes: [dispute] }], pageInfo: noMore },
   });
-  const rowsOf = async (name: string, part?: string) =>
-    (await pages[name]!(visitBy([], answer), ...(part ? [part] : [])))!.table!.rows;
+  const rowsOf = (name: string, part?: string) => downloaded(visitBy([], answer), name, part);
   expect(await rowsOf('people')).toEqual([['Sara', 'treasurer', '+251911']]);
-  expect(await rowsOf('people', 'suppliers')).toEqual([['Union', '']]);
-  expect(await rowsOf('disputes')).toEqual([
-    ['2026-02-01', undefined, 'Press', 'Something else', 5, 'waits for a mediator'],
-  ]);
+  expect(await rowsOf('people', 'suppliers')).toEqual([['Union', '', '–', '–', '–']]);
+  expect(await rowsOf('disputes')).toEqual([['Press', '', '2026-02-01', 'Something else', 5, 'waits for a mediator']]);
 });
 
 it.each(['purchases', 'sales'])('A form writes the steps of quantities as the language does: /%s/new', async (name) => {

@@ -1,6 +1,7 @@
 import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import type { Table } from '../download';
 import { Formatter } from '../texts/formatter';
 import { VisitContext, type MemberVisit } from '../visit';
 import { pages } from '.';
@@ -27,6 +28,14 @@ export const visitBy = (
 export async function shown(visit: MemberVisit, name: string, part?: string): Promise<string> {
   const page = await pages[name]!(visit, ...(part ? [part] : []));
   return renderToString(h(VisitContext.Provider, { value: visit }, page!.body));
+}
+
+/** The rows of the file that a page's table gives. */
+export async function downloaded(visit: MemberVisit, name: string, part?: string) {
+  let rows: Table['rows'] | undefined;
+  const address = new URL('?download=csv', visit.address);
+  await shown({ ...visit, address, onDownload: (table) => void (rows = table.rows) }, name, part);
+  return rows;
 }
 
 export const noMore = { hasNextPage: false, endCursor: null };

@@ -36,14 +36,24 @@ export class MessagePages implements MessageServer {
   /**
    * Sends a code to everybody whom `to` names: a telephone number, an e-mail address, or the end of the id in a link.
    * Each code is for one person, since several may share a telephone. The caller does not learn who is known here.
-   * @param then the path of the page that the person wanted to see. It begins with the association's id.
+   * @param then the path of the page that the person wanted to see. It begins with the association's id, or is "/" for
+   * the first page, which belongs to none.
    */
   sendCodes(to: string, then: string): void {
     this.budget.spend(anonymousHolder, costOfCode);
     const association = then.split('/')[1] as AssociationId;
-    this.sendTo(association, to, then).catch(({ code, name }: Error & { readonly code?: string }) =>
+    const sending = then === '/' ? this.sendEverywhere(to) : this.sendTo(association, to, then);
+    sending.catch(({ code, name }: Error & { readonly code?: string }) =>
       this.log.warn({ error: code ?? name }, 'a code to sign in could not be sent'),
     );
+  }
+
+  /** Each further association costs as much as a request of its own. */
+  private async sendEverywhere(to: string): Promise<void> {
+    for (const [place, association] of (await this.installation.models.directory.associationIds()).entries()) {
+      if (place > 0) this.budget.spend(anonymousHolder, costOfCode);
+      await this.sendTo(association, to, `/${association}`);
+    }
   }
 
   private async sendTo(association: AssociationId, to: string, then: string): Promise<void> {

@@ -1,6 +1,6 @@
 import type { Firm } from '../../visit';
 import { maySend } from '../../api/mutations';
-import { PageHeader } from '../../frame';
+import { Card, Columns, Figure, Notice, PageHeader, Stack } from '../../components';
 import type { Page } from '../../page';
 import type { MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../decisions';
@@ -9,7 +9,6 @@ import { disputes } from './list';
 import { Statements } from './statements';
 import { DisputeForm, Steps } from './steps';
 import { billFor } from '../account/entry-name';
-import { BigAmount } from '../amount';
 import { joinWithCommas } from '../../texts/join-with-commas';
 
 /**
@@ -31,30 +30,30 @@ export const dispute: Page = async (visit, id) => {
     title,
     body: (
       <>
-        <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={title}>
-          <p class="small">
-            {joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name)}
-          </p>
-        </PageHeader>
-        <div class="two">
-          <div>
+        <PageHeader
+          back={[linkTo('money'), t('navigation.to.money')]}
+          title={title}
+          note={joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name)}
+        />
+        {found && <ProposalsToDecide visit={visit} all={proposalsAbout(found.id, proposals)} />}
+        <Columns>
+          <Stack>
             {amount && (
-              <section>
-                <BigAmount of={amount} />
-              </section>
+              <Card title={t('change.field.amount')}>
+                <Figure value={amount} />
+              </Card>
             )}
             {found && <Statements visit={visit} dispute={found} />}
-          </div>
-          <div>
-            {found && <ProposalsToDecide visit={visit} all={proposalsAbout(found.id, proposals)} />}
+          </Stack>
+          <Stack>
             {found && <Steps visit={visit} dispute={found} />}
             {firm && lineActions && maySend({ viewerActions: lineActions }, 'openDispute') && (
               <DisputeForm firm={firm} lineId={id} />
             )}
-            {!found && lineActions?.length === 0 && <p>{t('dispute.nothingToDispute')}</p>}
-            {!found && lineActions?.map(({ refusal }) => refusal && <p>{t.refusal(refusal)}</p>)}
-          </div>
-        </div>
+            {!found && lineActions?.length === 0 && <Notice>{t('dispute.nothingToDispute')}</Notice>}
+            {!found && lineActions?.map(({ refusal }) => refusal && <Notice>{t.refusal(refusal)}</Notice>)}
+          </Stack>
+        </Columns>
       </>
     ),
   };

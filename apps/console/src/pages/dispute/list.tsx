@@ -1,9 +1,9 @@
 import type { ResultOf } from 'gql.tada';
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
+import { Badge, EmptyState, PageHeader, Table } from '../../components';
+import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { joinWithCommas } from '../../texts/join-with-commas';
 
 const document = graphql(`
   query Disputes($after: String) {
@@ -24,6 +24,7 @@ const document = graphql(`
           }
           amount {
             amount
+            currency
           }
         }
       }
@@ -36,50 +37,43 @@ type Listed = Action['disputes'][number] & Pick<Action, 'title'>;
 
 /** All disputes that the viewer may see, the latest first. */
 export async function disputes(visit: MemberVisit): Promise<PageContent> {
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   const actions = await allOf(async (after) => (await visit.query(document, { after })).jointActions);
   const all = actions
     .flatMap((action): Listed[] => action.disputes.map((one) => ({ ...one, title: action.title })))
     .sort((a, b) => (a.openedAt < b.openedAt ? 1 : -1));
-  return {
-    title: t('dispute.list.title'),
-    body: (
-      <>
-        <PageHeader
-          back={[linkTo('money'), t('frame.tabs.money')]}
-          title={all.length > 0 ? t('dispute.list.title') : t('dispute.list.empty')}
-        />
-        <ul class="rows large">
-          {all.map(({ id, title, status, openedAt, enterprise }) => (
-            <li>
-              <span>
-                <a href={linkTo('disputes', id)}>{title}</a>
-                <small>{joinWithCommas(enterprise?.name, format.day(openedAt))}</small>
-              </span>
-              <span>{t(`dispute.list.statuses.${status}`)}</span>
-            </li>
-          ))}
-        </ul>
-      </>
-    ),
-    table: {
-      name: t('dispute.list.title'),
-      head: [
-        t('print.columns.day'),
-        t('purchase.fields.member'),
-        t('print.columns.action'),
-        t('common.reason'),
-        t('print.columns.amount'),
-        t('dispute.list.statusColumn'),
-      ],
-      rows: all.map(({ openedAt, enterprise, title, reason, amount, status }) => [
-        format.field(openedAt),
-        enterprise?.name,
-        title,
-        t(`dispute.reasons.${reason}`),
-        amount && Number(amount.amount),
-        t(`dispute.list.statuses.${status}`),
-      ]),
-    },
-  };
+  const title = t('dispute.list.title');
+  const statusOf = ({ status }: Listed) => t(`dispute.list.statuses.${status}`);
+  const body = (
+    <>
+      <PageHeader back={[linkTo('money'), t('navigation.to.money')]} title={title} />
+      <Table
+        name={title}
+        rows={all}
+        hasSearch={all.length > 8}
+        hasDownload
+        columns={{
+          action: {
+            label: t('change.field.action'),
+            value: (one) => one.title,
+            href: (one) => linkTo('disputes', one.id),
+          },
+          member: { label: t('change.field.enterpriseId'), value: (one) => one.enterprise?.name },
+          opened: { label: t('change.field.incurredAt'), value: (one) => ({ at: one.openedAt }) },
+          reason: { label: t('change.field.reason'), value: (one) => t(`dispute.reasons.${one.reason}`) },
+          amount: { label: t('change.field.amount'), value: (one) => one.amount },
+          status: {
+            label: t('dispute.list.statusColumn'),
+            value: statusOf,
+            cell: (one) => (
+              <Badge tone={['OPENED', 'MEDIATION'].includes(one.status) ? 'wait' : undefined}>{statusOf(one)}</Badge>
+            ),
+            place: 'full',
+          },
+        }}
+        empty={<EmptyState icon="check" title={t('dispute.list.empty')} />}
+      />
+    </>
+  );
+  return { title, body };
 }

@@ -1,3 +1,4 @@
+import { Card, Notice, Timeline } from '../../components';
 import type { MemberVisit } from '../../visit';
 import type { Dispute } from './query';
 
@@ -6,7 +7,7 @@ interface StatementsProps {
   readonly dispute: Dispute;
 }
 
-/** The status of a dispute, and all statements, the oldest first. */
+/** The status of a dispute, and all statements, the latest first. */
 export function Statements({ visit, dispute }: StatementsProps) {
   const { t, format, linkTo, who } = visit;
   const { status, reason, endsAt, statements, outcomes } = dispute;
@@ -19,40 +20,35 @@ export function Statements({ visit, dispute }: StatementsProps) {
     ]
       .filter(Boolean)
       .join('. ');
+  const said = statements.map(({ saidAt, saidBy, statement, evidence }) => ({
+    text: statement ?? t('common.erasedName'),
+    at: saidAt,
+    note: (
+      <>
+        {saidBy?.name ?? t('common.erasedName')}{' '}
+        {evidence?.path && <a href={evidence.path}>{t('approval.viewPaper')}</a>}
+      </>
+    ),
+  }));
+  const proposed = outcomes.map((outcome) => ({
+    text: (
+      <>
+        <b>{result(outcome)}</b> {outcome.grounds}
+      </>
+    ),
+    note: `${outcome.proposedBy?.name ?? t('common.erasedName')}, ${t(`dispute.outcomes.${outcome.status}`)}`,
+  }));
   return (
-    <section>
-      <h2>{t(`dispute.reasons.${reason}`)}</h2>
-      <p>{t(`dispute.statuses.${status}`, { until: format.lastDay(endsAt) })}</p>
+    <Card
+      title={t(`dispute.reasons.${reason}`)}
+      note={t(`dispute.statuses.${status}`, { until: format.lastDay(endsAt) })}
+    >
       {status === 'OPENED' && dispute.mediators.length === 0 && who.me?.roles.includes('COORDINATOR') && (
-        <p class="alert">
-          {t('dispute.noMediators')} <a href={linkTo('people')}>{t('people.title')}</a>
-        </p>
+        <Notice tone="bad">
+          {t('dispute.noMediators')} <a href={linkTo('people')}>{t('people.officers.title')}</a>
+        </Notice>
       )}
-      <ul class="rows">
-        {statements.map(({ saidAt, saidBy, statement, evidence }) => (
-          <li class="item">
-            <span class="wide">
-              {statement ?? t('common.erasedName')}
-              <small>
-                {saidBy?.name ?? t('common.erasedName')}, {format.day(saidAt)}{' '}
-                {evidence?.path && <a href={evidence.path}>{t('approval.viewPaper')}</a>}
-              </small>
-            </span>
-          </li>
-        ))}
-        {outcomes.map((outcome) => (
-          <li class="item">
-            <span class="wide">
-              <b>{result(outcome)}</b>
-              <br />
-              {outcome.grounds}
-              <small>
-                {outcome.proposedBy?.name ?? t('common.erasedName')}, {t(`dispute.outcomes.${outcome.status}`)}
-              </small>
-            </span>
-          </li>
-        ))}
-      </ul>
-    </section>
+      <Timeline entries={[...said, ...proposed].reverse()} />
+    </Card>
   );
 }

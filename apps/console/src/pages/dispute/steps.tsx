@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { SelectField, LongTextField, MoneyField, MutationForm, EvidenceField, Checkbox } from '../../forms';
+import { Card, Checkbox, EvidenceField, Form, LongTextField, MoneyField, SelectField } from '../../components';
 import { useVisit, type Firm, type MemberVisit } from '../../visit';
 import { NextSteps } from '../next-steps';
 import type { Dispute } from './query';
@@ -8,9 +8,12 @@ import type { Dispute } from './query';
 export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly lineId: string }) {
   const { t } = useVisit();
   return (
-    <section>
-      <h2>{t('dispute.title')}</h2>
-      <MutationForm mutation="openDispute" values={{ lineId, enterpriseId: firm.id }} class="line">
+    <Card title={t('dispute.title')} note={t('dispute.help')}>
+      <Form
+        mutation="openDispute"
+        values={{ lineId, enterpriseId: firm.id }}
+        submit={t('dispute.submit', { firm: firm.name })}
+      >
         <SelectField
           name="reason"
           label={t('common.reason')}
@@ -18,10 +21,8 @@ export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly li
         />
         <LongTextField name="statement" label={t('dispute.statementLabel')} />
         <EvidenceField />
-        <button class="do">{t('dispute.submit', { firm: firm.name })}</button>
-        <p class="small wide">{t('dispute.help')}</p>
-      </MutationForm>
-    </section>
+      </Form>
+    </Card>
   );
 }
 
@@ -63,9 +64,9 @@ export function Steps({ visit, dispute }: { readonly visit: MemberVisit; readonl
                 currency={amount.currency}
               />
             )}
-            <span class="wide">
-              <Checkbox name="excused">{t('dispute.excused')}</Checkbox>
-            </span>
+
+            <Checkbox name="excused">{t('dispute.excused')}</Checkbox>
+
             <LongTextField name="grounds" label={t('common.reason')} />
           </>
         );

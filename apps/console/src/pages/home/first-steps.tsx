@@ -55,7 +55,7 @@ export async function firstSteps({ t, linkTo, query, who }: MemberVisit): Promis
     {
       isDone: has.suppliers?.nodes.some(({ status }) => status === 'ACTIVE'),
       title: t('firstSteps.supplier'),
-      href: linkTo('people', 'suppliers'),
+      href: linkTo('members', 'suppliers'),
     },
     {
       isDone: Boolean(has.jointActions?.nodes.length),

@@ -1,13 +1,14 @@
 import type { ResultOf } from 'gql.tada';
 import { renderSVG } from 'uqr';
 import { graphql } from '../../api/graphql';
-import { MutationForm } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
+import { Card, EmptyState, Notice, Table } from '../../components';
+import type { PageContent } from '../../frame';
 import { keepsBooks, type MemberVisit } from '../../visit';
 import { representedBy, sheetFields, type Sheet } from './approve-codes';
 import { currentMandates } from './current-mandates';
-import { AllOrNone, NextNames, Search } from './search';
+import { NextNames, Search } from './search';
 import { Send } from './send';
+import { SettingsHeader } from './tabs';
 import { tellApart } from './tell-apart';
 
 const document = graphql(
@@ -62,7 +63,7 @@ type Data = ResultOf<typeof document>;
  * sends one half of every code, from their own phone or on paper.
  */
 export async function codes(visit: MemberVisit): Promise<PageContent> {
-  const { t, format, linkTo, address, who } = visit;
+  const { t, format, address, who } = visit;
   const data = await visit.query(document, {
     search: address.searchParams.get('q'),
     after: address.searchParams.get('after'),
@@ -77,27 +78,27 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
     title: t('people.codes.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('people'), t('people.title')]} title={t('people.codes.title')} />
+        <SettingsHeader visit={visit} title={t('people.codes.title')} />
         {address.searchParams.has('entered') && (
-          <p>
-            <b>{t('people.import.done', { entered: entered!, updated: updated! })}</b>
-          </p>
+          <Notice tone="good">{t('people.import.done', { entered: entered!, updated: updated! })}</Notice>
         )}
         {data.expiredSignInCodes && (
-          <p class="alert">
+          <Notice>
             {t('people.codes.expired', {
               count: data.expiredSignInCodes.persons.length,
               day: format.day(data.expiredSignInCodes.expiredAt),
             })}
-          </p>
+          </Notice>
         )}
         {ownUnapprovedSheets.map(({ persons }) => (
-          <p>
-            <b>{t('people.codes.awaitingApproval', { count: persons.length })}</b>
-          </p>
+          <Notice tone="wait">{t('people.codes.awaitingApproval', { count: persons.length })}</Notice>
         ))}
         {sheets.map((sheet) => sheet.codes && <Halves visit={visit} sheet={sheet} />)}
-        {sheets.length === 0 && !keepsBooks(visit) && <p>{t('people.codes.empty')}</p>}
+        {sheets.length === 0 && !keepsBooks(visit) && (
+          <Card isFlush>
+            <EmptyState icon="phone" title={t('people.codes.empty')} />
+          </Card>
+        )}
         {keepsBooks(visit) && <Prepare visit={visit} data={data} sheets={sheets} />}
       </>
     ),
@@ -118,26 +119,31 @@ function Halves({ visit, sheet }: { readonly visit: MemberVisit; readonly sheet:
     // Several people may share a phone, so the link contains the end of the person's id. It reveals nothing else.
     link: `${address.origin}/enter/${half}?of=${person?.id.slice(-6) ?? ''}`,
   }));
-  if (all.length === 0) return <p>{t('people.codes.signedInCount', { count: signedIn, all: codes.length })}</p>;
+  if (all.length === 0)
+    return <Notice tone="good">{t('people.codes.signedInCount', { count: signedIn, all: codes.length })}</Notice>;
   return (
-    <section>
-      <h2>{t('people.codes.sendHelp', { day: format.lastDay(sheet.expiresAt!) })}</h2>
-      {signedIn > 0 && <p class="small">{t('people.codes.signedInCount', { count: signedIn, all: codes.length })}</p>}
-      <ul class="rows large">
-        {all.map(({ person, name, about, link }) => (
-          <li class="to">
-            <span>
-              {name}
-              <small>{about}</small>
-            </span>
-            <Send
-              to={person}
-              text={t('people.codes.message', { name, association: who.association?.name ?? '', link })}
-              subject={t('signIn.title')}
-            />
-          </li>
-        ))}
-      </ul>
+    <>
+      <Table
+        name={t('people.codes.title')}
+        title={t('people.codes.sendHelp', { day: format.lastDay(sheet.expiresAt!) })}
+        note={signedIn > 0 && t('people.codes.signedInCount', { count: signedIn, all: codes.length })}
+        rows={all}
+        pageSize={Infinity}
+        columns={{
+          name: { label: t('people.name'), value: (one) => one.name, note: (one) => one.about },
+          send: {
+            label: t('people.codes.send'),
+            place: 'end',
+            cell: ({ person, name, link }) => (
+              <Send
+                to={person}
+                text={t('people.codes.message', { name, association: who.association?.name ?? '', link })}
+                subject={t('signIn.title')}
+              />
+            ),
+          },
+        }}
+      />
       <details>
         <summary>{t('people.codes.print')}</summary>
         <ul class="codes">
@@ -155,7 +161,7 @@ function Halves({ visit, sheet }: { readonly visit: MemberVisit; readonly sheet:
           ))}
         </ul>
       </details>
-    </section>
+    </>
   );
 }
 
@@ -165,40 +171,29 @@ interface PrepareProps {
   readonly sheets: readonly Sheet[];
 }
 
-/** The form to ask for codes. The parameter `all` of the address says who is ticked: `people`, `members` or `none`. */
+/** The form to ask for codes. The parameter `all` of the address ticks all `people`, or offers and ticks only `members`. */
 function Prepare({ visit, data, sheets }: PrepareProps) {
   const { t, address } = visit;
   const ticked = address.searchParams.get('all');
-  const all = needingCodes(visit, data, sheets);
+  const all = needingCodes(visit, data, sheets).filter(({ isOfficer }) => ticked !== 'members' || !isOfficer);
   return (
-    <section>
-      <h2>{t('people.codes.choosePeople')}</h2>
-      <p class="small">{t('people.codes.twoPeopleHelp')}</p>
-      <Search visit={visit} found={all.length} />
-      {all.length > 0 && <AllOrNone visit={visit} isTicked={ticked === 'people' || ticked === 'members'} />}
-      <MutationForm mutation="prepareSignInSheet" then={address.pathname}>
-        <ul class="rows large who">
-          {all.map(({ id, name, as, isOfficer }) => (
-            <li>
-              <label>
-                <input
-                  type="checkbox"
-                  name="personIds"
-                  value={id}
-                  checked={ticked === 'people' || (ticked === 'members' && !isOfficer)}
-                />{' '}
-                {name}
-                <small>{as}</small>
-              </label>
-            </li>
-          ))}
-        </ul>
-        <NextNames visit={visit} page={data.enterprises?.pageInfo} />
-        <div class="foot">
-          <button class="do">{t('people.codes.submit')}</button>
-        </div>
-      </MutationForm>
-    </section>
+    <>
+      <Card title={t('people.codes.choosePeople')} note={t('people.codes.twoPeopleHelp')}>
+        <Search visit={visit} found={all.length} />
+      </Card>
+      {all.length > 0 && (
+        <Table
+          name={t('people.codes.choosePeople')}
+          rows={all}
+          pageSize={Infinity}
+          select={{ name: 'personIds', value: (one) => one.id, isTicked: ticked === 'people' || ticked === 'members' }}
+          form={{ mutation: 'prepareSignInSheet', then: address.pathname }}
+          buttons={<button class="primary">{t('people.codes.submit')}</button>}
+          columns={{ name: { label: t('people.name'), value: (one) => one.name, note: (one) => one.as } }}
+        />
+      )}
+      <NextNames visit={visit} page={data.enterprises?.pageInfo} />
+    </>
   );
 }
 

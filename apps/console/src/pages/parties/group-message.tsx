@@ -1,3 +1,4 @@
+import { Card, Row, Stack } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
 
 interface GroupMessageProps {
@@ -8,30 +9,34 @@ interface GroupMessageProps {
 
 /** A text for the members’ WhatsApp group, to copy or to send from the viewer’s own phone. */
 export const GroupMessage = ({ visit: { t }, text }: GroupMessageProps) => (
-  <section>
+  <Card>
     <details>
       <summary>{t('people.groupMessage.title')}</summary>
-      <div class="line">
+      <Stack isTight>
         <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
-        <a class="button" target="_blank" rel="noreferrer" href={`https://wa.me/?text=${encodeURIComponent(text)}`}>
-          WhatsApp
-        </a>
-      </div>
+        <Row>
+          <a class="btn" target="_blank" rel="noreferrer" href={`https://wa.me/?text=${encodeURIComponent(text)}`}>
+            WhatsApp
+          </a>
+        </Row>
+      </Stack>
     </details>
-  </section>
+  </Card>
 );
 
 /** A text with a button that copies it. */
 export const TextToCopy = ({ label, text }: { readonly label: string; readonly text: string }) => (
   <>
-    <label class="wide">
+    <label class="field">
       {label}
       <textarea readonly rows={5}>
         {text}
       </textarea>
     </label>
-    <button type="button" data-copy={text}>
-      {useVisit().t('people.groupMessage.copy')}
-    </button>
+    <Row>
+      <button type="button" data-copy={text}>
+        {useVisit().t('people.groupMessage.copy')}
+      </button>
+    </Row>
   </>
 );

@@ -1,10 +1,11 @@
 // The page on which two people sign out somebody who has lost their phone, and on which members can object.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { MutationForm, SelectField } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
+import { Card, Figure, Form, Notice, SelectField } from '../../components';
+import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import type { ToDo } from '../to-do';
+import { SettingsHeader } from './tabs';
 
 export const lostPhoneFields = graphql(`
   fragment LostPhoneFields on LostPhone {
@@ -81,19 +82,18 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
     title: t('lostPhone.title'),
     body: (
       <>
-        <PageHeader title={t('lostPhone.title')} />
+        <SettingsHeader visit={visit} title={t('lostPhone.title')} />
         {lostPhones?.map((report) => (
           <Reported visit={visit} report={report} />
         ))}
-        <section>
+        <Card>
           <p>{t('lostPhone.help')}</p>
           {mayReport && (
-            <MutationForm mutation="reportLostPhone" class="line">
+            <Form mutation="reportLostPhone" submit={t('lostPhone.report')}>
               <SelectField name="personId" label={t('lostPhone.person')} options={{ '': '', ...others }} required />
-              <button class="do">{t('lostPhone.report')}</button>
-            </MutationForm>
+            </Form>
           )}
-        </section>
+        </Card>
       </>
     ),
   };
@@ -103,27 +103,23 @@ function Reported({ visit, report }: { readonly visit: MemberVisit; readonly rep
   const { t } = visit;
   const values = { personId: report.person?.id, reportId: report.id };
   return (
-    <section>
-      <p>
-        <b>{reportInWords(visit, report)}</b>
-      </p>
+    <Card>
+      <Notice tone="wait">{reportInWords(visit, report)}</Notice>
       {report.half && (
-        <p>
-          {t('lostPhone.half')} <b class="code">{report.half}</b>
-        </p>
+        <div>
+          {t('lostPhone.half')} <Figure value={report.half} />
+        </div>
       )}
       {report.mayConfirm && (
-        <MutationForm mutation="confirmLostPhone" values={values}>
+        <Form mutation="confirmLostPhone" values={values} submit={t('lostPhone.confirm')}>
           <p>{t('lostPhone.confirmHelp')}</p>
-          <button class="do">{t('lostPhone.confirm')}</button>
-        </MutationForm>
+        </Form>
       )}
       {report.mayCancel && (
-        <MutationForm mutation="cancelLostPhone" values={values}>
-          <p class="small">{t('lostPhone.cancelHelp')}</p>
-          <button>{t('lostPhone.cancel')}</button>
-        </MutationForm>
+        <Form mutation="cancelLostPhone" values={values} submit={t('lostPhone.cancel')} look="plain">
+          <small>{t('lostPhone.cancelHelp')}</small>
+        </Form>
       )}
-    </section>
+    </Card>
   );
 }

@@ -1,15 +1,33 @@
+// All members: their contact persons, how they take part, and what they owe.
 import type { ResultOf } from 'gql.tada';
-import { entriesFor } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
-import { currentMandates } from './current-mandates';
-import { NextNames, Search } from './search';
+import { Badge, EmptyState, LinkButton, pageOf, Table, type Column } from '../../components';
+import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join-with-commas';
+import { keepsBooks, type MemberVisit } from '../../visit';
+import { currentMandates } from './current-mandates';
+import { isCoordinator, MembersHeader, Phone } from './tabs';
 
 const document = graphql(`
-  query Members($search: String, $after: String) {
-    enterprises(first: 100, after: $after, membership: MEMBER, search: $search, byName: true) {
+  query Members(
+    $first: Int!
+    $after: String
+    $search: String
+    $membership: Membership
+    $only: EnterpriseFilter
+    $orderBy: EnterpriseOrder
+    $descending: Boolean
+    $hasFigures: Boolean!
+  ) {
+    enterprises(
+      first: $first
+      after: $after
+      search: $search
+      membership: $membership
+      only: $only
+      orderBy: $orderBy
+      descending: $descending
+    ) {
       totalCount
       pageInfo {
         hasNextPage
@@ -18,6 +36,7 @@ const document = graphql(`
       nodes {
         id
         name
+        memberNumber
         village
         mandates {
           end
@@ -28,82 +47,149 @@ const document = graphql(`
             phone
           }
         }
+        participation @include(if: $hasFigures) {
+          invited
+          committed
+          obligations {
+            k
+            n
+          }
+        }
+        owed @include(if: $hasFigures) {
+          open {
+            amount
+            currency
+          }
+          overdue {
+            amount
+            currency
+          }
+        }
       }
     }
   }
 `);
 
-type Enterprise = NonNullable<ResultOf<typeof document>['enterprises']>['nodes'][number];
+type Member = NonNullable<ResultOf<typeof document>['enterprises']>['nodes'][number];
+type Columns = Readonly<Record<string, Column<Member>>>;
 
-/** All members by name, each with its delegates. */
+const orders = { name: 'NAME', tookPart: 'TOOK_PART', record: 'RELIABILITY', owed: 'OWED' } as const;
+const selections = ['OWING', 'OVERDUE', 'NOT_TAKEN_PART'] as const;
+
 export async function members(visit: MemberVisit): Promise<PageContent> {
-  const { t, linkTo, who, address } = visit;
-  const search = address.searchParams.get('q');
-  const loadPage = async (after: string | null) => (await visit.query(document, { search, after })).enterprises;
-  const enterprises = await loadPage(address.searchParams.get('after'));
-  // The downloaded table has all members, and not only those on this page.
-  const listEntries = await entriesFor(address, enterprises, loadPage);
-  const { nodes = [], totalCount, pageInfo } = enterprises ?? {};
-  const isCoordinator = who.me?.roles.includes('COORDINATOR');
-  const isEmpty = nodes.length === 0 && !search;
+  const { t, linkTo, address } = visit;
+  // The file has plain columns and no figures, so that it can be imported again.
+  const isFile = address.searchParams.has('download');
+  const seesFigures = keepsBooks(visit);
+  const sortable = seesFigures ? (Object.keys(orders) as (keyof typeof orders)[]) : (['name'] as const);
+  const offered = seesFigures ? selections : [];
+  const rows = await pageOf(visit, async (asked, { show, sort }) => {
+    const order = sortable.find((one) => one === sort?.replace(/^-/, ''));
+    const { enterprises } = await visit.query(document, {
+      ...asked,
+      membership: show === 'FORMER' ? 'FORMER' : 'MEMBER',
+      only: offered.find((one) => one === show) ?? null,
+      orderBy: orders[order ?? 'name'],
+      descending: Boolean(order && sort?.startsWith('-')),
+      hasFigures: seesFigures && !isFile,
+    });
+    return enterprises;
+  });
+  const filters = (['ALL', ...offered, 'FORMER'] as const).map(
+    (one) => [one, { label: t(`people.members.filters.${one}`) }] as const,
+  );
+  const isNew = rows.nodes.length === 0 && address.search === '';
+  const actions = isCoordinator(visit) && (
+    <>
+      <LinkButton href={linkTo('members', 'import')} look={isNew ? 'primary' : undefined}>
+        {t('people.members.import')}
+      </LinkButton>
+      <LinkButton href={linkTo('members', 'new')} look={isNew ? undefined : 'primary'} icon="add">
+        {t('people.members.add')}
+      </LinkButton>
+    </>
+  );
+  const title = t('people.members.title');
+  const body = (
+    <>
+      <MembersHeader
+        visit={visit}
+        title={title}
+        note={t('people.members.count', { count: rows.totalCount ?? 0 })}
+        actions={actions}
+      />
+      <Table
+        name={title}
+        rows={rows}
+        hasSearch
+        hasDownload
+        {...(!isNew && { filters: Object.fromEntries(filters) })}
+        sort="name"
+        sortable={sortable}
+        columns={isFile ? fileColumns(visit) : { ...contactColumns(visit), ...(seesFigures && figureColumns(visit)) }}
+        empty={<EmptyState icon="people" title={t('people.members.empty')} />}
+      />
+    </>
+  );
+  return { title, body };
+}
+
+function contactColumns(visit: MemberVisit): Columns {
+  const { t, linkTo } = visit;
+  const note = (one: Member) => {
+    const mandates = currentMandates(visit, one);
+    // A coordinator entered the contact person, and no second person has approved it yet.
+    const isWaiting = mandates[0]?.given === 'RECORDED_ON_BEHALF';
+    const names = mandates.map(({ person }) => person?.name ?? t('common.erasedName'));
+    return joinWithCommas(...names, one.village, isWaiting && t('people.awaitingApproval'));
+  };
   return {
-    title: t('people.members.title'),
-    body: (
-      <>
-        <PageHeader
-          back={[linkTo('people'), t('people.title')]}
-          title={isEmpty ? t('people.members.empty') : t('people.members.count', { count: totalCount ?? 0 })}
-        />
-        {isCoordinator && (
-          <p class="line">
-            <a class={isEmpty ? 'button do' : 'button'} href={linkTo('members', 'import')}>
-              {t('people.members.import')}
-            </a>
-            <a class="button" href={linkTo('members', 'new')}>
-              {t('people.members.add')}
-            </a>
-          </p>
-        )}
-        {!isEmpty && (
-          <section>
-            <Search visit={visit} found={nodes.length} />
-            <ul class="rows large">
-              {nodes.map((one) => (
-                <Row visit={visit} one={one} />
-              ))}
-            </ul>
-            <NextNames visit={visit} page={pageInfo} />
-          </section>
-        )}
-      </>
-    ),
-    table: {
-      name: t('people.members.title'),
-      head: [t('people.name'), t('people.village'), t('people.members.delegate'), t('people.phone')],
-      rows: listEntries.map((one) => {
-        const people = currentMandates(visit, one).map(({ person }) => person);
-        const names = joinWithCommas(...people.map((person) => person?.name));
-        const phones = joinWithCommas(...people.map((person) => person?.phone));
-        return [one.name, one.village, names, phones];
-      }),
+    name: {
+      label: t('people.name'),
+      value: (one) => one.name ?? t('common.erasedName'),
+      href: (one) => linkTo('members', one.id),
+      note,
+    },
+    phone: {
+      label: t('people.phone'),
+      cell: (one) => <Phone number={currentMandates(visit, one)[0]?.person?.phone} />,
+      place: 'full',
     },
   };
 }
 
-function Row({ visit, one }: { readonly visit: MemberVisit; readonly one: Enterprise }) {
-  const { t, linkTo } = visit;
-  const delegates = currentMandates(visit, one);
-  const [first] = delegates;
-  // A coordinator entered the delegate, and no second person has confirmed it yet.
-  const isWaiting = first?.given === 'RECORDED_ON_BEHALF';
-  const delegateNames = delegates.map(({ person }) => person?.name ?? t('common.erasedName')).join(', ');
-  return (
-    <li>
-      <span>
-        <a href={linkTo('members', one.id)}>{one.name ?? t('common.erasedName')}</a>
-        <small>{joinWithCommas(delegateNames, one.village, isWaiting && t('people.awaitingApproval'))}</small>
-      </span>
-      {first?.person?.phone && <a href={`tel:${first.person.phone}`}>{first.person.phone}</a>}
-    </li>
-  );
+const figureColumns = ({ t, format }: MemberVisit): Columns => ({
+  tookPart: {
+    label: t('people.members.tookPart'),
+    cell: ({ participation: part }) =>
+      part?.invited ? t('home.countOf', { count: part.committed, all: part.invited }) : '–',
+  },
+  record: {
+    label: t('people.members.record'),
+    cell: ({ participation }) =>
+      t('people.members.kept', { count: participation?.obligations.k ?? 0, all: participation?.obligations.n ?? 0 }),
+  },
+  owed: {
+    label: t('people.members.owes'),
+    value: ({ owed }) => owed?.open,
+    note: ({ owed }) =>
+      owed &&
+      Number(owed.overdue.amount) > 0 && (
+        <Badge tone="bad">{t('people.members.overdue', { amount: format.exact(owed.overdue) })}</Badge>
+      ),
+    place: 'key',
+  },
+});
+
+function fileColumns(visit: MemberVisit): Columns {
+  const { t } = visit;
+  const ofPeople = (field: 'name' | 'phone') => (one: Member) =>
+    joinWithCommas(...currentMandates(visit, one).map(({ person }) => person?.[field]));
+  return {
+    name: { label: t('people.name'), value: (one) => one.name },
+    number: { label: t('people.members.number'), value: (one) => one.memberNumber },
+    village: { label: t('people.village'), value: (one) => one.village },
+    person: { label: t('people.members.delegate'), value: ofPeople('name') },
+    phone: { label: t('people.phone'), value: ofPeople('phone') },
+  };
 }

@@ -1,7 +1,9 @@
 import { graphql } from '../../api/graphql';
-import { PageHeader, type PageContent } from '../../frame';
+import { Notice, Table } from '../../components';
+import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { joinWithCommas } from '../../texts/join-with-commas';
+import { Phone, SettingsHeader } from './tabs';
 
 const document = graphql(`
   query Messages {
@@ -23,7 +25,7 @@ const document = graphql(`
 
 /** The newest message to each person. People whom messages do not reach come first. */
 export async function messages(visit: MemberVisit): Promise<PageContent> {
-  const { t, linkTo, format } = visit;
+  const { t } = visit;
   const { messages: all } = await visit.query(document, {});
   // An installation without a message service reaches nobody. The page says so once, and not for each person.
   const sendsNone = all?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
@@ -31,25 +33,27 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
     title: t('people.messages.title'),
     body: (
       <>
-        <PageHeader back={[linkTo('people'), t('people.title')]} title={t('people.messages.title')} />
-        {sendsNone && <p>{t('people.messages.obstacles.NO_SERVICE')}</p>}
-        <ul class="rows large">
-          {(all ?? []).map(({ obstacle, writtenAt, person, subjects }) => (
-            <li>
-              <span>
-                {person?.name ?? t('common.erasedName')}
-                <small>
-                  {joinWithCommas(
-                    !sendsNone && obstacle && t(`people.messages.obstacles.${obstacle}`),
-                    writtenAt && `${format.day(writtenAt)}, ${format.time(writtenAt)}`,
-                    ...(subjects ?? []).map((one) => one && 'title' in one && one.title),
-                  )}
-                </small>
-              </span>
-              {person?.phone && <a href={`tel:${person.phone}`}>{person.phone}</a>}
-            </li>
-          ))}
-        </ul>
+        <SettingsHeader visit={visit} title={t('people.messages.title')} />
+        {sendsNone && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
+        <Table
+          name={t('people.messages.title')}
+          rows={all ?? []}
+          hasSearch
+          columns={{
+            name: {
+              label: t('people.name'),
+              value: ({ person }) => person?.name ?? t('common.erasedName'),
+              note: ({ obstacle }) => !sendsNone && obstacle && t(`people.messages.obstacles.${obstacle}`),
+            },
+            last: {
+              label: t('people.messages.last'),
+              value: ({ writtenAt }) => (writtenAt ? { at: writtenAt } : null),
+              note: ({ subjects }) =>
+                joinWithCommas(...(subjects ?? []).map((one) => one && 'title' in one && one.title)),
+            },
+            phone: { label: t('people.phone'), cell: ({ person }) => <Phone number={person?.phone} /> },
+          }}
+        />
       </>
     ),
   };

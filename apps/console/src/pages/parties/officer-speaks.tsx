@@ -1,4 +1,4 @@
-import { EvidenceField, MutationForm, SelectByName } from '../../forms';
+import { EvidenceField, FoldedForm, SelectByName } from '../../components';
 import { useVisit } from '../../visit';
 
 /** What a mandate allows if it is not limited. */
@@ -17,13 +17,17 @@ export function OfficerSpeaks({ enterpriseId, officers, speaking }: OfficerSpeak
   const others = officers.flatMap((one) => (one && !speaking.includes(one.id) ? [one] : []));
   if (others.length === 0) return null;
   return (
-    <MutationForm mutation="appointDelegate" class="line" values={{ enterpriseId }}>
-      <SelectByName name="personId" label={t('people.members.officerAsDelegate')} of={others} />
+    <FoldedForm
+      title={t('people.members.officerAsDelegate')}
+      submit={t('common.save')}
+      mutation="appointDelegate"
+      values={{ enterpriseId }}
+    >
+      <SelectByName name="personId" label={t('people.officers.officer')} of={others} />
       {allScopes.map((scope) => (
         <input type="hidden" name="scopes" value={scope} />
       ))}
       <EvidenceField label={t('people.members.paper')} required />
-      <button>{t('people.save')}</button>
-    </MutationForm>
+    </FoldedForm>
   );
 }

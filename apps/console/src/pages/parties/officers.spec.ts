@@ -13,13 +13,13 @@ describe('The list of officers', () => {
     const forms = (await page(role, { ...role, awaits: true, clusters: [{ name: 'Ambo' }] })).match(
       /<form.*?<\/form>/g,
     )!;
-    const taken = forms.filter((form) => form.includes('Take the role back'));
+    const taken = forms.filter((form) => form.includes('Remove role'));
     expect(taken.map((form) => form.includes('name="onlyProposed" value="true"'))).toEqual([false, true]);
   });
 
   it('leaves out roles that have ended', async () => {
     const ends = (end: string) => page({ ...role, end });
     const shownNames = [await ends('2026-03-02T00:00:00Z'), await ends('2026-02-28T00:00:00Z')];
-    expect(shownNames.map((html) => html.includes('Sara<small>coordinator'))).toEqual([true, false]);
+    expect(shownNames.map((html) => />Sara<\/th><td[^>]*>coordinator/.test(html))).toEqual([true, false]);
   });
 });

@@ -1,10 +1,11 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { SelectField, Field, FoldedForm, MutationForm } from '../../forms';
-import { PageHeader, type PageContent } from '../../frame';
+import { Badge, Card, Field, FoldedForm, Form, SelectField, Stack, Table } from '../../components';
+import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { currentMandates } from './current-mandates';
 import { Search } from './search';
+import { isCoordinator, Phone, SettingsHeader } from './tabs';
 import { joinWithCommas } from '../../texts/join-with-commas';
 
 /** The roles that are given on this page. An auditor needs a purpose and an end date, which it does not ask for. */
@@ -39,9 +40,6 @@ const document = graphql(`
           phone
         }
       }
-    }
-    members: enterprises(first: 1, membership: MEMBER) {
-      totalCount
     }
     enterprises(first: 100, membership: MEMBER, byName: true, search: $search) {
       nodes {
@@ -88,52 +86,21 @@ interface Parts {
   readonly former: ResultOf<typeof formerDocument>['person'];
 }
 
-/** The officers, what a second person has to confirm about people, and links to the other pages about people. */
+/** The officers with their roles, and the forms to give somebody a role. */
 export async function officers(visit: MemberVisit): Promise<PageContent> {
-  const { t, linkTo, address } = visit;
+  const { t, address } = visit;
   const data = await visit.query(document, { search: address.searchParams.get('q') });
   const id = address.searchParams.get('former');
   const former = id ? (await visit.query(formerDocument, { id })).person : null;
-  return {
-    title: t('people.title'),
-    body: (
-      <>
-        <PageHeader title={t('people.title')} />
-        <div class="side">
-          <ul class="rows large">
-            <li>
-              <a href={linkTo('members')}>{t('people.members.count', { count: data.members?.totalCount ?? 0 })}</a>
-            </li>
-            <li>
-              <a href={linkTo('people', 'codes')}>{t('people.codes.title')}</a>
-            </li>
-            <li>
-              <a href={linkTo('people', 'lost-phone')}>{t('lostPhone.title')}</a>
-            </li>
-            {visit.who.me?.roles.length !== 0 && (
-              <li>
-                <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>
-              </li>
-            )}
-            {visit.who.me?.roles.includes('COORDINATOR') &&
-              (['messages', 'settings'] as const).map((page) => (
-                <li>
-                  <a href={linkTo('people', page)}>{t(`people.${page}.title`)}</a>
-                </li>
-              ))}
-          </ul>
-          <div>
-            <Roles visit={visit} data={data} former={former} />
-          </div>
-        </div>
-      </>
-    ),
-    table: {
-      name: t('people.officers.title'),
-      head: [t('people.name'), t('people.officers.role'), t('people.phone')],
-      rows: currentRoles(visit, data).map(({ person, role }) => [person?.name, t(`role.${role}`), person?.phone]),
-    },
-  };
+  const title = t('people.officers.title');
+  const body = (
+    <>
+      <SettingsHeader visit={visit} title={title} />
+      <Roles visit={visit} data={data} />
+      {isCoordinator(visit) && <Appoint visit={visit} data={data} former={former} />}
+    </>
+  );
+  return { title, body };
 }
 
 /** The API also lists roles that have ended, which can be given again. */
@@ -148,42 +115,44 @@ const officersIn = ({ t }: MemberVisit, { association }: Data): Readonly<Record<
     ),
   );
 
-function Roles({ visit, data, former }: Parts) {
-  const { t, who, address } = visit;
-  const isCoordinator = who.me?.roles.includes('COORDINATOR');
+function Roles({ visit, data }: Omit<Parts, 'former'>) {
+  const { t, address } = visit;
   return (
-    <section>
-      <h2>{t('people.officers.title')}</h2>
-      <ul class="rows large">
-        {currentRoles(visit, data).map(({ role, person, awaits: awaitsConfirmation, clusters, actions }) => (
-          <li>
-            <span>
-              {person?.name ?? t('common.erasedName')}
-              <small>
-                {joinWithCommas(
-                  t(`role.${role}`),
-                  ...clusters.map((one) => one?.name),
-                  ...actions.map((one) => one?.title),
-                  awaitsConfirmation && t('people.awaitingApproval'),
-                )}
-              </small>
-            </span>
-            {person?.phone ? <a href={`tel:${person.phone}`}>{person.phone}</a> : <span />}
-            {isCoordinator && person && (
-              <MutationForm
-                mutation="revokeRole"
-                // A person can have a role whose new version still waits. Only the new version is then taken back.
-                values={{ personId: person.id, role, ...(awaitsConfirmation && { onlyProposed: 'true' }) }}
-                then={`${address.pathname}?former=${person.id}`}
-              >
-                <button class="link">{t('people.officers.revoke')}</button>
-              </MutationForm>
-            )}
-          </li>
-        ))}
-      </ul>
-      {isCoordinator && <Appoint visit={visit} data={data} former={former} />}
-    </section>
+    <Table
+      name={t('people.officers.title')}
+      rows={currentRoles(visit, data)}
+      hasDownload
+      columns={{
+        name: { label: t('people.name'), value: ({ person }) => person?.name ?? t('common.erasedName') },
+        role: {
+          label: t('people.officers.role'),
+          value: ({ role, clusters, actions }) =>
+            joinWithCommas(t(`role.${role}`), ...clusters.map((one) => one?.name), ...actions.map((one) => one?.title)),
+          note: ({ awaits }) => awaits && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>,
+        },
+        phone: {
+          label: t('people.phone'),
+          value: ({ person }) => person?.phone,
+          cell: ({ person }) => <Phone number={person?.phone} />,
+        },
+        remove: isCoordinator(visit) &&
+          !address.searchParams.has('download') && {
+            label: t('people.officers.revoke'),
+            place: 'end',
+            cell: ({ person, role, awaits }) =>
+              person && (
+                <Form
+                  mutation="revokeRole"
+                  // A person can have a role whose new version still waits. Only the new version is then taken back.
+                  values={{ personId: person.id, role, ...(awaits && { onlyProposed: 'true' }) }}
+                  then={`${address.pathname}?former=${person.id}`}
+                  submit={t('people.officers.revoke')}
+                  look="plain"
+                />
+              ),
+          },
+      }}
+    />
   );
 }
 
@@ -210,31 +179,31 @@ function Appoint({ visit, data, former }: Parts) {
   const clusters = anyOf((data.clusters?.nodes ?? []).map(({ id, name }) => [id, name]));
   const actions = anyOf((data.jointActions?.nodes ?? []).map(({ id, title }) => [id, title]));
   return (
-    <>
-      <details open={isSearched || former !== null}>
+    <Card>
+      <details open={isSearched || former !== null || visit.refused?.form.has('role')}>
         <summary>{t('people.officers.add')}</summary>
-        <Search visit={visit} found={Object.keys(people).length} label={t('people.officers.search')} />
-        <MutationForm mutation="grantRole" class="line" then={address.pathname}>
-          <SelectField name="personId" label={t('people.officers.person')} options={offered} required />
-          <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
-          <SelectField
-            name="predecessorId"
-            label={t('people.officers.predecessor')}
-            options={{ '': '–', ...holders }}
-          />
-          <SelectField name="clusterIds.0" label={t('purchase.open.cluster')} options={clusters} />
-          <SelectField name="actionIds.0" label={t('results.action')} options={actions} />
-          <button>{t('people.officers.submit')}</button>
-          <p class="small wide">{t('people.officers.help')}</p>
-        </MutationForm>
+        <Stack>
+          <Search visit={visit} found={Object.keys(people).length} label={t('people.officers.search')} />
+          <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
+            <SelectField name="personId" label={t('people.officers.person')} options={offered} required />
+            <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
+            <SelectField
+              name="predecessorId"
+              label={t('people.officers.predecessor')}
+              options={{ '': '–', ...holders }}
+            />
+            <SelectField name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />
+            <SelectField name="actionIds.0" label={t('people.officers.onlyAction')} options={actions} />
+            <small>{t('people.officers.help')}</small>
+          </Form>
+        </Stack>
       </details>
-      <FoldedForm title={t('people.officers.newPerson')} mutation="grantRole" class="line">
+      <FoldedForm title={t('people.officers.newPerson')} mutation="grantRole" submit={t('people.officers.submit')}>
         <Field name="person.name" label={t('people.name')} size={24} required />
         <Field name="person.phone" type="tel" label={t('people.phone')} size={20} />
         <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
         <SelectField name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
-        <button>{t('people.officers.submit')}</button>
       </FoldedForm>
-    </>
+    </Card>
   );
 }

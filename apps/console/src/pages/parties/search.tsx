@@ -1,3 +1,4 @@
+import { Field, LinkButton, Row } from '../../components';
 import { withParameter, type MemberVisit } from '../../visit';
 
 interface SearchProps {
@@ -14,10 +15,8 @@ export function Search({ visit: { t, address }, found, label = t('people.search.
   const search = address.searchParams.get(name) ?? '';
   return (
     <>
-      <form method="get" class="line search">
-        <label>
-          {label} <input type="search" name={name} id={name} value={search} autocomplete="off" />
-        </label>
+      <form method="get" class="inline">
+        <Field name={name} label={label} value={search} autocomplete="off" />
         <button>{t('people.search.submit')}</button>
       </form>
       {found === 0 && <p>{t('people.search.noMatch')}</p>}
@@ -50,9 +49,9 @@ const namesPerPage = 100;
 /** A link to the next names. */
 export const NextNames = ({ visit, page }: NextProps) =>
   page?.hasNextPage && page.endCursor ? (
-    <p>
-      <a class="button" href={withParameter(visit, 'after', page.endCursor)}>
+    <Row>
+      <LinkButton href={withParameter(visit, 'after', page.endCursor)}>
         {visit.t('people.nextPage', { count: namesPerPage })}
-      </a>
-    </p>
+      </LinkButton>
+    </Row>
   ) : null;

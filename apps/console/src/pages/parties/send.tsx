@@ -1,3 +1,5 @@
+import { Row } from '../../components';
+
 interface SendProps {
   readonly to: { readonly phone: string | null; readonly email: string | null } | null;
   readonly text: string;
@@ -13,9 +15,9 @@ export function Send({ to, text, subject }: SendProps) {
   // WhatsApp takes the number without its plus sign. For an SMS, some phones expect `?body` and others `&body`. All of
   // them understand `?&body`.
   return (
-    <span class="send">
+    <Row>
       <a
-        class="button"
+        class="btn"
         target="_blank"
         rel="noreferrer"
         href={`https://wa.me/${to?.phone?.slice(1) ?? ''}?text=${encodedText}`}
@@ -23,15 +25,15 @@ export function Send({ to, text, subject }: SendProps) {
         WhatsApp
       </a>
       {to?.phone && (
-        <a class="button" href={`sms:${to.phone}?&body=${encodedText}`}>
+        <a class="btn" href={`sms:${to.phone}?&body=${encodedText}`}>
           SMS
         </a>
       )}
       {to?.email && (
-        <a class="button" href={`mailto:${to.email}?subject=${encodeURIComponent(subject)}&body=${encodedText}`}>
+        <a class="btn" href={`mailto:${to.email}?subject=${encodeURIComponent(subject)}&body=${encodedText}`}>
           E-mail
         </a>
       )}
-    </span>
+    </Row>
   );
 }

@@ -1,0 +1,77 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+
+export const firmDocument = graphql(`
+  query Firm($id: ID!) {
+    association {
+      roles {
+        person {
+          id
+          name
+        }
+      }
+    }
+    enterprise(id: $id) {
+      id
+      name
+      village
+      memberNumber
+      membership
+      sector
+      plots {
+        plot
+        latitude
+        longitude
+      }
+      mandates {
+        id
+        end
+        endedAt
+        given
+        person {
+          id
+          name
+          phone
+          otherPhones
+          email
+          newPhone
+          newEmail
+        }
+      }
+      owed {
+        open {
+          amount
+          currency
+        }
+        overdue {
+          amount
+          currency
+        }
+      }
+      participation {
+        obligations {
+          k
+          n
+        }
+        invited
+        committed
+        paymentsOnTime {
+          k
+          n
+        }
+      }
+      savings {
+        basis
+        class
+        realised {
+          saving {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  }
+`);
+
+export type Enterprise = NonNullable<ResultOf<typeof firmDocument>['enterprise']>;
