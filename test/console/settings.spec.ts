@@ -1,10 +1,10 @@
-import { eventually } from '../journeys/client';
 import { SpawnedServer } from '../journeys/spawned-server';
-import { found } from '../journeys/village';
+import { found, type Village } from '../journeys/village';
 import { send, signIn, type Page } from './driver';
 
 describe('A coordinator and a treasurer', () => {
   let server: SpawnedServer;
+  let village: Village;
   let coordinator: Page;
   let treasurer: Page;
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
@@ -12,7 +12,7 @@ describe('A coordinator and a treasurer', () => {
 
   beforeAll(async () => {
     server = await SpawnedServer.here();
-    const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
+    village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
     [coordinator, treasurer] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
   });
   afterAll(() => server?.discard());
@@ -49,18 +49,18 @@ describe('A coordinator and a treasurer', () => {
     for (const name of ['Presser 0', 'Presser 1']) await coordinator.getByLabel(`Select ${name}`).check();
     await send(coordinator, 'Add selected members');
     await coordinator.getByRole('heading', { name: '2 members' }).waitFor();
-    const leader = await coordinator.getByLabel('Leader').first().locator('option').last().getAttribute('value');
-    await coordinator.getByLabel('Leader').first().selectOption(leader!);
+    await coordinator.getByLabel('Leader').first().selectOption(village.members[0]!.personId);
     await send(coordinator, 'Record election', { 'Term ends': '2026-12-31' });
 
     await open(treasurer, 'tasks');
     const election = treasurer.locator('article', { hasText: 'May do this' });
     for (const name of ['Presser 0', 'Presser 1']) expect(await election.innerText()).toContain(name);
     await election.getByRole('button', { name: 'Approve' }).click();
-    const page = await eventually(
-      () => coordinator.goto(address).then(() => text(coordinator)),
-      (shown) => !shown.includes('no leader'),
-    );
-    expect(page).toContain('until December 31');
+    // This leader signs in with a login, which the approver has to know.
+    await election.getByLabel('Their login').fill(village.members[0]!.login.subject);
+    await election.getByRole('button', { name: 'Approve' }).click();
+    await treasurer.getByText('You approved the request.').waitFor();
+    await coordinator.goto(address);
+    expect(await text(coordinator)).toContain('until December 31');
   });
 });

@@ -127,9 +127,15 @@ function Decision({
   const { t } = visit;
   const formFor = (verdict: 'FOR' | 'AGAINST') =>
     ({ mutation: 'decide', values: { 'decisions.0.proposalId': id, 'decisions.0.verdict': verdict }, then }) as const;
+  // Only the API knows whether a person signs in with a login, which the approver then has to name.
+  const needsLogin =
+    isRefused(visit, formFor('FOR')) && visit.refused!.reasons.some(({ code }) => code === 'SIGNS_IN_OTHERWISE');
   return (
     <footer>
-      <MutationForm {...formFor('FOR')} done={t('decision.approved')}>
+      <MutationForm {...formFor('FOR')} done={t('decision.approved')} {...(needsLogin && { class: 'form' })}>
+        {needsLogin && (
+          <Field name="decisions.0.login.subject" label={t('decision.login')} hint={t('decision.loginHelp')} required />
+        )}
         <button class={isDoubtful ? undefined : 'primary'}>{approve ?? t('decision.approve')}</button>
       </MutationForm>
       <details class="reject" open={isRefused(visit, formFor('AGAINST'))}>

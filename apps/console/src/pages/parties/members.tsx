@@ -1,6 +1,7 @@
 // All members: their contact persons, how they take part, and what they owe.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
 import { Badge, EmptyState, LinkButton, pageOf, Table, type Column } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join-with-commas';
@@ -93,7 +94,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       descending: Boolean(order && sort?.startsWith('-')),
       hasFigures: seesFigures && !isFile,
     });
-    return enterprises;
+    return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
   });
   const filters = (['ALL', ...offered, 'FORMER'] as const).map(
     (one) => [one, { label: t(`people.members.filters.${one}`) }] as const,
@@ -134,6 +135,13 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   return { title, body };
 }
 
+/** A role that is limited to a cluster shows the figures of its members only. */
+function withVisibleFigures(one: Member): Member {
+  const { id, name, memberNumber, village, mandates } = one;
+  const [participation = null, owed = null] = [unlessWithheld(() => one.participation), unlessWithheld(() => one.owed)];
+  return { id, name, memberNumber, village, mandates, participation, owed };
+}
+
 function contactColumns(visit: MemberVisit): Columns {
   const { t, linkTo } = visit;
   const note = (one: Member) => {
@@ -166,12 +174,12 @@ const figureColumns = ({ t, format }: MemberVisit): Columns => ({
   },
   record: {
     label: t('people.members.record'),
-    cell: ({ participation }) =>
-      t('people.members.kept', { count: participation?.obligations.k ?? 0, all: participation?.obligations.n ?? 0 }),
+    cell: ({ participation: part }) =>
+      part ? t('people.members.kept', { count: part.obligations.k, all: part.obligations.n }) : '–',
   },
   owed: {
     label: t('people.members.owes'),
-    value: ({ owed }) => owed?.open,
+    value: ({ owed }) => owed?.open ?? '–',
     note: ({ owed }) =>
       owed &&
       Number(owed.overdue.amount) > 0 && (
