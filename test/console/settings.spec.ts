@@ -29,7 +29,7 @@ describe('A coordinator and a treasurer', () => {
     expect([request.includes('5% (before: 2%)'), request.includes('Days to pay')]).toEqual([true, false]);
     await send(treasurer, 'Approve');
     await open(treasurer, 'tasks/done');
-    expect(await text(treasurer)).toMatch(/Change these rules\?.*Approved/);
+    expect(await text(treasurer)).toMatch(/Change these rules\?\s+Almaz\s+5 Jan\s+Approved/);
     await open(coordinator, 'people/settings');
     expect(await coordinator.getByLabel('Invoices may exceed').inputValue()).toBe('5%');
   });
@@ -58,6 +58,8 @@ describe('A coordinator and a treasurer', () => {
     await election.getByRole('button', { name: 'Approve' }).click();
     // This leader signs in with a login, which the approver has to know.
     await election.getByLabel('Their login').fill(village.members[0]!.login.subject);
+    const [, claims] = (await server.token('anybody')).split('.');
+    await election.getByLabel('Login service').fill(JSON.parse(Buffer.from(claims!, 'base64url').toString()).iss);
     await election.getByRole('button', { name: 'Approve' }).click();
     await treasurer.getByText('You approved the request.').waitFor();
     await coordinator.goto(address);

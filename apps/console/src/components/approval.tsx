@@ -134,7 +134,20 @@ function Decision({
     <footer>
       <MutationForm {...formFor('FOR')} done={t('decision.approved')} {...(needsLogin && { class: 'form' })}>
         {needsLogin && (
-          <Field name="decisions.0.login.subject" label={t('decision.login')} hint={t('decision.loginHelp')} required />
+          <>
+            <Field
+              name="decisions.0.login.subject"
+              label={t('decision.login')}
+              hint={t('decision.loginHelp')}
+              required
+            />
+            <Field
+              name="decisions.0.login.issuer"
+              label={t('decision.issuer')}
+              hint={t('decision.issuerHelp')}
+              required
+            />
+          </>
         )}
         <button class={isDoubtful ? undefined : 'primary'}>{approve ?? t('decision.approve')}</button>
       </MutationForm>

@@ -1,7 +1,7 @@
 // The groups of members by trade and area. A joint action is for the members of one of them.
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Field, Form, Table } from '../../components';
+import { Card, EmptyState, Field, Form, SelectField, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { isCoordinator, SettingsHeader } from './tabs';
@@ -48,6 +48,11 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
             <Field name="name" label={t('people.name')} size={32} required />
             <Field name="sector" label={t('people.clusters.sector')} size={32} required />
             <Field name="territory" label={t('people.clusters.territory')} size={32} required />
+            <SelectField
+              name="stage"
+              label={t('change.field.stage')}
+              options={t.labels('programme.clusterStages', ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'])}
+            />
           </Form>
         </Card>
       )}
