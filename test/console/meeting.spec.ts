@@ -4,7 +4,7 @@ import { SpawnedServer } from '../journeys/spawned-server';
 import { statutes } from '../journeys/statutes';
 import { found, type Village } from '../journeys/village';
 import { flawsOf, isOnOnePage, withScript } from './browser';
-import { paper, signIn, type Page } from './driver';
+import { paper, send, signIn, type Page } from './driver';
 
 describe('A meeting', () => {
   let server: SpawnedServer;
@@ -16,7 +16,7 @@ describe('A meeting', () => {
   beforeAll(async () => {
     server = await SpawnedServer.here();
     village = await found(server, 'village', 4);
-    const proposal = { title: 'REOP plc', clusterId: village.clusterId, rules: statutes() };
+    const proposal = { title: 'REOP plc', clusterId: village.clusterId, rules: statutes({ OFFICERS_UP_TO: '5000' }) };
     const dated = { ...proposal, registrationDueAt: '2027-01-01T00:00:00Z' };
     ({ consortiumId } = await village.by.coordinator.does('proposeConsortium', dated, 'consortiumId'));
     await foundCompany(village, consortiumId);
@@ -162,5 +162,14 @@ describe('A meeting', () => {
     await coordinator.getByText('Shall we open on Sundays?').waitFor();
     await coordinator.getByText('REOP plc, ET-REOP').waitFor();
     await isOnOnePage(coordinator);
+  });
+
+  it('is not needed for spending that the statutes leave to the chair', async () => {
+    const [chair] = members as [Page];
+    await chair.goto(`${server.url}/village/consortia/${consortiumId}`);
+    await chair.getByRole('link', { name: 'Decide as an officer' }).click();
+    await expect(send(chair, 'Record decision', { Amount: '5,001' })).rejects.toThrow('art. 11');
+    await send(chair, 'Record decision', { Amount: '5,000' });
+    await chair.getByText('Decision recorded.').waitFor();
   });
 });
