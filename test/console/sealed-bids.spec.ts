@@ -118,7 +118,7 @@ describe('Sealed bids from phones', () => {
     await coordinator.getByLabel('Supplier').first().selectOption('Wollo Seed');
     await send(coordinator, 'Add offer', { 'ETB per kg': '1,000', 'Valid until': '2026-03-01' });
     await approver.goto(purchase);
-    await approver.getByText('Wollo Seed, 0: 1000 ETB').waitFor();
+    expect(await approver.locator('.approval').innerText()).toMatch(/Wollo Seed[^]*From: 0, Per unit: 1,000 ETB/);
     await send(approver, 'Approve');
   });
 
