@@ -68,11 +68,20 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
   it('prints statements that begin with the balance brought forward, also for a period without entries', async () => {
     const statement = `print/statement/${village.members[0]!.enterpriseId}`;
     await open(member, `${statement}?from=2026-05-01`);
-    expect(await words(member, 'brought forward')).toMatch(/1 May 50\.00$/);
-    expect(await words(member, 'Payment received')).toMatch(/recorded 10 Jun 2 May -49\.72 0\.28$/);
+    expect(await words(member, 'brought forward')).toMatch(/^1 May Balance brought forward 50\.00$/);
+    expect(await words(member, 'Payment received')).toMatch(/^2 May .*recorded 10 Jun -49\.72 0\.28$/);
     await open(member, `${statement}?from=2026-06-01`);
-    expect(await words(member, 'brought forward')).toMatch(/1 Jun 0\.28$/);
+    expect(await words(member, 'brought forward')).toMatch(/^1 Jun Balance brought forward 0\.28$/);
     await member.getByText('Presser 0 owes 0.28 ETB').waitFor();
+  });
+
+  it('finds the member’s invoice from its bill, and so does the member', async () => {
+    await openBill('receive', 'Presser 0');
+    await open(member, 'money');
+    for (const page of [treasurer, member]) {
+      await page.getByRole('link', { name: 'Invoices', exact: true }).click();
+      expect(await row(page, 'Invoice ').count()).toBe(1);
+    }
   });
 
   it('writes off the rest, also for a member that left', async () => {

@@ -108,7 +108,15 @@ function Papers({ visit: { t, linkTo }, book, item }: ItemProps) {
         <LinkButton href={linkTo('print', 'statement', party.id)}>{t('print.statementTitle')}</LinkButton>
       )}
       {hasInvoice && (
-        <LinkButton href={withQuery(linkTo('invoices'), 'action', action.id)}>{t('money.memberInvoices')}</LinkButton>
+        <LinkButton
+          href={withQuery(
+            withQuery(linkTo('invoices', 'for', action.id), 'member', party?.id),
+            'book',
+            book.consortium,
+          )}
+        >
+          {t('money.invoices')}
+        </LinkButton>
       )}
       {dispute && <LinkButton href={linkTo('disputes', id)}>{t('money.viewDispute')}</LinkButton>}
     </>

@@ -121,7 +121,11 @@ function Money({
     <>
       <Stats>
         {(['money', 'receivables', 'payables'] as const).map((name) => (
-          <Stat label={t(`home.balance.${name}`)} value={of[name]} href={linkTo('money')} />
+          <Stat
+            label={t(`home.balance.${name}`)}
+            value={of[name]}
+            href={linkTo('money', ...{ money: [], receivables: ['receive'], payables: ['pay'] }[name])}
+          />
         ))}
       </Stats>
       {Number(of.money.amount) < 0 && (

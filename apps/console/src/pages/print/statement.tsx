@@ -91,7 +91,7 @@ const document = graphql(
 type StatementLine = NonNullable<ResultOf<typeof document>['memberStatement']>['nodes'][number];
 
 /** The first row has only the balance brought forward. */
-type Row = Partial<StatementLine> & { readonly what: string; readonly balance: Money };
+type Row = Partial<StatementLine> & Pick<StatementLine, 'datedAt' | 'balance'> & { readonly what: string };
 
 /** The account of a member or supplier for a period, to print. A sheet has 100 lines, and the next one continues it. */
 export async function statement(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -107,7 +107,11 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
     ? { ...first.balance, amount: less(first.balance.amount, first.amount.amount) }
     : (before?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });
   const nodes: Row[] = [
-    { what: t('print.broughtForward'), balance: forward, ...(start && !cursor && { datedAt: start }) },
+    {
+      what: t('print.broughtForward'),
+      balance: forward,
+      datedAt: (!cursor && start) || (first?.datedAt ?? format.now),
+    },
     ...lines.map((line) => ({ ...line, what: entryName(t, line) })),
   ];
   const name = (node && 'name' in node && node.name) || t('common.erasedName');
@@ -169,15 +173,21 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Row>>[0]['column
       item?.paymentReference &&
         item.standing !== 'SETTLED' &&
         t('print.reference', { reference: item.paymentReference }),
-      at && format.field(at) !== format.field(datedAt!) && t('print.recordedOn', { day: format.shortDay(at) }),
+      at && format.field(at) !== format.field(datedAt) && t('print.recordedOn', { day: format.shortDay(at) }),
     );
   // Nothing is left of a payment that was reversed, and it has no receipt.
   const receiptOf = ({ item }: Row) =>
     item?.paidAt && Number(item.amount.amount) !== 0 ? linkTo('print', 'receipt', item.id) : undefined;
   return {
-    what: { label: t('money.columns.details'), value: ({ what }) => what, note: noteOf, href: receiptOf },
+    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }) },
+    what: {
+      label: t('money.columns.details'),
+      value: ({ what }) => what,
+      note: noteOf,
+      href: receiptOf,
+      place: 'full',
+    },
     purpose: isSheet && { label: t('money.columns.purpose'), value: purposeOf },
-    date: { label: t('money.columns.date'), value: ({ datedAt }) => datedAt && { at: datedAt }, place: 'brief' },
     amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
     balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
     recorded: isSheet && { label: t('print.columns.recorded'), value: ({ at }) => at && { at } },
