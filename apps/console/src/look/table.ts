@@ -68,6 +68,7 @@ th { font-weight: 400; text-align: start }
   .end .meter { margin-inline-start: auto }
   td .menu { display: inline-block }
   .table td.brief[data-label]::before { content: attr(data-label) " "; display: inline; font-size: inherit }
+  .table td.brief[data-label]:has(> .badge:only-child)::before { content: none }
   .select tr:not(thead *) { padding-inline-start: 2.875rem }
   .table td.pick { min-inline-size: 0; position: absolute; inset-block-start: 0; inset-inline-start: 0; margin: 0 }
   .table td.pick label { padding: .875rem .75rem .875rem 1rem }
@@ -86,5 +87,5 @@ th { font-weight: 400; text-align: start }
   .toolbar select { flex: none }
   .toolbar .end { margin-inline-start: auto }
 }
-@media screen and (min-width: 64rem) { .bulk { inset-block-end: .75rem } }
+@media screen and (min-width: 64rem) { .bulk { inset-block-end: .75rem } .brief > .badge { white-space: nowrap } }
 `;
