@@ -95,7 +95,7 @@ h2 + .todo { margin-top: .5rem }
 
 /* Parts of a few pages: the quantity that a member takes (.take), terms of a purchase (.terms), things to do (.todo),
 bars for several amounts (.saved), rows of payments (.bank), the free times of an asset (.free), pasted lists (.paste),
-items or days to tick (.agenda), sign-in codes (.codes), and seals and signatures on paper (.seal, .sign). */
+items or days to tick (.agenda), sign-in codes (.codes), and signatures on paper (.sign). */
 .take { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: .5rem }
 .take label { font-size: 1.125rem; font-weight: 700 }
 .take small { display: block }
@@ -126,8 +126,6 @@ items or days to tick (.agenda), sign-in codes (.codes), and seals and signature
 .agenda li:not(:has([type=checkbox]:checked)) > .line, .agenda li:not(:has([type=checkbox]:checked)) + .more { display: none }
 .field:has(option[value=""]:checked) + .if-chosen { display: none }
 .codes li { display: grid; grid-template-columns: 7rem 1fr; gap: 1rem; align-items: center; padding: 1rem 0; border-top: 1px dashed var(--alone); break-inside: avoid }
-.seal { display: grid; grid-template-columns: 10rem 1fr; gap: 1rem; align-items: end }
-.seal svg { background: #fff }
 :is(p, div).sign { width: 20rem; max-width: 100%; margin: 4rem 0 2.5rem; border-top: 1px solid var(--ink) }
 .code { letter-spacing: .1em; text-transform: uppercase }
 
