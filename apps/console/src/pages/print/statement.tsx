@@ -169,7 +169,7 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Row>>[0]['column
   const purposeOf = ({ item, action = null }: Row) => billFor(visit, { ...item, action });
   const noteOf = ({ item, at, datedAt, ...row }: Row) =>
     joinWithCommas(
-      purposeOf({ ...row, item: item ?? null }),
+      purposeOf({ ...row, datedAt, item: item ?? null }),
       item?.paymentReference &&
         item.standing !== 'SETTLED' &&
         t('print.reference', { reference: item.paymentReference }),
