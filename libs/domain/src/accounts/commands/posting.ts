@@ -11,11 +11,11 @@ import { systemCommand, type SystemCommandData } from './following';
 import { whoseIn } from './account-command';
 import { dateField, dateOfPosting } from '../dates';
 import { ledgerAccountSchema, type AccountEvent, type Action } from '../events';
-import { mostFormerDocuments } from '../settlement/postings';
 import { reversalOf, postingOf } from '../matching';
 import {
   canBeRepeated,
   creditsOfNote,
+  mostFormerDocuments,
   reductionsBy,
   reductionsOf,
   reductionsToRenew,

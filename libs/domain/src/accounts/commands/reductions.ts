@@ -2,6 +2,9 @@
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { Item, Items } from '../state';
 
+/** The most earlier documents that one document corrects. */
+export const mostFormerDocuments = 10;
+
 /** A reduction has the id of its decision. If it is repeated on a later bill, `_` and a number follow. */
 const decisionIn = (id: string): string | undefined => /^outcome_[^_]+/.exec(id)?.[0];
 

@@ -14,8 +14,7 @@ export const ownAccount = (book = associationBook): Party => ({ kind: 'BOOK', id
 export const creditor = ({ id }: Action, supplierId?: string): Party =>
   supplierId === undefined ? ownAccount(bookOf(id)) : supplierParty(supplierId);
 
-/** The most earlier documents that one document corrects. */
-export const mostFormerDocuments = 10;
+export { mostFormerDocuments } from '../commands/reductions';
 
 interface Owed {
   readonly itemId: string;
