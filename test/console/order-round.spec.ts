@@ -59,7 +59,7 @@ describe('Order rounds in the pages', () => {
     });
     expect(await text(coordinator)).toContain('Another officer has to approve them');
     await approver.goto(coordinator.url());
-    expect(await row(approver, 'Salt')).toContain('5.00');
+    expect(await approver.getByRole('row').filter({ hasText: 'Salt' }).last().innerText()).toContain('5.00');
     await send(approver, 'Approve');
     expect(await text(approver)).toContain('Valid until');
   });
