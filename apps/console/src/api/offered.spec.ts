@@ -17,7 +17,6 @@ const withoutPage: Readonly<Record<string, string>> = {
   'The pages enter a person together with a role or a mandate': 'registerPerson',
   'A use is billed by itself when its review period ends': 'billBooking',
   'The association has no page for it yet': 'writeRulePack',
-  'The joint action has no page for it yet': 'openBulkPurchaseAgain',
 };
 
 const source = readdirSync(join(__dirname, '..'), { recursive: true, encoding: 'utf8' })
