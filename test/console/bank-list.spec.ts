@@ -18,6 +18,8 @@ describe('A bank’s list in the console', () => {
   });
   afterAll(() => server?.discard());
 
+  const payments = (page: Page) => page.getByRole('table', { name: 'Bank payments' });
+
   const bring = async (name: string, text: string | Buffer, page = treasurer): Promise<void> => {
     await page.goto(`${server.url}/village/money/bank`);
     const buffer = Buffer.from(text);
@@ -29,7 +31,7 @@ describe('A bank’s list in the console', () => {
     const rows = ['18/12/2025;PRESSER 1;250,00', '19/12/2025;CHARGE;-3,50', '20/12/2025;PRESSER 0;many'];
     await bring('list.csv', Buffer.from(['Date;Libellé;Montant', ...rows].join('\r\n'), 'latin1'));
     await treasurer.getByText('1 not read').waitFor();
-    expect(await treasurer.locator('.bank tbody').allInnerTexts()).toEqual([
+    expect(await payments(treasurer).locator('tbody').allInnerTexts()).toEqual([
       expect.stringMatching(/^1 unknown[^]*PRESSER 1[^]*250[^]*Presser 1\s+advance payment/),
       expect.stringMatching(/^1 paid out[^]*CHARGE[^]*−3\.50/),
       expect.stringMatching(/^1 not read[^]*PRESSER 0 many[^]*no clear amount/),
@@ -54,7 +56,7 @@ describe('A bank’s list in the console', () => {
     await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,5.00', page);
     await page.getByRole('button', { name: '3 February' }).click();
     await page.getByText('1 unknown').waitFor();
-    expect(await page.locator('.bank td').first().innerText()).toBe('3 February');
+    expect(await payments(page).locator('td').first().innerText()).toBe('3 February');
   });
 
   it('is read with the columns that the treasurer chooses, also the next time', async () => {
@@ -66,7 +68,7 @@ describe('A bank’s list in the console', () => {
     await treasurer.getByRole('button', { name: 'Update preview' }).first().click();
     await treasurer.getByText('1 paid out').waitFor();
     await bring('list.csv', list('80,00'));
-    expect(await treasurer.locator('.bank .r').allInnerTexts()).toEqual(['80.00', '−3.50']);
+    expect(await payments(treasurer).locator('.num').allInnerTexts()).toEqual(['80.00', '−3.50']);
   });
 
   it('is not taken from a stranger, however long it is', async () => {

@@ -9,8 +9,6 @@ import { assets } from './look/assets';
 import { style, styleHash } from './look/style';
 import { VisitContext, withParameter, type MemberVisit, type Visit } from './visit';
 
-export { PageHeader } from './components';
-
 /** The content of a page inside the frame. */
 export interface PageContent {
   readonly title: string;
@@ -18,7 +16,7 @@ export interface PageContent {
   readonly status?: number;
   /** One column of a width that is easy to read, for a form or a member's page. */
   readonly isNarrow?: boolean;
-  /** A list for a spreadsheet, for a page whose list is no `Table`. */
+  /** A download that is not the content of one `Table`, such as a report with several parts. */
   readonly table?: Table | undefined;
   /** Shown on a large screen for a room: without the frame, and refreshed every ten seconds. */
   readonly isForWall?: boolean;
@@ -65,12 +63,6 @@ function Page({ visit, title, body, table, isForWall, isNarrow }: PageContent & 
         <a class="skip" href="#main">
           {t('frame.skipToContent')}
         </a>
-        {/* The hatching for what is not certain yet. The style sheet refers to it by its id. */}
-        <svg class="hide" aria-hidden="true">
-          <pattern id="maybe" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-            <path class="ours" d="M0 0h3v6H0z" />
-          </pattern>
-        </svg>
         {isSignedIn(visit) && !isForWall && <Shell visit={visit} />}
         <main id="main" class={(isNarrow ?? !isSignedIn(visit)) ? 'narrow' : undefined}>
           <p class="notice wait stale-note" role="status">

@@ -1,7 +1,7 @@
 import { findLanguage, translatorFor } from '@jointly/languages';
 import type { Licence, NoLicence } from '@jointly/console-contract';
-import { Field } from './forms';
-import { PageHeader, renderPage } from './frame';
+import { Card, Field, Notice, PageHeader } from './components';
+import { renderPage } from './frame';
 import { languageOfBrowser } from './texts/language';
 import { Formatter } from './texts/formatter';
 import type { Visit } from './visit';
@@ -26,7 +26,7 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
     body: (
       <>
         {body}
-        <form class="line">
+        <form class="inline">
           <input type="hidden" name="language" value={t.language} />
           <Field type="date" name="at" label={t('qualityMark.check.date')} required />
           <button>{t('qualityMark.check.submit')}</button>
@@ -43,33 +43,25 @@ function LicenceDetails({ visit, licence }: { readonly visit: Visit; readonly li
   const { mark, givenBy, requirements, holder, standing, products, decidedAt, endsAt, at } = licence;
   return (
     <>
-      <PageHeader title={mark}>
-        <p class="small">{t('qualityMark.check.givenBy', { association: givenBy })}</p>
-      </PageHeader>
-      <section>
+      <PageHeader title={mark} note={t('qualityMark.check.givenBy', { association: givenBy })} />
+      <Card>
         <p>{t('qualityMark.check.statusOn', { day: format.day(at) })}</p>
-        <p class={[isToday && 'big', standing !== 'VALID' && 'alert'].filter(Boolean).join(' ')}>
+        <Notice tone={standing === 'VALID' ? (isToday ? 'good' : undefined) : 'bad'}>
           <b>{t(`qualityMark.standings.${standing}`)}</b>
-        </p>
+        </Notice>
         <p>{t('qualityMark.check.validity', { day: format.day(decidedAt), end: format.lastDay(endsAt) })}</p>
-        {!isToday && (
-          <p class="big">
-            <a href={`?language=${t.language}`}>{t('qualityMark.check.showToday')}</a>
-          </p>
-        )}
-      </section>
-      <section>
-        <h2>{holder ?? t('common.erasedName')}</h2>
-        <ul class="rows large">
+        {!isToday && <a href={`?language=${t.language}`}>{t('qualityMark.check.showToday')}</a>}
+      </Card>
+      <Card title={holder ?? t('common.erasedName')}>
+        <ul>
           {products.map((product) => (
             <li>{product}</li>
           ))}
         </ul>
-      </section>
-      <section>
-        <h2>{t('qualityMark.requirements')}</h2>
+      </Card>
+      <Card title={t('qualityMark.requirements')}>
         <p>{requirements}</p>
-      </section>
+      </Card>
     </>
   );
 }

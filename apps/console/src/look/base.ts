@@ -34,6 +34,7 @@ h3, h4 { font-size: 1em }
 .card > header h3 { font-size: 1rem }
 p { text-wrap: pretty }
 ul, ol { list-style: none }
+ul:empty { display: none }
 bdi { white-space: nowrap }
 a { color: var(--link); text-decoration-thickness: 1px; text-underline-offset: .2em }
 small, .small { font-size: var(--small); font-weight: 400; color: var(--soft) }

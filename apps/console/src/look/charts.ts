@@ -45,6 +45,11 @@ export const charts = `
 .legend b { color: var(--ink) }
 .legend .second::before { border-block-start: 2px dashed var(--wait) }
 
+/* Members as dots, with lines to their joint actions. */
+.links { display: block; inline-size: 100%; block-size: 20rem; overflow: visible; fill: var(--plot) }
+.links line { stroke: var(--field) }
+.links .alone { fill: var(--field) }
+
 .chart { container-type: inline-size }
 @container (max-width: 36rem) { .chart .minor { display: none } }
 `;

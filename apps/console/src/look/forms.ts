@@ -23,6 +23,7 @@ select { appearance: none; padding-inline-end: 1.625rem; background: linear-grad
 ::placeholder { color: var(--soft) }
 .field > :is([inputmode], [type^=date], [type=time], [type=tel]) { inline-size: 13rem }
 textarea { inline-size: 100%; padding-block: .5rem }
+.code { letter-spacing: .1em; text-transform: uppercase }
 .qty { inline-size: 4.5rem; text-align: end }
 [type=file] { padding: .5rem; border-style: dashed; font-size: .875rem }
 ::file-selector-button { margin-inline-end: .75rem; padding: .375rem .75rem; border: 0; border-radius: .375rem; background: var(--sunk); color: inherit; font: inherit; font-weight: 600 }
@@ -36,6 +37,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .inline .field { flex: 1 1 10rem; max-inline-size: 22rem }
 .inline .field > :is(input, select) { inline-size: 100% }
 .form { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-inline-size: 36rem }
+:where(form:not([class], .card *, .sheet *)) > :where(* + :not([type=hidden])) { margin-block-start: .5rem }
 .form > button { justify-self: start }
 .group { padding: .75rem; border: 1px solid var(--line); border-radius: .625rem }
 .group > legend { padding-inline: .25rem }

@@ -11,10 +11,12 @@ export const print = `
 .print td .goods li::before { content: ""; display: inline-block; inline-size: .75rem; block-size: .75rem; margin-inline-end: .375rem; border: 1px solid; vertical-align: -.125rem }
 .print > footer .goods { grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr)) }
 .print > footer { display: grid; gap: .5rem; padding-block-start: .625rem; border-block-start: 2px solid; break-inside: avoid }
-.seal { display: grid; grid-template-columns: 10rem 1fr; gap: 1rem; align-items: end }
-.seal svg { background: #fff }
 .signs { display: flex; gap: 1.5rem; margin-block-start: 2rem }
 .signs > * { flex: 1; padding-block-start: .25rem; border-block-start: 1px solid }
+
+/* A QR code beside its text: the seal of a sheet, and strips with sign-in codes. */
+.seal { display: grid; grid-template-columns: minmax(0, 10rem) minmax(50%, 1fr); gap: 1rem; align-items: end; break-inside: avoid }
+.codes li { display: grid; grid-template-columns: 7rem minmax(0, 1fr); gap: 1rem; align-items: center; padding-block: 1rem; border-block-start: 1px dashed var(--field); break-inside: avoid }
 
 @media screen and (max-width: 47.99rem) {
   .print .sign { display: none }

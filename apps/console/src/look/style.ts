@@ -2,14 +2,13 @@ import { createHash } from 'node:crypto';
 import { base } from './base';
 import { charts } from './charts';
 import { forms } from './forms';
-import { oldPages } from './old-pages';
 import { parts } from './parts';
 import { print } from './print';
 import { shell } from './shell';
 import { table } from './table';
 
 /** The only style sheet. It is part of every page, so that a page is readable after one round trip. */
-const sheet = [base, forms, shell, parts, charts, table, oldPages, print].join('');
+const sheet = [base, forms, shell, parts, charts, table, print].join('');
 
 /** The style sheet without comments and unneeded spaces. */
 export const style = sheet

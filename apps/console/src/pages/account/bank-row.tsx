@@ -23,13 +23,15 @@ export function BankRow({ visit: { t, format, who }, index, row }: BankRowProps)
   const canBeEntered = certainty !== 'ENTERED' && items.every(({ open }) => open.currency === amount.currency);
   return (
     <tr>
-      <td>{format.day(`${day}T12:00:00Z`)}</td>
-      <td>{text}</td>
-      <td class="r">
+      <td class="date brief">{format.day(`${day}T12:00:00Z`)}</td>
+      <th scope="row" class="lead">
+        {text}
+      </th>
+      <td class="num key">
         {direction === 'OUT' && '−'}
         {format.exact(amount)} {amount.currency !== who.association?.currency && amount.currency}
       </td>
-      <td>
+      <td class="full">
         {canBeEntered && <input type="hidden" name={fieldOf(index, 'with')} value={paymentOf(row, format)} />}
         {canBeEntered && <input type="hidden" name={`same.${fieldOf(index, 'through')}`} value="through" />}
         {/* A row that is sure has exactly one item. */}
@@ -77,10 +79,10 @@ function partyAndItem(row: Row, item: Item | undefined): string {
 function PartyChoice({ t, format, index, row }: Pick<MemberVisit, 't' | 'format'> & Omit<BankRowProps, 'visit'>) {
   const { items, party } = row;
   return (
-    <fieldset class="pick">
+    <fieldset>
       <legend class="hide">{t('money.bank.choosePayer')}</legend>
       {items.map((item) => (
-        <label>
+        <label class="choice">
           <input type="radio" name={fieldOf(index, '')} value={partyAndItem(row, item)} />
           <span>
             {nameOf(item, t)} <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
@@ -88,7 +90,7 @@ function PartyChoice({ t, format, index, row }: Pick<MemberVisit, 't' | 'format'
         </label>
       ))}
       {party && (
-        <label>
+        <label class="choice">
           <input type="radio" name={fieldOf(index, '')} value={partyAndItem(row, undefined)} />
           <span>
             {party.name ?? t('common.erasedName')} <small>{t('money.bank.advancePayment')}</small>
@@ -116,16 +118,18 @@ export function NotRead({ visit: { t }, rows }: NotReadProps) {
   return (
     <tbody>
       <tr>
-        <th colSpan={4} scope="rowgroup">
+        <th colSpan={4} scope="rowgroup" class="lead">
           {t('money.bank.skippedCount', { count: rows.length })}
         </th>
       </tr>
       {rows.map(({ row, text, reason }) => (
         <tr>
-          <td>{row}</td>
-          <td>{text}</td>
+          <td class="date brief">{row}</td>
+          <th scope="row" class="lead">
+            {text}
+          </th>
           <td />
-          <td>{t(`money.bank.skipReasons.${reason}`)}</td>
+          <td class="full">{t(`money.bank.skipReasons.${reason}`)}</td>
         </tr>
       ))}
     </tbody>

@@ -37,7 +37,7 @@ export const bank: Page = async (visit) => {
   const title = t('money.bank.title');
   const body = (
     <>
-      <PageHeader back={[linkTo('money'), t('frame.tabs.money')]} title={title} />
+      <PageHeader back={[linkTo('money'), t('money.title')]} title={title} />
       <HiddenRows hidden={hidden} />
       {reason && (
         <Notice tone="bad" role="alert">
@@ -154,24 +154,29 @@ function Rows({ visit, values, rows, parties }: RowsProps) {
           <option value={name} />
         ))}
       </datalist>
-      <Card title={t('money.bank.matchedCount', { sure: certainRows.length, count: rows.length })}>
-        <TillField name="through" value={rows[0]!.isMessage ? 'MOBILE' : 'BANK'} />
-        <table class="bank">
+      <Card
+        title={t('money.bank.matchedCount', { sure: certainRows.length, count: rows.length })}
+        action={<TillField name="through" value={rows[0]!.isMessage ? 'MOBILE' : 'BANK'} />}
+        footer={
+          (certainRows.length > 0 || canChoose) && (
+            <Buttons>
+              <button class="primary">{enterWords(t, certainRows.length, canChoose)}</button>
+              <p>
+                {certainRows.length > 0 && <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>}{' '}
+                {t('money.bank.approvalHelp')}
+              </p>
+            </Buttons>
+          )
+        }
+        isFlush
+      >
+        <table class="table" aria-label={t('money.bank.title')}>
           {groups.map((group) => (
             <RowGroup visit={visit} group={group} rows={rows} />
           ))}
           {/* The API lists the rows that it could not read in the first row only. */}
           <NotRead visit={visit} rows={rows[0]!.notRead} />
         </table>
-        {(certainRows.length > 0 || canChoose) && (
-          <Buttons>
-            <button class="primary">{enterWords(t, certainRows.length, canChoose)}</button>
-            <p>
-              {certainRows.length > 0 && <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>}{' '}
-              {t('money.bank.approvalHelp')}
-            </p>
-          </Buttons>
-        )}
       </Card>
     </MutationForm>
   );
@@ -188,7 +193,7 @@ function RowGroup({ visit, group, rows }: RowGroupProps) {
   return (
     <tbody>
       <tr>
-        <th colSpan={4} scope="rowgroup">
+        <th colSpan={4} scope="rowgroup" class="lead">
           {visit.t(`money.bank.groups.${group}`, { count: rowsOfGroup.length })}
         </th>
       </tr>

@@ -2,7 +2,7 @@
 import { allOf } from '../../api/all';
 import { Badge, EmptyState, LinkButton, PageHeader, Table, type IconName } from '../../components';
 import type { PageContent } from '../../frame';
-import type { StageProgress } from '../../pictures/stage-bar';
+import type { StageProgress } from './progress';
 import type { MemberVisit } from '../../visit';
 import { campaignProgress } from '../campaign/stage';
 import { saleProgress } from '../joint-sale/stage';

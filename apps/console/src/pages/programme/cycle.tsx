@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Checks, Columns, LineChart } from '../../components';
 import type { PageContent } from '../../frame';
-import { Links } from '../../pictures/links';
+import { Links } from '../../components/links';
 import type { MemberVisit } from '../../visit';
 import { PeriodForm, periodIn } from '../print/period';
 import { ClusterHeader, type Chosen } from './header';

@@ -1,6 +1,6 @@
 import { UndirectedGraph } from 'graphology';
 import forceAtlas2 from 'graphology-layout-forceatlas2';
-import { percent } from './percent';
+import { percentOf } from './figures';
 
 interface LinksProps {
   readonly label: string;
@@ -24,7 +24,7 @@ export function Links({ label, members, actions }: LinksProps) {
   const [xs, ys] = [Object.values(positions).map(({ x }) => x), Object.values(positions).map(({ y }) => y)];
   const scaled = (all: readonly number[], value: number) => {
     const least = Math.min(...all);
-    return percent(0.03 + (0.94 * (value - least)) / (Math.max(...all) - least || 1));
+    return percentOf(0.03 + (0.94 * (value - least)) / (Math.max(...all) - least || 1));
   };
   const placeOf = (node: string) => [scaled(xs, positions[node]!['x']), scaled(ys, positions[node]!['y'])] as const;
   return (
@@ -35,9 +35,8 @@ export function Links({ label, members, actions }: LinksProps) {
       })}
       {members.map((name, index) => {
         const [cx, cy] = placeOf(String(index));
-        // The classes only give the colour: `mine` does not mean the viewer's own enterprise.
         return (
-          <circle class={graph.degree(index) > 0 ? 'mine' : 'alone'} {...{ cx, cy }} r={5}>
+          <circle class={graph.degree(index) > 0 ? undefined : 'alone'} {...{ cx, cy }} r={5}>
             {name && <title>{name}</title>}
           </circle>
         );
