@@ -1,0 +1,13 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { textsOf } from '@jointly/languages';
+
+const folder = resolve(__dirname, '../../docs/guides');
+const texts = new Set(Object.values(textsOf('en')));
+
+it.each(readdirSync(folder))('the guide %s has in bold only what the pages say', (name) => {
+  const guide = readFileSync(resolve(folder, name), 'utf8').replace(/\s+/g, ' ');
+  const bold = [...guide.matchAll(/\*\*(.+?)\*\*/g)].map(([, words]) => words!);
+  expect(bold.length).toBeGreaterThan(10);
+  expect(bold.filter((words) => !texts.has(words))).toEqual([]);
+});
