@@ -165,9 +165,9 @@ describe('Sealed bids from phones', () => {
       return coordinator.getByLabel('sealed bids above').inputValue();
     };
     await coordinator.goto(settings);
-    await send(coordinator, 'Save', { 'sealed bids above': '100,000' });
+    await send(coordinator, 'Save rules', { 'sealed bids above': '100,000' });
     expect(await amount()).toBe('100,000');
-    await send(coordinator, 'Save', { 'sealed bids above': '500,000' });
+    await send(coordinator, 'Save rules', { 'sealed bids above': '500,000' });
     expect(await amount()).toBe('100,000');
     await approver.goto(`${server.url}/village/tasks`);
     await approver.getByText('500,000.00 ETB').waitFor();

@@ -63,6 +63,6 @@ describe('A coordinator and a treasurer', () => {
     await election.getByRole('button', { name: 'Approve' }).click();
     await treasurer.getByText('You approved the request.').waitFor();
     await coordinator.goto(address);
-    expect(await text(coordinator)).toContain('until December 31');
+    expect(await text(coordinator)).toContain('until 31 December');
   });
 });

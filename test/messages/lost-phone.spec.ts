@@ -34,7 +34,7 @@ describe('The only coordinator loses her phone', () => {
   });
 
   const read = async (who: Browsing, path = page): Promise<string> => (await who(path)).text();
-  const halfOf = async (who: Browsing) => /class="code">(\w{5})</.exec(await read(who))?.[1];
+  const halfOf = async (who: Browsing) => /class="figure"><b>(\w{5})</.exec(await read(who))?.[1];
 
   /** Sends the page's form for this mutation. */
   async function send(who: Browsing, mutation: string, more: Record<string, string> = {}): Promise<number> {
