@@ -53,7 +53,7 @@ const frameworks = ['@nestjs', 'graphql', 'mercurius', 'fastify', 'class-validat
 
 const package_ = (names) => `(^|/)node_modules/(${names.join('|')})(/|$)`;
 
-const tests = [spec, '/testing/'];
+const tests = [spec, '/testing/', '\\.fixture\\.ts$'];
 
 const knows = (library, known, name, from) => ({
   name,

@@ -22,6 +22,7 @@ function everyQuestion(ids: Readonly<Record<string, string>>): string[] {
     ...Object.fromEntries(quoted),
     first: '10',
     lines: '[]',
+    members: '[]',
     minutes: '60',
     figure: 'SAVINGS',
   } as object as Given;

@@ -5,7 +5,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { ApiError, Refusal, Server } from '@jointly/console-contract';
 import type { frame } from './api/frame';
-import type { Section } from './components/shell/sections';
+import type { Section } from './components/shell/section';
 import type { Table } from './download';
 import type { Formatter } from './texts/formatter';
 

@@ -15,3 +15,9 @@ export const withPlainDigits = (text: string): string =>
     .replace(/[\uff0b-\uff19]/g, (sign) => sign.normalize('NFKC'))
     .replaceAll('\u066b', '.')
     .replaceAll('\u066c', ' ');
+
+export interface Line {
+  /** The row number that a spreadsheet shows, from 1. */
+  readonly row: number;
+  readonly cells: readonly Cell[];
+}

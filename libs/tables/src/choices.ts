@@ -1,6 +1,5 @@
 // What a person says about a list that was not understood, and what they are shown to decide by.
-import type { Cell } from './cell';
-import type { Line } from './headings';
+import type { Cell, Line } from './cell';
 
 type Rows = readonly (readonly Cell[])[];
 

@@ -1,15 +1,9 @@
-import type { Cell } from './cell';
+import type { Cell, Line } from './cell';
 import { columnIndex, type ColumnChoice } from './choices';
 import { writtenDay } from './day';
 
 /** The names of each column in lists, in every language. Letter case, accents, blanks and punctuation are ignored. */
 export type Headings<Column extends string> = Readonly<Record<Column, readonly string[]>>;
-
-export interface Line {
-  /** The row number that a spreadsheet shows, from 1. */
-  readonly row: number;
-  readonly cells: readonly Cell[];
-}
 
 export interface Table<Column extends string> {
   /** The row with the headings. */

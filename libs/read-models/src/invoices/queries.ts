@@ -45,8 +45,10 @@ export class InvoiceQueries {
 
   /** What the next invoice would state about an enterprise, or about the owner of a book. Undefined if it is unknown. */
   async details(association: AssociationId, partyId: string): Promise<BillingDetails | undefined> {
-    const find = async (id: string) =>
-      ((await findByIds(this.database, 'parties', association, [id])) as BilledParty[])[0];
+    const find = async (id: string) => {
+      const found: BilledParty[] = await findByIds(this.database, 'parties', association, [id]);
+      return found[0];
+    };
     const party = await find(partyId);
     return party && detailsOf(party, party.registeredAs === undefined ? party : await find(party.registeredAs));
   }

@@ -1,8 +1,8 @@
 // Reads a supplier's price list from a workbook or from text. What is wrong or unclear is named, and never guessed.
-import type { Cell } from '../cell';
+import type { Cell, Line } from '../cell';
 import { corrected, describeColumns, type ListChoices, type ListColumn } from '../choices';
 import { writtenFigure } from '../figure';
-import { chosenTable, findTable, type Line, type Table } from '../headings';
+import { chosenTable, findTable, type Table } from '../headings';
 import { isPacked, limits, readTable, requireSize } from '../read-table';
 import { namesMeasure } from '../units';
 import { UnreadableTable } from '../unreadable';

@@ -94,7 +94,7 @@ async function membersIn(
       connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), only));
     const isSilent = ({ id }: { id: string }) => isSeen(id as EnterpriseId) && !round.baskets.has(id as EnterpriseId);
     const { nodes, pageInfo } = await matchingPage(members, args, isSilent);
-    return { ...connectionOf({ entries: nodes, hasNextPage: false }, ({ id }) => id as EnterpriseId), pageInfo };
+    return { ...connectionOf({ entries: nodes, hasNextPage: false }, ({ id }) => id), pageInfo };
   }
   const fits = (one: Basket): boolean =>
     isSeen(one.enterpriseId) &&

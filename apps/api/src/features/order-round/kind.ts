@@ -39,7 +39,7 @@ async function basketsToFill(viewer: Viewer, own: readonly EnterpriseId[], model
   const { entries } = await models.orderRounds.rounds(association, { first: searchLimit }, { phase: 'OPEN' });
   const enterprises = entries.length > 0 ? await models.directory.enterprisesById(association, own) : [];
   const found = entries.map(async ({ id: roundId, clusterId, closesAt: dueAt }) => {
-    const asked = enterprises.filter((one) => one.clusterId === clusterId).map(({ id }) => id as EnterpriseId);
+    const asked = enterprises.filter((one) => one.clusterId === clusterId).map(({ id }) => id);
     const answers = await models.orderRounds.answersIn(association, roundId, asked);
     return tasksToJoin(asked, answers, { definition: SetBasket, data: { roundId }, dueAt }, viewer, models);
   });

@@ -1,6 +1,6 @@
 import type { MemberVisit } from '../../visit';
 import { Icon } from '../icon';
-import type { Section } from './sections';
+import type { Section } from './section';
 
 /** The most entries in the bar at the bottom of a phone, beside "More". */
 const mostInBar = 4;

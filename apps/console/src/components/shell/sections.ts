@@ -1,9 +1,8 @@
 // The entries of the navigation, and which of them an association uses.
 import type { Server } from '@jointly/console-contract';
-import type { NameIn } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { keepsBooks, type MemberVisit } from '../../visit';
-import type { IconName } from '../icon';
+import type { Section } from './section';
 
 /** An entry with a field here is folded away until the association has the first of its kind. */
 const document = graphql(`
@@ -41,20 +40,13 @@ const document = graphql(`
   }
 `);
 
-export interface Section {
-  /** The first part of its path. */
-  readonly page: NameIn<'navigation.to'>;
-  readonly icon: IconName;
-  readonly group: 'start' | 'actions' | 'association';
-  /** Other pages that belong to it. */
-  readonly also?: readonly string[];
+interface Entry extends Section {
   readonly isFor?: (visit: MemberVisit) => boolean;
-  readonly isUnused?: boolean;
 }
 
 const hasRole = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.length);
 
-const all: readonly Section[] = [
+const all: readonly Entry[] = [
   { page: 'home', icon: 'home', group: 'start' },
   { page: 'tasks', icon: 'tasks', group: 'start' },
   { page: 'rounds', icon: 'basket', group: 'actions' },

@@ -1,8 +1,18 @@
 // The forms on the page of an item. What they enter counts once a second person approves it.
 import { Card, Field, FoldedForm, Form } from '../../components';
-import type { ItemProps } from './item';
+import type { MemberVisit } from '../../visit';
+import type { Book } from './book';
+import type { Item } from './items.query';
 import { isCredit, wordsFor } from './item-words';
 import { AccountingDate, partyKindOf, PaymentFields } from './pay';
+
+export interface ItemProps {
+  readonly visit: MemberVisit;
+  readonly book: Book;
+  readonly item: Item;
+  /** The list to which a form leads back. */
+  readonly then: string;
+}
 
 export function PayForm({ visit, book, item, then, amount }: ItemProps & { readonly amount: string }) {
   const { t } = visit;

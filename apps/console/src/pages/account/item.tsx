@@ -4,11 +4,11 @@ import { Badge, Card, Facts, LinkButton, Notice, PageHeader } from '../../compon
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import type { MemberVisit } from '../../visit';
-import { bookOf, withQuery, type Book } from './book';
+import { bookOf, withQuery } from './book';
 import { daysOf } from './entry-name';
-import { PayForm, ReverseForm, WriteOffForm } from './item-forms';
+import { PayForm, ReverseForm, WriteOffForm, type ItemProps } from './item-forms';
 import { DueBadge, flawOf, hasReceipt, isCredit, wordsFor } from './item-words';
-import { itemFields, type Item } from './items.query';
+import { itemFields } from './items.query';
 import { less } from './owed';
 import { withCostNotes } from './unnamed-costs';
 import { waitingFor, waitingIn, type Waiting } from './waiting';
@@ -86,14 +86,6 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
     </>
   );
   return { title: name, body, isNarrow: true };
-}
-
-export interface ItemProps {
-  readonly visit: MemberVisit;
-  readonly book: Book;
-  readonly item: Item;
-  /** The list to which a form leads back. */
-  readonly then: string;
 }
 
 const invoiced: readonly string[] = ['BulkPurchase', 'OrderRound'];

@@ -1,4 +1,3 @@
-import type { JsonObject } from '@jointly/kernel';
 import { billIn } from '../../invoices/content';
 import { memberId, PurchaseStory, treasurer, World } from '../../testing';
 import { VoidInvoice } from './commands';
@@ -61,7 +60,7 @@ describe('A member’s invoice for a bulk purchase', () => {
     const world = new World(today.world.now);
     for (const { stream, type, data, metadata } of today.of(/^(?!invoiceNumbers-)/)) {
       const { memberInvoice: _, invoiced: __, ...released } = data;
-      world.tell(stream, { type, data: released as JsonObject, actor: metadata.actor });
+      world.tell(stream, { type, data: released, actor: metadata.actor });
     }
     expect(world.startOver()).toEqual([]);
     const story = Object.assign(new PurchaseStory({}, world), { id: today.id });

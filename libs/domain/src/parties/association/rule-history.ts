@@ -16,10 +16,9 @@ export function describeRules({ type, data }: DomainEvent, { formerRules }: Acti
   }
   const rules = data['rules'] as AssociationRules;
   const former = formerRules.find((one) => one.rules.version === rules.version - 1)!.rules;
-  const [before, after] = [
-    statedRulesOf(former),
-    statedRulesOf({ ...rules, version: former.version } as AssociationRules),
-  ];
+  // The version is no rule, so it is not listed as changed.
+  const latter: AssociationRules = { ...rules, version: former.version };
+  const [before, after] = [statedRulesOf(former), statedRulesOf(latter)];
   const changes = changedRules(after, before).map(
     (name) => `${name} from ${inWords(before[name])} to ${inWords(after[name])}`,
   );

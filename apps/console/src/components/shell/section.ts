@@ -1,0 +1,13 @@
+import type { NameIn } from '@jointly/languages';
+import type { IconName } from '../icon';
+
+/** An entry of the navigation. */
+export interface Section {
+  /** The first part of its path. */
+  readonly page: NameIn<'navigation.to'>;
+  readonly icon: IconName;
+  readonly group: 'start' | 'actions' | 'association';
+  /** Other pages that belong to it. */
+  readonly also?: readonly string[];
+  readonly isUnused?: boolean;
+}
