@@ -71,6 +71,24 @@ describe('A bank’s list in the console', () => {
     expect(await payments(treasurer).locator('.num').allInnerTexts()).toEqual(['80.00', '−3.50']);
   });
 
+  it('is shown 200 rows at a time, and only the page that is shown is entered', async () => {
+    const rows = Array.from({ length: 450 }, (_, row) => `2025-12-23;PAYER ${row};${row + 1}.00`);
+    await bring('list.csv', ['Date;Text;Amount', ...rows].join('\n'));
+    expect(await payments(treasurer).locator('.num').count()).toBe(200);
+    await treasurer.getByLabel('Another member').first().fill('Presser 1');
+    for (const range of ['201–400 of 450', '401–450 of 450']) {
+      await treasurer.getByRole('button', { name: 'Next' }).click();
+      await treasurer.getByText(range).waitFor();
+    }
+    await treasurer.getByLabel('Another member').first().fill('Presser 1');
+    await treasurer.getByRole('button', { name: /^Enter/ }).click();
+    await bring('list.csv', ['Date;Text;Amount', rows[0], rows[400]].join('\n'));
+    expect(await payments(treasurer).locator('tbody').allInnerTexts()).toEqual([
+      expect.stringMatching(/^1 unknown[^]*PAYER 0/),
+      expect.stringMatching(/^1 entered already[^]*PAYER 400/),
+    ]);
+  });
+
   it('is not taken from a stranger, however long it is', async () => {
     const length = { 'content-length': 100 * 2 ** 20, 'content-type': 'multipart/form-data; boundary=x' };
     const sent = request(`${server.url}/village/money/bank`, {

@@ -110,10 +110,12 @@ function PartyChoice({ t, format, index, row }: Pick<MemberVisit, 't' | 'format'
 interface NotReadProps {
   readonly visit: MemberVisit;
   readonly rows: Row['notRead'];
+  /** The number of rows that are listed. The heading counts all. */
+  readonly most: number;
 }
 
 /** Rows that were not read as payments, each with the reason, so that none is left out unnoticed. */
-export function NotRead({ visit: { t }, rows }: NotReadProps) {
+export function NotRead({ visit: { t }, rows, most }: NotReadProps) {
   if (rows.length === 0) return null;
   return (
     <tbody>
@@ -122,7 +124,7 @@ export function NotRead({ visit: { t }, rows }: NotReadProps) {
           {t('money.bank.skippedCount', { count: rows.length })}
         </th>
       </tr>
-      {rows.map(({ row, text, reason }) => (
+      {rows.slice(0, most).map(({ row, text, reason }) => (
         <tr>
           <td class="date brief">{row}</td>
           <th scope="row" class="lead">

@@ -1,24 +1,13 @@
 import type { Translate } from '@jointly/languages';
-import { Card, Field, LongTextField, MutationForm, Notice, PageHeader, Row as Buttons } from '../../components';
+import { Card, Field, LongTextField, Notice, PageHeader, Row as Buttons } from '../../components';
 import { textIn } from '../../form-text';
 import { fieldsOf } from '../../lists/choices';
 import { ListCells, ListColumns, NotRead as HiddenRows, PreviewForm } from '../../lists/preview';
 import type { Page } from '../../page';
 import type { MemberVisit } from '../../visit';
-import { meanings, readList, partiesByName, type BankList, type Question, type Row } from './bank.query';
+import { meanings, readList, partiesByName, type BankList, type Question } from './bank.query';
 import { optionsFor } from './bank-question';
-import { BankRow, NotRead } from './bank-row';
-import { TillField } from './till';
-
-/**
- * The part of the table for a row: by how certain its match with an open item is. Money that went out and matches
- * nothing is usually a charge of the bank. It is in a part of its own, because nobody has to choose a party for it.
- */
-const groupOf = ({ certainty, direction }: Row) =>
-  certainty === 'UNKNOWN' && direction === 'OUT' ? ('OUT' as const) : certainty;
-
-/** The parts of the table, in their order. */
-const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'OUT', 'ENTERED'] as const;
+import { Rows } from './bank-rows';
 
 /**
  * The bank's list, uploaded or pasted. Each row shows what will be entered. One button enters all rows that are certain
@@ -122,90 +111,4 @@ function ListQuestion({ visit: { t, format }, question, example }: Question & { 
       )}
     </Notice>
   );
-}
-
-interface RowsProps {
-  readonly visit: MemberVisit;
-  /** The list and how to read it. If the API refuses a payment, it is shown again. */
-  readonly values: Readonly<Record<string, string | undefined>>;
-  readonly rows: readonly Row[];
-  /** What the form sends for each party that somebody can type, by its name. */
-  readonly parties: Readonly<Record<string, string>>;
-}
-
-/** The form that enters the payments. */
-function Rows({ visit, values, rows, parties }: RowsProps) {
-  const { t, format, linkTo } = visit;
-  const certainRows = rows.filter(({ certainty }) => certainty === 'SURE');
-  const canChoose = rows.some(({ certainty }) => certainty === 'CHOOSE' || certainty === 'UNKNOWN');
-  const total = certainRows.reduce(
-    (sum, { amount, direction }) => sum + Number(amount.amount) * (direction === 'OUT' ? -1 : 1),
-    0,
-  );
-  return (
-    <MutationForm
-      mutation="enterPayments"
-      then={linkTo('money')}
-      values={{ ...values, parties: JSON.stringify(parties) }}
-      class="stack"
-    >
-      <datalist id="parties">
-        {Object.keys(parties).map((name) => (
-          <option value={name} />
-        ))}
-      </datalist>
-      <Card
-        title={t('money.bank.matchedCount', { sure: certainRows.length, count: rows.length })}
-        action={<TillField name="through" value={rows[0]!.isMessage ? 'MOBILE' : 'BANK'} />}
-        footer={
-          (certainRows.length > 0 || canChoose) && (
-            <Buttons>
-              <button class="primary">{enterWords(t, certainRows.length, canChoose)}</button>
-              <p>
-                {certainRows.length > 0 && <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>}{' '}
-                {t('money.bank.approvalHelp')}
-              </p>
-            </Buttons>
-          )
-        }
-        isFlush
-      >
-        <table class="table" aria-label={t('money.bank.title')}>
-          {groups.map((group) => (
-            <RowGroup visit={visit} group={group} rows={rows} />
-          ))}
-          {/* The API lists the rows that it could not read in the first row only. */}
-          <NotRead visit={visit} rows={rows[0]!.notRead} />
-        </table>
-      </Card>
-    </MutationForm>
-  );
-}
-
-interface RowGroupProps extends Pick<RowsProps, 'visit' | 'rows'> {
-  readonly group: (typeof groups)[number];
-}
-
-/** One part of the table, with a heading that counts its rows. */
-function RowGroup({ visit, group, rows }: RowGroupProps) {
-  const rowsOfGroup = [...rows.entries()].filter(([, row]) => groupOf(row) === group);
-  if (rowsOfGroup.length === 0) return null;
-  return (
-    <tbody>
-      <tr>
-        <th colSpan={4} scope="rowgroup" class="lead">
-          {visit.t(`money.bank.groups.${group}`, { count: rowsOfGroup.length })}
-        </th>
-      </tr>
-      {rowsOfGroup.map(([index, row]) => (
-        <BankRow visit={visit} index={index} row={row} />
-      ))}
-    </tbody>
-  );
-}
-
-/** The text of the button. It says how many certain rows will be entered, and whether chosen rows are too. */
-function enterWords(t: Translate, sure: number, canChoose: boolean): string {
-  if (!canChoose) return t('money.bank.submitMatched', { count: sure });
-  return sure > 0 ? t('money.bank.submitMatchedAndChosen', { count: sure }) : t('money.bank.submitChosen');
 }
