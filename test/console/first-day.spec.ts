@@ -237,6 +237,7 @@ describe('The first day of an association, by two people with their list of memb
     const officers = coordinator.getByRole('row').filter({ hasText: 'treasurer' });
     expect(await officers.getByText('Sara').count()).toBe(1);
     expect(await officers.getByText('Bekele').count()).toBe(0);
+    expect(await coordinator.getByRole('row').filter({ hasText: 'waits for a second person' }).count()).toBe(0);
     const successor = newPage();
     for (const link of halves) await successor.goto(link);
     await press(successor, 'Sign in');

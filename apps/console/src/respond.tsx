@@ -90,8 +90,10 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   if (form && sent?.reasons.length === 0)
     return sentTo(textIn(form, 'then') || member.linkTo(...path), sayingDone(member, form, sent.awaitsApproval));
   const refused = sent && { form: form!, reasons: sent.reasons };
-  const sections = takesPart(member) ? await sectionsFor(member, server, Object.keys(pages)) : [];
-  const shown = { ...member, form, refused, sections, done: doneIn(request) };
+  // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
+  const viewer = sent ? await memberOf(server, visit, association) : member;
+  const sections = takesPart(viewer) ? await sectionsFor(viewer, server, Object.keys(pages)) : [];
+  const shown = { ...viewer, form, refused, sections, done: doneIn(request) };
   const page = await pageAt(path, shown, request).catch((error: unknown) => {
     if (!(error instanceof Withheld)) throw error;
     const title = member.t('frame.withheld');

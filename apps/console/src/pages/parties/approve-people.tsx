@@ -31,7 +31,7 @@ export function ApprovePeople({ visit, all, sheets }: PeopleProps) {
       </Approval>
     ) : (
       <ApproveTogether
-        all={group}
+        all={ownHandoverLast(visit, group)}
         title={t(`people.confirm.kinds.${kind}`, { count: group.length })}
         nameOf={(one) => (one.person ?? one.supplier)?.name}
       >
@@ -39,6 +39,13 @@ export function ApprovePeople({ visit, all, sheets }: PeopleProps) {
       </ApproveTogether>
     );
   });
+}
+
+/** Rows are approved in order, and an officer who has handed over their own role may not approve the rest. */
+function ownHandoverLast({ who }: MemberVisit, all: readonly Waiting[]): Waiting[] {
+  const replacesViewer = ({ changes }: Waiting): boolean =>
+    changes?.find(({ field }) => field === 'predecessorId')?.after[0]?.text === who.me?.person?.name;
+  return [...all.filter((one) => !replacesViewer(one)), ...all.filter(replacesViewer)];
 }
 
 /**
