@@ -109,10 +109,10 @@ describe('A cluster’s plan', () => {
     const listed = async () => page.getByRole('main').innerText();
     expect(await listed()).toMatch(/Members taking part\s+0\s+0\s+12[^]*Oil content of seed/);
     await page.getByLabel('Until').fill('2025-12-31');
-    await page.getByRole('button', { name: 'Show these days' }).click();
+    await page.getByRole('button', { name: 'Show period' }).click();
     await page.getByText('Oil content of seed').waitFor({ state: 'detached' });
     await page.getByLabel('Until').fill('');
-    await page.getByRole('button', { name: 'Show these days' }).click();
+    await page.getByRole('button', { name: 'Show period' }).click();
     await page.getByText('Oil content of seed').waitFor();
     const { text: file } = await download(page, 'CSV');
     expect(file).toMatch(
@@ -260,15 +260,15 @@ describe('A cluster’s plan', () => {
   it('is on the pages of an agent whose role is limited to it', async () => {
     const limited = await giveRole(server, village, 'limited', { role: 'CDA', clusterIds: [village.clusterId] });
     const [page] = await signIn(server, village, [limited]);
-    for (const path of [
-      'village',
-      'village/people',
-      'village/purchases',
-      'village/equipment',
-      'village/money',
-      'my-day',
-    ])
-      expect([path, (await page.goto(`${server.url}/${path}`))!.status()]).toEqual([path, 200]);
+    const statusOf = async (path: string) => [path, (await page.goto(`${server.url}${path}`))!.status()];
+    await page.goto(`${server.url}/village`);
+    const links = await page.locator('nav a').all();
+    const offered = await Promise.all(links.map(async (link) => (await link.getAttribute('href'))!));
+    expect(offered).toEqual(expect.arrayContaining(['/village/people', '/village/purchases', '/village/equipment']));
+    for (const path of new Set(['/village', '/my-day', ...offered])) expect(await statusOf(path)).toEqual([path, 200]);
+    // The books are withheld, so they must not look empty.
+    expect(await statusOf('/village/money')).toEqual(['/village/money', 403]);
+    await page.getByRole('heading', { name: 'Your role does not allow you to see this' }).waitFor();
     await page.goto(`${server.url}/village/clusters`);
     await page.getByText('Revise the plan').waitFor();
   });

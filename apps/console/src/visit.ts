@@ -79,6 +79,9 @@ export const keepsBooks = ({ who }: MemberVisit): boolean =>
 export const firmShown = (visit: MemberVisit): Firm | undefined =>
   isStaff(visit) && keepsBooks(visit) ? undefined : visit.firm;
 
+/** Whether `/money` has something for the person: the association's books, or the account of a firm. */
+export const seesMoney = (visit: MemberVisit): boolean => keepsBooks(visit) || visit.firm !== undefined;
+
 /** The address of this page with another value of one parameter. */
 export function withParameter({ address }: Visit, name: string, value: string): string {
   const query = new URLSearchParams(address.search);

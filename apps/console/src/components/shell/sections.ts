@@ -1,7 +1,7 @@
 // The entries of the navigation, and which of them an association uses.
 import type { Server } from '@jointly/console-contract';
 import { graphql } from '../../api/graphql';
-import { keepsBooks, type MemberVisit } from '../../visit';
+import { keepsBooks, seesMoney, type MemberVisit } from '../../visit';
 import type { Section } from './section';
 
 /** An entry with a field here is folded away until the association has the first of its kind. */
@@ -56,7 +56,7 @@ const all: readonly Entry[] = [
   { page: 'campaigns', icon: 'campaign', group: 'actions' },
   { page: 'consortia', icon: 'building', group: 'actions', also: ['meetings'] },
   { page: 'marks', icon: 'audit', group: 'actions' },
-  { page: 'money', icon: 'money', group: 'start', also: ['invoices'] },
+  { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: seesMoney },
   { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
   { page: 'results', icon: 'chart', group: 'association', isFor: keepsBooks },
   { page: 'clusters', icon: 'flag', group: 'association' },

@@ -1,8 +1,7 @@
-import type { Firm } from '../../visit';
 import { maySend } from '../../api/mutations';
 import { Card, Columns, Figure, Notice, PageHeader, Stack } from '../../components';
 import type { Page } from '../../page';
-import type { MemberVisit } from '../../visit';
+import { seesMoney, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../decisions';
 import { disputeDocument, type Dispute, type DisputeOrLine } from './query';
 import { disputes } from './list';
@@ -31,7 +30,7 @@ export const dispute: Page = async (visit, id) => {
     body: (
       <>
         <PageHeader
-          back={[linkTo('money'), t('navigation.to.money')]}
+          back={seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined}
           title={title}
           note={joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name)}
         />

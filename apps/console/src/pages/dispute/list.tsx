@@ -3,7 +3,7 @@ import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Badge, EmptyState, PageHeader, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { seesMoney, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query Disputes($after: String) {
@@ -46,7 +46,7 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
   const statusOf = ({ status }: Listed) => t(`dispute.list.statuses.${status}`);
   const body = (
     <>
-      <PageHeader back={[linkTo('money'), t('navigation.to.money')]} title={title} />
+      <PageHeader back={seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined} title={title} />
       <Table
         name={title}
         rows={all}
