@@ -24,10 +24,15 @@ describe('The pages for lists that somebody brings', () => {
   it('name the columns that are not taken', async () => {
     const form = new FormData();
     form.set('cells', 'Name\tVillage\tAge\t\nMill\tAmbo\t45\tx');
-    const answer = () => ({ association: { timeZone: 'UTC', locale: null }, clusters: { totalCount: 1 } });
-    expect(await shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import')).toContain(
-      'Columns that are not taken: Age, column D.',
-    );
+    const answer = () => ({
+      association: { timeZone: 'UTC', locale: null },
+      clusters: { totalCount: 1 },
+      memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [] }],
+    });
+    const html = await shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import');
+    const chosen = [...html.matchAll(/Column ([^<"]*) contains[^]*?<option[^>]* selected[^>]*>([^<]*)/g)];
+    const unused = chosen.filter(([, , meaning]) => meaning === 'Not used').map(([, column]) => column);
+    expect(unused).toEqual(['C: Age', 'D']);
   });
 });
 
