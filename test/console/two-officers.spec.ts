@@ -96,9 +96,10 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     const others = Array.from({ length: 100 }, (_, place) => ({ name: `Trader ${place}` }));
     for (const one of [...others, { name: 'Late Grain' }]) await village.by.coordinator.does('registerSupplier', one);
     await coordinator.goto(`${server.url}/village/people/suppliers`);
-    await coordinator.getByLabel('Search by name').fill('late grain');
-    await coordinator.getByRole('button', { name: 'Search' }).click();
-    await coordinator.getByRole('listitem').filter({ hasText: 'Late Grain' }).waitFor();
+    await coordinator.getByLabel('Search', { exact: true }).fill('late grain');
+    await coordinator.getByRole('button', { name: 'Apply' }).click();
+    await coordinator.getByRole('row').filter({ hasText: 'Late Grain' }).waitFor();
+    expect(await coordinator.getByRole('row').filter({ hasText: 'Trader' }).count()).toBe(0);
     await openTask(coordinator, 'Add an offer');
     const suppliers = coordinator.locator('select[name=supplierId]');
     const names = () => suppliers.locator('option').allInnerTexts();
@@ -148,7 +149,8 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     );
     expect(proposals).toEqual([{ evidence: { path: null } }]);
     await openTask(treasurer, 'Is this what the paper says?');
-    for (const line of ['Quantity 200 kg', 'Highest price per unit 90 ETB']) await treasurer.getByText(line).waitFor();
+    for (const line of ['Quantity 200 kg', 'Highest price per unit 90.00 ETB'])
+      await treasurer.getByText(line).waitFor();
     await send(treasurer, 'Approve');
     await openTask(coordinator, 'Confirm the purchase');
     await send(coordinator, 'Confirm purchase');

@@ -1,5 +1,6 @@
 import { Decimal } from 'decimal.js';
 import { Temporal } from 'temporal-polyfill';
+import { currencyDigits, isCurrency } from '@jointly/kernel';
 import { intendedValue, writtenDay, writtenFigure } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
 import { figureIn, unclear } from './typed';
@@ -57,9 +58,11 @@ export class Formatter {
     return this.number(amount, { minimumFractionDigits: amount.split('.')[1]?.length ?? 0 });
   }
 
-  /** With all decimals and the currency. */
-  money(of: Money): string {
-    return `${this.exact(of)} ${of.currency}`;
+  /** With the currency, and with at least its decimals. A price can have more. */
+  money({ amount, currency }: Money): string {
+    const usual = isCurrency(currency) ? currencyDigits(currency) : 0;
+    const minimumFractionDigits = Math.max(amount.split('.')[1]?.length ?? 0, usual);
+    return `${this.number(amount, { minimumFractionDigits })} ${currency}`;
   }
 
   /** In whole units. A price is rounded up, and a saving down. */

@@ -125,5 +125,7 @@ function typeOf(value: unknown, schema: TSchema | undefined): ValueType {
   if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value)) return 'TIME';
   if (/^-?\d+(\.\d+)?$/.test(value)) return 'NUMBER';
   if (/^[a-z][A-Za-z]*_[\w-]+$/.test(value)) return 'REFERENCE';
+  // Only what people type has a rule in words. Such a code, like MILL or ETB, stays as it is written.
+  if (schema?.must) return 'TEXT';
   return (schema ? /^[A-Z]\w+$/ : /^[A-Z_]+$/).test(value) ? 'CODE' : 'TEXT';
 }
