@@ -152,6 +152,14 @@ describe('Order rounds in the pages', () => {
     expect(await text(ama)).not.toContain('Presser 1');
   });
 
+  it('a member is asked at home to pay the bill of a round', async () => {
+    await open(ama, 'home');
+    expect(await text(ama)).toMatch(/Pay ([\d.]+) ETB\s+MILL-1[^]*You owe\s+\1/);
+    await open(ama, 'money');
+    await link(ama, 'Report a problem').click();
+    expect(await text(ama)).toContain('MILL-1');
+  });
+
   it('a treasurer records a credit note, and bills the difference', async () => {
     await link(treasurer, 'Record a credit note').click();
     await send(treasurer, 'Record credit note', {

@@ -16,6 +16,8 @@ export interface ToDo {
   readonly href: string;
   /** What a member is asked to do, if the title only names the joint action. */
   readonly go?: string | undefined;
+  /** The joint action that a bill is for. Pages show it in place of `go`. */
+  readonly about?: string | undefined;
   readonly icon?: IconName | undefined;
 }
 
@@ -71,7 +73,7 @@ export function toDosOf(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
 
 /** Shows equal tasks once, with their number: several answers from one paper are confirmed together. */
 function withoutRepeats(all: readonly ToDo[]): ToDo[] {
-  const groups = groupBy(all, ({ title, as, href }) => JSON.stringify([title, as, href]));
+  const groups = groupBy(all, ({ title, as, about, href }) => JSON.stringify([title, as, about, href]));
   return [...groups.values()].map((group) =>
     group.length === 1 ? group[0]! : { ...group[0]!, title: `${group[0]!.title} (${group.length})` },
   );
@@ -161,7 +163,7 @@ function toDoOf({ t, format, linkAs }: MemberVisit, { command, dueAt: due, enter
     }
     case 'AccountItem': {
       const title = t('home.tasks.pay', { amount: format.money(subject.open) });
-      return { ...toDo, title, href: page('money'), go: t('home.tasks.howToPay') };
+      return { ...toDo, title, href: page('money'), go: t('home.tasks.howToPay'), about: subject.action?.title };
     }
     case 'Booking': {
       const { id = '', title } = subject.asset ?? {};

@@ -16,8 +16,8 @@ export function Due({ at }: { readonly at: string }) {
 
 export const ToDos = ({ all }: { readonly all: readonly ToDo[] }) => (
   <Tasks>
-    {all.map(({ due, as, title, href, go, icon }) => (
-      <Task title={title} href={href} icon={icon ?? 'tasks'} note={[go, as].filter(Boolean).join(' · ')}>
+    {all.map(({ due, as, title, href, go, about, icon }) => (
+      <Task title={title} href={href} icon={icon ?? 'tasks'} note={[about ?? go, as].filter(Boolean).join(' · ')}>
         {due && <Due at={due} />}
       </Task>
     ))}

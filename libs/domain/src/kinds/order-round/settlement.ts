@@ -1,4 +1,4 @@
-import { money, type Instant } from '@jointly/kernel';
+import { money, partId, type Instant } from '@jointly/kernel';
 import type { Action } from '../../accounts/events';
 import {
   memberParty,
@@ -9,7 +9,6 @@ import {
   supplierParty,
 } from '../../accounts/settlement/postings';
 import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
-import { memberInvoiceId } from '../../invoices/content';
 import { postOwnShare } from '../../parts/own-share';
 import type { RoundEvent } from './events';
 import type { Owed } from './events/billing';
@@ -35,7 +34,8 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
   RoundMemberBilled: ({ data }) => {
     const { billingId, corrects, total: amount, dueAt } = data.memberInvoice;
-    const itemOf = (billing: string): string => memberInvoiceId(billing, data.enterpriseId);
+    // The debt and the invoice are two things, so each has an id of its own.
+    const itemOf = (billing: string): string => partId('item', billing, data.enterpriseId);
     const undoes = corrects !== undefined && amount.minor < 0 ? itemOf(corrects) : undefined;
     const debt = { itemId: itemOf(billingId), action: actionOf(data), amount, dueAt, undoes, corrects: true as const };
     const revision = corrects !== undefined && { revises: true as const };
