@@ -26,7 +26,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     await openTask(coordinator, 'Record the purchase or loan');
     await send(coordinator, 'Record purchase', { 'Purchase price': '85,000', 'Expected life': '10' });
     await coordinator.getByText('The purchase price is waiting for a second officer').waitFor();
-    await openTask(treasurer, 'Is this what it cost?');
+    await openTask(treasurer, 'Approve this cost?');
     await send(treasurer, 'Approve 85,000.00 ETB');
     await openTask(coordinator, 'Put it into service');
     await send(coordinator, 'Save price', { 'Price for members': '120' });

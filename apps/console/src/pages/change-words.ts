@@ -67,11 +67,19 @@ const codeInWords = ({ t }: Visit, field: string, code: string): string =>
 
 const namesParty = /(person|enterprise|supplier|buyer|predecessor|holder|seller)Ids?$|^(party|payer)$/;
 
+const isDeadline = /(^|\.)(end|(ends|closes|expires|decidable|due|deliveryDue)At|decideBy)$/;
+
+/** Midnight stands for a whole day: the one that begins, or for a deadline the one that ends. */
+function momentInWords({ format }: Visit, field: string, at: string): string {
+  if (!format.timeField(at).endsWith('T00:00')) return `${format.day(at)}, ${format.time(at)}`;
+  return isDeadline.test(field) ? format.lastDay(at) : format.day(at);
+}
+
 /** Undefined for a thing without a name, since an id says nothing to people. */
 export function valueInWords(visit: Visit, value: Value): string | undefined {
   const { t, format } = visit;
   const { field, type, text, at, money, unitPrice, quantity } = value;
-  if (at) return `${format.day(at)}, ${format.time(at)}`;
+  if (at) return momentInWords(visit, field, at);
   if (money ?? unitPrice) return format.money((money ?? unitPrice)!);
   if (quantity) return format.quantity(quantity);
   if (text === null) return type === 'TEXT' || namesParty.test(field) ? t('common.erasedName') : undefined;

@@ -79,6 +79,12 @@ describe('Whoever decides on a proposal', () => {
       expect(text).toContain(`|${line}|`);
   });
 
+  it('reads a whole day without a time, and a deadline at midnight as the day before', () => {
+    const midnight = [value('TIME', { at: '2026-01-05T00:00:00Z' })];
+    const text = page(waiting('INVOICE', [change('invoicedAt', midnight), change('expiresAt', midnight)]));
+    expect(text).toContain('|Invoice date January 5|Valid until January 4|');
+  });
+
   it('reads every row of a long list, each cell beside the value that it replaces', () => {
     const row = (place: number, amount: string) => [
       value('TEXT', { text: `A${place}` }, 'article'),

@@ -54,7 +54,7 @@ export function Figures({ statement: { uses, utilisation, costRecovery } }: { re
       {recovery !== null && (
         <Stat
           label={t('equipment.figures.recovery')}
-          value={format.number(recovery, { style: 'percent', roundingMode: 'floor' })}
+          value={format.number(recovery, { style: 'percent', maximumFractionDigits: 0, roundingMode: 'floor' })}
           note={t(Number(result.amount) < 0 ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount })}
         />
       )}

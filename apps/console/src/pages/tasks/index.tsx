@@ -69,9 +69,13 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
   const shown = new Set(all.map(({ id }) => id));
   const { toDos, waiting } = await ownTasks(visit, ({ subject }) => !shown.has(subject?.id ?? ''));
   const sheets = signInSheets ?? [];
+  const summary =
+    all.length > 0
+      ? t('tasks.summary', { approvals: all.length, others: toDos.length })
+      : t('tasks.count', { count: toDos.length });
   const body = (
     <>
-      <Header visit={visit} note={t('tasks.summary', { approvals: all.length, others: toDos.length })} />
+      <Header visit={visit} note={summary} />
       <ApprovePeople visit={visit} all={all.filter(isAboutPerson)} sheets={sheets} />
       <ApproveCodes visit={visit} all={all} sheets={sheets} />
       <ProposalsToDecide

@@ -152,7 +152,11 @@ export function proposePage(
           <EvidenceField label={t('round.propose.offer')} required />
           <Field name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
           <FieldGroup label={t('round.propose.shopPrices')}>
-            <EvidenceField name="pricesAlone.evidence" label={t('round.propose.shopProof')} />
+            <EvidenceField
+              name="pricesAlone.evidence"
+              label={t('round.propose.shopProof')}
+              hint={t('round.propose.shopProofHint')}
+            />
             <DateField name="pricesAlone.quotedAt" sentMoment="start" label={t('round.propose.shopDay')} />
           </FieldGroup>
         </Form>
