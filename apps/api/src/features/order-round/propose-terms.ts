@@ -4,14 +4,15 @@ import { MalformedCommand } from '@jointly/event-store';
 import { orderRounds } from '@jointly/read-models';
 import type { MutationHandler } from '../../core/commands/mutations';
 import { defineQuery } from '../../core/queries/queries';
-import { seesAgreements } from './reading';
 
 type Proposed = { readonly code: string; readonly supplierId: string };
 
 const isTaken = defineQuery({
   waitsFor: [orderRounds.name],
   answer: async (viewer, { code, supplierId }: Proposed, models) => {
-    const found = seesAgreements(viewer) ? await models.orderRounds.agreementsWithCode(viewer.association, code) : [];
+    // All others hear from the command that they may not send it.
+    if (!viewer.holds('COORDINATOR')) return false;
+    const found = await models.orderRounds.agreementsWithCode(viewer.association, code);
     return found.length > 0 && found.every((agreement) => agreement.supplierId !== supplierId);
   },
 });
