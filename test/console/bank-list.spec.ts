@@ -24,7 +24,7 @@ describe('A bank’s list in the console', () => {
     await page.goto(`${server.url}/village/money/bank`);
     const buffer = Buffer.from(text);
     await page.getByLabel(/^Choose the bank’s list/).setInputFiles({ name, mimeType: 'text/csv', buffer });
-    await page.getByRole('button', { name: /^Read them/ }).click();
+    await page.getByRole('button', { name: /^Match/ }).click();
   };
 
   it('comes as a file, and every row is shown with what becomes of it', async () => {

@@ -115,12 +115,12 @@ describe('A whole joint sale from the console alone', () => {
     await eventually(
       () =>
         cashier
-          .getByRole('button', { name: /^Read them/ })
+          .getByRole('button', { name: /^Match/ })
           .click()
           .then(() => isSure.count()),
       (count) => count > 0,
     );
-    await send(cashier, 'Enter 1');
+    await send(cashier, 'Enter 1 payment');
     await treasurer.goto(`${server.url}/village/money/confirm`);
     await send(treasurer, 'Approve selected');
     await at(treasurer);
