@@ -12,10 +12,10 @@ interface HeaderProps {
   readonly actions?: ComponentChildren;
 }
 
-export function MembersHeader({ visit: { t, linkTo }, ...header }: HeaderProps) {
+export function MembersHeader({ visit: { t, linkTo, who }, ...header }: HeaderProps) {
   const tabs = [
     { href: linkTo('members'), label: t('people.members.title') },
-    { href: linkTo('members', 'suppliers'), label: t('people.suppliers.title') },
+    Boolean(who.me?.roles.length) && { href: linkTo('members', 'suppliers'), label: t('people.suppliers.title') },
     { href: linkTo('members', 'networks'), label: t('people.networks.title') },
   ];
   return (
