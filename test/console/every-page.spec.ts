@@ -1,7 +1,7 @@
 import { browser, describeInBrowser } from './browser';
 import { enter, newPhone } from './chromium';
 import { atDemonstration } from './demonstration';
-import { faultsOfEveryPage } from './every-page';
+import { everyPageFrom, faultsOf } from './every-page';
 import { layoutFaultsOf } from './faults';
 
 describeInBrowser('At 360 and 1280 px', () => {
@@ -9,6 +9,18 @@ describeInBrowser('At 360 and 1280 px', () => {
     const page = await newPhone(await browser());
     await page.setContent('<p>Abebe Oil</p><p style="margin-top:-2em">1,450.00</p><p style="width:400px">Total</p>');
     expect(await layoutFaultsOf(page, 360)).toEqual(['the page is 408 px wide', '"Abebe Oil" overlaps "1,450.00"']);
+  });
+
+  it('the check finds the faults of each page that one window shows in turn', async () => {
+    const page = await newPhone(await browser());
+    const pageWith = (body: string) => `<html lang="en"><title>Money</title><main><h1>Money</h1>${body}</main>`;
+    await page.route('**', (route) => route.fulfill({ body: pageWith(''), contentType: 'text/html' }));
+    await page.goto('http://127.0.0.1/');
+    const faultsWith = (body: string) => faultsOf(page, { place: '/money', status: 200, html: pageWith(body) });
+    const pale = '<p style="color:#eee">Total</p>';
+    expect(await faultsWith('<input>')).toContain('/money at 360 px: label <input>');
+    expect(await faultsWith(pale)).toContain(`/money at 1280 px: color-contrast ${pale}`);
+    expect(await faultsWith('<p>Total</p>')).toEqual([]);
   });
 
   it(
@@ -19,7 +31,8 @@ describeInBrowser('At 360 and 1280 px', () => {
       await atDemonstration(async (chromium, _purchase, links) => {
         for (const [role, link] of Object.entries(links)) {
           const page = await enter(chromium, link, { serviceWorkers: 'block' });
-          faults.push(...(await faultsOfEveryPage(page, seen)).map((fault) => `${role}: ${fault}`));
+          for (const found of await everyPageFrom(page, seen))
+            faults.push(...(await faultsOf(page, found)).map((fault) => `${role}: ${fault}`));
           await page.context().close();
         }
       });
