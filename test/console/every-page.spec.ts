@@ -1,7 +1,8 @@
+import type { Page } from 'playwright-core';
 import { browser, describeInBrowser } from './browser';
 import { enter, newPhone } from './chromium';
 import { atDemonstration } from './demonstration';
-import { everyPageFrom, faultsOf } from './every-page';
+import { everyPageFrom, faultsOf, type Found } from './every-page';
 import { layoutFaultsOf } from './faults';
 
 describeInBrowser('At 360 and 1280 px', () => {
@@ -29,12 +30,20 @@ describeInBrowser('At 360 and 1280 px', () => {
       const seen = new Set<string>();
       const faults: string[] = [];
       await atDemonstration(async (chromium, _purchase, links) => {
+        // The links are followed by one person after the other, so that every run checks the same pages.
+        const people: { role: string; page: Page; pages: Found[] }[] = [];
         for (const [role, link] of Object.entries(links)) {
           const page = await enter(chromium, link, { serviceWorkers: 'block' });
-          for (const found of await everyPageFrom(page, seen))
-            faults.push(...(await faultsOf(page, found)).map((fault) => `${role}: ${fault}`));
-          await page.context().close();
+          people.push({ role, page, pages: await everyPageFrom(page, seen) });
         }
+        const waiting = people.values();
+        const check = async () => {
+          for (const { role, page, pages } of waiting) {
+            for (const one of pages) faults.push(...(await faultsOf(page, one)).map((fault) => `${role}: ${fault}`));
+            await page.context().close();
+          }
+        };
+        await Promise.all([check(), check()]);
       });
       expect(faults).toEqual([]);
       expect(seen.size).toBeGreaterThan(50);
