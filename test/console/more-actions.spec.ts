@@ -82,8 +82,8 @@ describe('The forms under "More actions"', () => {
     expect(await coordinator.getByRole('link', { name: 'Withdraw a grant' }).count()).toBe(0);
     await officer.does('openFunding', { actionId: assetId, target: birr(1_000), closesAt: '2026-01-20T00:00:00Z' });
     await caughtUp(server);
-    await choose(coordinator, assetId, 'Record a grant');
-    await send(coordinator, 'Record a grant', { 'Who gives it': 'Ministry of Trade', Amount: '400' });
+    await coordinator.goto(`${server.url}/village/equipment/${assetId}`);
+    await send(coordinator, 'Record grant', { Grantor: 'Ministry of Trade', Amount: '400' });
     await choose(coordinator, assetId, 'Withdraw a grant');
     await coordinator.getByLabel('Grant').selectOption({ label: 'Ministry of Trade, 400.00 ETB' });
     await send(coordinator, 'Withdraw a grant', { Reason: 'Entered twice.' });
