@@ -6,7 +6,7 @@ import type { Section } from './section';
 
 /** An entry with a field here is folded away until the association has the first of its kind. */
 const document = graphql(`
-  query Sections {
+  query Sections($isAuditor: Boolean!) {
     purchases: bulkPurchases(first: 1) {
       nodes {
         id
@@ -37,14 +37,24 @@ const document = graphql(`
         id
       }
     }
+    books: accountItems(first: 1) @include(if: $isAuditor) {
+      nodes {
+        id
+      }
+    }
   }
 `);
 
+type Lists = Readonly<Record<string, { readonly nodes: readonly unknown[] } | null>>;
+
 interface Entry extends Section {
-  readonly isFor?: (visit: MemberVisit) => boolean;
+  readonly isFor?: (visit: MemberVisit, lists: Lists) => boolean;
 }
 
 const hasRole = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.length);
+
+/** Whether an auditor sees the books depends on the permit, so the API is asked. */
+const hasMoney: Entry['isFor'] = (visit, { books }) => seesMoney(visit) || Boolean(books);
 
 const all: readonly Entry[] = [
   { page: 'home', icon: 'home', group: 'start' },
@@ -56,7 +66,7 @@ const all: readonly Entry[] = [
   { page: 'campaigns', icon: 'campaign', group: 'actions' },
   { page: 'consortia', icon: 'building', group: 'actions', also: ['meetings'] },
   { page: 'marks', icon: 'audit', group: 'actions' },
-  { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: seesMoney },
+  { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: hasMoney },
   { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
   { page: 'results', icon: 'chart', group: 'association', isFor: keepsBooks },
   { page: 'clusters', icon: 'flag', group: 'association' },
@@ -65,10 +75,11 @@ const all: readonly Entry[] = [
 
 /** The entries that the viewer may use, of those that have one of these pages. */
 export async function sectionsFor(visit: MemberVisit, server: Server, pages: readonly string[]): Promise<Section[]> {
+  const isAuditor = Boolean(visit.who.me?.roles.includes('AUDITOR'));
   // A list that the viewer may not see is null, and must not keep the page from being shown.
-  const { data } = await server.ask(document as unknown as string);
-  const lists = (data ?? {}) as Readonly<Record<string, { readonly nodes: readonly unknown[] } | null>>;
+  const { data } = await server.ask(document as unknown as string, { isAuditor });
+  const lists = (data ?? {}) as Lists;
   return all
-    .filter(({ page, isFor }) => pages.includes(page) && lists[page] !== null && (isFor?.(visit) ?? true))
+    .filter(({ page, isFor }) => pages.includes(page) && lists[page] !== null && (isFor?.(visit, lists) ?? true))
     .map((section) => ({ ...section, isUnused: lists[section.page]?.nodes.length === 0 }));
 }
