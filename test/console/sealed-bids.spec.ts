@@ -27,7 +27,8 @@ describe('Sealed bids from phones', () => {
   /** The messages that the page lets an officer send, in the order of the suppliers. */
   const messages = async (page: Page): Promise<string[]> => {
     await page.goto(purchase);
-    const links = await Promise.all((await page.locator('.send a').all()).map((link) => link.getAttribute('href')));
+    const buttons = await page.getByRole('link', { name: 'WhatsApp' }).all();
+    const links = await Promise.all(buttons.map((link) => link.getAttribute('href')));
     return links.map((href) => new URL(href!).searchParams.get('text')!);
   };
   const halves = async (page: Page) => (await messages(page)).map((text) => /http\S+$/.exec(text)![0]);
