@@ -155,6 +155,7 @@ describe('Order rounds in the pages', () => {
   it('a member is asked at home to pay the bill of a round', async () => {
     await open(ama, 'home');
     expect(await text(ama)).toMatch(/Pay ([\d.]+) ETB\s+MILL-1[^]*You owe\s+\1/);
+    expect(await text(ama)).toContain('Your savings are not counted here');
     await open(ama, 'money');
     await link(ama, 'Report a problem').click();
     expect(await text(ama)).toContain('MILL-1');

@@ -140,7 +140,7 @@ function Saved({ visit: { t, format, linkAs }, firm, data }: Props) {
     return saving && Number(saving.amount) > 0 ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
   });
   const gains = others.map(({ what, saving }) => [what, format.money(saving)] as const);
-  const hasUnproven = data.enterprise?.savings?.some(({ realised }) => Number(realised?.saving.amount) > 0);
+  const hasUnproven = data.enterprise?.savings?.some((one) => one.realised && one.class !== 'HARD');
   return (
     <Card title={t('home.youSaved')}>
       {!total && gains.length === 0 && <small>{t(hasUnproven ? 'home.savingsUnproven' : 'home.noSavingsYet')}</small>}
