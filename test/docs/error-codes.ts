@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 
-const makers = new Set(['Fault', 'refusal', 'refused']);
-const codeTypes = new Set(['FaultCode', 'FailureReason']);
+const makers = new Set(['Fault', 'refusal', 'refused', 'roundRefusal']);
+const codeTypes = new Set(['FaultCode', 'FailureReason', 'Doubt']);
 const pattern = /^(?!MER_)[A-Z][A-Z0-9]*(_[A-Z0-9]+)*$/; // MER_ERR_… are Mercurius’ own
 
 /** Every error code that the sources under `rooms` can answer with: those given to whoever makes refusals and faults. */
