@@ -128,6 +128,9 @@ function Owed({ visit, firm, data, waiting }: Props & { readonly waiting: readon
   );
 }
 
+/** These joint actions show a member's saving on their own page. That of a purchase is explained at `/why`. */
+const pagesWithSaving: Readonly<Record<string, string>> = { Campaign: 'campaigns', OrderRound: 'rounds' };
+
 /** What was saved by buying together. Other gains have a line each and are never added to it. */
 function Saved({ visit: { t, format, linkAs }, firm, data }: Props) {
   const proven = <Figure extends { basis: string; class: string }>(all: readonly Figure[] | null | undefined) =>
@@ -136,7 +139,7 @@ function Saved({ visit: { t, format, linkAs }, firm, data }: Props) {
   const { others } = savingsIn(t, data.enterprise?.savings);
   const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename, id, title, savings }) => {
     const saving = proven(savings)?.realised?.saving;
-    const href = linkAs(firm.id, __typename === 'Campaign' ? 'campaigns' : 'why', id);
+    const href = linkAs(firm.id, pagesWithSaving[__typename] ?? 'why', id);
     return saving && Number(saving.amount) > 0 ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
   });
   const gains = others.map(({ what, saving }) => [what, format.money(saving)] as const);
