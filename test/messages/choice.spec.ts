@@ -60,7 +60,7 @@ describe('A person who gets messages', () => {
     await invite('Sacks', '2026-01-07T05:00:00.000Z');
     await moveClock(server, '2026-01-07T14:00:00.000Z');
     await receivers.have(2);
-    expect(receivers.mails[1]!.text).toContain('jusqu’au 20 janvier');
+    expect(receivers.mails[1]!.text).toContain('au plus tard le 20 janvier');
   });
 
   it('is reached, or the coordinator sees why not', async () => {
