@@ -41,8 +41,8 @@ export async function memberOf(
 function presetFirm({ me }: MemberVisit['who']) {
   if (!me) return undefined;
   if (me.enterprises.length === 1) return me.enterprises[0];
-  const elected = new Set(me.electedEnterpriseIds);
-  return me.roles.length > 0 ? undefined : me.enterprises.find(({ id }) => !elected.has(id));
+  const isElectedFor = (firmId: string) => me.electedEnterprises.some(({ id }) => id === firmId);
+  return me.roles.length > 0 ? undefined : me.enterprises.find(({ id }) => !isElectedFor(id));
 }
 
 /**

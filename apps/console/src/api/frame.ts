@@ -28,7 +28,9 @@ export const frame = graphql(`
         id
         name
       }
-      electedEnterpriseIds
+      electedEnterprises {
+        id
+      }
     }
   }
 `);

@@ -1646,7 +1646,7 @@ export type introspection_types = {
     'MarkStanding': { name: 'MarkStanding'; enumValues: 'EXPIRED' | 'GIVEN_UP' | 'REVOKED' | 'SUSPENDED' | 'VALID'; };
     'MarkSubject': { name: 'MarkSubject'; enumValues: 'APPLICATION' | 'LICENCE'; };
     'Me': { kind: 'OBJECT'; name: 'Me'; fields: { 'associations': { name: 'associations'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Association'; ofType: null; }; }; }; } };
-      'electedEnterpriseIds': { name: 'electedEnterpriseIds'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; }; } };
+      'electedEnterprises': { name: 'electedEnterprises'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };
       'enterprises': { name: 'enterprises'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'roles': { name: 'roles'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Role'; ofType: null; }; }; }; } };

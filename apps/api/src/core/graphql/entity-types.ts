@@ -39,7 +39,11 @@ export interface EntityDeclaration {
 }
 
 export const entityTypes = {
-  Enterprise: { shape: enterpriseShape, fields: ['enterprise', 'proxy', 'seller', 'related'], is: Party },
+  Enterprise: {
+    shape: enterpriseShape,
+    fields: ['enterprise', 'electedEnterprise', 'proxy', 'seller', 'related'],
+    is: Party,
+  },
   // Buyers are entered among the suppliers.
   Supplier: { shape: supplierShape, fields: ['supplier', 'buyer'], is: Party },
   Cluster: { shape: clusterShape, fields: ['cluster'] },

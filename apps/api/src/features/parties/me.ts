@@ -17,7 +17,7 @@ const Me = objectType(meShape);
 const ToDo = objectType(toDoShape);
 
 /** The answer for a person who belongs to several associations and names none. */
-const withoutAssociation = { personId: null, roles: [], enterpriseIds: [] };
+const withoutAssociation = { personId: null, roles: [], enterpriseIds: [], electedEnterpriseIds: [] };
 
 @Resolver(() => Me)
 export class MeResolver {
