@@ -79,7 +79,7 @@ export function placeOf(state: unknown, data: unknown): Place {
   const { status, clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action } = (state ??
     {}) as Located;
   // A member has a cluster, but belongs to the whole association.
-  if ('mandates' in ((state ?? {}) as object)) return [];
+  if (typeof state === 'object' && state !== null && 'mandates' in state) return [];
   if (status !== 'ABSENT')
     return [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action?.id].flatMap(
       (id) => id ?? [],
