@@ -14,7 +14,8 @@ export function Agenda({ of }: { readonly of: MeetingCallData }) {
   const visit = useVisit();
   const { t } = visit;
   const motions = motionsIn(visit, of);
-  const { delegates } = of.consortium!;
+  const { compare } = new Intl.Collator(visit.format.language, { numeric: true });
+  const delegates = of.consortium!.delegates.toSorted((one, other) => compare(one.name ?? '', other.name ?? ''));
   const afterElections = motions.length + offices.length * delegates.length;
   return (
     <>
