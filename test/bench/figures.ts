@@ -11,10 +11,27 @@ export interface Figure {
   readonly note?: string;
 }
 
+/** What something costs, where no bare program does the same work. */
+export interface Cost {
+  readonly name: string;
+  /** Of one round each; what is printed is the median. */
+  readonly used: readonly number[];
+  /** Such as "s" or "MB". */
+  readonly unit: string;
+  /** The goal, if there is one. */
+  readonly atMost?: number;
+  readonly note?: string;
+}
+
 /** A `*.bench.ts` file exports one of these as `bench`. */
 export interface Bench {
-  /** Everything it measures, interleaved so that a noisy minute falls on both sides. */
-  run(size?: number): Promise<readonly Figure[]>;
+  /** It takes long, as on a million events, so it runs only if it is asked for by its whole name. */
+  readonly onRequest?: boolean;
+  /**
+   * Everything it measures, interleaved so that a noisy minute falls on both sides.
+   * @param part a word that chooses some of its figures
+   */
+  run(size?: number, part?: string): Promise<readonly (Figure | Cost)[]>;
 }
 
 /** @throws RangeError when there is nothing to take the median of */

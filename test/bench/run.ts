@@ -2,35 +2,47 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
-import { median, type Bench, type Figure } from './figures';
+import { median, type Bench, type Cost, type Figure } from './figures';
 
 // One bench after another, each in its own process, so that none inherits another's heap or warmed-up code.
-// `npm run bench -- append` runs those whose file name contains "append". A number after it is the size, for
-// benches that have one.
-const [command, argument, size] = process.argv.slice(2);
+// `npm run bench -- append` runs those whose name contains "append". A number after it is the size, and a word is the
+// part to run, for benches that have them.
+const suffix = '.bench.js';
+const given = process.argv.slice(2);
 
-if (command === '--file' && argument) void runOne(argument, size ? Number(size) : undefined);
-else runAll(command ?? '', argument ?? '');
+if (given[0] === '--one') void runOne(given[1]!, given.slice(2));
+else runAll(given);
 
-async function runOne(file: string, size: number | undefined): Promise<void> {
-  const { bench } = (await import(file)) as { bench: Bench };
-  const figures = await bench.run(size);
-  for (const figure of figures) process.stdout.write(`${row(figure)}\n`);
+async function runOne(name: string, [asked, ...more]: readonly string[]): Promise<void> {
+  const { bench } = (await import(join(__dirname, name + suffix))) as { bench: Bench };
+  const size = more.map(Number).find((number) => number > 0);
+  const part = more.find((word) => Number.isNaN(Number(word)));
+  if (bench.onRequest && asked !== name) console.log(`| ${name}: only with \`npm run bench -- ${name}\` | | | | | |`);
+  else for (const figure of await bench.run(size, part)) console.log('used' in figure ? costRow(figure) : row(figure));
   process.exit(0);
 }
 
-function runAll(filter: string, size: string): void {
-  const files = readdirSync(__dirname).filter((name) => name.endsWith('.bench.js') && name.includes(filter));
+/** The bench with this name, or else all whose names contain it. */
+function benchesFor(asked: string): string[] {
+  const all = readdirSync(__dirname).flatMap((file) => (file.endsWith(suffix) ? file.slice(0, -suffix.length) : []));
+  const found = all.includes(asked) ? [asked] : all.filter((name) => name.includes(asked));
+  if (found.length > 0) return found;
+  console.error(`There is no bench "${asked}". Choose one of: ${all.join(', ')}.`);
+  return process.exit(1);
+}
+
+function runAll([asked = '', ...more]: readonly string[]): void {
+  const names = benchesFor(asked);
   console.log(`${machine()}\n`);
   console.log('| what | Jointly | bare | ratio | goal | |\n| --- | ---: | ---: | ---: | ---: | --- |');
-  for (const file of files) {
-    const { stdout, status } = spawnSync(process.execPath, [__filename, '--file', join(__dirname, file), size], {
+  for (const name of names) {
+    const { stdout, status } = spawnSync(process.execPath, [__filename, '--one', name, asked, ...more], {
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     process.stdout.write(stdout);
     if (status === 0) continue;
-    console.log(`| ${file} did not finish | | | | | |`);
+    console.log(`| ${name} did not finish | | | | | |`);
     process.exitCode = 1;
   }
 }
@@ -40,6 +52,13 @@ function row({ name, ours, bare, unit, goal, note }: Figure): string {
   const verdict = goal === undefined ? '' : `${goal}${ratio < goal ? ' (missed)' : ''}`;
   const rate = (values: readonly number[]) => `${Math.round(median(values)).toLocaleString('en')} ${unit}/s`;
   return `| ${name} | ${rate(ours)} | ${rate(bare)} | ${ratio.toFixed(2)} | ${verdict} | ${note ?? ''} |`;
+}
+
+function costRow({ name, used, unit, atMost, note }: Cost): string {
+  const value = median(used);
+  const verdict = atMost === undefined ? '' : `at most ${atMost} ${unit}${value > atMost ? ' (missed)' : ''}`;
+  const shown = value.toLocaleString('en', { maximumFractionDigits: value < 10 ? 2 : 0 });
+  return `| ${name} | ${shown} ${unit} | | | ${verdict} | ${note ?? ''} |`;
 }
 
 function machine(): string {
