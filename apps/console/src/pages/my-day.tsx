@@ -40,7 +40,7 @@ const document = graphql(
 export async function myDay(visit: Visit, server: Server): Promise<PageContent> {
   const { t } = visit;
   // Any moment in the quarter selects it.
-  const quarter = `${dayIn(visit)}T12:00:00Z`;
+  const quarter = visit.format.noonOf(dayIn(visit));
   const members = await Promise.all(
     (await server.everywhere()).map(({ association, ask }) => memberOf({ ...server, ask }, visit, association)),
   );

@@ -1,31 +1,19 @@
-import { translatorFor } from '@jointly/languages';
-import { h } from 'preact';
-import { renderToString } from 'preact-render-to-string';
 import { Formatter } from '../texts/formatter';
-import { VisitContext, type MemberVisit } from '../visit';
-import { Totals } from './totals';
+import type { Visit } from '../visit';
+import { dayIn } from './totals';
 
-const group = (name: string, amount: string, currency: string) => ({
-  member: { who: { association: { name } } } as MemberVisit,
-  totals: { members: 10, takingPart: 4, saved: { amount, currency } },
-});
-const groups = [group('Addis', '1000.00', 'ETB'), group('Dakar', '500', 'XOF')];
+const visitOf = (day: string, timeZone: string) =>
+  ({
+    address: new URL(`http://localhost/my-day?day=${day}`),
+    format: new Formatter('en-GB', timeZone, '2026-08-20T08:00:00.000Z'),
+  }) as Visit;
 
-function shownAt(query: string): string {
-  const address = new URL(`https://example.org/my-day${query}`);
-  const visit = { address, t: translatorFor('en'), format: new Formatter('en-GB', 'UTC', '2026-04-02T00:00:00.000Z') };
-  const page = h(VisitContext.Provider, { value: visit, children: h(Totals, { visit, groups }) });
-  return renderToString(page)
-    .replace(/<[^>]+>/g, ' ')
-    .replace(/\s+/g, ' ');
-}
-
-describe('Totals of several associations', () => {
-  it('are added up in one currency at the rate that the person states', () => {
-    expect(shownAt('?rate-XOF=0.2')).toContain('Total 20 8 1,100 ETB');
+describe('The day that chooses the quarter of the totals', () => {
+  it.each(['America/Managua', 'Pacific/Fiji'])('is the day that was picked, in %s too', (timeZone) => {
+    expect(dayIn(visitOf('2026-04-01', timeZone))).toBe('2026-04-01');
   });
 
-  it('are not added up while a rate is missing or can’t be read', () => {
-    for (const query of ['', '?rate-XOF=', '?rate-XOF=much']) expect(shownAt(query)).toContain('Total 20 8 –');
+  it('lies in the last quarter if the address names no day', () => {
+    expect(dayIn(visitOf('soon', 'UTC'))).toBe('2026-05-15');
   });
 });

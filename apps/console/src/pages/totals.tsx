@@ -14,7 +14,9 @@ interface Group {
 /** A day in the quarter that the address names, or in the last one that is over. */
 export function dayIn({ address, format }: Visit): string {
   const named = address.searchParams.get('day');
-  if (named && !Number.isNaN(Date.parse(named))) return format.field(new Date(named).toISOString());
+  // Read in UTC, the first day of a quarter would be the day before in the Americas.
+  const start = named && format.moment(named.slice(0, 10), 'start');
+  if (start && typeof start === 'string') return format.field(start);
   // Three months ago, on the 15th, since not every month has a 31st.
   const last = new Date(format.now);
   last.setUTCMonth(last.getUTCMonth() - 3, 15);

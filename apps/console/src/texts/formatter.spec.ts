@@ -36,6 +36,14 @@ describe('Figures and days', () => {
     expect(writer('pl').moment('9 lutego 2026', 'start')).toBe('2026-02-09T00:00:00Z');
   });
 
+  it.each(['Pacific/Kiritimati', 'Pacific/Fiji', 'Pacific/Pago_Pago'])('keep their day in %s', (timeZone) => {
+    const format = new Formatter('en-GB', timeZone, english.now);
+    expect(format.day(format.noonOf('2026-03-31'))).toBe('31 March');
+    const question = JSON.stringify(format.moment('03/04/2026', 'start'));
+    expect(question).toContain('3 April');
+    expect(question).toContain('4 March');
+  });
+
   it('are written in refusals as elsewhere', () => {
     const spanish = new Formatter('es-US', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
     const said = (writer: Formatter) => writer.withMoments('Until 2026-01-29T11:00:00.000Z. Wait.');

@@ -92,6 +92,11 @@ export class Formatter {
     return this.date(at, { day: 'numeric', month: 'long', ...(!isThisYear && { year: 'numeric' }) });
   }
 
+  /** A moment that stands for a day such as 2026-02-09: its noon in the association's time zone. */
+  noonOf(day: string): string {
+    return Temporal.PlainDateTime.from(`${day}T12:00`).toZonedDateTime(this.timeZone).toInstant().toString();
+  }
+
   /** "9 Feb", for tables and badges. The year is shown only if it is not the current one. */
   shortDay(at: string): string {
     const isThisYear = this.part(at, 'year') === this.part(this.now, 'year');
@@ -221,8 +226,8 @@ export class Formatter {
     if (day && otherDay)
       return unclear('DAY_IN_TWO_WAYS', {
         typed: text,
-        one: this.day(`${day}T12:00:00Z`),
-        other: this.day(`${otherDay}T12:00:00Z`),
+        one: this.day(this.noonOf(day)),
+        other: this.day(this.noonOf(otherDay)),
       });
     try {
       const moment = Temporal.PlainDateTime.from(day ?? monthFirst ?? text).add({ days: edge === 'end' ? 1 : 0 });

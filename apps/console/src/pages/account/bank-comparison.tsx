@@ -19,12 +19,9 @@ interface ComparisonProps {
   readonly problem: string | undefined;
 }
 
-/** Noon is used, since midnight in UTC is still the day before in some time zones. */
-const noonOf = (day: string): string => `${day}T12:00:00Z`;
-
 export function Comparison({ visit, book, of, values, typed, problem }: ComparisonProps) {
   const { t, format } = visit;
-  const day = format.day(noonOf(of.lastDay));
+  const day = format.day(format.noonOf(of.lastDay));
   const unlessZero = (amount: Money | null) => amount && Number(amount.amount) !== 0 && format.money(amount);
   const difference = unlessZero(of.difference);
   return (
@@ -40,7 +37,7 @@ export function Comparison({ visit, book, of, values, typed, problem }: Comparis
             [t('money.compare.bookBalance', { day }), format.money(of.bookBalance)],
             [t('money.compare.plusRows'), unlessZero(of.onlyInListTotal)],
             [t('money.compare.lessLines'), unlessZero(of.onlyInBookTotal)],
-            [t('money.compare.earlier', { day: format.day(noonOf(of.firstDay)) }), unlessZero(of.earlier)],
+            [t('money.compare.earlier', { day: format.day(format.noonOf(of.firstDay)) }), unlessZero(of.earlier)],
           ]}
           total={of.listBalance ? [t('money.compare.listBalance'), format.money(of.listBalance)] : undefined}
         />
@@ -86,7 +83,11 @@ function Explanation({ visit, book, of }: Pick<ComparisonProps, 'visit' | 'book'
       pageSize={Infinity}
       columns={{
         text: { label: t('money.columns.details'), value: ({ text }) => text, href: ({ href }) => href },
-        date: { label: t('money.columns.date'), value: ({ day }) => ({ at: noonOf(day) }), place: 'brief' },
+        date: {
+          label: t('money.columns.date'),
+          value: ({ day }) => ({ at: visit.format.noonOf(day) }),
+          place: 'brief',
+        },
         why: { label: t('money.columns.status'), value: ({ why }) => why, place: 'brief' },
         amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
       }}

@@ -14,7 +14,7 @@ export function optionsFor({ question, example }: Question, format: Formatter): 
     const orders = { DAY_FIRST: day, MONTH_FIRST: monthFirst, YEAR_FIRST: yearFirst };
     // Noon is used, since midnight in UTC is still the day before in some time zones.
     return Object.entries(orders).flatMap(([value, date]) =>
-      date ? [{ value, label: format.day(`${date}T12:00:00Z`) }] : [],
+      date ? [{ value, label: format.day(format.noonOf(date)) }] : [],
     );
   }
   // “1.250” is 1,250 if the decimal mark is a comma, and 1.25 if it is a dot. `fraction.mark` is the example's mark.

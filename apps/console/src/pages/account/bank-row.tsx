@@ -26,7 +26,7 @@ export function BankRow({ visit: { t, format, who }, book, index, row }: BankRow
   const canBeEntered = certainty !== 'ENTERED' && items.every(({ open }) => open.currency === amount.currency);
   return (
     <tr>
-      <td class="date brief">{format.day(`${day}T12:00:00Z`)}</td>
+      <td class="date brief">{format.day(format.noonOf(day))}</td>
       <th scope="row" class="lead">
         {text}
       </th>
