@@ -1,6 +1,6 @@
 import { createHash, createHmac } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type IncomingMessage } from 'node:http';
+import { createServer, type IncomingHttpHeaders, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 
@@ -23,49 +23,117 @@ function isSigned({ method, url, headers }: IncomingMessage): boolean {
   return hmac(key, toSign).toString('hex') === signature;
 }
 
+/** How the store differs from one that is healthy and does what Amazon S3 does with all rights. */
+const noFaults = () => ({
+  /** The conditions of a write that the store does not look at. */
+  ignores: [] as ('if-match' | 'if-none-match')[],
+  /** It answers a write with a condition with 501. */
+  lacksConditions: false,
+  /** The forms of an ETag that it recognises in `If-Match`. Ceph and DigitalOcean Spaces know only the bare one. */
+  etags: ['quoted', 'bare'] as ('quoted' | 'bare')[],
+  /** Without `s3:ListBucket`, Amazon S3 answers 403 for an object that is not there. */
+  denies: [] as ('s3:ListBucket' | 's3:DeleteObject')[],
+  /** The number of requests that it answers with 503. */
+  failures: 0,
+  /** The number of connections that it closes before it does what was asked. */
+  drops: 0,
+  /** It drops the connection of every write whose condition does not hold. MinIO drops some when writes conflict. */
+  dropsConflicts: false,
+  /** What becomes of the answers to the next writes, after they were carried out. */
+  afterWrites: [] as ('answer' | 'drop' | 'fail')[],
+  /** Runs before a write is looked at. */
+  beforeWrite: undefined as (() => unknown) | undefined,
+  /** Runs after a write was carried out, and before it is answered. */
+  beforeAnswer: undefined as (() => unknown) | undefined,
+  redirect: undefined as string | undefined,
+  silence: false,
+});
+
+type Answer = readonly [status: number, content?: string | Buffer, headers?: OutgoingHttpHeaders] | 'drop';
+
+const error = (status: number, code: string): Answer => [status, `<Error><Code>${code}</Code></Error>`];
+
+class Store {
+  readonly objects = new Map<string, Buffer>();
+  /** The name of each object that was written. A bucket with versioning keeps a version for each entry. */
+  readonly versions: string[] = [];
+  readonly faults = noFaults();
+  readonly metadata = new WeakMap<Buffer, OutgoingHttpHeaders>();
+
+  async answer(request: IncomingMessage, body: Buffer): Promise<Answer> {
+    const { faults } = this;
+    const [method, url] = [request.method, request.url!];
+    if (faults.redirect) return [307, '', { location: faults.redirect }];
+    if (faults.drops > 0 && faults.drops--) return 'drop';
+    if (faults.failures > 0 && faults.failures--) return error(503, 'SlowDown');
+    if (!isSigned(request)) return error(403, 'SignatureDoesNotMatch');
+    if (!url.startsWith('/papers/')) return error(404, 'NoSuchBucket');
+    if (method === 'PUT') return this.put(url, request.headers, body);
+    return method === 'DELETE' ? this.delete(url) : this.get(url);
+  }
+
+  private get(url: string): Answer {
+    const object = this.objects.get(url);
+    if (object) return [200, object, { etag: `"${sha256(object)}"`, ...this.metadata.get(object) }];
+    return this.faults.denies.includes('s3:ListBucket') ? error(403, 'AccessDenied') : error(404, 'NoSuchKey');
+  }
+
+  private delete(url: string): Answer {
+    if (this.faults.denies.includes('s3:DeleteObject')) return error(403, 'AccessDenied');
+    this.objects.delete(url);
+    return [204];
+  }
+
+  private async put(url: string, headers: IncomingHttpHeaders, body: Buffer): Promise<Answer> {
+    const { faults } = this;
+    await faults.beforeWrite?.();
+    if (faults.lacksConditions && (headers['if-match'] ?? headers['if-none-match']))
+      return error(501, 'NotImplemented');
+    if (!this.holds(headers, this.objects.get(url)))
+      return faults.dropsConflicts ? 'drop' : error(412, 'PreconditionFailed');
+    this.objects.set(url, body);
+    this.versions.push(url);
+    const metadata = Object.entries(headers).filter(([name]) => name.startsWith('x-amz-meta-'));
+    this.metadata.set(body, Object.fromEntries(metadata));
+    const fault = faults.afterWrites.shift();
+    await faults.beforeAnswer?.();
+    if (fault === 'fail') return error(500, 'InternalError');
+    return fault === 'drop' ? fault : [200];
+  }
+
+  private holds(headers: IncomingHttpHeaders, object: Buffer | undefined): boolean {
+    const { ignores, etags } = this.faults;
+    const [expected, none] = (['if-match', 'if-none-match'] as const).map((name) =>
+      ignores.includes(name) ? undefined : headers[name],
+    );
+    if (expected === undefined) return !(none === '*' && object);
+    const etag = object && sha256(object);
+    return etag !== undefined && etags.some((form) => expected === (form === 'quoted' ? `"${etag}"` : etag));
+  }
+}
+
 /** An S3-compatible store with one bucket, as far as Jointly uses it. */
 export async function startBucket() {
-  const objects = new Map<string, Buffer>();
-  /** What the store does that it should not do. */
-  const faults = { ignoresConditions: false, failures: 0, redirect: undefined as string | undefined, silence: false };
-
-  const answer = (
-    request: IncomingMessage,
-    body: Buffer,
-  ): [status: number, content?: string | Buffer, etag?: string | undefined] => {
-    const { method, url, headers } = request;
-    if (faults.redirect) return [307];
-    if (faults.failures > 0 && faults.failures--) return [503, '<Error><Code>SlowDown</Code></Error>'];
-    if (!isSigned(request)) return [403, '<Error><Code>SignatureDoesNotMatch</Code></Error>'];
-    if (!url!.startsWith('/papers/')) return [404, '<Error><Code>NoSuchBucket</Code></Error>'];
-    const before = objects.get(url!);
-    const etag = before && `"${sha256(before)}"`;
-    if (method === 'PUT') {
-      const { 'if-match': expected, 'if-none-match': none } = headers;
-      const holds = expected ? expected === etag : !(none === '*' && before);
-      if (!holds && !faults.ignoresConditions) return [412, '<Error><Code>PreconditionFailed</Code></Error>'];
-      objects.set(url!, body);
-      return [200];
-    }
-    if (method === 'DELETE') return objects.delete(url!) ? [204] : [204];
-    return before ? [200, before, etag] : [404, '<Error><Code>NoSuchKey</Code></Error>'];
-  };
-
+  const store = new Store();
+  const { objects, versions, faults } = store;
   const server = createServer((request, response) => {
-    void buffer(request).then((body) => {
+    void buffer(request).then(async (body) => {
       if (faults.silence) return;
-      const [status, content, etag] = answer(request, body);
-      const { redirect } = faults;
-      response.writeHead(status, { ...(etag && { etag }), ...(redirect && { location: redirect }) }).end(content);
+      const answer = await store.answer(request, body);
+      if (answer === 'drop') request.socket.resetAndDestroy();
+      else response.writeHead(answer[0], answer[2]).end(answer[1]);
     });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   return {
     objects,
+    versions,
     faults,
     host,
     setting: `http://${keyId}:${encodeURIComponent(secret)}@${host}/papers?region=here`,
+    metadataOf: (name: string) => store.metadata.get(objects.get(name)!),
+    mend: () => void Object.assign(faults, noFaults()),
     stop: () => void server.close().closeAllConnections(),
   };
 }

@@ -1,152 +1,113 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { AwsClient } from 'aws4fetch';
-import { TransientFault } from '@jointly/event-store';
-import { NamedError } from '@jointly/kernel';
+import { randomBytes } from 'node:crypto';
 import type { SharedFiles } from '@jointly/privacy';
-
-/** The store did not answer, or answered with a fault of its own. */
-export class BucketUnreachable extends TransientFault {
-  constructor(cause: unknown) {
-    super('The store of papers does not answer. Nothing was recorded. Try again in a moment.', { cause });
-  }
-}
-
-/** This server can't use the store. */
-export class BucketRefused extends NamedError {
-  constructor(host: string, why: string) {
-    super(`The store of papers at ${host} can't be used: ${why}. Check JOINTLY_PAPERS_DIR.`);
-  }
-}
-
-interface Answer {
-  readonly ok: boolean;
-  readonly status: number;
-  readonly version: string;
-  readonly bytes: Buffer;
-}
-
-const retries = 3;
+import { checkStore } from './bucket-check';
+import { BucketClient, BucketUnreachable, conflicts, dropped, pauseAfter, type Answer } from './bucket-client';
 
 /**
- * Files that all servers share, such as uploaded papers and sealed bids, in a bucket of an S3-compatible store. The
- * client asks only the address that it is given, and has no other credentials than those in it.
+ * An object's metadata has the random ids of its last 100 changes, the newest first. A server whose answer was lost
+ * looks for its id there. The content could not tell it, since another server may have written the same bytes.
  */
+const lastChanges = 'x-amz-meta-changes';
+const keptIds = 100;
+
+const randomIds = (count: number): string => randomBytes(6 * count).toString('base64url');
+
+/** A new object gets a full list, so that the list does not show how often a sealed bid was changed. */
+function withId(id: string, { headers }: Answer): string {
+  const earlier = headers.get(lastChanges) ?? randomIds(keptIds);
+  return id + earlier.slice(0, -id.length);
+}
+
+type Change = (before: Buffer | undefined) => Buffer;
+
+/** Files that all servers share, such as uploaded papers and sealed bids, in a bucket of an S3-compatible store. */
 export class Bucket implements SharedFiles {
   private constructor(
-    private readonly client: AwsClient,
-    private readonly address: URL,
-    private readonly patience: number,
     /** All folders share it. */
-    private readonly lastRequest: { fault?: string } = {},
+    private readonly client: BucketClient,
+    private readonly prefix = '',
   ) {}
 
   /**
    * @param setting `https://<key id>:<secret>@<host>/<bucket>`, percent-encoded, and `?region=` if it is needed
-   * @param patience the milliseconds that the store has for an answer
+   * @param patience the milliseconds that the store has for an answer, and for which a change is tried again
    */
   static at(setting: string, patience = 30_000): Bucket {
-    const { origin, pathname, username, password, searchParams } = new URL(setting);
-    const region = searchParams.get('region');
-    const client = new AwsClient({
-      accessKeyId: decodeURIComponent(username),
-      secretAccessKey: decodeURIComponent(password),
-      service: 's3',
-      ...(region && { region }),
-      retries,
-    });
-    return new Bucket(client, new URL(`${origin}${pathname.replace(/\/*$/, '/')}`), patience);
+    return new Bucket(new BucketClient(setting, patience));
   }
 
   /** The files whose names begin with this folder. */
   folder(name: string): Bucket {
-    return new Bucket(this.client, new URL(`${name}/`, this.address), this.patience, this.lastRequest);
+    return new Bucket(this.client, `${this.prefix}${name}/`);
   }
 
   /** What the last request for any paper has shown. */
   get health() {
-    const { fault } = this.lastRequest;
+    const { fault } = this.client;
     const part = { name: 'papers', lag: 0 };
     if (fault === undefined) return { ...part, state: 'running' as const };
     const error = `The last paper could not be stored or read: ${fault}. Check the store in JOINTLY_PAPERS_DIR.`;
     return { ...part, state: 'retrying' as const, error };
   }
 
-  /**
-   * Writes a small file to see whether the store accepts it, and whether it notices that another server was faster.
-   * @throws BucketRefused
-   */
-  async check(): Promise<void> {
-    const name = 'check';
-    await this.write(name, Buffer.from('Jointly can write here.')).catch((fault: unknown) => {
-      throw fault instanceof BucketUnreachable ? new BucketRefused(this.address.host, 'it does not answer') : fault;
-    });
-    if (await this.put(name, Buffer.from(''), { 'if-none-match': '*' }))
-      throw new BucketRefused(
-        this.address.host,
-        'it ignores If-None-Match, so that servers could overwrite each other',
-      );
+  /** Tries whether servers can share this store, and adapts to it. @throws BucketRefused */
+  check(): Promise<void> {
+    return checkStore(this.client);
   }
 
   async read(name: string): Promise<Buffer | undefined> {
-    const { ok, bytes } = await this.ask('GET', name, [404]);
+    const { ok, bytes } = await this.get(name);
     return ok ? bytes : undefined;
   }
 
   async has(name: string): Promise<boolean> {
-    return (await this.ask('HEAD', name, [404])).ok;
+    return (await this.client.ask('HEAD', this.prefix + name, { expected: [404] })).ok;
   }
 
   async write(name: string, bytes: Buffer): Promise<void> {
-    await this.ask('PUT', name, [], { body: bytes as Uint8Array<ArrayBuffer> });
+    await this.client.ask('PUT', this.prefix + name, { body: bytes });
   }
 
-  async change(name: string, change: (before: Buffer | undefined) => Buffer): Promise<void> {
-    // Repeated until no other server has changed the file between reading and writing.
-    for (let isDone = false; !isDone;) {
-      const { ok, bytes, version } = await this.ask('GET', name, [404]);
-      isDone = ok
-        ? await this.put(name, change(bytes), { 'if-match': version })
-        : await this.put(name, change(undefined), { 'if-none-match': '*' });
-    }
+  async change(name: string, change: Change): Promise<void> {
+    const found = await this.get(name);
+    await this.replace(name, found, change).catch((fault: unknown) => {
+      if (!(fault instanceof BucketUnreachable)) throw fault;
+      throw new BucketUnreachable(fault.cause, 'It is not known whether the change was stored.');
+    });
   }
 
   async remove(name: string): Promise<void> {
-    await this.ask('DELETE', name, [404]);
+    await this.client.ask('DELETE', this.prefix + name, { expected: [404] });
   }
 
-  /** Returns false if the condition no longer holds. */
-  private async put(name: string, bytes: Buffer, headers: Record<string, string>): Promise<boolean> {
-    const conflicts = 'if-match' in headers ? [404, 409, 412] : [409, 412];
-    return (await this.ask('PUT', name, conflicts, { body: bytes as Uint8Array<ArrayBuffer>, headers })).ok;
+  private get(name: string): Promise<Answer> {
+    return this.client.ask('GET', this.prefix + name, { expected: [404] });
   }
 
-  /**
-   * @param expected the statuses that are an answer, beside success
-   * @throws BucketUnreachable, BucketRefused
-   */
-  private async ask(method: string, name: string, expected: readonly number[], init: RequestInit = {}) {
-    // `fetch` has a time limit too, but it can lose it when Node.js cleans its memory.
-    const late = sleep(this.patience, undefined, { ref: false }).then(() =>
-      Promise.reject(new Error('It is too late.')),
-    );
-    const sent = this.send(method, new URL(name, this.address), init);
-    const answer = await Promise.race([sent, late]).catch((error: unknown) => {
-      this.lastRequest.fault = 'the store does not answer';
-      throw new BucketUnreachable(error);
-    });
-    const { ok, status, bytes } = answer;
-    delete this.lastRequest.fault;
-    if (ok || expected.includes(status)) return answer;
-    const why = [`it answered ${method} with ${status}`, ...(/(?<=<Code>)\w+/.exec(bytes.toString()) ?? [])].join(' ');
-    this.lastRequest.fault = why;
-    throw status >= 500 || status === 429 ? new BucketUnreachable(why) : new BucketRefused(this.address.host, why);
+  /** Tries until no other server has changed the file between reading and writing, or until the time is up. */
+  private async replace(name: string, found: Answer, change: Change): Promise<void> {
+    const [id, end] = [randomIds(1), performance.now() + this.client.patience];
+    let bytes = change(found.ok ? found.bytes : undefined);
+    for (let tries = 1; !(await this.put(name, found, bytes, id)); tries++) {
+      await pauseAfter(tries);
+      const before = found;
+      found = await this.get(name);
+      if (found.headers.get(lastChanges)?.includes(id)) return;
+      if (performance.now() > end) {
+        this.client.fault = `no try of ${tries} could change a file`;
+        throw new BucketUnreachable(this.client.fault);
+      }
+      if (found.headers.get('etag') !== before.headers.get('etag')) bytes = change(found.ok ? found.bytes : undefined);
+    }
   }
 
-  private async send(method: string, url: URL, init: RequestInit): Promise<Answer> {
-    const signal = AbortSignal.timeout(this.patience);
-    // Redirects are not followed, since the store could name any address.
-    const answer = await this.client.fetch(url, { method, signal, redirect: 'manual', ...init });
-    const { ok, status, headers } = answer;
-    return { ok, status, version: headers.get('etag') ?? '', bytes: Buffer.from(await answer.arrayBuffer()) };
+  /** Returns true if the file is known to have the bytes now. After false, only reading it again tells. */
+  private async put(name: string, found: Answer, body: Buffer, id: string): Promise<boolean> {
+    // A bucket with versioning would keep the same bytes once more.
+    if (found.ok && found.bytes.equals(body)) return true;
+    const headers = { ...this.client.ifStill(found), [lastChanges]: withId(id, found) };
+    // MinIO drops connections when writes conflict. So the file is read before a dropped write is sent again.
+    const expected = [...conflicts, dropped, ...(found.ok ? [404] : [])];
+    return (await this.client.ask('PUT', this.prefix + name, { body, headers, expected })).ok;
   }
 }

@@ -1,0 +1,126 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { AwsClient } from 'aws4fetch';
+import { TransientFault } from '@jointly/event-store';
+import { NamedError } from '@jointly/kernel';
+
+/** The store did not answer, or answered with a fault of its own. */
+export class BucketUnreachable extends TransientFault {
+  constructor(cause: unknown, outcome = 'Nothing was recorded.') {
+    super(`The store of papers does not answer. ${outcome} Try again in a moment.`, { cause });
+  }
+}
+
+/** This server can't use the store. */
+export class BucketRefused extends NamedError {
+  constructor(host: string, why: string) {
+    super(`The store of papers at ${host} can't be used: ${why}. Check JOINTLY_PAPERS_DIR.`);
+  }
+}
+
+export interface Answer {
+  readonly ok: boolean;
+  readonly status: number;
+  readonly headers: Headers;
+  readonly bytes: Buffer;
+}
+
+interface Options {
+  readonly body?: Buffer;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** What counts as an answer, beside success: statuses, and `dropped` for a connection that ends without one. */
+  readonly expected?: readonly number[];
+}
+
+/** The status of a request whose connection ended without an answer. The store may have carried it out. */
+export const dropped = 0;
+
+/** The statuses of a write whose condition does not hold. */
+export const conflicts = [409, 412];
+
+const mostTries = 5;
+
+/** 501 says that the store lacks a feature, so asking again won't help. */
+const isPassing = (status: number): boolean =>
+  status === dropped || status === 429 || (status >= 500 && status !== 501);
+
+/** Waits longer after each try, up to a second. The time is random, so that servers don't meet again. */
+export const pauseAfter = (tries: number): Promise<void> => sleep(Math.random() * Math.min(25 * 2 ** tries, 1_000));
+
+/** Sends signed requests to the one address that it is given, with no other credentials than those in it. */
+export class BucketClient {
+  readonly address: URL;
+  /** Why the last request failed, if it did. */
+  fault: string | undefined;
+  /** Ceph and DigitalOcean Spaces send an ETag in quotes, but recognise it only without them. */
+  etags: 'as sent' | 'without quotes' = 'as sent';
+  private readonly signer: AwsClient;
+
+  /** @param patience the milliseconds that the store has for an answer */
+  constructor(
+    setting: string,
+    readonly patience: number,
+  ) {
+    const { origin, pathname, username, password, searchParams } = new URL(setting);
+    const region = searchParams.get('region');
+    this.address = new URL(`${origin}${pathname.replace(/\/*$/, '/')}`);
+    this.signer = new AwsClient({
+      accessKeyId: decodeURIComponent(username),
+      secretAccessKey: decodeURIComponent(password),
+      service: 's3',
+      ...(region && { region }),
+    });
+  }
+
+  /** The condition that an object is still as this answer showed it, or still missing. */
+  ifStill({ ok, headers }: Answer): Record<string, string> {
+    if (!ok) return { 'if-none-match': '*' };
+    const etag = headers.get('etag') ?? '';
+    return { 'if-match': this.etags === 'as sent' ? etag : etag.replaceAll('"', '') };
+  }
+
+  refusal(why: string): BucketRefused {
+    return new BucketRefused(this.address.host, why);
+  }
+
+  /**
+   * Sends the request again after a passing fault, so the store may carry it out twice.
+   * @throws BucketUnreachable, BucketRefused
+   */
+  async ask(method: string, name: string, options: Options = {}): Promise<Answer> {
+    // `fetch` has a time limit too, but it can lose it when Node.js cleans its memory.
+    const late = sleep(this.patience, undefined, { ref: false }).then(() =>
+      Promise.reject(new Error('It is too late.')),
+    );
+    const answer = await Promise.race([this.insist(method, name, options), late]).catch((error: unknown) => {
+      this.fault = 'the store does not answer';
+      throw new BucketUnreachable(error);
+    });
+    const { ok, status, bytes } = answer;
+    this.fault = undefined;
+    if (ok || options.expected?.includes(status)) return answer;
+    const why = [`it answered ${method} with ${status}`, ...(/(?<=<Code>)\w+/.exec(bytes.toString()) ?? [])].join(' ');
+    this.fault = why;
+    throw isPassing(status) ? new BucketUnreachable(why) : this.refusal(why);
+  }
+
+  private async insist(method: string, name: string, { body, headers = {}, expected = [] }: Options): Promise<Answer> {
+    const signal = AbortSignal.timeout(this.patience);
+    const init = { method, headers, signal, body: (body ?? null) as Uint8Array<ArrayBuffer> | null };
+    for (let tries = 1; ; tries++) {
+      const isLast = tries === mostTries;
+      const answer = await this.send(name, init).catch((error: unknown): Answer => {
+        if (isLast || signal.aborted) throw error;
+        return { ok: false, status: dropped, headers: new Headers(), bytes: Buffer.alloc(0) };
+      });
+      if (isLast || !isPassing(answer.status) || expected.includes(answer.status)) return answer;
+      await pauseAfter(tries);
+    }
+  }
+
+  private async send(name: string, init: RequestInit): Promise<Answer> {
+    // Redirects are not followed, since the store could name any address.
+    const answer = await fetch(await this.signer.sign(new URL(name, this.address), { ...init, redirect: 'manual' }));
+    const { ok, status, headers } = answer;
+    return { ok, status, headers, bytes: Buffer.from(await answer.arrayBuffer()) };
+  }
+}

@@ -1,0 +1,143 @@
+import { Bucket, BucketRefused, BucketUnreachable } from '@jointly/papers';
+import { startBucket } from './bucket-stand-in';
+
+type Store = Awaited<ReturnType<typeof startBucket>>;
+
+let store: Store;
+let files: Bucket;
+beforeEach(async () => {
+  store = await startBucket();
+  files = Bucket.at(store.setting);
+});
+afterEach(() => store.stop());
+
+const addDot = (before: Buffer | undefined): Buffer => Buffer.from(`${before?.toString() ?? ''}.`);
+const count = (): number | undefined => store.objects.get('/papers/count')?.length;
+
+describe('At its start, a server', () => {
+  it.each<[string, Partial<Store['faults']>, RegExp]>([
+    ['hides which objects are missing', { denies: ['s3:ListBucket'] }, /needs the right s3:ListBucket/],
+    ['does not let it delete', { denies: ['s3:DeleteObject'] }, /answered DELETE with 403 AccessDenied/],
+    ['ignores If-None-Match', { ignores: ['if-none-match'] }, /ignores If-None-Match/],
+    ['ignores If-Match', { ignores: ['if-match'] }, /ignores If-Match/],
+    ['refuses every If-Match', { etags: [] }, /refuses If-Match/],
+    ['has no conditional writes', { lacksConditions: true }, /answered PUT with 501 NotImplemented/],
+  ])('refuses a store that %s', async (_, faults, why) => {
+    Object.assign(store.faults, faults);
+    const refusal: unknown = await files.check().catch((error: unknown) => error);
+    expect(refusal).toBeInstanceOf(BucketRefused);
+    expect((refusal as Error).message).toMatch(why);
+    if (!faults.denies?.includes('s3:DeleteObject')) expect([...store.objects.keys()]).toEqual([]);
+  });
+
+  it.each(['quoted', 'bare'] as const)('finds out that the store wants %s ETags, and loses no change', async (form) => {
+    store.faults.etags = [form];
+    const folder = files.folder('sign-in');
+    await files.check();
+    await Promise.all(Array.from({ length: 10 }, () => folder.change('count', addDot)));
+    expect(await folder.read('count')).toHaveLength(10);
+  });
+
+  it('is not misled by other servers that start at the same time, and leaves nothing behind', async () => {
+    await Promise.all(Array.from({ length: 5 }, () => Bucket.at(store.setting).check()));
+    expect([...store.objects.keys()]).toEqual([]);
+  });
+
+  it('is not misled by lost answers', async () => {
+    // The first write is carried out twice, and the one with the right ETag is refused when it is sent again.
+    store.faults.afterWrites = ['drop', 'answer', 'drop'];
+    store.faults.etags = ['quoted'];
+    await files.check();
+    await files.change('count', addDot);
+    await files.change('count', addDot);
+    expect(count()).toBe(2);
+  });
+});
+
+describe('If the store drops connections', () => {
+  it('papers are stored, found and removed all the same', async () => {
+    const dropped = <Result>(request: () => Promise<Result>): Promise<Result> => {
+      store.faults.drops = 2;
+      return request();
+    };
+    await dropped(() => files.write('a', Buffer.from('paper')));
+    expect(await dropped(() => files.has('a'))).toBe(true);
+    expect(await dropped(() => files.read('a'))).toEqual(Buffer.from('paper'));
+    await dropped(() => files.remove('a'));
+    expect([store.objects.size, files.health.state]).toEqual([0, 'running']);
+  });
+
+  it('in place of refusing a write, each of 60 changes at once is made once', async () => {
+    store.faults.dropsConflicts = true;
+    await Promise.all(Array.from({ length: 60 }, () => Bucket.at(store.setting, 120_000).change('count', addDot)));
+    expect(count()).toBe(60);
+  });
+
+  it('before a write, the change is sent again and not made again', async () => {
+    const change = jest.fn((before: Buffer | undefined) => {
+      store.faults.drops = 2;
+      return addDot(before);
+    });
+    await files.change('count', change);
+    expect([count(), change.mock.calls.length]).toEqual([1, 1]);
+  });
+});
+
+describe.each(['drop', 'fail'] as const)('If a write is carried out and its answer is a %s', (fault) => {
+  it('the change is made once, to a new file and to an old one', async () => {
+    store.faults.afterWrites = [fault, fault];
+    await files.change('count', addDot);
+    await files.change('count', addDot);
+    expect(count()).toBe(2);
+  });
+
+  it('the change is made once, also if other servers change the file before it is read again', async () => {
+    store.faults.afterWrites = [fault];
+    store.faults.beforeAnswer = async () => {
+      store.faults.beforeAnswer = undefined;
+      for (let other = 0; other < 3; other++) await Bucket.at(store.setting).change('count', addDot);
+    };
+    await files.change('count', addDot);
+    expect(count()).toBe(4);
+  });
+});
+
+describe('A change', () => {
+  it('is not taken for done because another server wrote the same bytes', async () => {
+    store.faults.dropsConflicts = true;
+    store.faults.beforeWrite = async () => {
+      store.faults.beforeWrite = undefined;
+      await Bucket.at(store.setting).change('count', addDot);
+    };
+    await files.change('count', addDot);
+    expect(count()).toBe(2);
+  });
+
+  it('ends if the store never accepts it, and the health page says so', async () => {
+    await files.write('count', Buffer.from('.'));
+    store.faults.etags = [];
+    const impatient = Bucket.at(store.setting, 2_000);
+    await expect(impatient.change('count', addDot)).rejects.toThrow(BucketUnreachable);
+    expect(impatient.health).toMatchObject({ state: 'retrying', error: expect.stringContaining('no try') });
+  });
+
+  it('does not claim that nothing was stored if the store fails after the write', async () => {
+    store.faults.afterWrites = ['drop'];
+    store.faults.beforeAnswer = () => (store.faults.drops = 100);
+    await expect(files.change('count', addDot)).rejects.toThrow(/It is not known whether the change was stored/);
+  });
+
+  it('that changes nothing adds no version', async () => {
+    for (let time = 0; time < 3; time++) await files.change('made', (before) => before ?? Buffer.from('once'));
+    expect(store.versions).toEqual(['/papers/made']);
+  });
+
+  it('leaves metadata of one length, which does not show how often the file was changed', async () => {
+    const lengths = new Set<number | undefined>();
+    for (let time = 0; time < 3; time++) {
+      await files.change('count', addDot);
+      lengths.add(store.metadataOf('/papers/count')?.['x-amz-meta-changes']?.toString().length);
+    }
+    expect([...lengths]).toEqual([800]);
+  });
+});
