@@ -1,6 +1,7 @@
 import { cpSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSchema, getNamedType } from 'graphql';
+import { startBucket } from '../papers/bucket-stand-in';
 import { argumentsOf, everyField, type Given } from '../released/every-field';
 import { Client, eventually, moveClock, proposals, verdict } from './client';
 import { jointly } from './command-line';
@@ -137,6 +138,27 @@ describe('Before the bids are opened', () => {
     }
     expect(await differing(['coordinator'])).toEqual(expect.arrayContaining(['log']));
   });
+});
+
+it('A supplier who looks again and again adds one version to a bucket, so that its file’s time shows no bid', async () => {
+  const store = await startBucket();
+  const server = await SpawnedServer.here(undefined, { JOINTLY_PAPERS_DIR: store.setting });
+  try {
+    const village = await found(server, 'village', 3);
+    const links = await invited(village, await demanded(village), [village.supplierId]);
+    const versions = (): number => store.versions.filter((name) => name.startsWith('/papers/bids/village.')).length;
+    expect(versions()).toBe(1);
+    await Promise.all([visits(server, links), visits(server, links)]);
+    expect(await visits(server, links)).toContain('Our store');
+    expect(versions()).toBe(2);
+    store.faults.afterWrites = ['drop'];
+    expect(await visits(server, links, '590')).toMatch(/Your bid is sealed/);
+    await visits(server, links);
+    expect(versions()).toBe(3);
+  } finally {
+    await server.discard();
+    store.stop();
+  }
 });
 
 it('A lost bid is not taken for no bid, and comes back from the backup with its paper', async () => {

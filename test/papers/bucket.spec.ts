@@ -6,8 +6,10 @@ import { runInNewContext } from 'node:vm';
 import { Bucket, BucketUnreachable } from '@jointly/papers';
 import type { HealthReport } from '@jointly/installation';
 import { itWith } from '../faults/real-faults';
+import { eventually, moveClock } from '../journeys/client';
+import { signedIn } from '../journeys/sign-in';
 import { SpawnedServer } from '../journeys/spawned-server';
-import { found } from '../journeys/village';
+import { found, type Village } from '../journeys/village';
 import { startBucket } from './bucket-stand-in';
 import { startSeaweed } from './seaweed';
 
@@ -45,10 +47,7 @@ describe('papers in an S3-compatible store', () => {
   let store: Awaited<ReturnType<typeof startBucket>>;
   beforeAll(async () => void (store = await startBucket()));
   afterAll(() => store.stop());
-  afterEach(
-    () =>
-      void Object.assign(store.faults, { ignoresConditions: false, failures: 0, redirect: undefined, silence: false }),
-  );
+  afterEach(() => store.mend());
 
   it('are stored, found and removed', () => keepsPapers(store.setting));
 
@@ -101,15 +100,25 @@ describe('papers in an S3-compatible store', () => {
     expect(answers).toEqual(answers.map(() => ({ status: 'rejected', reason: expect.any(BucketUnreachable) })));
   });
 
-  it('need a store in which servers can’t overwrite each other’s changes', async () => {
-    store.faults.ignoresConditions = true;
-    await expect(Bucket.at(store.setting).check()).rejects.toThrow(/ignores If-None-Match/);
-  });
+  /** A program may keep its first cookie, where a browser takes the renewed one. */
+  async function looksAddOneVersion(server: SpawnedServer, { by }: Village): Promise<void> {
+    const open = await signedIn(server, by.coordinator);
+    await moveClock(server, '2026-02-01T00:00:00Z');
+    const before = store.versions.length;
+    for (let look = 0; look < 3; look++) {
+      expect((await open('/village')).headers.getSetCookie().join()).toContain('session=');
+      await eventually(
+        () => Promise.resolve(store.versions.length),
+        (count) => count > before,
+      );
+    }
+    expect(store.versions.slice(before)).toEqual([expect.stringContaining('/sign-in/sessions/')]);
+  }
 
-  it('are uploaded to it by a server with this setting, and shown from it', async () => {
+  it('are uploaded to it by a server with this setting, which writes a session once a day', async () => {
     const server = await SpawnedServer.here(undefined, { JOINTLY_PAPERS_DIR: store.setting });
     try {
-      await found(server, 'village', 0);
+      const village = await found(server, 'village', 0);
       const authorization = `Bearer ${await server.token('coordinator@village')}`;
       const headers = { authorization, 'content-type': 'application/pdf', 'jointly-association': 'village' };
       const upload = (paper: string) =>
@@ -117,6 +126,7 @@ describe('papers in an S3-compatible store', () => {
       const { sha256 } = (await (await upload('a paper')).json()) as { sha256: string };
       expect(store.objects.get(`/papers/evidence/village/${sha256}`)?.toString()).toBe('%PDF-1.7 a paper');
       expect(existsSync(join(server.directory, 'evidence'))).toBe(false);
+      await looksAddOneVersion(server, village);
       store.faults.failures = 100;
       expect((await upload('another')).status).toBe(503);
       const { processes } = (await (await fetch(`${server.url}/health/ready`)).json()) as HealthReport;

@@ -7,6 +7,9 @@ const size = 7 * 1_048_576;
 
 /** Encrypted values that are kept beside the log until they are opened together, such as the bids of a tender. */
 export class SealedFiles<Value extends object> {
+  /** The files that this process has touched, or is touching. */
+  private readonly touched = new Map<string, Promise<void>>();
+
   constructor(
     private readonly files: SharedFiles,
     private readonly key: KeyObject,
@@ -22,12 +25,27 @@ export class SealedFiles<Value extends object> {
   }
 
   /**
-   * Resolves once the change is stored. A file is written again even if nothing changes. So nobody can see from outside
-   * whether it was changed or only read.
+   * Resolves once the change is stored. A file is written again even if nothing changes.
    * @throws Error if the file is lost
    */
   change(name: string, change: (value: Value) => Value = (value) => value): Promise<void> {
     return this.files.change(name, (before) => this.seal(name, change(this.unseal(name, before))));
+  }
+
+  /**
+   * Writes a file again as it is, so that a new time on a file does not show that it was changed. A process does this
+   * only once for each file, since a bucket with versioning keeps all that is written.
+   * @throws Error if the file is lost
+   */
+  touch(name: string): Promise<void> {
+    const touching =
+      this.touched.get(name) ??
+      this.change(name).catch((error: unknown) => {
+        this.touched.delete(name);
+        throw error;
+      });
+    this.touched.set(name, touching);
+    return touching;
   }
 
   /**
@@ -42,6 +60,7 @@ export class SealedFiles<Value extends object> {
   }
 
   remove(name: string): Promise<void> {
+    this.touched.delete(name);
     return this.files.remove(name);
   }
 

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { LRUCache } from 'lru-cache';
 import type { Logger } from 'pino';
-import { days, later, type Refusal } from '@jointly/kernel';
+import { days, later, type Instant, type Refusal } from '@jointly/kernel';
 import { sessionTokens, type SessionGrant } from '@jointly/privacy';
 import type { Installation } from '@jointly/installation';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
@@ -17,6 +18,8 @@ const renewedAfter = days(1);
 @Injectable()
 export class BrowserSessions {
   private readonly cookies;
+  /** When this server last renewed a session. A program that keeps its old cookie would have it written at every page. */
+  private readonly renewedAt = new LRUCache<string, Instant>({ max: 10_000 });
 
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
@@ -49,8 +52,13 @@ export class BrowserSessions {
 
   /** Returns a new cookie once a day, so that a session in use does not expire. No page waits for the shared files. */
   renewed(grant: SessionGrant, userAgent?: string): string | undefined {
-    if (idleUntil(this.installation.time.now()) <= later(grant.expiresAt, renewedAfter)) return undefined;
-    void this.noteUse(grant, userAgent);
+    const now = this.installation.time.now();
+    if (idleUntil(now) <= later(grant.expiresAt, renewedAfter)) return undefined;
+    const last = this.renewedAt.get(grant.id);
+    if (!last || now > later(last, renewedAfter)) {
+      this.renewedAt.set(grant.id, now);
+      void this.noteUse(grant, userAgent);
+    }
     return this.cookieOf(grant);
   }
 

@@ -28,7 +28,7 @@ interface SentLink extends BidLink {
   readonly address: string;
 }
 
-/** The cost of one request in the work budget. Each request writes the supplier's file, even if nothing changed. */
+/** The cost of one request in the work budget. Any request may write the supplier's file. */
 const cost = 3_000;
 
 interface Invited {
@@ -53,7 +53,9 @@ export class Bidding {
     const found = await this.find(link);
     if (!found) return undefined;
     const { association, purchase, tender } = found;
-    await this.write(found);
+    const file = await this.fileOf(found);
+    // Otherwise a new time on the file would show that the supplier has bid.
+    if (file) await this.models.bids.touch(file);
     const { name, timeZone } = (await this.models.directory.association(association))!;
     const { title, item, currency, terms } = purchase;
     // Whether the supplier can still send a bid.
@@ -91,17 +93,17 @@ export class Bidding {
     return { at, code: evidence.sha256.slice(0, 12) };
   }
 
-  /**
-   * Writes the supplier's file, also if nothing changes, so that the file's time does not tell a bid from a look at the
-   * invitation. @throws Fault UNAVAILABLE
-   */
-  private async write(
-    { association, purchase, tender, supplierId }: Invited,
-    change = (before: SealedBid): SealedBid => before,
-  ): Promise<void> {
+  /** The name of the supplier's file; undefined once the bids are opened. @throws BidsMissing */
+  private async fileOf({ association, tender, supplierId }: Invited): Promise<string | undefined> {
     const files = bidFiles(association, tender);
     await requireAll(this.models, files);
-    const file = files.get(supplierId);
+    return files.get(supplierId);
+  }
+
+  /** Changes the supplier's file. @throws Fault UNAVAILABLE */
+  private async write(invited: Invited, change: (before: SealedBid) => SealedBid): Promise<void> {
+    const { purchase, tender } = invited;
+    const file = await this.fileOf(invited);
     let isRepeated = false;
     const unlessOpened = (before: SealedBid): SealedBid => {
       // This is called again if another server changed the file meanwhile. After the deadline, that was the opening of
