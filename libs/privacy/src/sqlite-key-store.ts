@@ -95,6 +95,9 @@ export class SqliteKeyStore implements KeyStore {
     this.db = new Database(path);
     if (isNew) chmodSync(path, 0o600);
     if (alone) this.keepOthersOut(path);
+    // On macOS, a plain fsync leaves data in the disk's cache.
+    this.db.pragma('fullfsync = ON');
+    this.db.pragma('checkpoint_fullfsync = ON');
     this.db.pragma('journal_mode = WAL');
     this.db.pragma('synchronous = FULL');
     // Overwrites freed pages, so that a destroyed key can't be recovered from unused parts of the file.

@@ -105,9 +105,17 @@ export function prepareLog(directory: string, clock: ClockKind, of?: LogIdentity
  */
 export const requireLog = (directory: string): void => void openForReading(directory).db.close();
 
+/** Opens a file that can't be made again. On macOS, a plain fsync would leave its commits in the disk's cache. */
+export function openDurably(path: string): Database.Database {
+  const db = new Database(path);
+  db.pragma('fullfsync = ON');
+  db.pragma('checkpoint_fullfsync = ON');
+  return db;
+}
+
 /** Opens a connection whose commits are on disk when they return. The caller must hold the lock. */
 export function openForWriting(directory: string): Database.Database {
-  const db = new Database(logPath(directory));
+  const db = openDurably(logPath(directory));
   const mode = walMode(db, directory);
   if (mode !== 'wal') throw new Error(`The log ${directory} is on a file system that can't keep a write-ahead log.`);
   db.pragma('synchronous = FULL');

@@ -2,6 +2,7 @@ import { closeSync, fsyncSync, openSync, rmSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import type { Instant } from '@jointly/kernel';
 import { LogDamaged } from '../errors';
+import { openDurably } from './log-file';
 import { verifyEvents } from './verify';
 
 const pagesAtOnce = 1_000;
@@ -60,7 +61,7 @@ async function copyPages(from: Database.Database, path: string, onPages?: OnPage
 
 /** Opens the file of a log that nobody else has open, and closes it after `work`. */
 export function change<Result>(path: string, work: (db: Database.Database) => Result): Result {
-  const db = new Database(path);
+  const db = openDurably(path);
   try {
     return work(db);
   } finally {
