@@ -4,9 +4,10 @@
 # Then http://localhost:4000/graphiql. All three listen there: one profile at a time.
 #
 # EventStoreDB runs without TLS here, inside a network of its own: for trying out. docs/operations/eventstoredb.md has the rest.
+# KurrentDB is under the Kurrent License v1, not under Jointly's licence. On Arm, such as a Mac with Apple silicon, set
+# KURRENTDB_TAG=26.0.3-experimental-arm64-10.0-noble.
 
 x-jointly: &jointly
-  build: .
   image: jointly
   ports:
     - '4000:4000'
@@ -14,7 +15,7 @@ x-jointly: &jointly
   stop_grace_period: 30s
 
 x-eventstoredb: &eventstoredb # KurrentDB is the successor of EventStoreDB. It reads its files and settings.
-  image: ${EVENTSTORE_TAG:+eventstore/eventstore:}${EVENTSTORE_TAG:-kurrentplatform/kurrentdb:26.0.3}
+  image: &database ${EVENTSTORE_TAG:+eventstore/eventstore:}${EVENTSTORE_TAG:-kurrentplatform/kurrentdb:${KURRENTDB_TAG:-26.0.3}}
   restart: unless-stopped
   healthcheck:
     test: ['CMD', 'curl', '--fail', '--silent', 'http://localhost:2113/health/live']
@@ -22,15 +23,37 @@ x-eventstoredb: &eventstoredb # KurrentDB is the successor of EventStoreDB. It r
     timeout: 5s
     retries: 24
 
+x-settings: &settings
+  EVENTSTORE_INSECURE: 'true'
+  EVENTSTORE_RUN_PROJECTIONS: None
+  EVENTSTORE_TELEMETRY_OPTOUT: 'true'
+  # If KurrentDB can't write to a default folder, it starts an empty database elsewhere. With this one, it stops.
+  EVENTSTORE_DB: /data
+
+# Gives a node's files to the user of its image: KurrentDB's has the id 1001, and EventStoreDB's has 1000. Each node has
+# a service of its own for this, so that a cluster can be updated node by node.
+x-owner: &owner
+  image: *database
+  user: root
+  entrypoint:
+    - sh
+    - -c
+    - 'if id kurrent 2>/dev/null; then chown -R kurrent: /data; else chown -R eventstore: /data; fi'
+  network_mode: none
+  healthcheck:
+    disable: true
+
 services:
   jointly:
     <<: *jointly
+    build: .
     profiles: [embedded]
     volumes:
       - data:/data
 
   jointly-on-eventstoredb:
     <<: *jointly
+    build: .
     profiles: [eventstoredb]
     environment:
       JOINTLY_EVENT_STORE_URL: esdb://eventstoredb:2113?tls=false
@@ -43,12 +66,18 @@ services:
   eventstoredb:
     <<: *eventstoredb
     profiles: [eventstoredb]
-    environment:
-      EVENTSTORE_INSECURE: 'true'
-      EVENTSTORE_RUN_PROJECTIONS: None
+    environment: *settings
     volumes:
-      - eventstoredb:/var/lib/eventstore
-      - eventstoredb:/var/lib/kurrentdb
+      - eventstoredb:/data
+    depends_on:
+      eventstoredb-owner: &completed
+        condition: service_completed_successfully
+
+  eventstoredb-owner:
+    <<: *owner
+    profiles: [eventstoredb]
+    volumes:
+      - eventstoredb:/data
 
   proxy:
     image: nginx:1.28-alpine
@@ -67,6 +96,7 @@ services:
 
   jointly-on-cluster:
     <<: *jointly
+    build: .
     profiles: [cluster]
     ports: []
     environment:
@@ -83,6 +113,8 @@ services:
 
   jointly-on-cluster-2:
     <<: *jointly
+    # It uses the image that the first server builds. Two builds of one tag would collide.
+    pull_policy: never
     profiles: [cluster]
     ports: []
     environment:
@@ -105,52 +137,70 @@ services:
     <<: *eventstoredb
     profiles: [cluster]
     environment:
-      EVENTSTORE_INSECURE: 'true'
-      EVENTSTORE_RUN_PROJECTIONS: None
+      <<: *settings
       EVENTSTORE_CLUSTER_SIZE: '3'
       EVENTSTORE_DISCOVER_VIA_DNS: 'false'
       EVENTSTORE_REPLICATION_IP: 172.30.91.11
       EVENTSTORE_GOSSIP_SEED: 172.30.91.12:2113,172.30.91.13:2113
     volumes:
-      - cluster-1:/var/lib/eventstore
-      - cluster-1:/var/lib/kurrentdb
+      - cluster-1:/data
+    depends_on:
+      eventstoredb-1-owner: *completed
     networks:
       cluster:
         ipv4_address: 172.30.91.11
+
+  eventstoredb-1-owner:
+    <<: *owner
+    profiles: [cluster]
+    volumes:
+      - cluster-1:/data
 
   eventstoredb-2:
     <<: *eventstoredb
     profiles: [cluster]
     environment:
-      EVENTSTORE_INSECURE: 'true'
-      EVENTSTORE_RUN_PROJECTIONS: None
+      <<: *settings
       EVENTSTORE_CLUSTER_SIZE: '3'
       EVENTSTORE_DISCOVER_VIA_DNS: 'false'
       EVENTSTORE_REPLICATION_IP: 172.30.91.12
       EVENTSTORE_GOSSIP_SEED: 172.30.91.11:2113,172.30.91.13:2113
     volumes:
-      - cluster-2:/var/lib/eventstore
-      - cluster-2:/var/lib/kurrentdb
+      - cluster-2:/data
+    depends_on:
+      eventstoredb-2-owner: *completed
     networks:
       cluster:
         ipv4_address: 172.30.91.12
+
+  eventstoredb-2-owner:
+    <<: *owner
+    profiles: [cluster]
+    volumes:
+      - cluster-2:/data
 
   eventstoredb-3:
     <<: *eventstoredb
     profiles: [cluster]
     environment:
-      EVENTSTORE_INSECURE: 'true'
-      EVENTSTORE_RUN_PROJECTIONS: None
+      <<: *settings
       EVENTSTORE_CLUSTER_SIZE: '3'
       EVENTSTORE_DISCOVER_VIA_DNS: 'false'
       EVENTSTORE_REPLICATION_IP: 172.30.91.13
       EVENTSTORE_GOSSIP_SEED: 172.30.91.11:2113,172.30.91.12:2113
     volumes:
-      - cluster-3:/var/lib/eventstore
-      - cluster-3:/var/lib/kurrentdb
+      - cluster-3:/data
+    depends_on:
+      eventstoredb-3-owner: *completed
     networks:
       cluster:
         ipv4_address: 172.30.91.13
+
+  eventstoredb-3-owner:
+    <<: *owner
+    profiles: [cluster]
+    volumes:
+      - cluster-3:/data
 
 configs:
   proxy:

@@ -13,6 +13,9 @@ const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 interface Service {
   readonly ports?: readonly string[];
   readonly image: string;
+  readonly build?: string;
+  readonly pull_policy?: string;
+  readonly user?: string;
   readonly profiles?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
   readonly volumes?: readonly string[];
@@ -29,7 +32,7 @@ interface Compose {
 
 const { services, volumes } = load(read('docker-compose.yml')) as Compose;
 const servers = Object.entries(services).filter(([, { image }]) => image === 'jointly');
-const databases = Object.entries(services).filter(([, { image }]) => image.includes('EVENTSTORE_TAG'));
+const databases = Object.entries(services).filter(([name]) => /^eventstoredb[-\d]*$/.test(name));
 
 describe('docker-compose.yml', () => {
   it('has a profile for the embedded server, and one for each kind of database and the server on it', () => {
@@ -53,8 +56,14 @@ describe('docker-compose.yml', () => {
     expect(started.flatMap(({ ports = [] }) => ports)).toEqual(['4000:4000']);
   });
 
-  it('names a supported version of the database, unless a tag of EventStoreDB is asked for', () => {
-    const successor = 'kurrentplatform/kurrentdb:26.0.3';
+  it.each(['embedded', 'eventstoredb', 'cluster'])('builds the image once for %s, since builds collide', (chosen) => {
+    const [first, ...others] = servers.map(([, service]) => service).filter(({ profiles }) => profiles![0] === chosen);
+    expect(first!.build).toBe('.');
+    for (const { build, pull_policy } of others) expect([build, pull_policy]).toEqual([undefined, 'never']);
+  });
+
+  it('names a supported version of the database, unless another tag is asked for', () => {
+    const successor = 'kurrentplatform/kurrentdb:${KURRENTDB_TAG:-26.0.3}';
     for (const [, { image }] of databases)
       expect(image).toBe('${EVENTSTORE_TAG:+eventstore/eventstore:}${EVENTSTORE_TAG:-' + successor + '}');
   });
@@ -92,9 +101,20 @@ describe('docker-compose.yml', () => {
     expect(stores.map(([own]) => own).sort()).toEqual(Object.keys(volumes).sort());
   });
 
-  it('shows both generations of the database the same files', () => {
-    for (const [, { volumes: [old, current] = [] }] of databases)
-      expect(current).toBe(old!.replace('/var/lib/eventstore', '/var/lib/kurrentdb'));
+  it.each(databases)('keeps the files of %s in a folder that is no default', (_, { environment, volumes }) => {
+    // If KurrentDB can't write to a default folder, it starts an empty database elsewhere. With any other, it stops.
+    expect(volumes).toEqual([expect.stringMatching(/:\/data$/)]);
+    expect(environment!.EVENTSTORE_DB).toBe('/data');
+  });
+
+  it.each(databases)('gives the files of %s to the user of its image before it starts', (name, database) => {
+    const { image, volumes, profiles, depends_on } = database;
+    expect(depends_on).toEqual({ [`${name}-owner`]: { condition: 'service_completed_successfully' } });
+    expect(services[`${name}-owner`]).toMatchObject({ image, volumes, profiles, user: 'root' });
+  });
+
+  it.each(databases)('lets %s send no telemetry', (_, { environment }) => {
+    expect(environment!.EVENTSTORE_TELEMETRY_OPTOUT).toBe('true');
   });
 
   it('tells each member of the cluster where the other two are', () => {
