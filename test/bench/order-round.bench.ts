@@ -6,10 +6,11 @@ import { caughtUp } from '../journeys/caught-up';
 import { agreed, opened } from '../journeys/mill';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { birr, evidence, found, kg, opening, type Village } from '../journeys/village';
+import { articleCount, linesInBasket, linesOf } from './baskets';
 import { interleaved, median, type Bench, type Figure } from './figures';
 import { isMeasurable, processorTime } from './processor-time';
 
-const [memberCount, linesInBasket, articleCount, repeats] = [600, 30, 200, 3];
+const [memberCount, repeats] = [600, 3];
 
 type Member = Village['members'][number];
 
@@ -26,16 +27,6 @@ const priceList = [
     (_, n) => `A${n}\tArticle ${n}\t6\t${n + 3}.37\t${n % 2 ? 6 : 21}\t${n + 5}.00`,
   ),
 ].join('\n');
-
-const linesOf = (member: number) =>
-  Array.from({ length: linesInBasket }, (_, n) => {
-    const quantity = 1 + ((member + n) % 5);
-    return {
-      article: `A${(member * 7 + n * 3) % articleCount}`,
-      quantity: `${quantity}`,
-      most: `${quantity + (n % 3)}`,
-    };
-  });
 
 class Desk {
   readonly orders = new Map<number, Cost[]>();

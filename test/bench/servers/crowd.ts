@@ -10,7 +10,7 @@ import {
 } from '@jointly/kernel';
 import type { Secrets } from '@jointly/privacy';
 import { localIssuerName } from '@jointly/privacy';
-import { quote, sharePress } from './offered';
+import { agreeWithMill, quote, sharePress } from './offered';
 
 export const association = 'bench' as AssociationId;
 export const subject = 'everybody';
@@ -25,6 +25,9 @@ export interface Crowd {
   readonly assetIds: readonly string[];
   /** A purchase with an offer, in which the first 30 have registered their demand. */
   readonly quotedId: string;
+  readonly clusterId: string;
+  /** A supply agreement without rounds. */
+  readonly agreementId: string;
 }
 
 const far = '2035-01-01T00:00:00.000Z';
@@ -50,7 +53,7 @@ export async function gather(
   const member = newPersonId(await run('RegisterPerson', { name: 'A member', identity: own }, systemActor));
   await run('LinkIdentity', { identity: own, personId: member }, systemActor);
   const founded = { name: 'Bench', currency: 'ETB', timeZone: 'Africa/Addis_Ababa', personId: person };
-  const officers = ['TREASURER', 'VERIFIER'].map((role) => ({ personId: treasurer, role }));
+  const officers = ['TREASURER', 'VERIFIER', 'AWARD_COMMITTEE'].map((role) => ({ personId: treasurer, role }));
   await run('CreateAssociation', { ...founded, officers }, systemActor);
   const clusterId = newClusterId(
     await run('CreateCluster', { name: 'All', sector: 'Oil', territory: 'Here', stage: 'PERFORMING' }),
@@ -84,7 +87,9 @@ export async function gather(
   await quote(run, quotedId, enterpriseIds.slice(0, 30), treasurer);
   const assetIds: string[] = [];
   for (let n = 0; n < 12; n++) assetIds.push(await sharePress(run, clusterId, treasurer));
-  return { enterpriseIds, purchaseIds: purchaseIds.slice(0, counts.invited), assetIds, quotedId };
+  const agreementId = await agreeWithMill(run, treasurer);
+  const invited = purchaseIds.slice(0, counts.invited);
+  return { enterpriseIds, purchaseIds: invited, assetIds, quotedId, clusterId, agreementId };
 }
 
 const purchase = (clusterId: string, n: number): JsonObject => ({

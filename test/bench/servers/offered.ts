@@ -1,5 +1,14 @@
-import { newAssetId, newBaselineId, newSupplierId } from '@jointly/domain';
-import type { CommandId, EnterpriseId, JsonObject, PersonId } from '@jointly/kernel';
+import { agreementIdOf, newAssetId, newBaselineId, newPriceListId, newSupplierId } from '@jointly/domain';
+import {
+  days,
+  instant,
+  later,
+  type CommandId,
+  type EnterpriseId,
+  type JsonObject,
+  type PersonId,
+} from '@jointly/kernel';
+import { articleCount } from '../baskets';
 
 type Run = (type: string, data: JsonObject, actor?: PersonId) => Promise<CommandId>;
 
@@ -66,4 +75,25 @@ export async function quote(
     expiresAt: '2035-01-01T00:00:00.000Z',
     evidence,
   });
+}
+
+/** Agrees on a price list with a mill, so that order rounds can be opened. Resolves to the id of the agreement. */
+export async function agreeWithMill(run: Run, approver: PersonId): Promise<string> {
+  const supplierId = newSupplierId(await run('RegisterSupplier', { name: 'A mill' }));
+  const articles = Array.from({ length: articleCount }, (_, n) => ({
+    ...{ code: `A${n}`, name: `Article ${n}`, unit: 'piece', unitDecimals: 0, step: '1', caseSize: '6' },
+    taxRate: '0.06',
+    tiers: [{ from: '0', unitPrice: birr(`${n + 3}.37`) }],
+    priceAlone: birr(`${n + 5}`),
+  }));
+  const priceListId = newPriceListId(await run('ImportPriceList', { supplierId, articles, isLast: true }));
+  const terms = {
+    ...{ freight: { minor: 3_000, currency: 'ETB' }, freightTaxRate: '0', freightBy: 'VALUE', fillFrom: '1' },
+    ...{ paidAhead: false, ceiling: { minor: 100_000, currency: 'ETB' }, payment: 'IN_30_DAYS' },
+    expiresAt: later(instant(new Date().toISOString()), days(300)),
+  };
+  const agreementId = agreementIdOf(supplierId);
+  await run('ProposeSupplyTerms', { supplierId, code: 'MILL', priceListId, terms, evidence });
+  await run('ApproveSupplyTerms', { agreementId, version: 1 }, approver);
+  return agreementId;
 }

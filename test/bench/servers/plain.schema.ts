@@ -1,4 +1,5 @@
 import type { Generated } from 'kysely';
+import { articleCount } from '../baskets';
 
 /** The tables as the query builder sees them. PostgreSQL's exact numbers are read as text. */
 export interface Tables {
@@ -30,6 +31,9 @@ export interface Tables {
   bookings: { asset_id: string; enterprise_id: string; slot: string; charge: string; person: string };
   tiers: { purchase_id: string; minimum: string; price: string };
   baselines: { purchase_id: string; minimum: string; price: string };
+  articles: { price_list: string; code: string; step: string; price: string };
+  rounds: { id: string; price_list: string; closes_at: Date };
+  baskets: { round_id: string; enterprise_id: string; lines: string; goods: string; highest: string; person: string };
   commands: { person: string; key: string; input: string };
 }
 
@@ -66,6 +70,14 @@ export const schema = `
   );
   CREATE TABLE tiers (purchase_id text REFERENCES purchases (id), minimum numeric, price numeric NOT NULL);
   CREATE TABLE baselines (purchase_id text REFERENCES purchases (id), minimum numeric, price numeric NOT NULL);
+  CREATE TABLE articles (
+    price_list text, code text, step numeric NOT NULL, price numeric NOT NULL, PRIMARY KEY (price_list, code)
+  );
+  CREATE TABLE rounds (id text PRIMARY KEY, price_list text NOT NULL, closes_at timestamptz NOT NULL);
+  CREATE TABLE baskets (
+    round_id text REFERENCES rounds, enterprise_id text REFERENCES enterprises, lines json NOT NULL,
+    goods numeric NOT NULL, highest numeric NOT NULL, person text NOT NULL, PRIMARY KEY (round_id, enterprise_id)
+  );
   CREATE TABLE commands (person text, key text, input text NOT NULL, PRIMARY KEY (person, key));`;
 
 /** The same enterprises, purchases and mandates as those of the other server. */
@@ -82,4 +94,6 @@ export const content = ({ enterprises, invited, listed }: Record<'enterprises' |
   INSERT INTO demands SELECT purchase_id, enterprise_id, 2000, 1, 'everybody' FROM invitations WHERE purchase_id = 'quoted';
   INSERT INTO tiers VALUES ('quoted', 1, 95), ('quoted', 50000, 90);
   INSERT INTO baselines VALUES ('quoted', 0, 100);
+  INSERT INTO articles SELECT 'mill', 'A' || n, 1, n + 3.37 FROM generate_series(0, ${articleCount - 1}) n;
+  INSERT INTO rounds SELECT 'round_' || n, 'mill', '2034-01-01' FROM generate_series(0, ${invited - 1}) n;
   ANALYZE;`;

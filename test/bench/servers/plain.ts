@@ -18,6 +18,7 @@ import type { FastifyRequest } from 'fastify';
 import { jwtVerify, SignJWT } from 'jose';
 import { sql, type Selectable, type Transaction } from 'kysely';
 import { LRUCache } from 'lru-cache';
+import { Baskets } from './plain.basket';
 import { answer, database, pool, Refusal, type Asking } from './plain.database';
 import { Bookings, Quotes } from './plain.offered';
 import { content, schema, type Tables } from './plain.schema';
@@ -179,7 +180,7 @@ async function context({ headers }: FastifyRequest): Promise<Asking & Record<str
       context,
     }),
   ],
-  providers: [Purchases, Members, Bookings, Quotes],
+  providers: [Purchases, Members, Bookings, Baskets, Quotes],
 })
 class Plain {}
 
@@ -199,6 +200,7 @@ async function main(): Promise<void> {
     memberToken: await mint('member'),
     purchaseIds: Array.from({ length: invited }, (_, n) => `purchase_${n}`),
     assetIds: Array.from({ length: 12 }, (_, n) => `press_${n}`),
+    roundIds: Array.from({ length: invited }, (_, n) => `round_${n}`),
     quotedId: 'quoted',
   });
 }

@@ -1,6 +1,16 @@
 import { Field, ID, InputType, Int, ObjectType } from '@nestjs/graphql';
 import { Type } from 'class-transformer';
-import { IsInt, IsISO8601, IsString, Length, Matches, Min, ValidateNested } from 'class-validator';
+import {
+  ArrayMaxSize,
+  IsInt,
+  IsISO8601,
+  IsOptional,
+  IsString,
+  Length,
+  Matches,
+  Min,
+  ValidateNested,
+} from 'class-validator';
 
 @ObjectType()
 export class Quantity {
@@ -8,9 +18,11 @@ export class Quantity {
   @Field() unit!: string;
 }
 
+const decimal = /^\d{1,12}(\.\d{1,6})?$/;
+
 @InputType()
 class QuantityInput {
-  @Field() @Matches(/^\d{1,12}(\.\d{1,6})?$/) value!: string;
+  @Field() @Matches(decimal) value!: string;
   @Field() @Length(1, 10) unit!: string;
 }
 
@@ -42,6 +54,25 @@ export class RequestBookingInput {
   @Field(() => ID) @IsString() enterpriseId!: string;
   @Field() @IsISO8601({ strict: true }) start!: string;
   @Field() @IsISO8601({ strict: true }) end!: string;
+}
+
+@InputType()
+class BasketLineInput {
+  @Field() @Length(1, 40) article!: string;
+  @Field() @Matches(decimal) quantity!: string;
+  @Field({ nullable: true }) @IsOptional() @Matches(decimal) most?: string;
+}
+
+@InputType()
+export class SetBasketInput {
+  @Field() @Length(1, 100) idempotencyKey!: string;
+  @Field(() => ID) @IsString() roundId!: string;
+  @Field(() => ID) @IsString() enterpriseId!: string;
+  @Field(() => [BasketLineInput])
+  @ArrayMaxSize(200)
+  @ValidateNested()
+  @Type(() => BasketLineInput)
+  lines!: BasketLineInput[];
 }
 
 @ObjectType()
