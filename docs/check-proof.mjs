@@ -15,7 +15,7 @@ const sha256 = (...parts) =>
     .update(Buffer.concat(parts.map((part) => Buffer.from(part))))
     .digest();
 
-// 1. The log signed this tree.
+// 1. The log signed this tree. The key's name is left out: it changes when the log is moved, and the key does not.
 const x = Buffer.from(logKey.split('+').slice(2).join('+'), 'base64').subarray(1).toString('base64url');
 const key = createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x }, format: 'jwk' });
 const signature = Buffer.from(signatures.trim().split(' ').at(-1), 'base64').subarray(4);
@@ -44,4 +44,6 @@ const isTheSame =
 const isProven = isSigned && isInIt && isTheSame;
 const proven = record ? `this payment record of ${record.identity.member}.` : `this event:\n${event}`;
 console.log(isProven ? `${origin} has signed for ${proven}` : 'This proves nothing.');
+if (isProven && !origin.startsWith(`${logKey.split('+')[0]}/`))
+  console.error('Note: the log has another id than your key names. It was moved, or this is from a copy of it.');
 process.exitCode = isProven ? 0 : 2;

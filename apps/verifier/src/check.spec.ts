@@ -4,8 +4,10 @@ import { associationId } from '@jointly/kernel';
 import { check } from './check';
 import { linesOf } from './files';
 import { keptIn } from './kept';
+import { reportOf } from './report';
 
 const { privateKey } = generateKeyPairSync('ed25519');
+const { privateKey: anotherKey } = generateKeyPairSync('ed25519');
 const key = formatNoteKey(checkpointKey('log1', privateKey));
 const checkpoint = { logId: 'log1', association: associationId('reop'), epoch: 0, size: 12, root: new Uint8Array(32) };
 const note = signCheckpoint(checkpoint, privateKey);
@@ -27,10 +29,25 @@ describe('What an auditor kept', () => {
     ['a checkpoint without its end', [note.slice(0, 70)], 'notKept'],
     ['a short form that lacks a character, beside a key', [`${key}\n12 ${'A'.repeat(31)}`], 'notKept'],
     ['a checkpoint with another number', [note.replace('\n12\n', '\n13\n'), key], 'otherKey'],
-    ['two keys', [key, formatNoteKey(checkpointKey('log2', privateKey))], 'twoKeys'],
+    ['two keys', [key, formatNoteKey(checkpointKey('log2', anotherKey))], 'twoKeys'],
+    ['a checkpoint of another log', [key, signCheckpoint({ ...checkpoint, logId: 'log2' }, anotherKey)], 'otherKey'],
   ])('is refused if it is %s', (_, texts, reason) => {
     expect(() => read(...texts)).toThrow(reason);
   });
+
+  it('is read if it has the key and a checkpoint from before a move of the log and from after it', () => {
+    const movedKey = formatNoteKey(checkpointKey('log2', privateKey));
+    const movedNote = signCheckpoint({ ...checkpoint, logId: 'log2', size: 20 }, privateKey);
+    expect(read(key, note, movedKey, movedNote).kept).toMatchObject([{ size: 12 }, { size: 20 }]);
+  });
+});
+
+it('The report says first that the log has another id than the key names', () => {
+  const verdict = { associations: [], faults: [], faultsInAll: 0, remarks: [], unmet: [], figures: 0 };
+  const papers = { named: 0, found: 0, unknown: [] };
+  const result = { verdict: { ...verdict, otherLogIds: ['log2'] }, kept: [], hasKey: true, papers };
+  const { sections } = reportOf(result, (text, values) => `${text} ${JSON.stringify(values)}`);
+  expect(sections[0]!.lines).toEqual(['verifier.otherId {"id":"log2"}']);
 });
 
 it('An export that Windows saved as UTF-16 has the same lines', async () => {

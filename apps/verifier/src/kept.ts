@@ -2,6 +2,7 @@
 import {
   InvalidCheckpoint,
   InvalidNoteKey,
+  isSameKey,
   parseNoteKey,
   readKept,
   UntrustedNote,
@@ -45,10 +46,13 @@ export function keptIn(texts: readonly Named[]): { readonly key: NoteKey | undef
     const rest = [keyPattern, notePattern, shortPattern].reduce((left, pattern) => left.replace(pattern, ''), text);
     if (rest === text || /jointly\/|[A-Za-z0-9+/]{20}/.test(rest)) throw new Unusable('notKept', name);
   }
-  const keys = texts.flatMap(({ name, text }) => (text.match(keyPattern) ?? []).map((key) => ({ name, text: key })));
-  const other = keys.find(({ text }) => text !== keys[0]!.text);
+  const keys = texts.flatMap(({ name, text }) =>
+    (text.match(keyPattern) ?? []).map((one) => ({ name, key: reading(name, () => parseNoteKey(one)) })),
+  );
+  const key = keys[0]?.key;
+  // After a move of the log, an auditor may have its key under two names.
+  const other = key && keys.find((one) => !isSameKey(one.key, key));
   if (other) throw new Unusable('twoKeys', other.name);
-  const key = keys[0] && reading(keys[0].name, () => parseNoteKey(keys[0]!.text));
   const kept = texts.flatMap(({ name, text }) =>
     checkpointsIn(text).map((one) => reading(name, () => readKept(one, key))),
   );

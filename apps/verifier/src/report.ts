@@ -24,7 +24,7 @@ export function reportOf(result: Result, t: Translate): Report {
   const outcome = wrong.length > 0 ? 'bad' : isProven ? 'good' : 'weak';
   const sections = [
     { title: t('verifier.wrong'), lines: wrong },
-    { title: t('verifier.contents'), lines: contentsOf(result, t) },
+    { title: t('verifier.contents'), lines: [...otherIdsIn(result, t), ...contentsOf(result, t)] },
     { title: t('verifier.checked'), lines: wrong.length > 0 ? [] : checkedIn(result, t) },
     { title: t('verifier.remarks'), lines: result.verdict.remarks.map((remark) => sentenceOf(remark, t)) },
     { title: t('verifier.notChecked'), lines: notCheckedIn(result, t) },
@@ -50,6 +50,9 @@ function wrongIn(result: Result, t: Translate): string[] {
     ...result.papers.unknown.map((file) => t('verifier.unknownPaper', { file })),
   );
 }
+
+const otherIdsIn = ({ verdict: { otherLogIds = [] } }: Result, t: Translate): string[] =>
+  otherLogIds.map((id) => t('verifier.otherId', { id }));
 
 const contentsOf = (result: Result, t: Translate): string[] =>
   associationsIn(result).flatMap(({ association, events, first, last, root }) => [

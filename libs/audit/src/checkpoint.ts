@@ -1,7 +1,7 @@
 // Checkpoints: what a log has signed, and what somebody kept of it.
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { NamedError, type AssociationId } from '@jointly/kernel';
-import { openNote, signNote, textOfNote, type NoteKey } from './note';
+import { isSignedBy, openNote, signNote, textOfNote, UntrustedNote, type NoteKey } from './note';
 
 /**
  * The number of an association's events and the root of their hash tree. Somebody who keeps it can prove these events
@@ -32,6 +32,13 @@ export const checkpointKey = (logId: string, privateKey: KeyObject): NoteKey => 
   publicKey: createPublicKey(privateKey),
 });
 
+/** A log that is moved to another store gets another id and keeps its key. Only the name of the key changes. */
+export const keyUnderId = (logId: string, { publicKey }: NoteKey): NoteKey => ({ name: logName(logId), publicKey });
+
+/** Whether the key, or a checkpoint that was kept, names another id than this one. */
+export const hasOtherId = (logId: string, key: NoteKey, kept: readonly Pick<Kept, 'checkpoint'>[] = []): boolean =>
+  logName(logId) !== key.name || kept.some(({ checkpoint }) => checkpoint && checkpoint.logId !== logId);
+
 /** What a checkpoint counts: the events of one association, in one epoch of one log. */
 export type Origin = Pick<Checkpoint, 'logId' | 'association' | 'epoch'>;
 
@@ -50,12 +57,13 @@ export function signCheckpoint({ size, root, ...origin }: Checkpoint, privateKey
 const checkpointPattern = /^jointly\/([^/\s]+)\/([a-z][a-z0-9_]*)\/(\d+)\n(0|[1-9]\d*)\n([A-Za-z0-9+/]{43}=)\n$/;
 
 /**
- * Reads the checkpoint in a note. With a key, the note must be signed by it. @throws InvalidCheckpoint, UntrustedNote
+ * Reads the checkpoint in a note. With a key, the note must be signed by it, under the id that the log had then.
+ * @throws InvalidCheckpoint, UntrustedNote
  */
 export function readCheckpoint(note: string, key?: NoteKey): Checkpoint {
   const [, logId, association, epoch, size, root] = checkpointPattern.exec(textOfNote(note)) ?? [];
   if (!logId) throw new InvalidCheckpoint();
-  if (key) openNote(note, key);
+  if (key) requireSignature(note, logId, key);
   return {
     logId,
     association: association as AssociationId,
@@ -63,6 +71,20 @@ export function readCheckpoint(note: string, key?: NoteKey): Checkpoint {
     size: Number(size),
     root: Buffer.from(root!, 'base64'),
   };
+}
+
+/** Another id is shown to the auditor, so it may have no characters that control a terminal. */
+const plainId = /^[\w-]{1,64}$/;
+
+/** The signature covers the log's id. So with each checkpoint, the key vouches for the id that the log has now. */
+function requireSignature(note: string, logId: string, key: NoteKey): void {
+  if (!hasOtherId(logId, key)) openNote(note, key);
+  else if (!plainId.test(logId) || !isSignedBy(note, keyUnderId(logId, key)))
+    throw new UntrustedNote(
+      key,
+      'It names a log with another id. A log keeps its key when it is moved, so a move does not explain this.',
+      'Ask the association for a new file from the log that your key belongs to.',
+    );
 }
 
 /** A checkpoint that somebody kept: a signed note, or the short form that is printed on paper. */

@@ -2,6 +2,7 @@
 import { platform, type StoredEvent } from '@jointly/kernel';
 import { InvalidCheckpoint, originName, readCheckpoint, type Checkpoint } from './checkpoint';
 import { damageMessage, entryOf, type Entry } from './entry';
+import { ExportedIds, otherAttributes } from './exported-ids';
 import type { ShownFigure } from './figures';
 import { keyFrom, openName } from './opened-name';
 import type { AuditInput, Finding } from './verify';
@@ -81,19 +82,22 @@ interface Parsed {
 export async function* readExport(lines: AsyncIterable<string> | Iterable<string>): AsyncGenerator<AuditInput> {
   let last: Place = { association: platform, sequence: 0 };
   let previousEvent: StoredEvent | undefined;
-  let logId: string | undefined;
+  const ids = new ExportedIds();
   for await (const line of lines) {
     try {
       const parsed = JSON.parse(line) as Parsed;
-      const [, id, epoch] = /^jointly\/([^/]+)\/.+\/(\d+)$/.exec(parsed.source)!;
-      logId ??= id!;
-      const log = { logId, epoch: Number(epoch) };
+      const [, logId, epoch] = /^jointly\/([^/]+)\/.+\/(\d+)$/.exec(parsed.source)!;
+      const log = { logId: logId!, epoch: Number(epoch) };
       const evidence =
-        parsed.type === openedNameType ? readName(parsed, previousEvent, last) : readParsed(line, parsed, log, last);
+        parsed.type === openedNameType
+          ? readName(parsed, previousEvent, last)
+          : readParsed(line, parsed, log, last, ids);
       if (evidence.is === 'event') {
         last = { association: evidence.entry.place.association, sequence: evidence.entry.sequence };
         previousEvent = evidence.entry.event;
       }
+      const unconfirmed = evidence.is === 'checkpoint' && ids.confirm(log.logId);
+      if (unconfirmed) yield { is: 'unreadable', ...unconfirmed };
       yield evidence;
     } catch (error) {
       last = { ...last, sequence: last.sequence + 1 };
@@ -111,7 +115,7 @@ function readName({ id, data }: Parsed, event: StoredEvent | undefined, place: P
   }
 }
 
-function readParsed(line: string, parsed: Parsed, log: Log, place: Place): AuditInput {
+function readParsed(line: string, parsed: Parsed, log: Log, place: Place, ids: ExportedIds): AuditInput {
   const { id, sequence, type, leaf, data } = parsed;
   if (type === checkpointType) {
     const evidence = { is: 'checkpoint', note: data, checkpoint: readCheckpoint(data) } as const;
@@ -125,9 +129,9 @@ function readParsed(line: string, parsed: Parsed, log: Log, place: Place): Audit
     return { is: 'shown', association, sequence: Number(lastSequence), figure: figure!, formula, digest: data };
   }
   const entry = entryOf(Number(sequence), line.slice(line.indexOf('"data":') + 7, -1), data);
-  if (line === eventLine(log, entry)) return { is: 'event', entry };
-  if (leaf === entry.leaf.toString('base64url'))
-    return { is: 'event', entry, fault: 'its attributes were changed, or belong to another log' };
+  const logId = ids.ofEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
+  if (line === eventLine({ ...log, logId }, entry)) return { is: 'event', entry };
+  if (leaf === entry.leaf.toString('base64url')) return { is: 'event', entry, fault: otherAttributes };
   // With the recorded leaf, the checkpoints still show whether the other events are unchanged.
   const entryWithRecordedLeaf = { ...entry, leaf: Buffer.from(leaf, 'base64url') };
   return { is: 'event', entry: entryWithRecordedLeaf, fault: 'its content was changed: it has another hash' };

@@ -10,8 +10,9 @@ export interface NoteKey {
 
 /** The trusted key did not sign the note, or the note was changed afterwards. */
 export class UntrustedNote extends NamedError {
-  constructor({ name }: NoteKey) {
-    super(`This was not signed by the key of ${name}, or was changed since.`);
+  /** @param advice further sentences */
+  constructor({ name }: NoteKey, ...advice: readonly string[]) {
+    super([`This was not signed by the key of ${name}, or was changed since.`, ...advice].join(' '));
   }
 }
 
@@ -42,8 +43,8 @@ export function signNote(text: string, name: string, privateKey: KeyObject): str
 /** The text of a note without its signatures, for readers who have no key. They can't rely on it. */
 export const textOfNote = (note: string): string => note.slice(0, note.lastIndexOf('\n\n') + 1);
 
-/** The text of a note that the key signed. There may be other signatures. @throws UntrustedNote */
-export function openNote(note: string, key: NoteKey): string {
+/** Whether the key signed a note. There may be other signatures. */
+export function isSignedBy(note: string, key: NoteKey): boolean {
   const text = textOfNote(note);
   const signatures = [...note.slice(text.length).matchAll(/^— (\S+) (\S+)$/gm)]
     // A signature in another base64 spelling of the same bytes is refused.
@@ -51,12 +52,18 @@ export function openNote(note: string, key: NoteKey): string {
     .map(([, , base64]) => Buffer.from(base64!, 'base64'))
     // A signature begins with the 4 bytes of the key's id.
     .filter((signature) => signature.subarray(0, 4).equals(keyId(key)));
-  const isSigned = signatures.some((signature) =>
-    verify(null, Buffer.from(text), key.publicKey, signature.subarray(4)),
-  );
-  if (!isSigned) throw new UntrustedNote(key);
-  return text;
+  return signatures.some((signature) => verify(null, Buffer.from(text), key.publicKey, signature.subarray(4)));
 }
+
+/** The text of a note that the key signed. @throws UntrustedNote */
+export function openNote(note: string, key: NoteKey): string {
+  if (!isSignedBy(note, key)) throw new UntrustedNote(key);
+  return textOfNote(note);
+}
+
+/** Whether two keys differ in their names at most. */
+export const isSameKey = (one: NoteKey, other: NoteKey): boolean =>
+  rawKey(one.publicKey).equals(rawKey(other.publicKey));
 
 /** A key as one word, in the form that verifiers of C2SP accept: `<name>+<id>+<key>`. */
 export const formatNoteKey = (key: NoteKey): string =>

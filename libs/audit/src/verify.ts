@@ -1,7 +1,7 @@
 // Verifies a whole log or export, event by event.
 import type { AssociationId, Instant } from '@jointly/kernel';
 import type { Check, Finding, Remark } from './checks/check';
-import { readCheckpoint, type Checkpoint, type Kept } from './checkpoint';
+import { hasOtherId, readCheckpoint, type Checkpoint, type Kept } from './checkpoint';
 import type { Entry } from './entry';
 import type { ShownFigure } from './figures';
 import type { OpenedName } from './opened-name';
@@ -50,9 +50,14 @@ export interface Verdict {
   readonly unmet: readonly string[];
   /** The number of a server's figures that were compared. */
   readonly figures: number;
+  /**
+   * The ids under which the key signed, where the key or a kept checkpoint names another one, as after a move of the
+   * log. Absent if there are none.
+   */
+  readonly otherLogIds?: readonly string[];
 }
 
-/** The most faults, and the most remarks, that a verdict lists. All faults are counted. */
+/** The most faults, remarks and other ids that a verdict lists. All faults are counted. */
 const mostNamed = 20;
 
 type Seen = Omit<Verified, 'association' | 'root' | 'confirmed'>;
@@ -65,13 +70,14 @@ export class Verification {
   private readonly remarks: Finding[] = [];
   /** The sequence number of each association's first changed event. */
   private readonly changed = new Map<AssociationId, number>();
+  private readonly otherLogIds = new Set<string>();
   private faultsInAll = 0;
   private figures = 0;
 
   /** @param key the signer of trusted checkpoints; without it, signatures are not checked */
   constructor(
     private readonly checks: readonly Check[],
-    kept: readonly Kept[] = [],
+    private readonly kept: readonly Kept[] = [],
     private readonly key?: NoteKey,
   ) {
     this.roots = new Roots(kept);
@@ -109,7 +115,8 @@ export class Verification {
       root: Buffer.from(this.roots.root(association)).toString('base64'),
       confirmed: this.confirmed(association),
     }));
-    return { associations, faults, faultsInAll, remarks, unmet: this.roots.unmet(), figures };
+    const moved = this.otherLogIds.size > 0 && { otherLogIds: [...this.otherLogIds] };
+    return { associations, faults, faultsInAll, remarks, unmet: this.roots.unmet(), figures, ...moved };
   }
 
   /** The number of events that the kept checkpoint confirms. It confirms none if one of them was changed. */
@@ -128,7 +135,7 @@ export class Verification {
   private compareCheckpoint({ checkpoint, note }: Extract<AuditInput, { is: 'checkpoint' }>): void {
     const { association, size } = checkpoint;
     try {
-      if (note !== undefined && this.key) readCheckpoint(note, this.key);
+      if (note !== undefined && this.key) this.checkSignature(note, this.key);
     } catch (error) {
       if (!(error instanceof UntrustedNote)) throw error;
       this.addFault({
@@ -139,6 +146,12 @@ export class Verification {
     }
     const wrong = this.roots.contradiction(checkpoint);
     if (wrong) this.addFault({ association, sequence: wrong.from, says: wrong.says });
+  }
+
+  /** @throws UntrustedNote */
+  private checkSignature(note: string, key: NoteKey): void {
+    const { logId } = readCheckpoint(note, key);
+    if (hasOtherId(logId, key, this.kept) && this.otherLogIds.size < mostNamed) this.otherLogIds.add(logId);
   }
 
   private count({ event, place: { association, recordedAt } }: Entry): void {

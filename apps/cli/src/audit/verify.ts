@@ -3,6 +3,9 @@ import {
   checkEvent,
   checkGrowth,
   allChecks,
+  formatNoteKey,
+  hasOtherId,
+  keyUnderId,
   parseNoteKey,
   provesEvent,
   readCheckpoint,
@@ -39,7 +42,7 @@ export async function verify(path: string, options: Options): Promise<void> {
   if (folder !== undefined && !existsSync(folder))
     throw new Failure(`There is no folder ${folder}. Give --evidence the folder that has the papers.`);
   const key = given === undefined ? undefined : readArgument(() => parseNoteKey(textOf(given)));
-  if (isProof(path)) return console.log(proofInWords(textOf(path), checkpoint, key));
+  if (isProof(path)) return console.log(proofInWords(textOf(path), checkpoint, key).join('\n'));
   const keptCheckpoints = checkpoint.map((text) => readArgument(() => keptCheckpoint(text, key)));
   const source = openSource(path);
   const isExport = statSync(path).isFile();
@@ -90,18 +93,32 @@ const isProof = (path: string): boolean =>
   existsSync(path) && statSync(path).isFile() && statSync(path).size < 1_000_000 && /^(c2sp|old )/.test(textOf(path));
 
 /** @throws Failure if the proof is not valid */
-function proofInWords(proof: string, [earlier]: readonly string[], key: NoteKey | undefined): string {
+function proofInWords(proof: string, [earlier]: readonly string[], key: NoteKey | undefined): string[] {
   if (!key) throw new Failure('A proof is checked with the public key of the log. Give it with --key.');
   if (provesEvent(proof)) {
     const { entry, checkpoint } = readArgument(() => checkEvent(proof, key));
     const { place, event, sequence } = entry;
-    return `${event?.type ?? 'It'} is event ${sequence} of ${place.association}, recorded at ${place.recordedAt}. The signed checkpoint of the first ${checkpoint.size} events covers it.`;
+    return [
+      `${event?.type ?? 'It'} is event ${sequence} of ${place.association}, recorded at ${place.recordedAt}. The signed checkpoint of the first ${checkpoint.size} events covers it.`,
+      ...(hasOtherId(checkpoint.logId, key) ? otherIdInWords(checkpoint.logId, key) : []),
+    ];
   }
   if (!earlier)
     throw new Failure('This proof is about a checkpoint that you kept. Give the checkpoint with --checkpoint.');
   const earlierCheckpoint = readArgument(() => readCheckpoint(textOf(earlier)));
-  const { size, association } = readArgument(() => checkGrowth(proof, earlierCheckpoint, key));
-  return `The log of ${association} has ${size} events now, and still begins with the ${earlierCheckpoint.size} events of your checkpoint.`;
+  const { size, association, logId } = readArgument(() => checkGrowth(proof, earlierCheckpoint, key));
+  return [
+    `The log of ${association} has ${size} events now, and still begins with the ${earlierCheckpoint.size} events of your checkpoint.`,
+    ...(hasOtherId(logId, key, [{ checkpoint: earlierCheckpoint }]) ? otherIdInWords(logId, key) : []),
+  ];
+}
+
+/** @param logId the id in a checkpoint that the key signed */
+function* otherIdInWords(logId: string, key: NoteKey): Generator<string> {
+  yield 'Note: the log has another id than your key or checkpoint names. Your key signed it, so the log was moved to another store, or this is a copy of it.';
+  yield '  Ask the association whether it moved the log. A checkpoint from a recent receipt shows whether it uses this one.';
+  if (hasOtherId(logId, key))
+    yield `  Other tools and earlier versions need your key under that name: ${formatNoteKey(keyUnderId(logId, key))}`;
 }
 
 function* papersInWords(papers: Awaited<ReturnType<Papers['in']>> | undefined): Generator<string> {
@@ -111,8 +128,9 @@ function* papersInWords(papers: Awaited<ReturnType<Papers['in']>> | undefined): 
 }
 
 function* verdictInWords(verdict: Verdict, isExport: boolean, key?: NoteKey): Generator<string> {
-  const { associations, faults, faultsInAll, remarks, unmet, figures } = verdict;
+  const { associations, faults, faultsInAll, remarks, unmet, figures, otherLogIds = [] } = verdict;
   for (const one of associations) yield* associationInWords(one);
+  if (key) for (const logId of otherLogIds) yield* otherIdInWords(logId, key);
   for (const remark of remarks) yield `Note: ${sentenceOf(remark)}`;
   for (const fault of faults) yield `Wrong: ${sentenceOf(fault)}`;
   if (faultsInAll > faults.length) yield `… and ${faultsInAll - faults.length} more.`;

@@ -25,6 +25,7 @@ export async function migrate({ dataDir, ...options }: MigrateOptions): Promise<
         `${count} events are in both logs, in the same order, in the same sequences and with the same leaves.`,
       );
       console.log('Set JOINTLY_EVENT_STORE_URL to the new place and run `jointly projections rebuild`.');
+      console.log('The keys and checkpoints that auditors have kept stay valid.');
     } finally {
       await target.close();
     }
