@@ -45,6 +45,7 @@ const purePackages = [
   '@noble/hashes',
   'decimal\\.js',
   'currency-codes',
+  'fflate',
   'immutable',
   'uuid',
   'temporal-polyfill',

@@ -43,12 +43,15 @@ const each = 100;
 
 export type HistoryEntry = readonly [stream: StreamId, event: DomainEvent, at?: Instant];
 
-/** An association whose members settle one purchase after another: every member in every one. */
-export function* settledPurchases(memberCount: number, purchases: number): Generator<HistoryEntry> {
+/**
+ * An association whose members settle one purchase after another: every member in every one.
+ * @param apart the milliseconds between two purchases
+ */
+export function* settledPurchases(memberCount: number, purchases: number, apart = days(1)): Generator<HistoryEntry> {
   const members = Array.from({ length: memberCount }, (_, i) => `enterprise_${i}` as EnterpriseId);
   yield* parties(members);
   for (let n = 0; n < purchases; n++) {
-    const at = later(start, days(n));
+    const at = later(start, n * apart);
     for (const [stream, event] of settledPurchase(`purchase_${n}`, members, at)) yield [stream, event, at];
   }
 }

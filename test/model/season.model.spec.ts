@@ -18,7 +18,6 @@ import {
   VoidInvoice,
   WithdrawInspection,
   type AccountEvent,
-  type AccountState,
   type CostKind,
 } from '@jointly/domain';
 import {
@@ -30,6 +29,7 @@ import {
   secondTreasurer,
   supplierId,
   treasurer,
+  type PlainAccount,
 } from '@jointly/domain/testing';
 
 /** Short by default, long in `npm run soak`. */
@@ -71,7 +71,7 @@ class Season {
     story.tries(RecordInvoice, invoice, treasurer);
   }
 
-  account(party: string): AccountState {
+  account(party: string): PlainAccount | { readonly status: 'ABSENT' } {
     return this.first.account(party);
   }
 }

@@ -15,6 +15,7 @@ import type { AccountEvent } from './events';
 import { openItems } from './balances';
 import { evolveAccount } from './evolve';
 import { DismissPaymentNotice, ReportPayment, WithdrawPaymentNotice } from './notices/commands';
+import { packOldItems } from './packing';
 import { dueOf, noAccount, type AccountState } from './state';
 
 export const account: Aggregate<AccountState, AccountEvent> = {
@@ -46,6 +47,7 @@ export const account: Aggregate<AccountState, AccountEvent> = {
   ],
   deadlines,
   passDeadline,
+  compact: packOldItems,
 };
 
 /** The grace period of an item lapses if the member has not paid all of it. Only its first dispute postpones that. */

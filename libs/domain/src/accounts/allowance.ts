@@ -9,6 +9,7 @@ import type { AssociationRules } from '../parties/association/rules';
 import { creditFor, openItems } from './balances';
 import type { Action } from './events';
 import { paidOnTime } from './facts';
+import { allItems } from './items';
 import { paymentReliabilityOf } from './payment-record';
 import { dueOf, type AccountState, type Item, type OpenAccount } from './state';
 import { isPrepayment, type Waiver } from './waiver';
@@ -20,7 +21,7 @@ const sumOf = <One>(all: Iterable<One>, minorOf: (one: One) => number): number =
 
 /** The member's bills and prepayments for purchases. */
 const purchaseDebts = ({ items }: OpenAccount): Item[] =>
-  [...items.values()].filter(({ observed, action, left }) => observed && left > 0 && purchaseKinds.has(action?.kind));
+  allItems(items).filter(({ observed, action, left }) => observed && left > 0 && purchaseKinds.has(action?.kind));
 
 /** What the member was billed, by the id of the purchase. */
 const billsOf = (debts: readonly Item[]) =>

@@ -1,6 +1,7 @@
 // What an account amounts to: its open items, what is owed in either direction, and the free reserve of a book.
 import { getOrThrow } from '../framework/get-or-throw';
 import type { Action, Party } from './events';
+import { inOrder, itemsOfAction, itemsOfDocument, itemsOfReserve } from './items';
 import { isOfAction, type AccountState, type Entered, type Item, type Match, type OpenAccount } from './state';
 
 /** In the order in which they were made. */
@@ -9,7 +10,7 @@ export const matchesOf = ({ items, matches }: OpenAccount, id: string): Match[] 
 
 /** The items with an open part, in the order of posting. */
 export const openItems = ({ items, open }: OpenAccount): Item[] =>
-  [...open].map((id) => getOrThrow(items, id)).sort((one, other) => one.nth - other.nth);
+  inOrder([...open].map((id) => getOrThrow(items, id)));
 
 /** Leaves out write-offs, since the books contain only their matched part. */
 const openOf = (account: OpenAccount, isCounted: (item: Item) => boolean): number =>
@@ -42,15 +43,15 @@ export const creditFor = (state: AccountState, action: Pick<Action, 'kind' | 'id
 export const advancedFor = (state: AccountState, action: Pick<Action, 'kind' | 'id'>): number =>
   state.status === 'ABSENT'
     ? 0
-    : state.items
-        .filter((item) => item.kind === 'PAYMENT' && item.minor > 0 && isOfAction(item, action))
+    : itemsOfAction(state.items, action)
+        .filter(({ kind, minor }) => kind === 'PAYMENT' && minor > 0)
         .reduce((sum, { left }) => sum + left, 0);
 
 /** The book's free reserve, which may pay for costs, without what this joint action added to it. */
 export const freeReserve = (state: AccountState, exceptAction?: Action): number =>
   state.status === 'ABSENT'
     ? 0
-    : state.items.reduce((sum, item) => {
+    : itemsOfReserve(state.items).reduce((sum, item) => {
         const { minor, left, against, to, undoes } = item;
         const moved = undoes === undefined ? Math.sign(minor) * left : 0;
         const isCounted = against === 'reserve' && !(exceptAction && isOfAction(item, exceptAction));
@@ -59,7 +60,7 @@ export const freeReserve = (state: AccountState, exceptAction?: Action): number 
 
 /** Whether there is a valid invoice with this number. */
 export const hasDocument = (state: AccountState, number: string): boolean =>
-  state.status === 'OPEN' && state.items.some(({ document, left }) => document === number && left > 0);
+  state.status === 'OPEN' && itemsOfDocument(state.items, number).some(({ left }) => left > 0);
 
 /** Whether nothing is owed in either direction, and no entry waits for a decision. */
 export const isSettled = (state: AccountState): boolean =>

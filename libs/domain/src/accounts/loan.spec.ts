@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { days, later, money, type EnterpriseId } from '@jointly/kernel';
 import { ConsortiumStory, memberId, testAssociation, rulesWith, supplierId, type Answer } from '../testing';
 import { accountStream } from '../framework/streams';
-import type { OpenAccount } from './state';
+import { openItems } from './balances';
 
 const [shoemaker, second] = [memberId(1), memberId(2)];
 const cfa = (francs: number) => money(francs, 'XOF');
@@ -28,9 +28,7 @@ const lends = (story: ConsortiumStory, to: EnterpriseId, francs: number, more: o
 const idOf = ({ events }: Answer): string => events[0]!.data['itemId'] as string;
 
 const items = (story: ConsortiumStory, party: string) =>
-  [...story.world.state<OpenAccount>(accountStream(testAssociation, party, story.id)).items.values()].filter(
-    ({ open }) => open > 0,
-  );
+  openItems(story.world.state(accountStream(testAssociation, party, story.id)));
 
 describe('A loan that a consortium took', () => {
   it('is lent on to a member, who owes it in monthly parts and pays them back', () => {

@@ -5,6 +5,7 @@ import { updateOrThrow, getOrThrow } from '../framework/get-or-throw';
 import { associationBook } from '../framework/streams';
 import { Draft } from './draft';
 import type { Action, Standing } from './events';
+import { allItems, itemsOfAction } from './items';
 import { linesOf, writeOffIn } from './lines';
 import { takingsOf } from './takings';
 import { freeCredit, openItems } from './balances';
@@ -49,8 +50,8 @@ export function postingOf(before: OpenAccount, item: NewItem, now: Instant, ...m
 export function settlementEffectsOf(before: OpenAccount, action: Action, now: Instant, dueAt: Instant): Effects {
   const draft = new Draft(withoutBinding(before, action), action.id);
   matchFreely(draft);
-  const freed = before.items.filter((item) => item.bound && isOfAction(item, action)).keys();
-  return effectsOf(before, draft, [...freed], { now, dueAt });
+  const freed = itemsOfAction(before.items, action).flatMap(({ itemId, bound }) => (bound ? itemId : []));
+  return effectsOf(before, draft, freed, { now, dueAt });
 }
 
 /** The changes when an entry is rejected: credit that was reserved to be paid out can be used for debts again. */
@@ -148,8 +149,8 @@ function cancelInstalments(draft: Draft, loan: string): void {
   const { items } = draft.account;
   const settlement = loanSettlementId(loan);
   if (!items.has(settlement)) return;
-  const instalments = items.filter((_item, id) => id.startsWith(`${loan}_`) && id !== settlement).keys();
-  for (const instalment of instalments) revive(draft, instalment, settlement);
+  const instalments = allItems(items).filter(({ itemId }) => itemId.startsWith(`${loan}_`) && itemId !== settlement);
+  for (const { itemId } of instalments) revive(draft, itemId, settlement);
 }
 
 /**

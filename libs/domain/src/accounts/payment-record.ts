@@ -5,13 +5,14 @@ import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { associationBook } from '../framework/streams';
 import type { AssociationRules } from '../parties/association/rules';
 import { factsAbout } from './facts';
+import { allItems } from './items';
 import type { AccountState } from './state';
 
 /** The debts on a member's account as the indicators see them, by the ids of their items. */
 export function obligationsIn(account: AccountState): Obligations {
   if (account.status === 'ABSENT') return {};
   const obligations: Record<string, Obligation> = {};
-  for (const item of account.items.values()) {
+  for (const item of allItems(account.items)) {
     const noted = factsAbout(account, item, associationBook).reduce(noteObligation, {})[item.itemId];
     if (noted) obligations[item.itemId] = { ...noted, aside: item.excused === true, disputed: Boolean(item.disputed) };
   }

@@ -3,75 +3,12 @@
 import { Map, OrderedMap, Set } from 'immutable';
 import type { Currency, Instant, Money, PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../framework/get-or-throw';
+import type { PackableMap } from '../framework/packed-map';
 import { isSmallDifference } from './differences';
-import type { RecordedAccountEvent, Action, ItemKind, MatchChange, Party } from './events';
+import type { RecordedAccountEvent, Action, MatchChange } from './events';
+import { isOfAction, itemsOfAction, type Item, type Items } from './items';
 
-/** An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. */
-export interface Item {
-  readonly itemId: string;
-  /** Its number in the order of posting. */
-  readonly nth: number;
-  readonly kind: ItemKind;
-  /** In minor units: above zero if the party owes or received it, below zero if it is in the party's favour. */
-  readonly minor: number;
-  /** The joint action that it comes from, or that an advance is for. */
-  readonly action?: Action;
-  /** The opposite account of the double entry; see `ledgerAccountSchema`. */
-  readonly against?: string;
-  /** For a transfer within the book: the account that receives the amount. */
-  readonly to?: string;
-  /** The number of the invoice behind it. */
-  readonly document?: string;
-  /** The item that this one reverses. */
-  readonly undoes?: string;
-  /** Set for an advance or a deposit. Until its joint action is settled, it is matched only with items of that one. */
-  readonly bound?: true;
-  /** Since when it is bound. */
-  readonly boundAt?: Instant;
-  /** Who paid for the party, such as its guarantor. */
-  readonly payer?: Party;
-  /** Set if a guarantor settled it for the party. */
-  readonly guaranteed?: true;
-  /** For a bill or a payment in another currency: its whole amount in that currency. */
-  readonly foreignAmount?: Money;
-  readonly paidAt?: Instant;
-  /** When a payment counts as made for the member's reliability, if that is later than `paidAt`. */
-  readonly countsFrom?: Instant | undefined;
-  /** For a payment: when it was posted. */
-  readonly postedAt?: Instant;
-  /** Set for a payment that was entered with evidence, or got it later from two people. */
-  readonly hasEvidence?: true;
-  /** Evidence that was added to a payment and waits for a second person. */
-  readonly addedEvidence?: { readonly evidenceId: string; readonly by: PersonId } | undefined;
-  /** The accounting date. It is absent only while the item is being posted. */
-  readonly datedAt?: Instant;
-  /** Present if a member owes it, so that it counts for the member's reliability. */
-  readonly observed?: { readonly graceDays: number; readonly reference: Money };
-  /** The part of its amount that was not reversed. */
-  readonly left: number;
-  /** The part of that which is not matched. A transfer has no open part. */
-  readonly open: number;
-  /** The part that was written off. */
-  readonly lost: number;
-  /** Its due dates, each with the item that set it. Dates that were set by reversed items do not count. */
-  readonly dues: readonly { readonly by: string; readonly dueAt: Instant }[];
-  /** The due date whose grace period ended while a part of the item was open. */
-  readonly lapsed?: Instant;
-  /** The open dispute about it. */
-  readonly disputed?: string | undefined;
-  /** Set if a dispute excused it. */
-  readonly excused?: true | undefined;
-  /** The events that ended disputes about it. */
-  readonly decidedBy?: readonly string[];
-  /** Set for a reduction that a later decision on the dispute replaced while it was not in force. */
-  readonly replaced?: true;
-  /** The changes that its posting made to earlier matches. */
-  readonly changed: readonly MatchChange[];
-  /** The keys of its matches, in the order in which they were made. */
-  readonly matchedBy: readonly string[];
-}
-
-export type Items = OrderedMap<string, Item>;
+export { isOfAction, type Item, type Items };
 
 /** The amount for which two items of opposite directions are matched. */
 export type Match = MatchChange;
@@ -114,11 +51,11 @@ export interface OpenAccount {
   readonly status: 'OPEN';
   readonly whose: Whose;
   readonly currency: Currency;
-  /** In the order of posting, including settled items. */
+  /** Including settled items. */
   readonly items: Items;
   /** The ids of items with an open part. */
   readonly open: Set<string>;
-  readonly matches: Map<string, Match>;
+  readonly matches: PackableMap<Match>;
   /** Entries that wait for a second person. */
   readonly entered: Map<string, Entered>;
   /** Entries that were rejected. */
@@ -163,13 +100,12 @@ export function withPosting(before: OpenAccount, { matches, standing, ...posting
 /** Applies changed matches and due dates. Once the item `by` is reversed, the dates that it set no longer count. */
 export function affected(before: OpenAccount, { matches, standing }: Effects, by?: string): OpenAccount {
   const account = matches.reduce(withMatchChange, before);
-  const items = account.items.withMutations((all) => {
-    for (const { itemId, dueAt } of standing) {
-      const item = getOrThrow(all, itemId);
-      const isNew = dueAt !== undefined && dueOf(all, item) !== dueAt;
-      if (isNew) all.set(itemId, { ...item, dues: [...item.dues, { by: by ?? itemId, dueAt }] });
-    }
-  });
+  let { items } = account;
+  for (const { itemId, dueAt } of standing) {
+    const item = getOrThrow(items, itemId);
+    const isNew = dueAt !== undefined && dueOf(items, item) !== dueAt;
+    if (isNew) items = items.set(itemId, { ...item, dues: [...item.dues, { by: by ?? itemId, dueAt }] });
+  }
   return { ...account, items };
 }
 
@@ -224,17 +160,12 @@ export function reversibleAmount(items: Items, id: string): number {
 }
 
 /** Makes advances and deposits for a joint action available for any item. */
-export const withoutBinding = (account: OpenAccount, action: Action): OpenAccount => ({
-  ...account,
-  items: account.items.map((item) => {
-    if (!item.bound || !isOfAction(item, action)) return item;
-    const { bound: _, boundAt: __, ...free } = item;
-    return free;
-  }),
-});
-
-export const isOfAction = ({ action }: Pick<Item, 'action'>, { kind, id }: Action): boolean =>
-  action?.kind === kind && action.id === id;
+export function withoutBinding(account: OpenAccount, action: Action): OpenAccount {
+  let { items } = account;
+  for (const { bound, boundAt: _, ...free } of itemsOfAction(items, action))
+    if (bound) items = items.set(free.itemId, free);
+  return { ...account, items };
+}
 
 /** Adds, changes or removes a match. */
 export function withMatchChange(account: OpenAccount, change: MatchChange): OpenAccount {

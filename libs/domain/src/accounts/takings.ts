@@ -2,7 +2,8 @@
 // association or of a consortium. The `minor` of an item is above zero if the party owes it to the book or received it.
 import { money } from '@jointly/kernel';
 import type { Action, Taking, TakingKind } from './events';
-import { isOfAction, type Item, type AccountState, type OpenAccount } from './state';
+import { itemsOfAction } from './items';
+import type { Item, AccountState, OpenAccount } from './state';
 
 /** The accounts of a joint action that have a total of the same name. */
 const kinds: ReadonlySet<string | undefined> = new Set<TakingKind>(['use', 'income', 'cost', 'capital']);
@@ -40,11 +41,10 @@ export function takingsOf(before: OpenAccount, after: OpenAccount, touched: Iter
 export const netReceived = (account: AccountState, action: Action, total: TakingKind): number => {
   if (account.status === 'ABSENT') return 0;
   if (total === 'waiver') return account.waivers?.get(action.id) ?? 0;
-  const { items } = account;
+  const items = itemsOfAction(account.items, action);
   const isSpent = total === 'spent';
-  if (total === 'advance')
-    return items.reduce((sum, item) => (item.bound && isOfAction(item, action) ? sum + heldIn(item) : sum), 0);
-  const isCounted = (item: Item): boolean => accountOf(item) === (isSpent ? 'cost' : total) && isOfAction(item, action);
+  if (total === 'advance') return items.reduce((sum, item) => (item.bound ? sum + heldIn(item) : sum), 0);
+  const isCounted = (item: Item): boolean => accountOf(item) === (isSpent ? 'cost' : total);
   return items.reduce((sum, item) => (isCounted(item) ? sum + movedBy(item) + (isSpent ? unpaid(item) : 0) : sum), 0);
 };
 

@@ -1,3 +1,4 @@
+import type { Map, OrderedMap } from 'immutable';
 import {
   money,
   type CommandDefinition,
@@ -23,6 +24,8 @@ import {
   type EntryLine,
   type OpenAccount,
 } from '../accounts';
+import { openItems } from '../accounts/balances';
+import type { Item, Match } from '../accounts/state';
 import type { RuleSettings } from '../parties/association/rules';
 import type { Role } from '../parties/association/roles';
 import {
@@ -52,6 +55,12 @@ export interface AssociationSetting {
   readonly currency?: Currency;
   readonly rules?: Partial<RuleSettings>;
 }
+
+/** An account of which nothing is packed, as in every story. */
+export type PlainAccount = Omit<OpenAccount, 'items' | 'matches'> & {
+  readonly items: OrderedMap<string, Item>;
+  readonly matches: Map<string, Match>;
+};
 
 /** The fact of this type. */
 type FactOf<Name> = Extract<NewFact, { fact: Name }>;
@@ -100,7 +109,7 @@ export class Story<IdField extends string = never> {
       .filter((fact): fact is FactOf<Name> => names.some((name) => name === fact.fact));
   }
 
-  account(party: string): OpenAccount {
+  account(party: string): PlainAccount {
     return this.world.state(accountStream(testAssociation, party));
   }
 
@@ -210,8 +219,8 @@ export class Story<IdField extends string = never> {
     const account = this.world.state<AccountState>(accountStream(testAssociation, id));
     if (account.status === 'ABSENT') return {};
     // What a write-off has not settled is no debt.
-    const open = account.items.filter((item) => item.open > 0 && item.kind !== 'WRITE_OFF');
-    return open.map((item) => Math.sign(item.minor) * item.open).toObject();
+    const open = openItems(account).filter(({ kind }) => kind !== 'WRITE_OFF');
+    return Object.fromEntries(open.map((item) => [item.itemId, Math.sign(item.minor) * item.open]));
   }
 
   /** The balance of the ledger accounts with this name. */

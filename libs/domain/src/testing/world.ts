@@ -84,7 +84,11 @@ export class World {
   /** The keys of commands that followed from events and recorded something. They are not carried out again. */
   private readonly done = new Set<string>();
 
-  constructor(public now: Instant = morning) {}
+  /** @param kept what is kept of the state after an event, for tests of caches */
+  constructor(
+    public now: Instant = morning,
+    private readonly kept = (state: unknown, _event: RecordedEvent): unknown => state,
+  ) {}
 
   state<State>(stream: StreamId): State {
     return this.at(stream).state as State;
@@ -214,7 +218,7 @@ export class World {
     const { stream, revision } = event;
     const aggregate = aggregateOf(stream);
     const before = this.state(stream);
-    const after = aggregate.evolve(before, event);
+    const after = this.kept(aggregate.evolve(before, event), event);
     this.folded.set(stream, { stream, revision, state: after });
     this.states.set(event, [before, after]);
     this.log.push(event);

@@ -1,4 +1,5 @@
 import {
+  compactedIfDue,
   NamedError,
   updatedWeight,
   type AnyAggregate,
@@ -91,14 +92,15 @@ export class FoldedStream {
     if (event.revision <= this.revision) return;
     if (event.revision !== this.revision + 1) throw new BrokenStream(this.stream, this.revision + 1, event.revision);
     const happened = this.parts.registry.upcast(event);
-    this.moveTo(event, this.aggregate.evolve(this.state, happened));
+    this.moveTo(event, compactedIfDue(this.aggregate, this.aggregate.evolve(this.state, happened), happened));
   }
 
   /** Applies the events of an append. `state` is the one after them, which the decision has computed already. */
   applyWritten(events: readonly StoredEvent[], state: unknown): void {
     // A reader may have applied them before the append was answered.
     if (events[0]?.revision !== this.revision + 1) return events.forEach((event) => this.apply(event));
-    for (const event of events) this.moveTo(event, state);
+    const kept = events.reduce((after, event) => compactedIfDue(this.aggregate, after, event), state);
+    for (const event of events) this.moveTo(event, kept);
   }
 
   private moveTo(event: StoredEvent, state: unknown): void {

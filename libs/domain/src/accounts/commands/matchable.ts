@@ -5,8 +5,9 @@ import { requireExisting } from '../../framework/existing';
 import { idSchema, instantSchema } from '../../framework/schemas';
 import { disputeIdOf, disputeStream, sharingOutStream } from '../../framework/streams';
 import type { AccountEvent, Action } from '../events';
+import { itemsOfAction } from '../items';
 import { disputeEffectsOf, settlementEffectsOf } from '../matching';
-import { isOfAction, type Item, type OpenAccount } from '../state';
+import type { Item, OpenAccount } from '../state';
 import { netReceived } from '../takings';
 import { systemCommand } from './following';
 import { isOver, waiverEvents, type PoolLookups } from './waiver';
@@ -17,7 +18,7 @@ import { isOver, waiverEvents, type PoolLookups } from './waiver';
  */
 function hasAdvancesToFree(account: OpenAccount, action: Action, known: PoolLookups, cause?: Cause): boolean {
   const wasBound = ({ boundAt }: Item): boolean => boundAt !== undefined && (!cause || boundAt <= cause.recordedAt);
-  if (account.items.some((item) => isOfAction(item, action) && wasBound(item))) return true;
+  if (itemsOfAction(account.items, action).some(wasBound)) return true;
   return isOver(known) && netReceived(account, action, 'advance') !== 0;
 }
 

@@ -22,6 +22,7 @@ import { whoseIn } from './account-command';
 import { isJointAction } from '../chart';
 import { dateField, dateOfPosting } from '../dates';
 import { ledgerAccountSchema, type AccountEvent, type Action } from '../events';
+import { itemsOfAction } from '../items';
 import { reversalOf, postingOf } from '../matching';
 import {
   canBeRepeated,
@@ -172,7 +173,7 @@ function restOf(state: AccountState, data: Obligation): Money | undefined {
   if (state.status === 'ABSENT' || !state.items.has(undoes)) return undefined;
   // Only the amounts are needed, so these reversals get no id.
   const amounts = cancelledBy(state.items, undoes).map((id) => reversalOf(state, '', id).amount.minor);
-  const reliefs = [...reliefsOf(state, data, undoes)].map((id) => getOrThrow(state.items, id).left);
+  const reliefs = reliefsOf(state, data, undoes).map((id) => getOrThrow(state.items, id).left);
   const minor = sumOf(amounts) - sumOf(reliefs);
   if (minor === 0) return undefined;
   const stillOwed = leaves?.minor ?? 0;
@@ -184,7 +185,7 @@ function restOf(state: AccountState, data: Obligation): Money | undefined {
  * The reductions of an item by disputes. They are reversed before the rest of the item, so that nobody gets the same
  * reduction twice.
  */
-const reliefsOf = ({ items }: OpenAccount, { corrects, amount, leaves }: Obligation, id: string): Iterable<string> =>
+const reliefsOf = ({ items }: OpenAccount, { corrects, amount, leaves }: Obligation, id: string): string[] =>
   corrects || (amount === undefined && leaves === undefined) ? reductionsOf(items, id) : [];
 
 /** Whether an item belongs to the same part of the same joint action, and is of the same kind of cost or income. */
@@ -214,7 +215,7 @@ function restoredBy(items: Items, amount: number, data: Obligation) {
 /** The corrected bill came before the wrong one was voided, so it gets the reductions only now. */
 function movedToReplacement(items: Items, data: Obligation) {
   const { nth = Infinity } = items.get(data.undoes!) ?? {};
-  const bill = items.find(
+  const bill = itemsOfAction(items, data.action).find(
     (item) => isBillOf(item, data) && item.nth > nth && item.left > 0 && data.replacedBy!.includes(item.document!),
   );
   const reductions = bill ? reductionsToRepeat(items, bill.left, (earlier) => isReplacedBy(earlier, data)) : [];
@@ -231,7 +232,8 @@ function correctedBy({ items }: OpenAccount, { undoes, corrects, ...of }: Obliga
   const isBill = (item: Item): boolean => isBillOf(item, of);
   const revisions = of.revises ? revisionsToTakeBack(items, of.amount!.minor, isBill) : [];
   const credits = named.flatMap((id) => creditsOfNote(items, id));
-  return [...revisions, ...named, ...credits, ...items.filter(isBill).keys()];
+  const bills = itemsOfAction(items, of.action).filter(isBill);
+  return [...revisions, ...named, ...credits, ...bills.map(({ itemId }) => itemId)];
 }
 
 /**

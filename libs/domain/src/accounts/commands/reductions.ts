@@ -1,6 +1,6 @@
 // What disputes took off members' bills, also after the supplier's invoice behind a bill was corrected.
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { Item, Items } from '../state';
+import { allItems, itemsOfDecisions, type Item, type Items } from '../items';
 
 /** The most earlier documents that one document corrects. */
 export const mostFormerDocuments = 10;
@@ -9,6 +9,8 @@ export const mostFormerDocuments = 10;
 const decisionIn = (id: string): string | undefined => /^outcome_[^_]+/.exec(id)?.[0];
 
 const isReduction = ({ itemId, minor }: Item): boolean => minor < 0 && decisionIn(itemId) !== undefined;
+
+const reductionsIn = (items: Items): Item[] => itemsOfDecisions(items).filter(isReduction);
 
 /** Whether a later decision replaced this one. If its reduction was in force then, an item cancelled it. */
 const isReplacedDecision = (items: Items, decision: string): boolean =>
@@ -19,8 +21,8 @@ export const canBeRepeated = (items: Items, id: string): boolean =>
   decisionIn(id) === id && items.has(id) && !isReplacedDecision(items, id);
 
 /** The reductions of a bill that are in force. */
-export const reductionsOf = (items: Items, bill: string): Iterable<string> =>
-  items.filter((item) => isReduction(item) && item.undoes === bill && item.left > 0).keys();
+export const reductionsOf = (items: Items, bill: string): string[] =>
+  reductionsIn(items).flatMap(({ itemId, undoes, left }) => (undoes === bill && left > 0 ? itemId : []));
 
 /**
  * The reductions to repeat on a new bill of this amount, because the bills that they were for were taken back, and the
@@ -28,27 +30,26 @@ export const reductionsOf = (items: Items, bill: string): Iterable<string> =>
  * one.
  */
 export const reductionsToRepeat = (items: Items, amount: number, isReplaced: (bill: Item) => boolean) =>
-  [...items.filter(isReduction).values()].flatMap(({ itemId: decision, undoes = '', minor, left }) => {
+  reductionsIn(items).flatMap(({ itemId: decision, undoes = '', minor, left }) => {
     const bill = items.get(undoes);
     // A bill can also be zero because of the reduction, which is then still in force.
     const isTakenBack = left === 0 && bill?.left === 0;
     if (!canBeRepeated(items, decision) || !isTakenBack || !isReplaced(bill)) return [];
     // The reduction is on another bill already.
-    if (items.some(({ itemId, left }) => itemId.startsWith(`${decision}_`) && left > 0)) return [];
+    if (itemsOfDecisions(items).some(({ itemId, left }) => itemId.startsWith(`${decision}_`) && left > 0)) return [];
     const most = Math.min(-minor, amount - (bill.minor + minor));
     return most > 0 ? [{ itemId: `${decision}_${items.size}`, most }] : [];
   });
 
 /** The reductions of a decision that are in force: its own, and those that were repeated. Empty for any other id. */
-export const reductionsBy = (items: Items, decision: string): string[] => [
-  ...items.filter((item) => isReduction(item) && decisionIn(item.itemId) === decision && item.left > 0).keys(),
-];
+export const reductionsBy = (items: Items, decision: string): string[] =>
+  reductionsIn(items).flatMap(({ itemId, left }) => (decisionIn(itemId) === decision && left > 0 ? itemId : []));
 
 /** The items that a credit note posted if its first one, `note`, took back a reduction. Otherwise none. */
 const itemsOfNote = (items: Items, note: string): Item[] =>
   decisionIn(items.get(note)?.undoes ?? '') === undefined
     ? []
-    : [...items.filter(({ itemId }) => itemId === note || itemId.startsWith(`${note}_`)).values()];
+    : allItems(items).filter(({ itemId }) => itemId === note || itemId.startsWith(`${note}_`));
 
 /** The items by which such a credit note lowered bills. */
 export const creditsOfNote = (items: Items, note: string): string[] =>
@@ -63,14 +64,16 @@ export function reductionsToRestore(items: Items, amount: number, note: string) 
   const [decision, bill] = [decisionIn(reduction), items.get(reduction)?.undoes];
   if (decision === undefined || bill === undefined) return [];
   const takenBack = itemsOfNote(items, note).reduce((sum, { minor, left }) => sum + (minor > 0 ? left : 0), 0);
-  const later = items.findLast(({ itemId, undoes }) => undoes === bill && canBeRepeated(items, itemId))?.itemId;
+  const later = itemsOfDecisions(items).findLast(
+    ({ itemId, undoes }) => undoes === bill && canBeRepeated(items, itemId),
+  )?.itemId;
   const [repeated, most] = canBeRepeated(items, decision) ? [decision, Math.min(takenBack, amount)] : [later, amount];
   return repeated !== undefined && most > 0 ? [{ itemId: `${repeated}_${items.size}`, bill, most }] : [];
 }
 
 /** The bill that took the place of this one, so that a later decision changes what is owed now. */
 export function replacementOf(items: Items, id: string): string {
-  const repeated = items.findLast((item) => {
+  const repeated = itemsOfDecisions(items).findLast((item) => {
     const decision = decisionIn(item.itemId);
     const isRepeated = decision !== undefined && decision !== item.itemId && item.minor < 0;
     return isRepeated && item.undoes !== id && items.get(decision)?.undoes === id;
@@ -81,15 +84,15 @@ export function replacementOf(items: Items, id: string): string {
 /** Whether a bill was taken back, and no corrected bill has the reduction that a dispute gave on it. */
 export function isTakenBack(items: Items, id: string): boolean {
   const bill = replacementOf(items, id);
-  return items.get(bill)?.left === 0 && [...reductionsOf(items, bill)].length === 0;
+  return items.get(bill)?.left === 0 && reductionsOf(items, bill).length === 0;
 }
 
 /** The reduction of the decision in force on one of these bills, and the items that were posted after it. */
 function sinceDecision(items: Items, isBill: (item: Item) => boolean) {
-  const decision = items.find(
-    (item) => isReduction(item) && canBeRepeated(items, item.itemId) && isBill(getOrThrow(items, item.undoes!)),
+  const decision = reductionsIn(items).find(
+    (item) => canBeRepeated(items, item.itemId) && isBill(getOrThrow(items, item.undoes!)),
   );
-  const later = [...items.values()].filter(({ nth, left }) => decision && nth > decision.nth && left > 0);
+  const later = decision ? allItems(items).filter(({ nth, left }) => nth > decision.nth && left > 0) : [];
   const credits = later.filter((item) => item.undoes === decision?.undoes && item.minor < 0 && !isReduction(item));
   return { decision, credits, raises: later.filter((item) => item.undoes === undefined && isBill(item)) };
 }

@@ -4,6 +4,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { isPrepayment } from '../waiver';
 import { matchesOf } from '../balances';
 import { paymentOfDifference } from '../differences';
+import { allItems } from '../items';
 import { dueOf, type AccountState, type Item, type OpenAccount } from '../state';
 import type { PaymentFigures, RecordedBill } from './schema';
 
@@ -38,7 +39,7 @@ function partsOf(account: OpenAccount, { itemId, open }: Item): Part[] {
 
 function billsIn(account: AccountState, startsAt: Instant): Bill[] {
   if (account.status === 'ABSENT') return [];
-  const all = [...account.items.values()].flatMap((item) => {
+  const all = allItems(account.items).flatMap((item) => {
     const dueAt = item.minor > 0 && item.left > 0 && !item.undoes ? dueOf(account.items, item) : undefined;
     return dueAt ? { item, dueAt, parts: partsOf(account, item) } : [];
   });

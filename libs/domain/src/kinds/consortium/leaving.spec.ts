@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { days, later, subtractMoney } from '@jointly/kernel';
-import { netOf, type AccountState, type OpenAccount } from '../../accounts';
+import { netOf, type AccountState } from '../../accounts';
 import { EndMembership } from '../../parties/enterprise/commands';
 import { EraseEntry } from '../../parties/entry/commands';
 import { accountStream } from '../../framework/streams';
@@ -13,6 +13,7 @@ import {
   testAssociation,
   rulesWith,
   theCompany,
+  type PlainAccount,
 } from '../../testing';
 import { AgreeToShareTransfer, FoundConsortium, LeaveConsortium, type Motion } from '.';
 import { lossOf } from './rules/guarantees';
@@ -32,7 +33,7 @@ describe('Whoever leaves a consortium', () => {
     expect(story.wait(89).owes(first)).toBe(0);
     expect(story.wait(1).owes(first)).toBe(-16_000_00);
     expect(
-      story.world.state<OpenAccount>(accountStream(testAssociation, first, story.id)).items.last()!.dues[0]!.dueAt,
+      story.world.state<PlainAccount>(accountStream(testAssociation, first, story.id)).items.last()!.dues[0]!.dueAt,
     ).toBe(later(story.world.now, days(180)));
   });
 

@@ -1,0 +1,105 @@
+// A map that keeps rarely used entries compressed. It answers like a map that has them all at hand.
+import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { hash, type Map as PlainMap } from 'immutable';
+
+/** A map is a plain one until some of its entries are packed. */
+export type PackableMap<Value> = PlainMap<string, Value> | PackedMap<Value>;
+
+/** Says by which text a value can be found without its key. */
+export type Index<Value> = (value: Value) => string | undefined;
+
+/** Entries as compressed JSON. A field that is `undefined` comes back absent. */
+class Pack<Value> {
+  /** One character for each byte. */
+  private readonly compressed: string;
+  /** Of all keys, and of the texts by which the values can be found. */
+  private readonly hashes: readonly number[];
+  /** An opened pack stays open until the memory is collected, since its neighbours are often needed next. */
+  #opened: WeakRef<ReadonlyMap<string, Value>> | undefined;
+
+  constructor(entries: readonly (readonly [string, Value])[], indexes: readonly Index<Value>[]) {
+    const texts = entries.flatMap(([key, value]) => [key, ...indexes.flatMap((index) => index(value) ?? [])]);
+    this.hashes = [...new Set(texts.map(hash))];
+    this.compressed = strFromU8(deflateSync(strToU8(JSON.stringify(entries)), { level: 1 }), true);
+  }
+
+  /** Different texts can have the same hash, so only "no" is certain. */
+  mayHave(hashed: number): boolean {
+    return this.hashes.includes(hashed);
+  }
+
+  open(): ReadonlyMap<string, Value> {
+    const known = this.#opened?.deref();
+    if (known) return known;
+    const entries = new Map(JSON.parse(strFromU8(inflateSync(strToU8(this.compressed, true)))) as [string, Value][]);
+    this.#opened = new WeakRef(entries);
+    return entries;
+  }
+}
+
+/** A pack never changes. An entry that is set again is unpacked, and hides what the packs have under its key. */
+export class PackedMap<Value> {
+  /** @param packs the newest first */
+  constructor(
+    readonly unpacked: PlainMap<string, Value>,
+    readonly packs: readonly Pack<Value>[],
+    readonly size: number,
+  ) {}
+
+  get(key: string): Value | undefined {
+    const value = this.unpacked.get(key);
+    if (value !== undefined) return value;
+    const hashed = hash(key);
+    const pack = this.packs.find((one) => one.mayHave(hashed) && one.open().has(key));
+    return pack?.open().get(key);
+  }
+
+  has(key: string): boolean {
+    return this.get(key) !== undefined;
+  }
+
+  set(key: string, value: Value): PackedMap<Value> {
+    return new PackedMap(this.unpacked.set(key, value), this.packs, this.has(key) ? this.size : this.size + 1);
+  }
+}
+
+export const unpackedOf = <Value>(map: PackableMap<Value>): PlainMap<string, Value> =>
+  map instanceof PackedMap ? map.unpacked : map;
+
+const packsOf = <Value>(map: PackableMap<Value>): readonly Pack<Value>[] => (map instanceof PackedMap ? map.packs : []);
+
+/** Moves the entries with these keys into a new pack, unless they are packed already. */
+export function withPacked<Value>(
+  map: PackableMap<Value>,
+  keys: readonly string[],
+  indexes: readonly Index<Value>[] = [],
+): PackableMap<Value> {
+  const unpacked = unpackedOf(map);
+  const entries = [...new Set(keys)]
+    .filter((key) => unpacked.has(key))
+    .map((key) => [key, unpacked.get(key)!] as const);
+  if (entries.length === 0) return map;
+  return new PackedMap(unpacked.deleteAll(keys), [new Pack(entries, indexes), ...packsOf(map)], map.size);
+}
+
+/** All values, in no particular order. This opens every pack. */
+export function allValues<Value>(map: PackableMap<Value>): Value[] {
+  const values = new Map<string, Value>();
+  for (const pack of packsOf(map).toReversed()) pack.open().forEach((value, key) => values.set(key, value));
+  for (const [key, value] of unpackedOf(map)) values.set(key, value);
+  return [...values.values()];
+}
+
+/**
+ * The values for which the index gives this text, in no particular order. Only packs with such a value are opened.
+ * @param index one of those that `withPacked` got
+ */
+export function valuesBy<Value>(map: PackableMap<Value>, index: Index<Value>, text: string): Value[] {
+  const hashed = hash(text);
+  const opened = packsOf(map).flatMap((pack) => (pack.mayHave(hashed) ? [pack.open()] : []));
+  const keys = new Set<string>();
+  for (const entries of [unpackedOf(map), ...opened])
+    for (const [key, value] of entries) if (index(value) === text) keys.add(key);
+  // A pack may hold an earlier value of its key.
+  return [...keys].map((key) => map.get(key)!).filter((value) => index(value) === text);
+}
