@@ -63,6 +63,17 @@ describe.each([
     store.close();
   });
 
+  it('creates several keys at once, and leaves those of known and of erased subjects as they are', () => {
+    const store = open();
+    const known = store.keyFor(reop, 'person_1');
+    store.destroy(reop, 'person_2');
+    store.createKeys(reop, ['person_1', 'person_2', 'person_3', 'person_3']);
+    expect(store.keyFor(reop, 'person_1').id).toBe(known.id);
+    expect(() => store.keyFor(reop, 'person_2')).toThrow(SubjectErased);
+    expect(store.keyFor(reop, 'person_3').id).not.toBe(known.id);
+    store.close();
+  });
+
   it('tells a key it never held from a destroyed one', () => {
     const store = open();
     expect(() => store.find('AAAAAAAAAAAAAAAAAAAAAA')).toThrow(UnknownKey);

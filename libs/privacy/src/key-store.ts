@@ -18,6 +18,8 @@ export interface KeyStore {
    * again
    */
   keyFor(association: AssociationId, subject: string): DataKey;
+  /** Creates the keys that these subjects lack, with one write to the disk. An erased subject gets none. */
+  createKeys(association: AssociationId, subjects: readonly string[]): void;
   /** @throws UnknownKey when the store never had the key */
   find(keyId: string): DataKey | 'destroyed';
   /**

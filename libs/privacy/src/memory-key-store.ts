@@ -16,6 +16,11 @@ export class MemoryKeyStore implements KeyStore {
     return key;
   }
 
+  createKeys(association: AssociationId, subjects: readonly string[]): void {
+    for (const subject of subjects)
+      if (!this.bySubject.has(mapKey(association, subject))) this.keyFor(association, subject);
+  }
+
   find(keyId: string): DataKey | 'destroyed' {
     const key = this.byId.get(keyId);
     if (!key) throw new UnknownKey(keyId);

@@ -4,8 +4,9 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { NamedError, type KeyPage, type KeyRecord, type KeyRecords } from '@jointly/kernel';
 import { keyIdOf } from './key-store';
 import { databaseIn, masterKeyIn, masterKeyPath, openStore, wrappingKey, type Keys } from './keys';
+import { isLogSecret, logSecretRecord, openLogSecret } from './log-secret';
 import { deriveSecrets, type Secrets } from './secrets';
-import { isLogSecret, logSecretRecord, openLogSecret, WrongMasterKey, type SqliteKeyStore } from './sqlite-key-store';
+import { WrongMasterKey, type SqliteKeyStore } from './sqlite-key-store';
 
 /** The keys beside the log are wrapped by a master key that this server does not have. */
 export class MasterKeyMissing extends NamedError {

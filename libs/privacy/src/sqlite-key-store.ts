@@ -5,6 +5,7 @@ import { LRUCache } from 'lru-cache';
 import { canonicalJson, NamedError, type AssociationId, type KeyRecord } from '@jointly/kernel';
 import { unwrap, wrap } from './gcm';
 import { keyIdOf, newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from './key-store';
+import { isLogSecret, logSecretPurpose, logSecretRecord } from './log-secret';
 
 /** The key store was written with another master key, so that nothing in it can be opened. */
 export class WrongMasterKey extends NamedError {
@@ -38,21 +39,6 @@ const schema = `
     PRIMARY KEY (association, subject)
   ) STRICT, WITHOUT ROWID;
   CREATE TABLE IF NOT EXISTS log_secret (only INTEGER PRIMARY KEY CHECK (only = 1), wrapped BLOB NOT NULL) STRICT;`;
-
-const logSecretPurpose = 'the log’s secret';
-/** The record of the log's secret. No association has an empty id. */
-const logSecretRow = { association: '', subject: 'log-secret', id: 'log-secret' };
-export const isLogSecret = ({ id }: Pick<KeyRecord, 'id'>): boolean => id === logSecretRow.id;
-
-export const logSecretRecord = (secret: Buffer, wrapping: KeyObject): KeyRecord => ({
-  ...logSecretRow,
-  wrapped: wrap(wrapping, secret, logSecretPurpose).toString('base64'),
-  by: keyIdOf(wrapping),
-});
-
-/** Returns the log's secret from its record. @throws Error if another master key wraps it */
-export const openLogSecret = ({ wrapped }: KeyRecord, wrapping: KeyObject): Buffer =>
-  unwrap(wrapping, Buffer.from(wrapped ?? '', 'base64'), logSecretPurpose);
 
 /** The most keys that stay unwrapped in memory. */
 const cachedKeys = 10_000;
@@ -161,6 +147,14 @@ export class SqliteKeyStore implements KeyStore {
     return key;
   }
 
+  createKeys(association: AssociationId, subjects: readonly string[]): void {
+    const missing = subjects.filter((subject) => !this.bySubject.get(association, subject));
+    if (missing.length === 0) return;
+    const insertAll = this.db.transaction(() => missing.forEach((subject) => this.insertKey(association, subject)));
+    this.write(() => insertAll.immediate());
+    for (const subject of missing) this.announce(association, subject);
+  }
+
   find(keyId: string): DataKey | 'destroyed' {
     const cached = this.opened.get(keyId);
     if (cached) return cached;
@@ -216,9 +210,17 @@ export class SqliteKeyStore implements KeyStore {
     this.db.close();
   }
 
-  private create(association: AssociationId, subject: string, { id, secret } = newDataKey()): Row {
+  private create(association: AssociationId, subject: string, key?: DataKey): Row {
+    this.write(() => this.insertKey(association, subject, key));
+    return this.announce(association, subject);
+  }
+
+  private insertKey(association: AssociationId, subject: string, { id, secret } = newDataKey()): void {
     const wrapped = wrap(this.wrapping, secret.export(), boundTo({ association, subject, id }));
-    this.write(() => this.insert.run(association, subject, id, wrapped));
+    this.insert.run(association, subject, id, wrapped);
+  }
+
+  private announce(association: AssociationId, subject: string): Row {
     // Another process may have created the key first. That one is then the subject's key.
     const row = this.bySubject.get(association, subject)!;
     this.onChange(this.recordOf(row));
