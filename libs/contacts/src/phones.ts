@@ -36,10 +36,11 @@ export function phonesIn(text: string, country?: CountryCode): PhonesRead {
   const separatedText = text.replace(/[,;|\r\n]+/g, ' / ').replace(formerMexicanMobile, '$1');
   // A spreadsheet drops a leading zero. In some countries, it is part of the number.
   const withZero = /^[1-9]\d{6,10}$/.test(text.trim()) ? [`0${text.trim()}`] : [];
-  const readings = [separatedText, separatedText.replaceAll('-', ' / '), ...withZero].map((one) => read(one, country));
-  const found = readings.find(({ phones, rest }) => phones.length > 0 && !unreadNumber.test(rest)) ?? readings[0]!;
-  const { phones, rest } = found;
-  if (phones.length > 0 && !unreadNumber.test(rest)) return { phones };
+  for (const reading of [separatedText, separatedText.replaceAll('-', ' / '), ...withZero]) {
+    const { phones, rest } = read(reading, country);
+    if (phones.length > 0 && !unreadNumber.test(rest)) return { phones };
+  }
+  const { phones, rest } = read(separatedText, country);
   return { phones, fault: faultOf(rest, country) };
 }
 

@@ -182,6 +182,7 @@ const sameAs = (heading: readonly Cell[]) => (cells: readonly Cell[]) =>
 function isTotal(cells: readonly Cell[]): boolean {
   const words = cells.filter((cell) => typeof cell === 'string' && /\p{L}/u.test(cell));
   const firstText = wordsOf(String(words[0]));
+  if (words.length !== 1 || !totalWords.test(firstText)) return false;
   const isDated = cells.some((cell) => typeof cell === 'string' && writtenDay(cell) !== undefined);
-  return words.length === 1 && totalWords.test(firstText) && (!isDated || firstText.replace(totalWords, '') === '');
+  return !isDated || firstText.replace(totalWords, '') === '';
 }
