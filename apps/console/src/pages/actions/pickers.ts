@@ -4,6 +4,7 @@ import { allOf } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import type { MemberVisit } from '../../visit';
+import { sortedByName } from '../parties/members-by-name';
 import { membersDocument, peopleDocument, suppliersDocument, type subjectDocument } from './subject.query';
 
 export type Subject = Extract<NonNullable<ResultOf<typeof subjectDocument>['node']>, { viewerActions: unknown }>;
@@ -74,11 +75,13 @@ export function partsOf({ format }: MemberVisit, subject: Subject): Readonly<Rec
   }
 }
 
-const members = (visit: MemberVisit): Promise<Named[]> =>
-  allOf(async (after) => {
+async function members(visit: MemberVisit): Promise<Named[]> {
+  const all = await allOf(async (after) => {
     const data = await visit.query(membersDocument, { after });
     return unlessWithheld(() => data.enterprises);
   });
+  return sortedByName(visit, all);
+}
 
 async function suppliers(visit: MemberVisit): Promise<Named[]> {
   const all = await allOf(async (after) => (await visit.query(suppliersDocument, { after })).suppliers);
@@ -94,7 +97,12 @@ async function people(visit: MemberVisit): Promise<Named[]> {
     return enterprises;
   });
   const delegates = firms.flatMap(({ mandates }) => mandates.filter((one) => !one.endedAt).map(({ person }) => person));
-  return [...officers, ...delegates].filter((one) => one !== null);
+  return [officers, delegates].flatMap((all) =>
+    sortedByName(
+      visit,
+      all.filter((one) => one !== null),
+    ),
+  );
 }
 
 /** Parties of the association, by the name of the field that takes their id. */

@@ -166,7 +166,7 @@ export const subjectDocument = graphql(
 
 export const membersDocument = graphql(`
   query MemberChoices($after: String) {
-    enterprises(first: 100, after: $after, byName: true) {
+    enterprises(first: 100, after: $after) {
       pageInfo {
         hasNextPage
         endCursor
@@ -205,7 +205,7 @@ export const peopleDocument = graphql(`
         }
       }
     }
-    enterprises(first: 100, after: $after, byName: true) {
+    enterprises(first: 100, after: $after) {
       pageInfo {
         hasNextPage
         endCursor

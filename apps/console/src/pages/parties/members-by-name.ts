@@ -1,10 +1,11 @@
+import type { VariablesOf } from 'gql.tada';
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import type { MemberVisit } from '../../visit';
+import type { MemberVisit, Visit } from '../../visit';
 
 const document = graphql(`
   query MembersByName($clusterId: ID, $membership: Membership = MEMBER, $after: String) {
-    enterprises(first: 100, clusterId: $clusterId, membership: $membership, byName: true, after: $after) {
+    enterprises(first: 100, clusterId: $clusterId, membership: $membership, after: $after) {
       pageInfo {
         hasNextPage
         endCursor
@@ -17,14 +18,25 @@ const document = graphql(`
   }
 `);
 
+/** For a list that is read whole: the API would sort all of it again for each of its pages. Erased names come last. */
+export function sortedByName<One extends { readonly name: string | null }>({ format }: Visit, all: readonly One[]) {
+  const { compare } = new Intl.Collator(format.language, { numeric: true });
+  return all.toSorted(
+    ({ name: a }, { name: b }) => Number(a === null) - Number(b === null) || compare(a ?? '', b ?? ''),
+  );
+}
+
+async function allByName(visit: MemberVisit, which: Omit<VariablesOf<typeof document>, 'after'>) {
+  const all = await allOf(async (after) => (await visit.query(document, { ...which, after })).enterprises);
+  return sortedByName(visit, all);
+}
+
 /** All members by name, or those of one cluster. */
-export const membersByName = ({ query }: MemberVisit, clusterId?: string) =>
-  allOf(async (after) => (await query(document, { after, ...(clusterId && { clusterId }) })).enterprises);
+export const membersByName = (visit: MemberVisit, clusterId?: string) =>
+  allByName(visit, clusterId ? { clusterId } : {});
 
 /** Former members by name, and then the enterprises that never were members. */
-export async function nonMembersByName({ query }: MemberVisit) {
-  const all = (['FORMER', 'NONE'] as const).map((membership) =>
-    allOf(async (after) => (await query(document, { after, membership })).enterprises),
-  );
+export async function nonMembersByName(visit: MemberVisit) {
+  const all = (['FORMER', 'NONE'] as const).map((membership) => allByName(visit, { membership }));
   return (await Promise.all(all)).flat();
 }

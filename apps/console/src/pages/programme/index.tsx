@@ -1,6 +1,6 @@
-import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Stack, Task, Tasks } from '../../components';
+import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
-import type { MemberVisit } from '../../visit';
+import { withParameter, type MemberVisit } from '../../visit';
 import { parties, type Named } from '../actions/pickers';
 import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
 import { Activities } from './activities';
@@ -27,14 +27,17 @@ interface Props {
   readonly isPlanner: boolean;
 }
 
-/** The current plan, or the version that the address names. An earlier one can be adopted again. */
+/**
+ * The current plan, or the version that the address names. An earlier one can be adopted again. Without
+ * `people`, a link leads to the form.
+ */
 function PlanTab({
   visit,
   data,
   isPlanner,
   version,
   people,
-}: Props & { readonly version: number | null; readonly people: readonly Named[] }) {
+}: Props & { readonly version: number | null; readonly people: readonly Named[] | undefined }) {
   const { t, format, linkTo } = visit;
   const cluster = data.cluster!;
   const { id, plans, targets, figures, trainings } = cluster;
@@ -54,8 +57,11 @@ function PlanTab({
             {t('programme.about')}
           </EmptyState>
         )}
-        {isPlanner && (
-          <Revise visit={visit} title={title} clusterId={id} plan={plan} actions={actions} people={people} />
+        {people && <Revise visit={visit} title={title} clusterId={id} plan={plan} actions={actions} people={people} />}
+        {isPlanner && !people && (
+          <Row>
+            <LinkButton href={withParameter(visit, 'revise', 'true')}>{title}</LinkButton>
+          </Row>
         )}
       </Card>
       <Columns>
@@ -143,7 +149,10 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
       )}
     </>
   );
-  const people = props.isPlanner && part !== 'organisation' ? await parties['custodians']!(visit) : [];
+  // The form offers everybody who acts for a member, which can be thousands. So a plan is shown without it.
+  const isAskedFor = address.searchParams.has('revise') || data.cluster!.plans.length === 0;
+  const hasForm = props.isPlanner && part !== 'organisation' && isAskedFor;
+  const people = hasForm ? await parties['custodians']!(visit) : undefined;
   const badge = <Badge>{t(`programme.clusterStages.${data.cluster!.stage}`)}</Badge>;
   const body = (
     <>

@@ -25,7 +25,7 @@ export function Revise({ visit, title, clusterId, plan, actions, people }: Revis
   return (
     <FoldedForm
       title={title}
-      isOpen={plan === undefined}
+      isOpen
       submit={t('programme.plan.submit')}
       mutation="adoptClusterPlan"
       values={{ clusterId }}
