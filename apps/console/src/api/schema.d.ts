@@ -2121,6 +2121,12 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'MeetingEdge': { kind: 'OBJECT'; name: 'MeetingEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Meeting'; ofType: null; }; } }; }; };
+    'MemberImport': { kind: 'OBJECT'; name: 'MemberImport'; fields: { 'done': { name: 'done'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'entered': { name: 'entered'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MemberImportStatus'; ofType: null; }; } };
+      'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'updated': { name: 'updated'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
+    'MemberImportStatus': { name: 'MemberImportStatus'; enumValues: 'DONE' | 'RUNNING' | 'STOPPED'; };
     'MemberInvoice': { kind: 'OBJECT'; name: 'MemberInvoice'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'book': { name: 'book'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'buyer': { name: 'buyer'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BillingDetails'; ofType: null; }; } };
@@ -2910,6 +2916,7 @@ export type introspection_types = {
       'reference': { name: 'reference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'round': { name: 'round'; type: { kind: 'OBJECT'; name: 'OrderRound'; ofType: null; } };
       'sale': { name: 'sale'; type: { kind: 'OBJECT'; name: 'JointSale'; ofType: null; } };
+      'samePaper': { name: 'samePaper'; type: { kind: 'OBJECT'; name: 'ProposalsFromPaper'; ofType: null; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ProposalStatus'; ofType: null; }; } };
       'subject': { name: 'subject'; type: { kind: 'INTERFACE'; name: 'Node'; ofType: null; } };
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } };
@@ -2930,6 +2937,8 @@ export type introspection_types = {
     'ProposalStatus': { name: 'ProposalStatus'; enumValues: 'ACCEPTED' | 'LAPSED' | 'OPEN' | 'REJECTED'; };
     'ProposalTerm': { kind: 'OBJECT'; name: 'ProposalTerm'; fields: { 'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'value': { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
+    'ProposalsFromPaper': { kind: 'OBJECT'; name: 'ProposalsFromPaper'; fields: { 'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ProposeCampaignBudgetInput': { kind: 'INPUT_OBJECT'; name: 'ProposeCampaignBudgetInput'; isOneOf: false; inputFields: [{ name: 'assetIds'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; }; }; defaultValue: null }, { name: 'campaignId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'BudgetLineInput'; ofType: null; }; }; }; }; defaultValue: null }]; };
     'ProposeCampaignBudgetPayload': { kind: 'OBJECT'; name: 'ProposeCampaignBudgetPayload'; fields: { 'campaign': { name: 'campaign'; type: { kind: 'OBJECT'; name: 'Campaign'; ofType: null; } };
       'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
@@ -3082,6 +3091,7 @@ export type introspection_types = {
       'logEntry': { name: 'logEntry'; type: { kind: 'OBJECT'; name: 'LogEntry'; ofType: null; } };
       'lostPhones': { name: 'lostPhones'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'LostPhone'; ofType: null; }; }; } };
       'me': { name: 'me'; type: { kind: 'OBJECT'; name: 'Me'; ofType: null; } };
+      'memberImport': { name: 'memberImport'; type: { kind: 'OBJECT'; name: 'MemberImport'; ofType: null; } };
       'memberInvoices': { name: 'memberInvoices'; type: { kind: 'OBJECT'; name: 'MemberInvoiceConnection'; ofType: null; } };
       'memberListChanges': { name: 'memberListChanges'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ListedChange'; ofType: null; }; }; } };
       'memberStatement': { name: 'memberStatement'; type: { kind: 'OBJECT'; name: 'StatementLineConnection'; ofType: null; } };

@@ -61,8 +61,10 @@ type Earlier = 'change.before' | 'change.agreed';
 const inWords = (visit: Visit, change: Sides, side: 'before' | 'after' = 'after'): string =>
   valuesInWords(visit, change.field, change[side]);
 
-const isReplaced = (visit: Visit, change: Sides): boolean =>
-  !['', inWords(visit, change)].includes(inWords(visit, change, 'before'));
+function isReplaced(visit: Visit, change: Sides): boolean {
+  const before = inWords(visit, change, 'before');
+  return before !== '' && before !== inWords(visit, change);
+}
 
 /** Whether its values are the parts of one row, such as the name and the amount of a budget line. */
 const isRow = ({ field, after }: Change): boolean => after.filter((one) => one.field !== field).length > 1;

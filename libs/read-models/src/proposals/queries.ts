@@ -1,9 +1,9 @@
 import { sql, type Kysely } from 'kysely';
-import type { AssociationId, CommandId } from '@jointly/kernel';
+import type { AssociationId, CommandId, PersonId } from '@jointly/kernel';
 import type { AnswerCache, SchemaOf } from '@jointly/projections';
-import type { Page, PageRequest } from '../paging';
+import { pageOf, type Page, type PageRequest } from '../paging';
 import { documentKey } from '../documents';
-import { findDocuments, columnsMatch, newestFirst, oldestFirst } from '../select';
+import { findDocuments, columnsMatch, countOf, newestFirst, oldestFirst } from '../select';
 import type { ProposalDocument, ProposalStatus } from './documents';
 import { proposals } from './projection';
 
@@ -14,17 +14,37 @@ export class ProposalQueries {
     private readonly cache: AnswerCache,
   ) {}
 
-  /** Returns the open proposals, the oldest first: all of them, or those about one joint action or of some kinds. */
-  open(
+  /** Returns the open proposals, the oldest first: all of them, or those about one joint action. */
+  open(association: AssociationId, page: PageRequest, about?: string): Promise<Page<ProposalDocument>> {
+    const question = `open ${association} ${JSON.stringify([page, about])}`;
+    return this.cache.answer(proposals.name, question, () =>
+      oldestFirst(this.database, 'proposals', { association, status: 'OPEN', about }, page),
+    );
+  }
+
+  /**
+   * Returns the open proposals for a person who decides, the oldest first: all of them, or those of some kinds. It leaves
+   * out the mandates that they entered themselves, since a list of members leaves thousands.
+   */
+  openFor(
     association: AssociationId,
-    page: PageRequest,
-    about?: string,
+    person: PersonId,
+    { first, after = 0 }: PageRequest,
     kind?: readonly ProposalDocument['kind'][],
   ): Promise<Page<ProposalDocument>> {
-    const question = `open ${association} ${JSON.stringify([page, about, kind])}`;
-    return this.cache.answer(proposals.name, question, () =>
-      oldestFirst(this.database, 'proposals', { association, status: 'OPEN', about, kind }, page),
+    const which = sql`${columnsMatch({ association, status: 'OPEN', kind })} AND since > ${after}
+      AND NOT (kind = 'MANDATE' AND "proposedById" = ${person}) ORDER BY since LIMIT ${first + 1}`;
+    const question = `open for ${association} ${JSON.stringify([person, first, after, kind])}`;
+    return this.cache.answer(proposals.name, question, async () =>
+      pageOf<ProposalDocument>(await findDocuments(this.database, 'proposals', which), first),
     );
+  }
+
+  /** Counts the proposals of one kind whose signed paper has this hash. */
+  async countsOfPaper(association: AssociationId, paper: string, kind: ProposalDocument['kind']) {
+    const count = (status?: ProposalStatus) =>
+      countOf(this.database, 'proposals', { association, paper, kind, status });
+    return { total: await count(), open: await count('OPEN') };
   }
 
   /** Returns the newest first. */

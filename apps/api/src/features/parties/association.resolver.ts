@@ -33,6 +33,7 @@ import {
 } from './association.queries';
 import { enterpriseFilters, enterpriseOrders, enterprises } from './enterprise-list';
 import { memberListChanges } from './member-list/changes.resolver';
+import { memberImport } from './member-list/progress';
 
 export const Association = objectType(associationShape);
 
@@ -87,6 +88,7 @@ class SuppliersArgs extends SortedPageArgs {
 
 export const associationResolvers = [
   memberListChanges,
+  memberImport,
   queryField('association', association, {
     type: Association,
     description: 'An association in which the viewer has a role or a mandate.',

@@ -1,6 +1,6 @@
 import { Args, Context, Mutation, Resolver } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
-import { MalformedCommand } from '@jointly/event-store';
+import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import {
   ConfirmFirstContacts,
   ConfirmJoin,
@@ -15,12 +15,13 @@ import { seesContacts } from '../parties/association.queries';
 import { requireNoHistory } from '../parties/duplicates';
 import { identityOf, login } from '../parties/people';
 import { carryOutEach } from '../../core/commands/each';
-import { Mutations, type Answer, type MutationHandler } from '../../core/commands/mutations';
+import { Mutations, type Answer, type MutationContext, type MutationHandler } from '../../core/commands/mutations';
 import type { RequestContext } from '../../core/graphql/context';
 import { Costs } from '../../core/graphql/cost';
 import { inputType } from '../../core/graphql/input';
 import { envelope } from '../../core/graphql/mutation.graphql';
 import { payloadType } from '../../core/graphql/payload';
+import type { Ask } from '../../core/queries/queries';
 import { proposalsById, fieldsAcceptedBy } from './proposal.queries';
 
 const decision = named(
@@ -58,13 +59,27 @@ const input = Type.Object(
 );
 type Decisions = Static<typeof input>;
 
+type Decision = Static<typeof decision>;
+
+/** What decisions need of the read models. */
+async function lookUp(ask: Ask, decisions: readonly Decision[]) {
+  const ids = decisions.map(({ proposalId }) => proposalId);
+  const proposals = await ask(proposalsById, ids);
+  return { proposals, confirmsContacts: await ask(seesContacts, {}) };
+}
+
+type Known = Awaited<ReturnType<typeof lookUp>>;
+
 /**
  * Decides on one proposal. It sends the command that approves or rejects this kind of proposal, and the rules of that
  * command apply.
  */
-const decideOnOne: MutationHandler = async (work, data) => {
-  const { proposalId, verdict, reason, login } = data as Static<typeof decision>;
-  const [proposal] = await work.ask(proposalsById, [proposalId]);
+async function decideOnOne(
+  work: MutationContext,
+  { proposalId, verdict, reason, login }: Decision,
+  { proposals, confirmsContacts }: Known,
+): Promise<Outcome> {
+  const proposal = proposals.find(({ id }) => id === proposalId);
   if (!proposal) throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'proposal', field: 'proposalId' })]);
   const type = verdict === 'FOR' ? proposal.approve : proposal.reject;
   if (!type) throw new MalformedCommand([refusal('NOT_TURNED_DOWN')]);
@@ -74,7 +89,7 @@ const decideOnOne: MutationHandler = async (work, data) => {
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);
-  if (confirmsPerson && (await work.ask(seesContacts, {}))) {
+  if (confirmsPerson && confirmsContacts) {
     // Whoever confirms their own successor loses the role, and could not confirm the contacts after that. So the
     // confirmation is only tried at first, and recorded last.
     await work.rehearsed().send({ type }, input);
@@ -86,14 +101,19 @@ const decideOnOne: MutationHandler = async (work, data) => {
     await requireNoHistory(work, proposal.subjectId);
   }
   return work.send({ type }, input);
-};
+}
 
 /**
  * Decisions of one group are carried out in their order. Each account item, such as a payment, is a group of its own.
  * Other decisions may need an earlier one: a sign-in code can only be approved after the role of its owner.
  */
-const groupOf = ({ proposalId }: Static<typeof decision>): string =>
-  proposalId.startsWith('item_') ? proposalId : 'others';
+const groupOf = ({ proposalId }: Decision): string => (proposalId.startsWith('item_') ? proposalId : 'others');
+
+/**
+ * A list of members leaves thousands of mandates to confirm, and none depends on another. If a request has nothing else,
+ * they are looked up once and decided at the same time. Otherwise each decision waits until the read models have the last.
+ */
+const isOnMandate = ({ proposalId }: Decision): boolean => proposalId.startsWith('proposal_mandate_');
 
 const DecideInput = inputType(class {}, 'DecideInput', input);
 const DecidePayload = payloadType({ name: 'Decide' });
@@ -108,16 +128,22 @@ export class Decide {
     @Args('input', { type: () => DecideInput }) { idempotencyKey, decisions }: Decisions,
     @Context() context: RequestContext,
   ): Promise<Answer> {
+    const areIndependent = decisions.every(isOnMandate);
+    const idOf = ({ proposalId }: Decision) => proposalId;
+    let knownOfAll: Promise<Known> | undefined;
+    const knownFor = (one: Decision, ask: Ask) =>
+      areIndependent ? (knownOfAll ??= lookUp(ask, decisions)) : lookUp(ask, [one]);
     const list = {
       field: 'decisions',
       items: decisions,
       idempotencyKey,
-      nameOf: ({ proposalId }: Static<typeof decision>) => proposalId,
-      groupOf,
+      nameOf: idOf,
+      groupOf: areIndependent ? idOf : groupOf,
     };
-    const { answer } = await carryOutEach(list, ({ ...data }, itemEnvelope, inputPath) =>
-      this.mutations.run(context, itemEnvelope, data, decideOnOne, { within: inputPath }),
-    );
-    return { ...answer, decidedOn: decisions.map(({ proposalId }) => proposalId) };
+    const { answer } = await carryOutEach(list, (one, itemEnvelope, inputPath) => {
+      const handle: MutationHandler = async (work) => decideOnOne(work, one, await knownFor(one, work.ask));
+      return this.mutations.run(context, itemEnvelope, { ...one }, handle, { within: inputPath });
+    });
+    return { ...answer, decidedOn: decisions.map(idOf) };
   }
 }

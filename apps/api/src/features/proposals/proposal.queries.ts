@@ -27,7 +27,7 @@ export const waitingForViewer = defineQuery({
     const found: ProposalDocument[] = [];
     for (let page = 0, after = 0; page < maxPages && found.length < maxProposals; page++) {
       const next = { first: maxProposals, after };
-      const { entries, hasNextPage } = await models.proposals.open(viewer.association, next, undefined, only);
+      const { entries, hasNextPage } = await models.proposals.openFor(viewer.association, viewer.person, next, only);
       const openProposals = await withOwnInvolvement(await withoutImpossible(entries, viewer, models), viewer, models);
       found.push(...(await filterAsync(openProposals, (proposal) => mayDecide(viewer, proposal, models))));
       if (!hasNextPage) break;

@@ -24,6 +24,7 @@ import {
   rejectedPapersIn,
   type WaitingAsked,
 } from './proposal.queries';
+import { SamePaperOfProposal } from './same-paper';
 import { whoMayDecide } from './who-may-decide';
 
 const Action = entityType('JointAction');
@@ -94,6 +95,7 @@ export const proposalResolvers = [
   ChangesOfProposal,
   ProposalsInPayload,
   CorrectedUseInProposal,
+  SamePaperOfProposal,
   queryField('proposals', waitingForViewer, {
     type: [Proposal],
     args: WaitingArgs,

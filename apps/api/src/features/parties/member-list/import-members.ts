@@ -1,23 +1,18 @@
 // Enters the members of an association from its own list.
+import { setImmediate as letOthersGo } from 'node:timers/promises';
 import { Type, type Static } from '@sinclair/typebox';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import {
-  AdmitMember,
-  AppointDelegate,
   clusterIdSchema,
-  CorrectEntry,
   evidenceSchema,
-  mandateScopeSchema,
   nameSchema,
-  newPersonId,
   refusal,
-  ReserveLegalIdentity,
-  type Evidence,
+  RegisterEnterprise,
+  RegisterPerson,
 } from '@jointly/domain';
-import { optional, described, type JsonObject, type Refusal } from '@jointly/kernel';
+import { optional, described, parseStreamId, type Refusal } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { asSignedList } from '@jointly/papers';
-import { inParallel } from '../../../core/commands/each';
 import { mutation } from '../../../core/commands/mutation';
 import {
   CommandRefused,
@@ -28,11 +23,9 @@ import {
 import { objectType } from '../../../core/graphql/output';
 import type { PayloadField } from '../../../core/graphql/payload';
 import { firstCluster } from '../first-cluster';
-import { enterPerson, identityOf } from '../people';
-import { enterEnterprise, legalIdentityOf } from '../registration';
-import { defined, personOf } from './differences';
-import { membersSchema, tidied, type Listed } from './listed-member';
-import { planned, type Plan } from './plan';
+import { membersSchema, tidied } from './listed-member';
+import { inTurn, type Counts } from './progress';
+import { enterRow, rowsOf, type About, type Row } from './row';
 
 const input = Type.Object({
   members: described(membersSchema, 'The list, 2,000 members at most.'),
@@ -44,51 +37,114 @@ const input = Type.Object({
   ),
 });
 
-interface Row {
-  readonly member: Listed;
-  readonly plan: Plan;
-  /** Distinguishes the steps of this row from those of others. It is the same when the list is sent again. */
-  readonly part: string;
-  readonly memberNumber: string | undefined;
+type List = Static<typeof input>;
+
+/** So many rows take each step together, and share its write to the disk. Other requests are answered in between. */
+const rowsAtOnce = 100;
+
+/** Rows that are entered together. */
+interface Group {
+  readonly rows: readonly Row[];
+  /** The enterprises and people that these rows register. Each needs a key for its sealed names. */
+  readonly newIds: string[];
 }
+
+/** A single member, as a form adds or corrects one, has no progress and waits for no list. */
+const importMembers: MutationHandler = (work, data) => {
+  const list = data as unknown as List;
+  return list.members.length > 1 ? inTurn(work, (report) => importList(work, list, report)) : importList(work, list);
+};
 
 /**
  * Tries all rows before it enters the first one. Members that are in the register already are corrected, so a list can be
  * sent again.
  */
-const importMembers: MutationHandler = async (work, data) => {
-  const { members, evidence, ...cluster } = data as unknown as Static<typeof input>;
-  const rows = await rowsOf(work, members);
+async function importList(work: MutationContext, list: List, report?: (counts: Counts) => void) {
+  const rows = await rowsOf(work, list.members);
+  const groups = Array.from({ length: Math.ceil(rows.length / rowsAtOnce) }, (_, n) => ({
+    rows: rows.slice(n * rowsAtOnce, (n + 1) * rowsAtOnce),
+    newIds: [],
+  }));
+  await tryAll(work.rehearsed(), list, groups);
+  return enterAll(work, list, groups, report);
+}
+
+/** Notes the `newIds` of each group. @throws MalformedCommand with the refusals of all rows */
+async function tryAll(rehearsal: MutationContext, list: List, groups: readonly Group[]): Promise<void> {
+  const about = await aboutAll(rehearsal, list);
   const refusals: Refusal[] = [];
-  const enterAll = async (context: MutationContext): Promise<void> => {
-    const about = { ...(await firstCluster(context, cluster)), ...cluster, evidence: asSignedList(evidence) };
-    await inParallel(rows, async (row, index) => {
-      const refused = refusalOf(row, rows) ?? (await enter(within(context, row.part), row, about).catch(refusalIn));
-      if (refused) refusals.push({ ...refused, field: `members.${index}` });
-    });
-    if (refusals.length > 0) throw new MalformedCommand(refusals);
-  };
-  await enterAll(work.rehearsed());
-  let last: Outcome | undefined;
-  const writtenParts = new Set<string | undefined>();
-  const send: SendCommand = async (definition, stepData, part) => {
-    const outcome = await work.send(definition, stepData, part);
-    if (!last || outcome.position > last.position) last = outcome;
+  for (const { rows, newIds } of groups) {
+    const send: SendCommand = async (definition, data, part) => {
+      const outcome = await rehearsal.send(definition, data, part);
+      if (definition === RegisterEnterprise || definition === RegisterPerson)
+        newIds.push(parseStreamId(outcome.stream).id);
+      return outcome;
+    };
+    refusals.push(...(await enterRows({ ...rehearsal, send }, rows, about, list)));
+    // A rehearsal waits for no disk, so it would keep the thread to itself.
+    await letOthersGo();
+  }
+  if (refusals.length > 0) throw new MalformedCommand(refusals);
+}
+
+/** A row is only refused here if something has changed since it was tried. The other rows are still entered. */
+async function enterAll(
+  work: MutationContext,
+  list: List,
+  groups: readonly Group[],
+  report?: (counts: Counts) => void,
+) {
+  const counts = { total: list.members.length, done: 0, entered: 0, updated: 0 };
+  report?.(counts);
+  const { send, written } = recording(work);
+  const about = await aboutAll({ ...work, send }, list);
+  const refusals: Refusal[] = [];
+  for (const { rows, newIds } of groups) {
+    work.keys.store.createKeys(work.association, newIds);
+    const refused = await enterRows({ ...work, send }, rows, about, list);
+    refusals.push(...refused);
+    counts.done += rows.length - refused.length;
+    for (const { part, plan } of rows)
+      if (written.parts.has(part)) counts[plan.is === 'KNOWN' ? 'updated' : 'entered']++;
+    report?.(counts);
+  }
+  if (refusals.length > 0) throw new MalformedCommand(refusals);
+  // The payload's field `listed` returns this state.
+  return written.last && { ...written.last, state: counts };
+}
+
+/** A `send` that notes the latest outcome, and the rows that sent anything. */
+function recording(work: MutationContext) {
+  const written: { last?: Outcome; parts: Set<string | undefined> } = { parts: new Set() };
+  const send: SendCommand = async (definition, data, part) => {
+    const outcome = await work.send(definition, data, part);
+    if (!written.last || outcome.position > written.last.position) written.last = outcome;
     // The steps of a row have names that begin with the row's `part`.
-    writtenParts.add(part?.split(' ')[0]);
+    written.parts.add(part?.split(' ')[0]);
     return outcome;
   };
-  await enterAll({ ...work, send });
-  const writtenRows = rows.filter(({ part }) => writtenParts.has(part));
-  const updated = writtenRows.filter(({ plan }) => plan.is === 'KNOWN').length;
-  // The payload's field `listed` returns this state.
-  return last && { ...last, state: { entered: writtenRows.length - updated, updated } };
-};
+  return { send, written };
+}
+
+const aboutAll = async (work: MutationContext, { members: _, evidence, ...cluster }: List): Promise<About> => ({
+  ...(await firstCluster(work, cluster)),
+  ...cluster,
+  evidence: asSignedList(evidence),
+});
+
+/** Returns the refusals. */
+async function enterRows(work: MutationContext, rows: readonly Row[], about: About, list: List): Promise<Refusal[]> {
+  const refusals = rows.map(async (row) => {
+    const refused = refusalOf(row, list) ?? (await enterRow(work, row, about).catch(refusalIn));
+    return refused ? [{ ...refused, field: `members.${row.index}` }] : [];
+  });
+  return (await Promise.all(refusals)).flat();
+}
 
 /** A former member in a longer list is left out. Whoever adds it alone is told why nothing happens. */
-function refusalOf({ plan }: Row, rows: readonly Row[]): Refusal | undefined {
+function refusalOf({ plan }: Row, { members }: List): Refusal | undefined {
   if (plan.is === 'UNCLEAR') return refusal(plan.why);
-  return plan.is === 'LEFT' && rows.length === 1 ? refusal('FORMER_MEMBER') : undefined;
+  return plan.is === 'LEFT' && members.length === 1 ? refusal('FORMER_MEMBER') : undefined;
 }
 
 function refusalIn(error: unknown): Refusal {
@@ -108,81 +164,6 @@ const listedMembers: PayloadField = {
   type: () => ListedMembers,
   read: ({ refusal, state }) => (refusal ? null : (state as object)),
 };
-
-async function rowsOf(work: MutationContext, members: readonly Listed[]): Promise<Row[]> {
-  const { plans, nextNumber } = await work.ask(planned, { members, request: work.idempotencyKey });
-  let number = nextNumber;
-  return members.map((member, index) => {
-    const plan = plans[index]!;
-    const identity = legalIdentityOf(work, member.registrationNumber, member.name);
-    const part = member.isNew || member.id ? `${identity}-${index}` : identity;
-    return { member, plan, part, memberNumber: plan.is === 'NEW' && !plan.number ? `M-${number++}` : undefined };
-  });
-}
-
-/** The same work for one row, with idempotency keys of its own. */
-const within = (work: MutationContext, part: string): MutationContext => ({
-  ...work,
-  idempotencyKey: `${work.idempotencyKey} ${part}`,
-  send: (definition, data, step = '') => work.send(definition, data, `${part} ${step}`),
-});
-
-interface About {
-  readonly clusterId: string;
-  readonly sector: string;
-  readonly evidence: Evidence;
-}
-
-/** People who act for a member in a list get a mandate for everything. */
-const scopes = Object.keys(mandateScopeSchema.words);
-
-async function enter(
-  work: MutationContext,
-  { member, plan, memberNumber }: Row,
-  { evidence, ...about }: About,
-): Promise<void> {
-  if (plan.is === 'KNOWN') return amend(work, member, plan, evidence);
-  if (plan.is !== 'NEW') return;
-  const { name, village } = member;
-  const { identity, number: registrationNumber } = plan;
-  const kind = registrationNumber ? 'FIRM' : 'ARTISAN';
-  const person = personOf(member);
-  const delegate = isEmpty(person) ? undefined : { person, scopes, evidence };
-  // The list does not say how large a member is, so the smallest size is entered.
-  const entered = {
-    name,
-    village,
-    identity,
-    registrationNumber,
-    memberNumber,
-    delegate,
-    kind,
-    size: 'MICRO',
-    isMember: true,
-  };
-  await enterEnterprise(work, defined<unknown>({ ...entered, ...about }) as JsonObject);
-}
-
-const isEmpty = (values: object): boolean => Object.keys(values).length === 0;
-
-/** Records where the list differs from the register. */
-async function amend(
-  work: MutationContext,
-  member: Listed,
-  { known, differences: { entry, person, delegate }, number }: Extract<Plan, { is: 'KNOWN' }>,
-  evidence: Evidence,
-): Promise<void> {
-  const { id: enterpriseId } = known;
-  // A list says who is a member. A row with an id only adds details about that enterprise.
-  if (known.membership === 'NONE' && !member.id) await work.send(AdmitMember, { enterpriseId });
-  if (number)
-    await work.send(ReserveLegalIdentity, { enterpriseId, legalIdentity: legalIdentityOf(work, number, member.name) });
-  if (!isEmpty(entry)) await work.send(CorrectEntry, { id: enterpriseId, ...entry });
-  if (isEmpty(person)) return;
-  if (delegate) return void (await work.send(CorrectEntry, { id: delegate.id, ...person }, 'delegate'));
-  const personId = newPersonId((await enterPerson(work, person)).commandId);
-  await work.send(AppointDelegate, { enterpriseId, personId, identity: identityOf(work), scopes, evidence });
-}
 
 export const RegisterEnterprises = mutation(
   {

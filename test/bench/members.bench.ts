@@ -1,0 +1,100 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { paper, signIn } from '../console/driver';
+import type { HttpPage } from '../console/driver/http-page';
+import { caughtUp } from '../journeys/caught-up';
+import type { Client } from '../journeys/client';
+import { SpawnedServer } from '../journeys/spawned-server';
+import { found } from '../journeys/village';
+import { phoneOf } from '../messages/crowd';
+import type { Bench, Cost } from './figures';
+import { processorTime } from './processor-time';
+
+/** Every second member has no registration number, and gets a member number. */
+function listOf(members: number): string {
+  const rows = Array.from({ length: members }, (_, n) =>
+    [`Press ${n}`, n % 2 === 0 ? `TIN${n}` : '', `Village ${n % 40}`, `Owner ${n}`, phoneOf(n)].join(';'),
+  );
+  return ['Business name;Registration number;Village;Contact person;Phone', ...rows].join('\n');
+}
+
+/** The fields that a browser sends with the first form for this mutation. Parsing long pages whole would take a minute. */
+function formFor(mutation: string, html: string): FormData | undefined {
+  const form = html.split('<form').find((one) => one.includes(`name="do" value="${mutation}"`));
+  if (!form) return undefined;
+  const fields = new FormData();
+  for (const [input] of form.split('</form>')[0]!.matchAll(/<input[^>]*(?:type="hidden"| checked)[^>]*>/g)) {
+    const [name, value] = [/ name="([^"]*)"/, / value="([^"]*)"/].map((attribute) => attribute.exec(input)?.[1] ?? '');
+    if (name) fields.append(name, value!.replaceAll('&quot;', '"').replaceAll('&amp;', '&'));
+  }
+  return fields;
+}
+
+async function open(page: HttpPage, url: string, form?: FormData) {
+  const answer = await page.fetch(new URL(url), form);
+  const html = await answer.text();
+  if (!answer.ok) throw new Error(`${url} answered ${answer.status}: ${html.slice(-2_000)}`);
+  return { url: answer.url, html, reloadAfter: parseInt(answer.headers.get('refresh') ?? '') };
+}
+
+async function preview(page: HttpPage, home: string, members: number): Promise<FormData> {
+  const list = new FormData();
+  list.set('file', new File([listOf(members)], 'members.csv'));
+  return formFor('registerEnterprises', (await open(page, `${home}/members/import`, list)).html)!;
+}
+
+async function enter(page: HttpPage, home: string, form: FormData): Promise<void> {
+  form.set('evidence', new File([paper.buffer], paper.name));
+  let shown = await open(page, `${home}/members/import`, form);
+  while (shown.reloadAfter > 0) {
+    await pause(shown.reloadAfter * 1_000);
+    shown = await open(page, shown.url);
+  }
+  if (!shown.html.includes('members added')) throw new Error('The import stopped.');
+}
+
+async function approveAll(page: HttpPage, home: string, members: number): Promise<void> {
+  let approved = 0;
+  for (let form: FormData | undefined; (form = formFor('decide', (await open(page, `${home}/tasks`, form)).html));)
+    approved += form.getAll('each.decisions.*.').length;
+  if (approved !== members) throw new Error(`${approved} of ${members} members were approved.`);
+}
+
+/** The longest time that somebody else waits for an answer meanwhile, in milliseconds. */
+async function longestWait(other: Client, work: Promise<unknown>): Promise<number> {
+  let [longest, isOver] = [0, false];
+  const over = work.finally(() => (isOver = true));
+  while (!isOver) {
+    const start = performance.now();
+    await other.ask('{ me { roles } }');
+    longest = Math.max(longest, performance.now() - start);
+    await Promise.race([over, pause(500)]);
+  }
+  return longest;
+}
+
+/** A coordinator imports a list through the pages of a server that has just started, and a treasurer approves it. */
+export const bench: Bench = {
+  async run(members = 2_000): Promise<readonly Cost[]> {
+    const server = await SpawnedServer.start();
+    const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
+    const pages = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
+    const [coordinator, treasurer] = pages as [HttpPage, HttpPage];
+    const home = `${server.url}/village`;
+    const costOf = async (name: string, work: () => Promise<void>, atMost?: number): Promise<Cost> => {
+      const before = processorTime([server.pid]);
+      const wait = await longestWait(village.by.treasurer, work());
+      await caughtUp(server);
+      const note = `processor time; others wait ${wait.toFixed(0)} ms at most`;
+      const used = [processorTime([server.pid]) - before];
+      return { name: `${name} ${members} members`, used, unit: 's', note, ...(atMost && { atMost }) };
+    };
+    let form!: FormData;
+    const costs = [
+      await costOf('previewing', async () => void (form = await preview(coordinator, home, members))),
+      await costOf('importing', () => enter(coordinator, home, form), 10),
+      await costOf('confirming', () => approveAll(treasurer, home, members), 10),
+    ];
+    await server.discard();
+    return costs;
+  },
+};
