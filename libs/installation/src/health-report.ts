@@ -2,10 +2,10 @@ import type { ProcessStatus } from '@jointly/processes';
 
 /** The health of one part of the installation. */
 export interface PartHealth extends Pick<ProcessStatus, 'state' | 'error'> {
-  /**
-   * How far it is behind: the copy of a log in seconds, everything else in positions of the log; 0 if it is up to date.
-   */
+  /** How far it is behind: the copy of a log in seconds, everything else in events; 0 if it is up to date. */
   readonly lag: number;
+  /** Set while a read model is being prepared: how much of that is done, from 0 to 99. */
+  readonly percent?: number;
 }
 
 /** The health of a part without faults. */
@@ -14,7 +14,7 @@ export const healthy: PartHealth = { state: 'running', lag: 0 };
 export type NamedHealth = PartHealth & { readonly name: string };
 
 export interface HealthReport {
-  /** Whether commands and queries are answered. */
+  /** Whether commands and all queries are answered. */
   readonly ready: boolean;
   readonly log: PartHealth;
   readonly clock: PartHealth;

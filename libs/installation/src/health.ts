@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
-import type { EventStore, Position, Status } from '@jointly/event-store';
+import type { EventStore, Status } from '@jointly/event-store';
 import type { RunningProcesses } from '@jointly/processes';
-import type { ProjectionStatus } from '@jointly/projections';
+import type { CountEvents, ProjectionStatus } from '@jointly/projections';
 import type { KeyStore } from '@jointly/privacy';
 import type { TokenVerifier } from './tokens';
 import { Health, healthy, type HealthReport, type NamedHealth, type PartHealth } from './health-report';
@@ -13,6 +13,7 @@ export interface Watched {
   readonly clock: { status(): Status };
   readonly projections: ProjectionStatus;
   readonly processes: RunningProcesses;
+  readonly count: CountEvents;
   readonly keys: Pick<KeyStore, 'fault'>;
   readonly verifier: Pick<TokenVerifier, 'providerFault'>;
   /** Keys that the log names and that are missing. */
@@ -33,21 +34,22 @@ export class EmbeddedHealth extends Health {
   async report(): Promise<HealthReport> {
     const { ready: logReady, ...log } = await this.probe.check();
     const clock = { lag: 0, ...this.watched.clock.status() };
-    const projections = this.watched.projections.all().map(({ projection: name, state, lagEvents: lag, error }) => ({
-      name,
-      state,
-      lag,
-      ...(error !== undefined && { error }),
-    }));
+    const projections = this.watched.projections
+      .all()
+      .map(({ projection: name, state, lagEvents: lag, percent, error }) => ({
+        name,
+        state,
+        lag,
+        ...(percent !== undefined && { percent }),
+        ...(error !== undefined && { error }),
+      }));
     const processes: NamedHealth[] = this.watched.processes.status().map(({ position, ...status }) => ({
       ...status,
-      lag: behind(position, this.probe.head),
+      lag: this.watched.count(position, this.probe.head),
     }));
     processes.push(...this.others.map(({ health }) => health));
-    // Queries wait until each read model is made for the first time. One that is made again after damage has an error,
-    // and the others answer meanwhile.
-    const canAnswer = projections.every(({ state, error }) => state !== 'catching-up' || error !== undefined);
-    const ready = logReady && clock.error === undefined && canAnswer;
+    // A read model that is made again later, after damage, has an error instead. The others answer meanwhile.
+    const ready = logReady && clock.error === undefined && this.watched.projections.hasStarted;
     const heaps = { main: getHeapStatistics().used_heap_size, projections: this.watched.projections.heapBytes };
     const identityProvider = heldUpBy(this.watched.verifier.providerFault());
     return { ready, log, clock, keys: this.keys(), identityProvider, projections, processes, heaps };
@@ -66,5 +68,3 @@ export class EmbeddedHealth extends Health {
 
 const heldUpBy = (error: string | undefined): PartHealth =>
   error === undefined ? healthy : { state: 'retrying', lag: 0, error };
-
-const behind = (position: Position, head: Position): number => Math.max(0, Number(head - position));

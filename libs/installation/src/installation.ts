@@ -28,6 +28,7 @@ import { openLog } from './open-log';
 import { requireOwnKeys } from './own-keys';
 import { otherPlace } from './place-of-papers';
 import { startProjectionsWorker } from './projections';
+import { reportPreparation } from './report-preparation';
 import { runProcesses } from './run-processes';
 import { shareFirstData } from './share-first-data';
 
@@ -70,10 +71,13 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   const { executor, sealer, lostKeys, snapshots } = openExecutor({ store, keys, clock, snapshotsPath, log });
   const readDirectory = inDataDir('read');
   if (settings.eventStoreUrl === embeddedLog) await requireWholeLog(feed, readDirectory, readModels);
-  const projections = await startProjectionsWorker({ logDirectory, readDirectory, snapshotsPath });
+  const rows = new LogRows(logDirectory);
+  const count = rows.eventsBetween.bind(rows);
+  const followed = { endAtStart: await store.head(), count };
+  const projections = await startProjectionsWorker({ logDirectory, readDirectory, snapshotsPath }, followed);
+  const reporting = reportPreparation(projections.status, log);
   // Queries wait for no particular revision of a stream, so the second argument is undefined.
   const load: Load = (stream, asOf) => executor.load(stream, undefined, asOf);
-  const rows = new LogRows(logDirectory);
   const channels = openChannels(settings);
   const models = openReadModels(readDirectory, {
     status: projections.status,
@@ -118,6 +122,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     clock,
     verifier,
     lostKeys,
+    count,
     keys: keys.store,
     projections: projections.status,
     processes: running.processes,
@@ -144,11 +149,12 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     health,
     /** Parts are closed in an order in which no part needs one that is closed already. */
     async close(): Promise<void> {
+      reporting.stop();
       await sharing.stop();
       await running.stop();
       await models.close();
-      rows.close();
       await projections.stop();
+      rows.close();
       await feed.close();
       await store.close();
       snapshots.close();

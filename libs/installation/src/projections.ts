@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { startProjections, type RunningProjections } from '@jointly/projections';
+import { startProjections, type FollowedLog, type RunningProjections } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 
 /** The data that the worker thread starts with. */
@@ -10,5 +10,5 @@ export interface ProjectionsWorkerData {
 }
 
 /** Folds the log into the read models in a thread of its own. */
-export const startProjectionsWorker = (data: ProjectionsWorkerData): Promise<RunningProjections> =>
-  startProjections(join(__dirname, 'projections.worker.js'), data, readModels);
+export const startProjectionsWorker = (data: ProjectionsWorkerData, log: FollowedLog): Promise<RunningProjections> =>
+  startProjections(join(__dirname, 'projections.worker.js'), data, readModels, log);

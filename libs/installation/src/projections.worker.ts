@@ -1,18 +1,21 @@
 // The thread that folds the log into the read models.
 import { workerData } from 'node:worker_threads';
-import { openSqliteFeed, openSqliteSnapshotReader } from '@jointly/event-store';
+import { LogRows, openSqliteFeed, openSqliteSnapshotReader } from '@jointly/event-store';
 import { serveProjections } from '@jointly/projections';
-import { readModels } from '@jointly/read-models';
+import { directory, readModels } from '@jointly/read-models';
 import { registry } from './catalogue';
 import type { ProjectionsWorkerData } from './projections';
 
 const { logDirectory, readDirectory, snapshotsPath } = workerData as ProjectionsWorkerData;
+const rows = new LogRows(logDirectory);
 
 void serveProjections({
   feed: openSqliteFeed(logDirectory),
   registry,
   directory: readDirectory,
   projections: readModels,
+  first: directory.name,
+  count: (after, upTo) => rows.eventsBetween(after, upTo),
   // The main thread, which writes the snapshots, reports their faults.
   snapshots: openSqliteSnapshotReader(snapshotsPath, () => undefined),
-});
+}).finally(() => rows.close());

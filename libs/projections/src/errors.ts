@@ -5,12 +5,11 @@ import { NamedError } from '@jointly/kernel';
 export class ProjectionBehind extends NamedError {
   constructor(
     readonly projection: string,
-    /**
-     * The number of events between the read model and the wanted position. It may be too high, since positions may have
-     * gaps.
-     */
+    /** The number of events between the read model and the wanted position. */
     readonly lagEvents: number,
     readonly retryAfterMs: number,
+    /** Set while the read model is being prepared: how much of that is done, from 0 to 99. */
+    readonly percent?: number,
   ) {
     super(`${projection} is still ${lagEvents} events behind what you asked for; try again in ${retryAfterMs} ms.`);
   }

@@ -1,4 +1,5 @@
 // Folds the log into read models, and reads them.
+export * from './count-events';
 export * from './errors';
 export * from './projection';
 export { projectionPath } from './projection-file';
@@ -6,6 +7,7 @@ export type { ProjectionProgress } from './projector';
 export type { Repairs } from './read-model-file';
 export * from './open-read-model';
 export { rebuildProjections, type RebuildOptions, type RebuildProgress } from './rebuild';
+export { withRebuiltFile } from './rebuilt-files';
 export { runProjections, type ProgressReport, type ProjectionOptions } from './run';
 export * from './file-status';
 export * from './status';

@@ -50,7 +50,7 @@ export class AnswerCache {
   private readonly answers: LRUCache<string, { readonly at: Position; readonly answer: Promise<object> }>;
 
   constructor(
-    private readonly status: Pick<ProjectionStatus, 'position'>,
+    private readonly status: Pick<ProjectionStatus, 'position'> & Partial<Pick<ProjectionStatus, 'timesRemade'>>,
     max = 500,
   ) {
     this.answers = new LRUCache({ max });
@@ -65,7 +65,7 @@ export class AnswerCache {
     // The position is read before the answer. So an answer may be newer than its position says, and is then read once
     // more, but it is never older.
     const at = this.status.position(projection);
-    const key = `${projection} ${question}`;
+    const key = `${projection} ${this.status.timesRemade?.(projection)} ${question}`;
     const keptAnswer = this.answers.get(key);
     if (keptAnswer?.at === at) return keptAnswer.answer as Promise<Answer>;
     const answer = read();

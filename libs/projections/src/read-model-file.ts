@@ -5,9 +5,11 @@ import { isDamage, type Position } from '@jointly/event-store';
 import type { ProjectionStatus } from './status';
 
 /** Where readers report damage of a file, and learn how far it is and whether it was made again. */
-export type Repairs = Pick<ProjectionStatus, 'position' | 'reportDamage' | 'timesRemade'>;
+export type Repairs = Pick<ProjectionStatus, 'position' | 'isReadable' | 'waitFor' | 'reportDamage' | 'timesRemade'>;
 
 const keptStatements = 500;
+
+const maxWaitMs = 2_000;
 
 /** The number of characters that are kept of a file's answers, and of one answer. A longer one is always read again. */
 const keptAnswers = { maxSize: 1_000_000, maxEntrySize: 100_000 };
@@ -40,7 +42,11 @@ export class ReadModelFile implements DatabaseConnection {
     this.timesRemade = repairs?.timesRemade(projection);
   }
 
+  /** @throws ProjectionBehind, ProjectionFaulted */
   async executeQuery<Row>({ sql, parameters }: CompiledQuery): Promise<QueryResult<Row>> {
+    // Every reader comes by here, so nobody takes a part of the read model for the whole.
+    if (this.repairs?.isReadable(this.projection) === false)
+      await this.repairs.waitFor([this.projection], 0n, maxWaitMs);
     this.openAgainIfRemade();
     try {
       // It is read first, so no answer is older than its version.

@@ -3,6 +3,7 @@ import { Draft } from './draft';
 import { Preparation } from './incoming';
 import type { AnyProjection } from './projection';
 import { checkpointAt, projectionPath, replaceDatabase, type Checkpoint } from './projection-file';
+import { rebuiltPath, takeRebuiltFile } from './rebuilt-files';
 import type { ProjectionOptions } from './run';
 
 export interface RebuildProgress {
@@ -22,12 +23,14 @@ export type RebuildOptions = Omit<ProjectionOptions, 'onProgress'> & {
    * once.
    */
   readonly heldDocuments?: number;
+  /** Set if a projector runs on the directory. The new files are then left for it to take over. */
+  readonly isInUse?: boolean;
   readonly onProgress?: (progress: RebuildProgress) => void;
 };
 
 /**
- * Folds the whole log into new files and then replaces the present ones, while no projector runs. The old files stay
- * unchanged until then, and also if a fold fails.
+ * Folds the whole log into new files, which then replace the present ones. The old files stay unchanged until then, and
+ * also if a fold fails.
  * @throws ProjectionFaulted with the projection and the fault
  */
 export async function rebuildProjections(options: RebuildOptions): Promise<void> {
@@ -42,8 +45,10 @@ export async function rebuildProjections(options: RebuildOptions): Promise<void>
     for (const draft of drafts) draft.abandon();
     throw error;
   }
-  for (const projection of projections)
-    replaceDatabase(projectionPath(directory, projection), draftPath(directory, projection));
+  for (const projection of projections) {
+    replaceDatabase(rebuiltPath(directory, projection), draftPath(directory, projection));
+    if (!options.isInUse) takeRebuiltFile(directory, projection);
+  }
 }
 
 const draftPath = (directory: string, projection: AnyProjection): string =>

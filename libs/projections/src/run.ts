@@ -1,14 +1,9 @@
 // Keeps the files of all projections up to date.
 import { getHeapStatistics } from 'node:v8';
 import type { EventRegistry } from '@jointly/kernel';
-import {
-  removeDatabase,
-  type EventFeed,
-  type FeedBatch,
-  type Position,
-  type SnapshotReader,
-} from '@jointly/event-store';
-import { Preparation } from './incoming';
+import { removeDatabase, type EventFeed, type Position, type SnapshotReader } from '@jointly/event-store';
+import type { CountEvents } from './count-events';
+import { followInLanes } from './lanes';
 import type { AnyProjection } from './projection';
 import { ProjectionFile, projectionPath } from './projection-file';
 import { Projector, type ProjectionProgress } from './projector';
@@ -20,6 +15,8 @@ export interface ProgressReport {
   readonly projections: readonly ProjectionProgress[];
   /** The bytes in use on the heap of the folding thread. */
   readonly heapBytes: number;
+  /** The projections whose file was replaced by a rebuilt one since the last report. */
+  readonly replaced?: readonly string[];
 }
 
 export interface ProjectionOptions {
@@ -37,19 +34,21 @@ export interface ProjectionOptions {
   readonly snapshots?: SnapshotReader;
   /** Without it, the projections don't pause at the end of the log. */
   readonly rest?: Rest;
+  /** Absent if the log's positions have no gaps. */
+  readonly count?: CountEvents;
+  /** The name of a projection that all readers need. It is made again before the others that have to be. */
+  readonly first?: string;
 }
-
-const defaultBatchSize = 2_000;
 
 const saveCheckpointsEveryMs = 1_000;
 
 /**
- * Folds the feed into all projections until `signal` aborts. Each batch is read and parsed once, and committed file by
- * file. A projection that fails is left out, and the others go on. The first report comes when all files are open.
+ * Folds the feed into all projections until `signal` aborts. Each batch is committed file by file.
+ * A projection that fails is left out, and the others go on. The first report comes when all files are open.
  * @throws LogBehindReadModel before anything is written; ReadModelDamaged
  */
 export async function runProjections(options: ProjectionOptions & { signal: AbortSignal }): Promise<void> {
-  const { feed, directory, projections, onProgress, signal, damaged, rest } = options;
+  const { feed, directory, projections, onProgress, signal, damaged } = options;
   const report = (head: Position): void =>
     onProgress({
       head,
@@ -75,9 +74,9 @@ export async function runProjections(options: ProjectionOptions & { signal: Abor
   try {
     for (const projector of projectors) await projector.refuseRestoredLog(feed);
     report(await feed.head());
-    await follow(projectors, options, async (batch, workedMs) => {
-      report(batch.caughtUp ? batch.through : await feed.head());
-      if (batch.caughtUp) await rest?.take(workedMs, batch.events.length);
+    await followInLanes(projectors, {
+      ...options,
+      onBatch: async ({ caughtUp, through }) => report(caughtUp ? through : await feed.head()),
     });
   } catch (error) {
     if (!signal.aborted) throw error;
@@ -85,23 +84,5 @@ export async function runProjections(options: ProjectionOptions & { signal: Abor
     clearInterval(saving);
     saveCheckpoints();
     for (const { file } of projectors) file.close();
-  }
-}
-
-/** Runs the projectors over the feed, from the position of the one that is furthest behind. */
-async function follow(
-  projectors: readonly Projector[],
-  options: Pick<ProjectionOptions, 'feed' | 'registry' | 'batchSize' | 'snapshots'> & { readonly signal: AbortSignal },
-  afterBatch: (batch: FeedBatch, workedMs: number) => Promise<void>,
-): Promise<void> {
-  const { feed, registry, signal, snapshots, batchSize = defaultBatchSize } = options;
-  const aggregates = projectors.flatMap(({ projection }) => projection.aggregates ?? []);
-  const preparation = new Preparation(feed, registry, aggregates, snapshots);
-  const after = projectors.map(({ position }) => position).reduce((a, b) => (a < b ? a : b));
-  for await (const batch of feed.subscribe({ after, signal, batchSize })) {
-    const began = performance.now();
-    const events = await preparation.prepare(batch);
-    for (const projector of projectors) await projector.apply(batch, events, signal);
-    await afterBatch(batch, performance.now() - began);
   }
 }

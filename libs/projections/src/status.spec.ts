@@ -1,3 +1,4 @@
+import { withoutGaps } from './count-events';
 import { ProjectionBehind, ProjectionFaulted } from './errors';
 import { AnswerCache } from './open-read-model';
 import { ProjectionStatus } from './status';
@@ -5,11 +6,12 @@ import type { Status } from '@jointly/event-store';
 
 const names = ['directory', 'accounts'];
 
-function status(goOn?: () => void): ProjectionStatus {
+function status(goOn?: () => void, endAtStart = 0n): ProjectionStatus {
   return new ProjectionStatus(
     names.map((name) => ({ name, foldVersion: 1 })),
     undefined,
     goOn,
+    { endAtStart, count: withoutGaps },
   );
 }
 
@@ -100,6 +102,35 @@ describe('The status of the projections', () => {
       ['directory', 0],
       ['accounts', 5],
     ]);
+  });
+});
+
+describe('A projection that has not reached the end that the log had at the start', () => {
+  it('is not read, even without a token, and says how far it is', async () => {
+    const known = status(undefined, 8n);
+    report(known, 8n, 2n);
+    await known.waitFor(['directory'], 0n, 0);
+    await expect(known.waitFor(names, 0n, 5)).rejects.toMatchObject({ lagEvents: 6, percent: 25 });
+    expect([known.hasStarted, known.all()[1]]).toMatchObject([false, { state: 'catching-up', percent: 25 }]);
+    report(known, 9n, 8n);
+    await known.waitFor(names, 0n, 0);
+    expect([known.hasStarted, known.all()[1]!.percent]).toEqual([true, undefined]);
+  });
+
+  it('is not waited for if it can’t get there in time', async () => {
+    const waits = jest.fn();
+    const known = status(waits, 1_000_000n);
+    await expect(known.waitFor(names, 0n, 2_000)).rejects.toBeInstanceOf(ProjectionBehind);
+    expect(waits).not.toHaveBeenCalled();
+  });
+
+  it('is not shown if it stops on the way, unless it stops where it stood before the start', async () => {
+    const known = status(undefined, 8n);
+    report(known, 5n, 0n, 'catching-up');
+    report(known, 5n, 5n, 'stopped');
+    await known.waitFor(['directory'], 0n, 0);
+    await expect(known.waitFor(['accounts'], 0n, 0)).rejects.toBeInstanceOf(ProjectionFaulted);
+    expect(known.hasStarted).toBe(true);
   });
 });
 

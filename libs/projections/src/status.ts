@@ -1,15 +1,22 @@
 // Knows how far projections have come, while a server runs.
 import type { Position } from '@jointly/event-store';
+import { withoutGaps, type CountEvents } from './count-events';
 import { beingMadeAgain, ProjectionBehind, ProjectionFaulted } from './errors';
 import type { ProjectionProgress } from './projector';
 import type { ProgressReport } from './run';
 
 export interface ProjectionLag extends ProjectionProgress {
-  /**
-   * The number of events to the end of the log, as far as it is known here. It may be too high, since positions may
-   * have gaps.
-   */
+  /** The number of events to the end of the log, as far as it is known here. */
   readonly lagEvents: number;
+  /** Set while it is being prepared and can't be read: how much of that is done, from 0 to 99. */
+  readonly percent?: number;
+}
+
+/** What the status needs to know about the log. */
+export interface FollowedLog {
+  /** The end of the log when the server started. No projection is read before it has come that far. */
+  readonly endAtStart: Position;
+  readonly count: CountEvents;
 }
 
 interface Waiter {
@@ -19,6 +26,9 @@ interface Waiter {
 }
 
 const retryAfterMs = 250;
+const retryWhilePreparingMs = 5_000;
+/** More events than a machine folds in a millisecond. */
+const mostEventsPerMs = 10;
 
 /**
  * What the server's main thread knows about the progress of the projections. Queries wait here for the events that they
@@ -27,8 +37,12 @@ const retryAfterMs = 250;
 export class ProjectionStatus {
   private readonly known = new Map<string, ProjectionProgress>();
   private readonly waiters = new Set<Waiter>();
-  /** The highest position that each projection has had. */
-  private readonly shown = new Map<string, Position>();
+  /** The position from which each projection can be read: the log's end at the start, or the highest that it has had. */
+  private readonly readableFrom = new Map<string, Position>();
+  /** The position of each projection at the start. */
+  private readonly began = new Map<string, Position>();
+  /** Projections that have not been readable since the start, and have not stopped. */
+  private readonly starting = new Set<string>();
   /** Projections whose file is damaged and was not made again yet. */
   private readonly damaged = new Set<string>();
   /** How often the file of each projection was made again. */
@@ -45,16 +59,35 @@ export class ProjectionStatus {
     projections: readonly { readonly name: string; readonly foldVersion: number }[],
     private readonly onDamage: (projection: string) => void = () => undefined,
     private readonly onWait: () => void = () => undefined,
+    private readonly log: FollowedLog = { endAtStart: 0n, count: withoutGaps },
   ) {
-    for (const { name, foldVersion: version } of projections)
+    for (const { name, foldVersion: version } of projections) {
       this.known.set(name, { projection: name, version, position: 0n, state: 'catching-up' });
+      this.readableFrom.set(name, log.endAtStart);
+      this.starting.add(name);
+    }
   }
 
-  report({ head, projections, heapBytes }: ProgressReport): void {
+  /** Whether every projection has reached the end that the log had at the start, or has stopped on the way. */
+  get hasStarted(): boolean {
+    return this.starting.size === 0;
+  }
+
+  /** Whether this server has all events that the log had at the start. A copy of a log may still be filled. */
+  get hasWholeLog(): boolean {
+    return this.head >= this.log.endAtStart;
+  }
+
+  report({ head, projections, heapBytes, replaced = [] }: ProgressReport): void {
     this.heapBytes = heapBytes;
     if (head > this.head) this.head = head;
-    for (const progress of projections) this.note(progress);
+    for (const progress of projections) this.note(progress, replaced.includes(progress.projection));
     this.notify();
+  }
+
+  /** False while the projection is being prepared. Its file then has only a part of what it has to show. */
+  isReadable(projection: string): boolean {
+    return this.position(projection) >= this.readableFrom.get(projection)!;
   }
 
   /** A reader found damage in the file of this projection. The file is made again. */
@@ -75,6 +108,7 @@ export class ProjectionStatus {
   stopped(reason: string): void {
     for (const [name, progress] of this.known)
       this.known.set(name, { ...progress, state: 'stopped', error: progress.error ?? reason });
+    this.starting.clear();
     this.notify();
   }
 
@@ -83,19 +117,27 @@ export class ProjectionStatus {
   }
 
   all(): ProjectionLag[] {
-    return [...this.known.values()].map((progress) => ({
-      ...progress,
-      lagEvents: distance(progress.position, this.head),
-    }));
+    return [...this.known.values()].map((progress) => {
+      const { projection, position, state } = progress;
+      const lagEvents = this.log.count(position, this.needed(projection, this.head));
+      const percent = this.percentPrepared(projection);
+      if (percent === undefined || state === 'stopped') return { ...progress, lagEvents };
+      // The projector may be at the end of a copy that is still being filled.
+      return { ...progress, state: state === 'running' ? 'catching-up' : state, lagEvents, percent };
+    });
   }
 
   /**
-   * Resolves when every named projection has folded all events up to `position`. One that is made again must also have
-   * what it showed before.
-   * @throws ProjectionBehind after `withinMs`; ProjectionFaulted at once if one has stopped before that position
+   * Resolves when every named projection can be read, and has folded all events up to `position`.
+   * @throws ProjectionBehind after `withinMs`, or at once if preparing one takes far longer; ProjectionFaulted at once if
+   * one has stopped before that position
    */
   async waitFor(names: readonly string[], position: Position, withinMs: number): Promise<void> {
     if (this.reached(names, position)) return;
+    if (!names.every((name) => this.isReadable(name))) {
+      const behind = this.behind(names, position);
+      if (behind.lagEvents > withinMs * mostEventsPerMs) throw behind;
+    }
     await new Promise<void>((resolve, reject) => {
       const waiter: Waiter = {
         names,
@@ -113,21 +155,30 @@ export class ProjectionStatus {
     });
   }
 
-  private note(progress: ProjectionProgress): void {
-    const { projection, position } = progress;
+  private note(progress: ProjectionProgress, wasReplaced: boolean): void {
+    const { projection, position, state } = progress;
     // This report was sent before the projector knew of the damage.
     if (this.damaged.has(projection) && position > 0n) return;
-    if (this.damaged.delete(projection) || position < this.position(projection))
+    if (this.damaged.delete(projection) || wasReplaced || position < this.position(projection))
       this.remade.set(projection, this.timesRemade(projection) + 1);
     this.known.set(projection, progress);
-    // With 0n, `needed` returns the highest position so far.
-    if (position > this.needed(projection, 0n)) this.shown.set(projection, position);
+    if (!this.began.has(projection)) this.began.set(projection, position);
+    // One that stops at once shows its last good state, as it did before the start.
+    const stopsAgain = state === 'stopped' && position > 0n && position === this.began.get(projection);
+    if (this.isReadable(projection) || (stopsAgain && this.starting.has(projection)))
+      this.readableFrom.set(projection, position);
+    if (this.isReadable(projection) || state === 'stopped') this.starting.delete(projection);
   }
 
-  /** The position that a reader waits for. It is at least the highest that the projection has shown before. */
+  /** The position that a reader waits for. */
   private needed(projection: string, position: Position): Position {
-    const shownPosition = this.shown.get(projection) ?? 0n;
-    return shownPosition > position ? shownPosition : position;
+    const least = this.readableFrom.get(projection)!;
+    return least > position ? least : position;
+  }
+
+  private percentPrepared(projection: string): number | undefined {
+    if (this.isReadable(projection)) return undefined;
+    return Number((100n * this.position(projection)) / this.readableFrom.get(projection)!);
   }
 
   private notify(): void {
@@ -155,11 +206,10 @@ export class ProjectionStatus {
 
   private behind(names: readonly string[], position: Position): ProjectionBehind {
     const last = names.map((name) => this.progress(name)).reduce((a, b) => (a.position <= b.position ? a : b));
-    return new ProjectionBehind(
-      last.projection,
-      distance(last.position, this.needed(last.projection, position)),
-      retryAfterMs,
-    );
+    const lagEvents = this.log.count(last.position, this.needed(last.projection, position));
+    const percent = this.percentPrepared(last.projection);
+    const retry = percent === undefined ? retryAfterMs : retryWhilePreparingMs;
+    return new ProjectionBehind(last.projection, lagEvents, retry, percent);
   }
 
   private progress(projection: string): ProjectionProgress {
@@ -168,5 +218,3 @@ export class ProjectionStatus {
     return progress;
   }
 }
-
-const distance = (from: Position, to: Position): number => (to > from ? Number(to - from) : 0);

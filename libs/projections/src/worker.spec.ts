@@ -1,9 +1,13 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { resolve } from 'node:path';
-import { openSqliteEventStore, type EventStore } from '@jointly/event-store';
+import Database from 'better-sqlite3';
+import { openSqliteEventStore, openSqliteFeed, type EventStore } from '@jointly/event-store';
 import { ProjectionsFailed } from './errors';
-import { counted, counter } from './testing/fixture-log';
+import { counted, counter, registry } from './testing/fixture-log';
 import { ledger, totals } from './testing/fixture-projections';
 import { openReadModel } from './open-read-model';
+import { projectionPath } from './projection-file';
+import { rebuildProjections } from './rebuild';
 import { contents, removeTemporaryDirectories, temporaryDirectory } from './testing/fixture-run';
 import { startProjections, type RunningProjections } from './worker';
 
@@ -70,6 +74,23 @@ describe('The projections in their thread', () => {
     await database.destroy();
     await stop();
     await store.close();
+  });
+
+  it('take over a file that was rebuilt meanwhile, and readers get its rows', async () => {
+    const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
+    const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
+    const { status, stop } = await start(log, directory);
+    await status.waitFor(['totals'], await append(store, 0), 60_000);
+    new Database(projectionPath(directory, totals)).exec('UPDATE documents SET sum = 999').close();
+    const [database, feed] = [openReadModel(directory, totals, status), openSqliteFeed(log)];
+    const sums = () => database.selectFrom('documents').select('sum').execute();
+    expect(await sums()).toEqual([{ sum: 999 }]);
+    await rebuildProjections({ feed, registry, directory, projections: [totals], isInUse: true });
+    while (status.timesRemade('totals') === 0) await sleep(20);
+    expect([await sums(), status.hasStarted]).toEqual([[{ sum: 5 }], true]);
+    await status.waitFor(['totals', 'ledger'], await append(store, 1), 60_000);
+    expect(await sums()).toEqual([{ sum: 10 }]);
+    await Promise.all([database.destroy(), stop(), feed.close(), store.close()]);
   });
 
   it('refuse to start on another log, in a sentence for the operator', async () => {

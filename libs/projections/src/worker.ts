@@ -1,17 +1,20 @@
 // Runs the projections in a thread of their own.
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { ProjectionsFailed, ReadModelDamaged } from './errors';
+import { RebuiltFiles } from './rebuilt-files';
 import { Rest } from './rest';
 import { runProjections, type ProgressReport, type ProjectionOptions } from './run';
-import { ProjectionStatus } from './status';
+import { ProjectionStatus, type FollowedLog } from './status';
 
 type FromWorker = { readonly report: ProgressReport } | { readonly failed: string };
 /** The name of a projection in whose file a reader found damage, that a reader waits for events, or the order to stop. */
 type ToWorker = { readonly damaged: string } | 'awaited' | 'stop';
 
+const lookForRebuiltEveryMs = 1_000;
+
 /**
  * Called by the entry file of the worker. Folds until the main thread stops it, then closes the given resources. A
- * damaged file is made again meanwhile.
+ * damaged file is made again meanwhile, and a rebuilt one is taken over.
  */
 export async function serveProjections(
   options: Omit<ProjectionOptions, 'onProgress' | 'damaged' | 'rest'>,
@@ -30,10 +33,14 @@ export async function serveProjections(
     else damaged.add(message.damaged);
     currentRun.abort();
   });
+  const rebuilt = new RebuiltFiles(options.directory, options.projections);
+  const looking = setInterval(() => rebuilt.areWaiting && currentRun.abort(), lookForRebuiltEveryMs).unref();
   try {
     while (!stopped) {
       currentRun = new AbortController();
-      const onProgress = (report: ProgressReport): void => sendToMain({ report });
+      const replaced = rebuilt.take();
+      const onProgress = (report: ProgressReport): void =>
+        sendToMain({ report: { ...report, replaced: replaced.splice(0) } });
       const run = { ...options, damaged, signal: currentRun.signal, onProgress, rest };
       await runProjections(run).catch((error: unknown) => {
         if (!(error instanceof ReadModelDamaged)) throw error;
@@ -43,6 +50,7 @@ export async function serveProjections(
   } catch (error) {
     sendToMain({ failed: error instanceof Error ? error.message : String(error) });
   } finally {
+    clearInterval(looking);
     options.snapshots?.close();
     await options.feed.close();
     port.close();
@@ -64,6 +72,7 @@ export async function startProjections(
   entry: string | URL,
   workerData: unknown,
   projections: readonly { readonly name: string; readonly foldVersion: number }[],
+  log?: FollowedLog,
 ): Promise<RunningProjections> {
   const worker = new Worker(entry, { workerData });
   const sendToWorker = (message: ToWorker): void => worker.postMessage(message);
@@ -71,6 +80,7 @@ export async function startProjections(
     projections,
     (damaged) => sendToWorker({ damaged }),
     () => sendToWorker('awaited'),
+    log,
   );
   let stopping = false;
   const ended = new Promise<void>((resolve) => worker.once('exit', () => resolve()));

@@ -1,7 +1,8 @@
 import type { AssociationId, EventId, StreamId } from '@jointly/kernel';
 import { hashLeaf, rootOf, unpackRoots } from '@jointly/merkle';
 import type { Database, Statement } from 'better-sqlite3';
-import type { LogIdentity } from '../port';
+import type { LogIdentity, Position } from '../port';
+import { EventCounter } from './event-counter';
 import { openForReading } from './log-file';
 
 const pageSize = 500;
@@ -82,6 +83,7 @@ export class LogRows extends EventRows {
   readonly identity: LogIdentity;
   readonly faultIn = faultIn;
   private size: Statement<[string], number> | undefined;
+  private counter: EventCounter | undefined;
 
   /** @throws LogMissing, LogDamaged, UnknownLogFormat */
   constructor(directory: string) {
@@ -113,6 +115,11 @@ export class LogRows extends EventRows {
   sizeOf(association: AssociationId): number {
     this.size ??= this.db.prepare<[string], number>('SELECT size FROM associations WHERE association = ?').pluck();
     return this.size.get(association) ?? 0;
+  }
+
+  /** The number of events after one position and up to another. Those that this file does not have yet are estimated. */
+  eventsBetween(after: Position, upTo: Position): number {
+    return (this.counter ??= new EventCounter(this.db)).between(after, upTo);
   }
 
   /** The events of a short stream. */

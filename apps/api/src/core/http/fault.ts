@@ -93,12 +93,19 @@ const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: num
   SubjectErased: ({ message }) => new Fault('BAD_USER_INPUT', message),
   AppendTooLarge: ({ message }) => new Fault('BAD_USER_INPUT', message),
   ProjectionBehind: (error) => {
-    const { projection, lagEvents, retryAfterMs = 1_000 } = error as typeof error & Record<string, unknown>;
+    const { projection, lagEvents, percent, retryAfterMs = 1_000 } = error as typeof error & Record<string, unknown>;
+    const why =
+      percent === undefined ? 'The latest data is not visible yet.' : 'This server is still preparing its data.';
     return new Fault(
       'PROJECTION_BEHIND',
-      'The latest data is not visible yet. Try again in a moment, with the same token and idempotencyKey.',
+      `${why} Try again in a moment, with the same token and idempotencyKey.`,
       503,
-      { retryAfter: seconds(retryAfterMs), projection, lagEvents },
+      {
+        retryAfter: seconds(retryAfterMs),
+        projection,
+        lagEvents,
+        ...(percent !== undefined && { percent }),
+      },
     );
   },
 };
@@ -114,6 +121,10 @@ export const readKnown: FaultReader = (error) =>
   error instanceof Fault
     ? error
     : (faultsByName[error.name]?.(error) ?? (isTransient(error) ? diskNotWritable : undefined));
+
+/** Whether an error only says that a read model is late. */
+export const isBehind = (error: unknown): boolean =>
+  error instanceof Error && readKnown(error)?.code === 'PROJECTION_BEHIND';
 
 const fastifyFaults: Readonly<Record<string, [FaultCode, string]>> = {
   FST_ERR_CTP_INVALID_MEDIA_TYPE: [

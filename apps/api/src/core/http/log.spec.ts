@@ -1,4 +1,5 @@
-import { createLogger } from './log';
+import { ProjectionBehind } from '@jointly/projections';
+import { createLogger, nestLogger } from './log';
 
 /** What stands in the log of a request for `url`. */
 function logged(url: string): { method: string; path: string } {
@@ -30,4 +31,12 @@ describe('the log of a request', () => {
     const path = '/assets/asset_0123456789abcdef0123456789abcdef';
     expect(logged(path).path).toBe(path);
   });
+});
+
+it('a late read model is not logged as an error, and an unforeseen fault is', () => {
+  const lines: string[] = [];
+  const log = nestLogger(createLogger('info', { write: (line) => void lines.push(line) }));
+  log.error(new ProjectionBehind('accounts', 3, 250));
+  log.error(new TypeError('Broken'));
+  expect(lines).toEqual([expect.stringContaining('"stack":"TypeError: Broken')]);
 });

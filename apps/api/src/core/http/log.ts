@@ -1,6 +1,7 @@
 import type { LoggerService } from '@nestjs/common';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { pino, type DestinationStream, type Logger } from 'pino';
+import { isBehind } from './fault';
 
 /** Names of fields that are removed from every log line. */
 const secrets = ['authorization', 'token', 'bearer', 'password', 'masterKey', 'idempotencyKey'];
@@ -26,11 +27,14 @@ const requestLine = ({ method, url }: FastifyRequest): object => ({
   path: url.split('?', 1)[0]!.replace(/[^/]{64,}|(?<=\/enter\/).+/g, '(redacted)'),
 });
 
+/** With 503, the server asks to come again. Its health says whether anything is wrong. */
+const levelOf = (status: number) =>
+  status === 503 ? 'warn' : status >= 500 ? 'error' : status >= 400 ? 'info' : 'debug';
+
 /** Writes one line per answered request. Failures have a higher level. */
 export function logResponses(server: FastifyInstance): void {
   server.addHook('onResponse', (request, reply, done) => {
-    const level = reply.statusCode >= 500 ? 'error' : reply.statusCode >= 400 ? 'info' : 'debug';
-    request.log[level](
+    request.log[levelOf(reply.statusCode)](
       { req: request, correlationId: request.id, status: reply.statusCode, ms: Math.round(reply.elapsedTime) },
       'answered',
     );
@@ -38,9 +42,12 @@ export function logResponses(server: FastifyInstance): void {
   });
 }
 
-/** Makes Nest write to the same log. */
+/** Makes Nest write to the same log. It reports all that a resolver throws, but a late read model is no failure. */
 export const nestLogger = (log: Logger): LoggerService => ({
   log: (message: unknown, ...context: unknown[]) => log.debug({ context: context.at(-1) }, String(message)),
   warn: (message: unknown, ...context: unknown[]) => log.warn({ context: context.at(-1) }, String(message)),
-  error: (error: unknown, ...context: unknown[]) => log.error({ err: error, context: context.at(-1) }, String(error)),
+  error(error: unknown, ...context: unknown[]) {
+    if (isBehind(error)) log.debug(String(error));
+    else log.error({ err: error, context: context.at(-1) }, String(error));
+  },
 });

@@ -18,6 +18,8 @@ export type FeedPage = Connection<FeedEvent> & { readonly pageInfo: { readonly e
 export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: ReadModels): Promise<FeedPage> {
   const { association, mayRead } = reader;
   const { first, types } = args;
+  // The end of a copy that is still being filled is not the end of the feed.
+  if (!models.status.hasWholeLog) await models.status.waitFor([directory.name], 0n, maxWaitMs);
   const start = args.after ? await sequenceOf(args.after, association, models) : 0;
   // The size is read first, so that the cursors know of every restore up to it.
   const size = models.log.sizeOf(association);

@@ -6,6 +6,7 @@ import { BeginMessages, messagesStream, type MessagesState } from '@jointly/doma
 import { platform, systemActor } from '@jointly/kernel';
 import { memberInvoices } from '@jointly/read-models';
 import { healthy, type Installation, type NamedHealth } from '@jointly/installation';
+import { isBehind } from '../../core/http/fault';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { namesIn } from '../../core/queries/queries';
 import { toDo } from '../joint-actions/to-do';
@@ -60,7 +61,8 @@ export class Messenger implements OnModuleDestroy {
       try {
         seen = await this.check(outbox, seen);
       } catch (err) {
-        this.log.error({ err }, 'messages could not be sent');
+        // Messages wait for read models that are late.
+        if (!isBehind(err)) this.log.error({ err }, 'messages could not be sent');
       }
       const rest = Math.min(pause + pausePerPerson * outbox.searched, maxPause);
       await sleep(rest, undefined, { signal }).catch(() => undefined);

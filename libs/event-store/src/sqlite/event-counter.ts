@@ -1,0 +1,53 @@
+import type { Database, Statement } from 'better-sqlite3';
+import { LRUCache } from 'lru-cache';
+import type { Position } from '../port';
+
+/** The usual distance between two positions on EventStoreDB. It is used until the copy has an event to go by. */
+const usualBytes = 1_500;
+
+/** Counts the events between positions. On EventStoreDB, positions count bytes, so that their difference says little. */
+export class EventCounter {
+  private readonly last: Statement<[], number>;
+  private readonly sizes: Statement<[], [association: string, size: number]>;
+  private readonly positionOf: Statement<[string, number], number>;
+  private readonly counted = new LRUCache<number, number>({ max: 100 });
+
+  constructor(db: Database) {
+    this.last = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
+    this.sizes = db.prepare<[], [string, number]>('SELECT association, size FROM associations').raw();
+    this.positionOf = db
+      .prepare<[string, number], number>('SELECT position FROM events WHERE association = ? AND sequence = ?')
+      .pluck();
+  }
+
+  /** Positions after the end of the file are taken to have events of the average size, and at least one. */
+  between(after: Position, upTo: Position): number {
+    if (upTo <= after) return 0;
+    const [from, to, head] = [Number(after), Number(upTo), this.last.get()!];
+    const here = this.upTo(Math.min(to, head)) - this.upTo(Math.min(from, head));
+    if (to <= head) return here;
+    const bytesEach = head === 0 ? usualBytes : head / this.upTo(head);
+    return here + Math.max(1, Math.round((to - Math.max(from, head)) / bytesEach));
+  }
+
+  private upTo(position: number): number {
+    const count =
+      this.counted.get(position) ??
+      this.sizes.all().reduce((sum, [association, size]) => sum + this.sequenceAt(position, association, size), 0);
+    this.counted.set(position, count);
+    return count;
+  }
+
+  /** A binary search in the index of sequences, since counting rows would read the whole log. */
+  private sequenceAt(position: number, association: string, size: number): number {
+    const isReached = (sequence: number): boolean => this.positionOf.get(association, sequence)! <= position;
+    if (isReached(size)) return size;
+    let [reached, notReached] = [0, size];
+    while (notReached - reached > 1) {
+      const middle = Math.floor((reached + notReached) / 2);
+      if (isReached(middle)) reached = middle;
+      else notReached = middle;
+    }
+    return reached;
+  }
+}
