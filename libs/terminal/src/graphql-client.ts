@@ -16,7 +16,10 @@ export interface Payload {
 
 interface Answer {
   readonly data?: unknown;
-  readonly errors?: readonly { readonly message: string; readonly extensions?: { readonly code?: string } }[];
+  readonly errors?: readonly {
+    readonly message: string;
+    readonly extensions?: Readonly<Partial<Record<'code' | 'consistencyToken', string>>>;
+  }[];
 }
 
 /** The server refused a mutation. */
@@ -47,6 +50,7 @@ export class GraphQLClient {
 
   /** @throws Failure when the server can't be reached or answers with an error */
   async query<Data>(document: string, variables: Variables = {}): Promise<Data> {
+    let advice = 'Try again later.';
     for (const wait of pauses) {
       const { data, errors } = await this.post(document, variables);
       if (!errors) return data as Data;
@@ -54,9 +58,11 @@ export class GraphQLClient {
       const code = extensions?.code ?? 'UNKNOWN';
       if (code === 'UNAUTHENTICATED') throw new Failure(`${this.url} does not take the token. ${message} (${code})`);
       if (code !== 'OVERLOADED' && code !== 'PROJECTION_BEHIND') throw new Failure(`${message} (${code})`);
+      // Something was recorded, and the message says what.
+      if (extensions?.consistencyToken) advice = message;
       await pause(wait);
     }
-    throw new Failure(`${this.url} is too busy to answer. Try again later.`);
+    throw new Failure(`${this.url} is too busy to answer. ${advice}`);
   }
 
   /**

@@ -56,14 +56,22 @@ const lastOf = (answers: readonly Answer[]): Answer | undefined =>
 
 const itemsAtOnce = 24;
 
-/** Calls `take` for each item, for at most 24 at the same time. All workers take their items from one iterator. */
+/**
+ * Calls `take` for each item, for at most 24 at the same time. All workers take their items from one iterator.
+ * After a failure no further item is begun, and it is thrown when the others have ended. So the answer knows all that
+ * was recorded.
+ */
 export async function inParallel<Item>(
   items: readonly Item[],
   take: (item: Item, index: number) => Promise<unknown>,
 ): Promise<void> {
   const left = items.entries();
+  const failures: unknown[] = [];
   const worker = async (): Promise<void> => {
-    for (const [index, item] of left) await take(item, index);
+    for (const [index, item] of left) if (failures.length === 0) await take(item, index);
   };
-  await Promise.all(Array.from({ length: itemsAtOnce }, worker));
+  await Promise.all(
+    Array.from({ length: itemsAtOnce }, () => worker().catch((error: unknown) => failures.push(error))),
+  );
+  if (failures.length > 0) throw failures[0];
 }

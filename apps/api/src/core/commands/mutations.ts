@@ -164,6 +164,8 @@ export class Mutations {
         const outcome = await this.carryOut(request);
         commands.push(outcome.commandId);
         noteWrite(context, outcome);
+        if (!outcome.refusal)
+          context.tokenOfRecorded ??= () => this.installation.tokens.encode(sender.association, context.written!);
         return outcome;
       }),
       rehearsed: () => ({ ...work, send: stepBy(this.installation.executor.rehearsal().execute) }),

@@ -23,6 +23,8 @@ export interface RequestContext {
   readonly reader?: AssociationPerson;
   /** After a mutation: its position in the log. Later answers in the same request include it. */
   written?: Position;
+  /** Set once a command of this request is recorded. Returns the consistency token for all that is recorded so far. */
+  tokenOfRecorded?: () => string;
   /** Set for each answer of a subscription. One that sends a list page by page has the `cursor` of its last page. */
   readonly live?: { readonly cursor: string | undefined };
   /** Set by the resolver of such a list. */

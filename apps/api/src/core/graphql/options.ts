@@ -1,17 +1,9 @@
 import type { MercuriusDriverConfig } from '@nestjs/mercurius';
-import { GraphQLError, Location, type DocumentNode, type ExecutionResult, type GraphQLSchema } from 'graphql';
+import { GraphQLError, Location, type DocumentNode, type GraphQLSchema } from 'graphql';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { MercuriusContext, preValidationHookHandler } from 'mercurius';
+import type { preValidationHookHandler } from 'mercurius';
 import { Fault } from '../http/fault';
-import {
-  errorBody,
-  faultHeaders,
-  faultOf,
-  graphqlResponse,
-  negotiate,
-  sendFault,
-  type ErrorBody,
-} from '../http/respond';
+import { errorBody, graphqlResponse, negotiate, sendFault } from '../http/respond';
 import { requestContext, type RequestContext } from './context';
 import { costOf, costOfList, costOfParsing, costRule } from './cost';
 import { limitKeptDocuments } from './kept-documents';
@@ -20,6 +12,8 @@ import { SchemaDriver } from './driver';
 import { leanFields } from './lean-fields';
 import { queryInPayloads } from './query-in-payloads';
 import { noSubscription } from './no-subscription';
+import { formatErrors, keepPayload, located } from './format-errors';
+import { recordedMutations, type MutationRequest } from './recorded-mutations';
 import { translatedRefusals } from './refusal-language';
 import { oneMutation } from './one-mutation';
 import type { WorkBudget } from './work-budget';
@@ -39,7 +33,8 @@ interface Compiler {
  */
 export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): MercuriusDriverConfig & Compiler => ({
   driver: SchemaDriver,
-  transformSchema: (schema) => translatedRefusals(documentFields(leanFields(queryInPayloads(schema)), reading)),
+  transformSchema: (schema) =>
+    translatedRefusals(documentFields(recordedMutations(leanFields(queryInPayloads(schema))), reading)),
   path: graphqlPath,
   graphiql: false,
   // Documents are compiled after ten uses, and interpreted until then.
@@ -52,8 +47,13 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
   graphql: { parseOptions: { maxTokens: limits.tokens } },
   hooks: {
     // Only new documents are validated. They also pay for being parsed and checked (`costOfParsing`).
-    preValidation: [onlyText, payingFor(budget, costOfParsing), limitKeptDocuments()],
-    preExecution: payingFor(budget, (document, variables) => costOf(document) + costOfList(lengthOf(variables))),
+    preValidation: [onlyText, payingForParsing(budget), limitKeptDocuments()],
+    async preExecution(_schema, document, context, variables) {
+      const request = context as unknown as MutationRequest;
+      request.sent = { document, variables: variables ?? {} };
+      budget.spend(request.holder, costOf(document) + costOfList(lengthOf(request.sent.variables)));
+    },
+    onResolution: keepPayload,
   },
   context: requestContext,
   errorFormatter: formatErrors,
@@ -65,10 +65,10 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
 });
 
 /** The cost is charged before the work is done. */
-const payingFor =
-  (budget: WorkBudget, costOfWork: (document: DocumentNode, variables: object) => number) =>
-  async (_schema: GraphQLSchema, document: DocumentNode, context: object, variables?: object | null): Promise<void> =>
-    budget.spend((context as RequestContext).holder, costOfWork(document, variables ?? {}));
+const payingForParsing =
+  (budget: WorkBudget) =>
+  async (_schema: GraphQLSchema, document: DocumentNode, context: object): Promise<void> =>
+    budget.spend((context as RequestContext).holder, costOfParsing(document));
 
 /** The length of all texts that are variables themselves, such as a bank statement. */
 const lengthOf = (variables: object): number =>
@@ -80,53 +80,6 @@ const onlyText: preValidationHookHandler = async (_schema, document) => {
   const notText = new GraphQLError('Syntax Error: The query must be GraphQL text.');
   throw Object.assign(new Error('not text'), { code: 'MER_ERR_GQL_VALIDATION', errors: [notText] });
 };
-
-type Failed = ExecutionResult & Required<Pick<ExecutionResult, 'errors'>>;
-
-/**
- * Errors of an operation that ran. The status is 200 if there is data too. Something that is missing, or that the
- * viewer may not see, is no error: it is null, and `extensions.withheld` gives the reason.
- */
-function formatErrors(result: Failed, context: MercuriusContext): { statusCode: number; response: ExecutionResult } {
-  const { reply } = context;
-  const data = result.data ?? null;
-  const faults = result.errors.map((error) => ({
-    error,
-    fault: faultInVariables(error, reply) ?? faultOf(error.originalError ?? error, reply.request),
-  }));
-  for (const { fault } of faults) faultHeaders(fault, reply);
-  const withheld = data ? faults.filter(({ fault }) => isWithheld(fault)) : [];
-  const failed = faults.filter((one) => !withheld.includes(one));
-  const errors = failed.map(({ error, fault }) => located(error, errorBody(fault, reply.request)));
-  const why = withheld.map(({ error: { path }, fault: { code, message } }) => ({ path, reason: code, message }));
-  // Mercurius uses only data and errors of the returned object, so the extensions are added to the result itself.
-  if (why.length > 0) Object.assign(result, { extensions: { withheld: why } });
-  const response = { data, ...(errors.length > 0 && { errors: errors as unknown as GraphQLError[] }) };
-  // The reply is that of the page, which may have its status already while one of its queries still runs.
-  if ('isPage' in context) return { statusCode: reply.statusCode, response };
-  return { statusCode: data ? 200 : Math.max(...faults.map(({ fault }) => fault.status)), response };
-}
-
-const isWithheld = ({ code }: Fault): boolean => code === 'NOT_FOUND' || code === 'FORBIDDEN';
-
-/**
- * A compiled query checks its variables when it runs. An error about them has no path in the answer, and nothing was
- * executed.
- */
-function faultInVariables(
-  { path, originalError, message }: GraphQLError,
-  { request }: FastifyReply,
-): Fault | undefined {
-  if (path || (originalError && !(originalError instanceof GraphQLError))) return undefined;
-  const status = negotiate(request.headers.accept) === graphqlResponse ? 400 : 200;
-  return new Fault('GRAPHQL_VALIDATION_FAILED', message, status);
-}
-
-const located = ({ locations, path }: GraphQLError, body: ErrorBody): ErrorBody => ({
-  ...body,
-  ...(locations && { locations }),
-  ...(path && { path }),
-});
 
 /** Answers a request that was not executed: it is unreadable, or its document or variables do not fit the schema. */
 function sendInvalid(error: MercuriusError, request: FastifyRequest, reply: FastifyReply): void {
