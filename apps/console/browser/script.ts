@@ -8,20 +8,23 @@
   let latestNumber = 0;
 
   /** Says above the form why the server did not take it. What was typed stays. */
-  const explain = async (response: Response): Promise<void> => {
-    const { errors } = (await response.json()) as { errors: { message: string }[] };
+  const explain = (reasons: readonly (string | null)[]): void => {
     document.getElementById('why')?.remove();
     const why = document.createElement('div');
     Object.assign(why, { id: 'why', className: 'notice bad', role: 'alert', tabIndex: -1 });
-    why.textContent = errors.map(({ message }) => message).join(' ');
+    why.textContent = reasons.join(' ');
     document.querySelector('main')!.prepend(why);
     why.focus();
   };
 
   const showPage = async (response: Response): Promise<void> => {
     // If the server refuses a request as a whole, it answers with errors in JSON and not with a page.
-    if (response.headers.get('content-type')?.includes('json')) return explain(response);
+    if (response.headers.get('content-type')?.includes('json'))
+      return explain(((await response.json()) as { errors: Error[] }).errors.map(({ message }) => message));
     const page = new DOMParser().parseFromString(await response.text(), 'text/html');
+    // The server asks for the same form again. It stays as it is, with its files and its key.
+    if (page.getElementById('again'))
+      return explain([...page.querySelectorAll('[role=alert]')].map(({ textContent }) => textContent));
     const [before, after] = [document.querySelector('main'), page.querySelector('main')];
     const [shell, nextShell] = [document.querySelector('.shell'), page.querySelector('.shell')];
     // If only one of the pages has a shell, as after signing out, the browser loads the whole page.
@@ -31,6 +34,9 @@
     if (before.innerHTML !== after.innerHTML) before.replaceWith(after);
     document.title = page.title;
     if (response.url !== location.href) history.pushState(null, '', response.url);
+    // Browsers follow this header only for pages that they load themselves.
+    const seconds = response.headers.get('refresh');
+    if (seconds) setTimeout(() => location.href === response.url && location.reload(), Number(seconds) * 1_000);
     const next =
       document.querySelector<HTMLElement>('[role=alert], #done') ?? (focused && document.getElementById(focused));
     if (next) {

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Server } from '@jointly/console-contract';
 import { languageTags, translatorFor } from '@jointly/languages';
+import { unavailableBy } from './api/unavailable';
 import { sentTo } from './sent-to';
 import { Formatter } from './texts/formatter';
 import type { Visit } from './visit';
@@ -34,7 +35,10 @@ async function recordLanguage(server: Server, language: string): Promise<void> {
   const form = new FormData();
   for (const [name, value] of Object.entries({ idempotencyKey: randomUUID(), ...languageOfMessages(language) }))
     form.set(name, value);
-  const { data } = await server.ask('{ myMessages { stopped } }');
+  const { data, errors } = await server.ask('{ myMessages { stopped } }');
+  // Without this answer, the messages that they have stopped would begin again.
+  const unavailable = unavailableBy(errors);
+  if (unavailable) throw unavailable;
   for (const one of (data as Stopped)?.myMessages?.stopped ?? []) form.append('stopped', one);
   await server.act('chooseMessages', form, new Formatter(language, 'UTC', server.now).reading);
 }

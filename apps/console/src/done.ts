@@ -1,19 +1,19 @@
 // Carries the sentence about what a form did to the next page. It travels in a cookie, so that no link can contain it.
 import { textIn } from './form-text';
-import type { MemberVisit } from './visit';
+import type { MemberVisit, Visit } from './visit';
 
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
 const mostLetters = 400;
 
-const cookie = ({ address }: MemberVisit, value: string, seconds: number) =>
-  `done=${value}; Path=/${address.pathname.split('/')[1]}; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
+const cookie = ({ address }: Visit, text: string, seconds = 60) =>
+  `done=${Buffer.from(text).toString('base64url')}; Path=/${address.pathname.split('/')[1]}; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
 
 /** The header for the answer to a form that was carried out. */
 export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: boolean): HeadersInit {
   const { t } = visit;
   const happened = textIn(form, 'notice.done') || (t.optional(`done.${textIn(form, 'do')}`) ?? t('frame.saved'));
   const text = [happened.slice(0, mostLetters), awaitsApproval && t('frame.awaitsApproval')].filter(Boolean).join(' ');
-  return { 'set-cookie': cookie(visit, Buffer.from(text).toString('base64url'), 60) };
+  return { 'set-cookie': cookie(visit, text) };
 }
 
 export function doneIn({ headers }: Request): string | undefined {
@@ -24,5 +24,11 @@ export function doneIn({ headers }: Request): string | undefined {
 /** The sentence is shown once. */
 export function forgettingDone(visit: MemberVisit, page: Response): Response {
   if (visit.done) page.headers.append('set-cookie', cookie(visit, '', 0));
+  return page;
+}
+
+/** While a page has to wait, the sentence stays for it. */
+export function keepingDone(visit: Visit, page: Response): Response {
+  if (visit.done) page.headers.append('set-cookie', cookie(visit, visit.done));
   return page;
 }

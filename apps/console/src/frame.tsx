@@ -22,6 +22,8 @@ export interface PageContent {
   readonly file?: { readonly name: string; readonly extension: string; readonly text: string } | undefined;
   /** Shown on a large screen for a room: without the frame, and refreshed every ten seconds. */
   readonly isForWall?: boolean;
+  /** The seconds after which the browser loads the page again. Only for a page in which nothing is typed. */
+  readonly reloadAfter?: number | undefined;
 }
 
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
@@ -121,5 +123,7 @@ export function renderPage(visit: Visit, content: PageContent): Response {
       <Page visit={visit} {...content} />
     </VisitContext.Provider>,
   );
-  return new Response(`<!doctype html>${page}`, { status: content.status ?? 200, headers });
+  const { status = 200, reloadAfter } = content;
+  const refresh = reloadAfter === undefined ? {} : { refresh: `${reloadAfter}` };
+  return new Response(`<!doctype html>${page}`, { status, headers: { ...headers, ...refresh } });
 }

@@ -1,5 +1,6 @@
 import type { Server, Answer, Asker } from '@jointly/console-contract';
 import { frame } from './api/frame';
+import { unavailableBy } from './api/unavailable';
 import { guardWithheld } from './api/withheld';
 import { Formatter } from './texts/formatter';
 import { QueryFailed, type MemberVisit, type Visit } from './visit';
@@ -54,10 +55,10 @@ const whoIn = (answer: Answer): MemberVisit['who'] =>
     ? answer.data
     : dataOf(answer)) as MemberVisit['who'];
 
-/** @throws QueryFailed if the API answered any error, since no page is shown with missing parts */
+/** @throws Unavailable or QueryFailed if the API answered any error, since no page is shown with missing parts */
 function dataOf(answer: Answer): object {
   const { data, errors } = answer;
-  if (!data || errors) throw new QueryFailed(errors);
+  if (!data || errors) throw unavailableBy(errors) ?? new QueryFailed(errors);
   guardWithheld(answer);
   return data;
 }

@@ -2,6 +2,7 @@
 import { findLanguage, translatorFor } from '@jointly/languages';
 import { routeOf, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
 import { downloadResponse, fileResponse, formats, type Format, type Table } from './download';
+import { asUnavailable } from './api/unavailable';
 import { Withheld } from './api/withheld';
 import { brokenForm, textIn } from './form-text';
 import { renderPage, type PageContent } from './frame';
@@ -26,6 +27,7 @@ import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './mark';
 import { bidReminder, codeMessage, messageOf } from './messages';
 import { choosingLanguage, notingLanguage } from './chosen-language';
+import { waitingPage } from './waiting';
 
 export const consoleApp: ConsoleApp = { respond, markPage, messageOf, codeMessage, bidReminder };
 
@@ -33,11 +35,16 @@ export const consoleApp: ConsoleApp = { respond, markPage, messageOf, codeMessag
 export async function respond(request: Request, server: Server): Promise<Response> {
   const address = new URL(request.url);
   const chosenLanguage = findLanguage(address.searchParams.get('language'));
-  if (chosenLanguage) return choosingLanguage(request, server, chosenLanguage);
   const t = translatorFor(languageOf(request.headers));
   const visit = { address, t, format: new Formatter(t.locale, 'UTC', server.now) };
   const { name, rest } = routeOf(address.pathname);
-  return handlers[name]({ request, server, visit }, rest);
+  try {
+    if (chosenLanguage) return await choosingLanguage(request, server, chosenLanguage);
+    return await handlers[name]({ request, server, visit }, rest);
+  } catch (error) {
+    const unavailable = asUnavailable(error);
+    return waitingPage({ ...visit, form: await formOf(request), done: doneIn(request) }, unavailable);
+  }
 }
 
 interface Call {
@@ -72,13 +79,18 @@ async function signingIn({ request, server, visit }: Call, [code]: readonly stri
   return code ? enterByLink(visit, request.headers.get('cookie'), code) : firstPage(visit, server.messages);
 }
 
+/** The body of a request can be read only once. */
+const forms = new WeakMap<Request, FormData>();
+
 /** Undefined if no form was sent. */
 async function formOf(request: Request): Promise<FormData | undefined> {
   if (request.method !== 'POST') return undefined;
+  if (forms.has(request)) return forms.get(request);
   const form = await request.formData().catch(() => {
     throw brokenForm();
   });
-  return withAllSelected(form);
+  forms.set(request, withAllSelected(form));
+  return forms.get(request);
 }
 
 async function pageOfAssociation(request: Request, server: Server, visit: Visit, association: string, path: string[]) {
@@ -99,15 +111,22 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
     return sentTo(textIn(form, 'then') || member.linkTo(...path), sayingDone(member, form, sent.awaitsApproval));
   const refused = sent && !secret ? { form: form!, reasons: sent.reasons } : undefined;
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
-  const viewer = sent ? await memberOf(server, visit, association) : member;
+  const viewer = sent ? await memberOf(server, visit, association).catch(asBefore(member)) : member;
   const shown = { ...(await withNavigation(viewer, request, server)), form, refused, secret, done: doneIn(request) };
-  const page = await pageAt(path, shown, request).catch((error: unknown) => {
-    if (!(error instanceof Withheld)) throw error;
+  try {
+    return forgettingDone(shown, await pageAt(path, shown, request));
+  } catch (error) {
+    if (!(error instanceof Withheld)) return waitingPage(shown, asUnavailable(error));
     const title = member.t('frame.withheld');
-    return renderPage(shown, { title, body: <h1>{title}</h1>, status: 403 });
-  });
-  return forgettingDone(shown, page);
+    return forgettingDone(shown, renderPage(shown, { title, body: <h1>{title}</h1>, status: 403 }));
+  }
 }
+
+/** What became of a form is told even if the person can't be loaded again now. */
+const asBefore = (member: MemberVisit) => (error: unknown) => {
+  asUnavailable(error);
+  return member;
+};
 
 async function withNavigation(member: MemberVisit, request: Request, server: Server): Promise<MemberVisit> {
   if (!takesPart(member)) return member;
@@ -120,7 +139,7 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
   return { ...viewer, sections, taskCount };
 }
 
-/** @throws Withheld */
+/** @throws Withheld, Unavailable */
 async function pageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const [name = 'home', ...rest] = path;
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;

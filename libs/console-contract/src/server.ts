@@ -13,6 +13,7 @@ export interface Refusal extends Sentence {
 
 export interface ApiError {
   readonly message: string;
+  readonly path?: readonly (string | number)[];
   readonly extensions?: Readonly<Record<string, unknown>>;
 }
 

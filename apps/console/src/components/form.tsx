@@ -2,6 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../api/mutations';
+import { leavesOutcomeOpen } from '../api/unavailable';
+import { textIn } from '../form-text';
 import { VisitContext, useVisit, type Visit } from '../visit';
 import { ReasonField } from './fields';
 import { LinkButton, Row } from './layout';
@@ -34,11 +36,18 @@ export function MutationForm({ mutation, values = {}, then, done, children, ...p
   const visitOfThisForm = isRefused(visit, { mutation, values }) ? visit : { ...visit, refused: undefined };
   return (
     <form method="post" encType="multipart/form-data" {...props}>
-      <Hidden values={{ do: mutation, idempotencyKey: randomUUID(), then, 'notice.done': done, ...values }} />
+      <Hidden
+        values={{ do: mutation, idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, ...values }}
+      />
       <VisitContext.Provider value={visitOfThisForm}>{children}</VisitContext.Provider>
     </form>
   );
 }
+
+/** A form that may have been saved in spite of a fault keeps its key, so that sending it again saves nothing twice. */
+const keyFor = ({ refused }: Visit): string =>
+  (refused?.reasons.some(({ code }) => leavesOutcomeOpen(code)) && textIn(refused.form, 'idempotencyKey')) ||
+  randomUUID();
 
 export const Hidden = ({ values = {} }: Pick<MutationFormProps, 'values'>) =>
   Object.entries(values).map(([name, value]) => value !== undefined && <input type="hidden" {...{ name, value }} />);

@@ -57,7 +57,9 @@ export async function serverFor(
       const holder = holderOfSession(who);
       const { association } = who;
       const context = { holder, correlationId: request.id, association, atLeast: cookies.written, isPage: true };
-      return (await reply.graphql(document, context, variables)) as Answer;
+      const answer = (await reply.graphql(document, context, variables)) as Answer;
+      cookies.noteErrors(answer.errors);
+      return answer;
     };
   const ask = askAs(grant);
   return {
@@ -87,7 +89,7 @@ export async function serverFor(
   };
 }
 
-/** For this many seconds after a write, answers wait until they include it. After that, all read models contain it. */
+/** For this many seconds after a write, answers wait until they include it. While read models lag, that time begins anew. */
 const freshSeconds = 60;
 
 /** The cookies of a browser in one association: its session, and how far it has written. */
@@ -110,6 +112,14 @@ class Cookies {
   noteWrite(consistencyToken: string): void {
     this.written = consistencyToken;
     this.reply.setCookie('written', consistencyToken, { ...this.options, maxAge: freshSeconds });
+  }
+
+  /** A fault names what was recorded before it. While read models lag, the browser must not forget what it wrote. */
+  noteErrors(errors: Answer['errors'] = []): void {
+    for (const { extensions: { code, consistencyToken } = {} } of errors) {
+      if (typeof consistencyToken === 'string') this.noteWrite(consistencyToken);
+      else if (code === 'PROJECTION_BEHIND' && this.written) this.noteWrite(this.written);
+    }
   }
 
   remember(id: string, session: string): void {

@@ -1,6 +1,7 @@
 // The entries of the navigation, and which of them an association uses.
-import type { Server } from '@jointly/console-contract';
+import type { Answer, Server } from '@jointly/console-contract';
 import { graphql } from '../../api/graphql';
+import { unavailableBy } from '../../api/unavailable';
 import { isOnlyAuditor, keepsBooks, mayAudit, seesMoney, type MemberVisit } from '../../visit';
 import type { Section } from './section';
 
@@ -87,9 +88,13 @@ const all: readonly Entry[] = [
 export async function sectionsFor(visit: MemberVisit, server: Server, pages: readonly string[]): Promise<Section[]> {
   const isAuditor = Boolean(visit.who.me?.roles.includes('AUDITOR'));
   // A list that the viewer may not see is null, and must not keep the page from being shown.
-  const { data } = isOnlyAuditor(visit) ? { data: {} } : await server.ask(document as unknown as string);
+  const { data, errors = [] }: Answer = isOnlyAuditor(visit)
+    ? { data: {} }
+    : await server.ask(document as unknown as string);
   const isFull = isAuditor && (await visit.query(permitDocument, {})).auditAccess?.isFull === true;
-  const lists = (data ?? {}) as Lists;
+  // A list whose read model is late is not known, and keeps its entry.
+  const late = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
+  const lists: Lists = Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !late.includes(page)));
   const isEmpty = (page: string) => lists[page]?.nodes.length === 0;
   // An association that has done nothing yet is offered order rounds, with which most begin.
   const isNew = all.every(({ page, group }) => group !== 'actions' || !lists[page]?.nodes.length);

@@ -1,0 +1,37 @@
+// Faults of the server that are not about what was asked, so that the same request may work later.
+import type { ApiError } from '@jointly/console-contract';
+
+const codes: readonly unknown[] = ['PROJECTION_BEHIND', 'PROJECTION_FAULTED', 'OVERLOADED', 'UNAVAILABLE'];
+
+/** After such a fault, a form may be saved in whole or in part. */
+export const leavesOutcomeOpen = (code: string): boolean => codes.includes(code) || code === 'INTERNAL';
+
+/** The server can't answer now. */
+export class Unavailable extends Error {
+  constructor(
+    /** Whether only a read model is late, which passes by itself. */
+    readonly isLate: boolean,
+    /** Set while a read model is being prepared: how much of that is done. */
+    readonly percent?: number,
+  ) {
+    super('The server can’t answer now.');
+  }
+}
+
+/** Of several late read models, the one with the most left to do counts. */
+export function unavailableBy(errors: readonly ApiError[] = []): Unavailable | undefined {
+  const faults = errors.map(({ extensions = {} }) => extensions).filter(({ code }) => codes.includes(code));
+  if (faults.length === 0) return undefined;
+  const percents = faults.map(({ percent }) => percent).filter((percent) => typeof percent === 'number');
+  const isLate = faults.every(({ code }) => code === 'PROJECTION_BEHIND');
+  return new Unavailable(isLate, isLate && percents.length > 0 ? Math.min(...percents) : undefined);
+}
+
+/** What is read without a query, such as the codes to sign in, throws the error of its read model. @throws all others */
+export function asUnavailable(error: unknown): Unavailable {
+  if (error instanceof Unavailable) return error;
+  const { name, percent } = error as Error & { readonly percent?: number };
+  if (name === 'ProjectionBehind' || name === 'ProjectionFaulted')
+    return new Unavailable(name === 'ProjectionBehind', percent);
+  throw error;
+}

@@ -1,0 +1,68 @@
+// Stands in for a page that the server can't show yet.
+import type { Unavailable } from './api/unavailable';
+import { Card, LongTextField, Meter, Notice, PageHeader, Row, Stack } from './components';
+import { keepingDone } from './done';
+import { renderPage } from './frame';
+import { useVisit, type Visit } from './visit';
+
+const reloadSeconds = 5;
+
+/** What was sent to the page. A form that has made a `secret` is done. */
+interface Sent {
+  readonly form?: FormData | undefined;
+  readonly secret?: string | undefined;
+}
+
+export function waitingPage(visit: Visit & Sent, { isLate, percent }: Unavailable): Response {
+  const { t, format, form, secret } = visit;
+  const reason = !isLate ? 'unavailable' : percent === undefined ? 'updating' : 'preparing';
+  const title = t(`waiting.${reason}.title`);
+  const reloads = isLate && !form;
+  const body = (
+    <>
+      <PageHeader title={title} />
+      <Card>
+        <Stack>
+          <p>{t(`waiting.${reason}.text`)}</p>
+          {percent !== undefined && (
+            <Stack isTight>
+              <Meter value={percent} of={100} />
+              <p>{t('waiting.progress', { share: format.percent(percent / 100) })}</p>
+            </Stack>
+          )}
+          {reloads && <p>{t('waiting.reloads')}</p>}
+          {secret && (
+            <LongTextField name="secret" label={t('keys.secret.label')} hint={t('keys.secret.hint')} value={secret} />
+          )}
+          {form && !secret && <SendAgain form={form} />}
+        </Stack>
+      </Card>
+    </>
+  );
+  const content = { title, body, status: 503, isNarrow: true, ...(reloads && { reloadAfter: reloadSeconds }) };
+  return keepingDone(visit, renderPage(visit, content));
+}
+
+/**
+ * The form as it was sent, with its key, so that nothing is saved twice. A page can't hold files, but the browser sends
+ * them again when it reloads. With scripts, the form itself stays on the screen.
+ */
+function SendAgain({ form }: { readonly form: FormData }) {
+  const { t } = useVisit();
+  const hasFiles = [...form.values()].some((value) => typeof value !== 'string' && value.size > 0);
+  return (
+    <form id="again" method="post" encType="multipart/form-data" class="form">
+      <Notice tone="wait" role="alert">
+        {t('waiting.sendAgainSoon')}
+      </Notice>
+      {[...form].map(([name, value]) => typeof value === 'string' && <input type="hidden" {...{ name, value }} />)}
+      {hasFiles ? (
+        <p>{t('waiting.reloadToSend')}</p>
+      ) : (
+        <Row>
+          <button class="primary">{t('waiting.sendAgain')}</button>
+        </Row>
+      )}
+    </form>
+  );
+}
