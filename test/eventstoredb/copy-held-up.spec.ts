@@ -1,3 +1,4 @@
+import { LogStopped } from '@jointly/event-store';
 import { allOf, deliveredAfter, exampleAppend, kaffa, linseed, sesame } from '../contract/example-events';
 import { Nodes, until } from './nodes';
 import { startStandIn, type StandIn } from './stand-in/stand-in';
@@ -22,7 +23,7 @@ describe('whoever reads a log from its copy', () => {
       { id: 'a', type: 'T', contentType: 'application/json', data: Buffer.from('{}'), metadata: new Uint8Array() },
     ]);
     await until(() => log.status().state === 'stopped');
-    await log.append(exampleAppend(linseed));
+    await expect(log.append(exampleAppend(linseed))).rejects.toThrow(LogStopped);
     const why = /has stopped: Event 1 of bulkPurchase-kaffa\.sesame is not one of this log/;
     await expect(deliveredAfter(log)).rejects.toThrow(why);
     await expect(allOf(log.readAssociation(kaffa))).rejects.toThrow(why);

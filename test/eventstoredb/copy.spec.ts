@@ -1,3 +1,5 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { leafBody } from '@jointly/kernel';
 import {
   LogLocked,
@@ -74,16 +76,19 @@ describe('the copy', () => {
     expect((await deliveredAfter(again)).events).toHaveLength(3);
   });
 
-  test('is made again where the server was restored to an earlier state', async () => {
+  test('stays as it is where the server has lost its last events, and is moved aside once the restore is recorded', async () => {
     const directory = newDirectory();
     const log = await open({ directory });
     await log.append(exampleAppend(sesame, noStream, 3));
     await deliveredAfter(log);
     await log.close();
-    standIn.log.records.splice(-2);
-    standIn.log.streams.get(sesame)!.splice(-2);
-    const again = await open({ directory });
+    const tree = treeIn(directory);
+    standIn.log.restoreTo(standIn.log.records.length - 2);
+    await expect(open({ directory })).rejects.toThrow(/ 2 events are only in this server’s copy/);
+    const again = await open({ directory, restored: true });
     expect((await deliveredAfter(again)).events).toHaveLength(1);
+    const aside = readdirSync(directory).filter((name) => name.startsWith('before-'));
+    expect(aside.map((name) => treeIn(join(directory, name)))).toEqual([tree]);
   });
 
   test('never takes the place of a log', async () => {

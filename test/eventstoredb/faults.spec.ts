@@ -201,9 +201,9 @@ describe('the client survives', () => {
     );
     const elsewhere = await mkdtemp(join(tmpdir(), 'jointly-faults-'));
     const url = `esdb+discover://127.0.0.1:${standIn.port}?tls=false`;
-    const times = { callTimeout: 300, patience: 1_500 };
-    const opening = RemoteNode.open({ url, clock: 'controlled', directory: elsewhere, ...times });
-    await expect(opening).rejects.toThrow('LogUnreachable');
+    const other = await RemoteNode.open({ url, clock: 'controlled', directory: elsewhere });
+    expect(other.alive).toBe(true);
+    await other.close();
     await rm(elsewhere, { recursive: true });
   });
 

@@ -66,7 +66,7 @@ describe('an acknowledged event that the feed leaves out', () => {
     await log.append(exampleAppend(linseed));
     await late;
     await until(() => log.status().state === 'stopped');
-    expect(log.status().error).toMatch(/lacks revision 0 of bulkPurchase-kaffa\.sesame.*delete log-copy\//);
+    expect(log.status().error).toMatch(/lacks revision 0 of bulkPurchase-kaffa\.sesame.*move log-copy\//);
     await log.close();
     const again = await open({ directory });
     expect(await read(again)).toEqual(written());

@@ -92,16 +92,9 @@ describe('An operator who moves a log at the command line', () => {
     const wrappedKeys = (): number =>
       standIn.log.records.filter(({ data }) => Buffer.from(data).includes('"wrapped":"')).length;
     const before = wrappedKeys();
-    standIn.faults.scavenging = true;
-    const { code, err: whyNot } = await jointly(standIn.url, 'scavenge');
-    expect({ code, whyNot }).toEqual({
-      code: 1,
-      whyNot: expect.stringMatching(/^jointly: Another scavenge is running on 1 of 1 nodes.* Run this again/) as string,
-    });
-    standIn.faults.scavenging = false;
     const { out, err } = await jointly(standIn.url, 'scavenge');
     expect({ out, err }).toEqual({
-      out: expect.stringMatching(/^A scavenge has started on each node of the address \(1\)/) as string,
+      out: expect.stringMatching(/No node has the keys of erased people/) as string,
       err: '',
     });
     expect(wrappedKeys()).toBe(before - 1);

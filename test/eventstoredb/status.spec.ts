@@ -1,5 +1,4 @@
 import { renameSync } from 'node:fs';
-import { UUID } from '@eventstore/db-client/generated/shared_pb';
 import Database from 'better-sqlite3';
 import { noStream, type EventStoreDbOptions, type LogStatus } from '@jointly/event-store';
 import { deliveredAfter, exampleAppend, sesame } from '../contract/example-events';
@@ -79,7 +78,7 @@ describe('the status of a copy', () => {
     standIn.log.restoreTo(standIn.log.records.length - 2);
     await standIn.restart();
     await until(() => stateOf(log) === 'stopped');
-    expect(log.status().error).toMatch(/is damaged.*delete log-copy\//);
+    expect(log.status().error).toMatch(/may have been restored.* 2 events are only in .*Keep log-copy\//);
     expect(mended).toEqual([]);
   });
 
@@ -112,24 +111,16 @@ describe('the status of a copy', () => {
   });
 
   test('it counts the clients that die one after the other, and calls nothing mended before one of them gets further', async () => {
-    const other = await startStandIn({ log: standIn.log });
-    const both = [standIn, other];
-    const url = `esdb://${both.map(({ port }) => `127.0.0.1:${port}`).join(',')}?tls=false`;
-    const log = await nodes.open(standIn, { url, onMended: (what) => mended.push(what) });
+    const log = await open();
     await until(() => stateOf(log) === 'running');
-    const good = standIn.instanceId;
-    const deadly = new UUID.Structured().setMostSignificantBits('-1').setLeastSignificantBits('-1');
-    for (const node of both) node.instanceId = new UUID().setStructured(deadly);
-    await Promise.all(both.map((node) => node.restart()));
+    standIn.faults.onRead('not leader, unexplained', 6);
     await until(() => log.status().failedAttempts >= 5);
     expect(log.status()).toMatchObject({
       state: 'retrying',
       error: expect.stringMatching(/client died/) as string,
     });
     expect(mended).toEqual([]);
-    for (const node of both) node.instanceId = good;
     await until(() => stateOf(log) === 'running');
     expect(mended).toEqual([expect.stringMatching(/client died/)]);
-    other.stop();
   });
 });

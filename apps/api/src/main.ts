@@ -24,6 +24,7 @@ const mendable = new Set([
   'LogUnreachable',
   'LogRefused',
   'NotACopy',
+  'CopyStopped',
   'MasterKeyMissing',
   'KeysMissing',
   'OtherKeys',

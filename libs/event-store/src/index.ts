@@ -21,3 +21,4 @@ export { CopyStopped, ForeignEvent, InvalidEventStoreUrl, LogRefused, NotACopy }
 export { openSqliteSnapshotReader, openSqliteSnapshots, type OnSnapshotFault } from './snapshots/sqlite-snapshots';
 export { leafOf } from './executor/snapshots';
 export { verifyLog } from './sqlite/verify';
+export { holdLock } from './sqlite/log-file';

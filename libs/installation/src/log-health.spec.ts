@@ -26,8 +26,10 @@ describe('the health of the log', () => {
 
   it('is bad once the copy has stopped, and says why', async () => {
     const stopped: LogStatus = { ...held(1), state: 'stopped', error: 'The copy is damaged.' };
-    const probe = new LogProbe({ head: answering, status: () => stopped });
-    expect(await probe.check()).toMatchObject({ ready: false, state: 'stopped', error: 'The copy is damaged.' });
+    for (const head of [answering, () => Promise.reject(new Error('The log takes no more events.'))]) {
+      const probe = new LogProbe({ head, status: () => stopped });
+      expect(await probe.check()).toMatchObject({ ready: false, state: 'stopped', error: 'The copy is damaged.' });
+    }
   });
 
   it('is bad if the log does not answer in time, and includes the status of the copy', async () => {

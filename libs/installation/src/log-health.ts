@@ -21,7 +21,7 @@ export class LogProbe {
     const silence = await this.whyNoAnswer();
     const { state, failedAttempts, error, ...status } = this.log.status();
     const lag = lagOf({ state, ...status });
-    if (silence !== undefined)
+    if (silence !== undefined && state !== 'stopped')
       return { ready: false, state: 'retrying', lag, error: [silence, error].filter(Boolean).join(' ') };
     const ready = state !== 'stopped' && failedAttempts < roundsTolerated;
     return { ready, state, lag, ...(error !== undefined && { error }) };

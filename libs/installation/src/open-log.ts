@@ -31,7 +31,7 @@ export interface OpenLog {
  * empty one would hide its loss.
  * @param firstData returns the data with which a new server starts, if the servers on this log share any
  * @throws LogLocked, LogMissing, ClockMismatch, UnknownLogFormat, InvalidEventStoreUrl, LogUnreachable, LogRefused,
- * NotACopy, and the errors of openKeys and openSharedKeys
+ * NotACopy, CopyStopped, and the errors of openKeys and openSharedKeys
  */
 export async function openLog(
   { eventStoreUrl: url, dataDir, clock, masterKey: given }: InstallationSettings,
@@ -48,6 +48,7 @@ export async function openLog(
   }
   const directory = join(dataDir, 'log-copy');
   const onMended = (what: string): void => log.warn({ what }, 'the copy of the event log was repaired');
+  const onDenied = (advice: string): void => log.error({ advice }, 'the database denies this server access');
   const beforeCopy: Parameters<typeof openSharedLog>[0]['beforeCopy'] = async (remoteLog, keys) => {
     try {
       if (await firstData(keys)?.take(remoteLog)) log.info('this server starts with data that another one has shared');
@@ -55,7 +56,10 @@ export async function openLog(
       log.warn({ err }, 'the data that another server has shared can’t be used; the log is read from the beginning');
     }
   };
-  const opened = await openSharedLog({ url, directory, onMended, eventTypes, beforeCopy, ...options }, keyPlace);
+  const opened = await openSharedLog(
+    { url, directory, onMended, onDenied, eventTypes, beforeCopy, ...options },
+    keyPlace,
+  );
   return { ...opened, directory };
 }
 

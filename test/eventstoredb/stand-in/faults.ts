@@ -11,7 +11,7 @@ export type AppendFault =
   | 'stall after commit';
 
 /** What befalls a read or the start of a subscription. */
-export type ReadFault = 'refuse' | 'stall' | 'cut half way' | 'deny';
+export type ReadFault = 'refuse' | 'stall' | 'cut half way' | 'deny' | 'not leader, unexplained';
 
 /** How running subscriptions end. */
 export type Cut = 'unavailable' | 'cancelled' | 'too slow' | 'ended without a word';
@@ -32,8 +32,10 @@ export class Faults {
   withhold = 0;
   /** At the live switch a subscription is told a checkpoint behind every end, whatever it has sent. */
   brokenCheckpoint = false;
-  /** Another scavenge is running, so a new one does not start. */
-  scavenging = false;
+  /** The user is denied everything: for some seconds after a node's start, or for ever if rights are missing. */
+  denying = false;
+  /** The node's process hangs: its connections stay open, and no call is answered. */
+  hanging = false;
   /** Another node was elected: this one refuses what asks for the leader, and names that one. */
   leaderIsNow: { readonly port: number } | undefined;
   private readonly appends: AppendFault[] = [];
@@ -83,6 +85,9 @@ export function grpcError(
 export const unavailable = (): ServiceError => grpcError(status.UNAVAILABLE, 'Server Is Not Ready');
 
 export const unauthenticated = (): ServiceError => grpcError(status.UNAUTHENTICATED, 'Unauthenticated');
+
+export const accessDenied = (): ServiceError =>
+  grpcError(status.PERMISSION_DENIED, 'Access Denied', { exception: 'access-denied' });
 
 export const notLeader = (leader?: { host: string; port: number }): ServiceError =>
   grpcError(status.NOT_FOUND, 'Leader info available', {

@@ -65,8 +65,8 @@ export class StandInLog {
   }
 
   /** A system event, such as statistics, that no client of ours asked for. */
-  writeSystemEvent(stream = '$stats-127.0.0.1:2113'): void {
-    this.write(stream, [systemEvent('$statsCollected')]);
+  writeSystemEvent(stream = '$stats-127.0.0.1:2113', type = '$statsCollected', data = {}): void {
+    this.write(stream, [systemEvent(type, data)]);
   }
 
   /** As many as a server that others use, or one that runs for long, comes to. */
@@ -81,15 +81,15 @@ export class StandInLog {
     for (const [stream, records] of this.streams) if (records.length === 0) this.streams.delete(stream);
   }
 
-  /** The first revision of a stream that its metadata leaves. */
-  truncatedBefore(stream: string): number {
-    const metadata = this.streams.get(`$$${stream}`)?.at(-1);
+  /** The first revision of a stream that its metadata leaves, as it was before a position. */
+  truncatedBefore(stream: string, asOf = this.end): number {
+    const metadata = this.streams.get(`$$${stream}`)?.findLast(({ position }) => position < asOf);
     return metadata ? ((JSON.parse(Buffer.from(metadata.data).toString()) as { $tb?: number }).$tb ?? 0) : 0;
   }
 
-  /** Deletes for good what streams' metadata hides. */
-  scavenge(): void {
-    const isKept = ({ stream, revision }: LogRecord): boolean => revision >= this.truncatedBefore(stream);
+  /** Deletes for good what streams' metadata hid before a position. */
+  scavenge(asOf = this.end): void {
+    const isKept = ({ stream, revision }: LogRecord): boolean => revision >= this.truncatedBefore(stream, asOf);
     this.records.splice(0, Infinity, ...this.records.filter(isKept));
     for (const records of this.streams.values())
       for (const [at, record] of records.entries()) if (!isKept(record)) records[at] = { ...record, data: Buffer.of() };
@@ -149,7 +149,7 @@ export class StandInLog {
   }
 }
 
-function systemEvent(type: string): Proposed {
-  const data = Buffer.from('{}');
+function systemEvent(type: string, content = {}): Proposed {
+  const data = Buffer.from(JSON.stringify(content));
   return { id: crypto.randomUUID(), type, contentType: 'application/json', data, metadata: new Uint8Array() };
 }

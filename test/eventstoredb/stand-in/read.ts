@@ -1,6 +1,6 @@
 import { status } from '@grpc/grpc-js';
 import { ReadReq } from '@eventstore/db-client/generated/streams_pb';
-import { grpcError, unauthenticated, unavailable } from './faults';
+import { grpcError, notLeader, unauthenticated, unavailable } from './faults';
 import type { LogRecord } from './log';
 import { eventResponse, nameOf, notFoundResponse, streamDeleted } from './messages';
 import type { Node, ReadCall } from './node';
@@ -32,6 +32,7 @@ function read(node: Node, call: ReadCall): void {
   if (fault === 'stall') return;
   if (fault === 'refuse') throw unavailable();
   if (fault === 'deny') throw unauthenticated();
+  if (fault === 'not leader, unexplained') throw notLeader();
   const backwards = options.getReadDirection() === ReadReq.Options.ReadDirection.BACKWARDS;
   const count = Number(options.getCount());
   const records = options.hasAll() ? ofAll(node, options, backwards, count) : ofStream(node, options, backwards);

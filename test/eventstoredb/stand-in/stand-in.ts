@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { GossipService } from '@eventstore/db-client/generated/gossip_grpc_pb';
 import { ClusterInfo, EndPoint, MemberInfo } from '@eventstore/db-client/generated/gossip_pb';
 import { OperationsService } from '@eventstore/db-client/generated/operations_grpc_pb';
-import { ScavengeResp } from '@eventstore/db-client/generated/operations_pb';
+import type { ScavengeResp } from '@eventstore/db-client/generated/operations_pb';
 import { ServerFeaturesService } from '@eventstore/db-client/generated/serverfeatures_grpc_pb';
 import { SupportedMethod, SupportedMethods } from '@eventstore/db-client/generated/serverfeatures_pb';
 import { UUID } from '@eventstore/db-client/generated/shared_pb';
@@ -13,15 +13,18 @@ import {
   ServerCredentials,
   type sendUnaryData,
   type ServerUnaryCall,
+  type ServiceDefinition,
   type ServiceError,
+  type UntypedHandleCall,
 } from '@grpc/grpc-js';
 import { freePort } from '../../journeys/free-port';
 import { handleAppend } from './append';
 import { handleBatchAppend } from './batch-append';
-import { Faults, notLeader, unauthenticated, type Cut } from './faults';
+import { accessDenied, Faults, notLeader, unauthenticated, unavailable, type Cut } from './faults';
 import { StandInLog } from './log';
 import type { Node, Subscriber, Version } from './node';
 import { handleRead } from './read';
+import { Scavenger } from './scavenger';
 
 export interface StandInOptions {
   /** Whose habits it has where versions differ. */
@@ -39,7 +42,8 @@ const otherOperations = Object.keys(OperationsService).filter((name) => name !==
 /** Nodes of one log; the one that leads is the only one that takes appends. */
 export interface Cluster {
   readonly nodes: readonly StandIn[];
-  leader: StandIn;
+  /** None during an election. */
+  leader: StandIn | undefined;
 }
 
 /**
@@ -49,6 +53,7 @@ export interface Cluster {
 export class StandIn implements Node {
   readonly log: StandInLog;
   readonly faults = new Faults();
+  readonly scavenger: Scavenger;
   readonly subscriptions = new Set<Subscriber>();
   /** The identity that gossip tells, for tests of what a client makes of it. */
   instanceId: UUID = new UUID().setString(randomUUID());
@@ -61,6 +66,11 @@ export class StandIn implements Node {
 
   constructor(private readonly options: StandInOptions) {
     this.log = options.log ?? new StandInLog();
+    // The nodes share one log, so it keeps what the disk of any of them keeps.
+    this.scavenger = new Scavenger(this.log, () => {
+      const reached = this.cluster.nodes.map(({ scavenger }) => scavenger.completed?.position ?? 0n);
+      this.log.scavenge(reached.reduce((one, other) => (one < other ? one : other)));
+    });
   }
 
   get version(): Version {
@@ -77,14 +87,19 @@ export class StandIn implements Node {
     const unused = (): never => {
       throw new Error('The stand-in does not know this call.');
     };
-    server.addService(StreamsService, {
+    const serve = (service: ServiceDefinition, methods: Record<string, UntypedHandleCall>): void =>
+      server.addService(
+        service,
+        unless(() => this.faults.hanging, methods),
+      );
+    serve(StreamsService, {
       append: (...call: Parameters<typeof append>) => (this.calls.append++, append(...call)),
       batchAppend: (...call: Parameters<typeof batchAppend>) => (this.calls.batchAppend++, batchAppend(...call)),
       read: (...call: Parameters<typeof read>) => (this.calls.read++, read(...call)),
       delete: unused,
       tombstone: unused,
     });
-    server.addService(ServerFeaturesService, {
+    serve(ServerFeaturesService, {
       getSupportedMethods: (
         call: ServerUnaryCall<unknown, SupportedMethods>,
         answer: sendUnaryData<SupportedMethods>,
@@ -96,18 +111,15 @@ export class StandIn implements Node {
         answer(null, supportedMethods(this.version));
       },
     });
-    server.addService(OperationsService, {
+    serve(OperationsService, {
       startScavenge: ({ metadata }: { metadata: Metadata }, answer: sendUnaryData<ScavengeResp>) => {
         const refused = this.refuses(metadata);
         if (refused) return answer(refused);
-        if (this.faults.scavenging)
-          return answer(null, new ScavengeResp().setScavengeResult(ScavengeResp.ScavengeResult.INPROGRESS));
-        this.log.scavenge();
-        answer(null, new ScavengeResp().setScavengeId(randomUUID()));
+        answer(null, this.scavenger.start());
       },
       ...Object.fromEntries(otherOperations.map((name) => [name, unused])),
     });
-    server.addService(GossipService, {
+    serve(GossipService, {
       read: (_: unknown, answer: sendUnaryData<ClusterInfo>) => {
         this.calls.gossip++;
         answer(null, this.clusterInfo());
@@ -131,12 +143,21 @@ export class StandIn implements Node {
     await this.start();
   }
 
+  /** Stopped, put back to its first records as from a backup, and started again. */
+  async restore(records: number): Promise<void> {
+    this.stop();
+    this.log.restoreTo(records);
+    await this.start();
+  }
+
   cutSubscriptions(cut: Cut): void {
     for (const subscription of [...this.subscriptions]) subscription.cut(cut);
   }
 
   refuses(metadata: Metadata): ServiceError | undefined {
+    if (this.faults.denying) return accessDenied();
     const leader = this.faults.leaderIsNow ?? this.cluster.leader;
+    if (!leader) return unavailable();
     if (leader !== this && metadata.get('requires-leader')[0] === 'true')
       return notLeader({ host: '127.0.0.1', port: leader.port });
     if (this.options.login === undefined) return undefined;
@@ -158,6 +179,15 @@ export class StandIn implements Node {
       .setHttpEndPoint(new EndPoint().setAddress('127.0.0.1').setPort(this.port));
   }
 }
+
+/** The same methods, which leave a call unanswered while `isSilent`. */
+const unless = (isSilent: () => boolean, methods: Record<string, UntypedHandleCall>) =>
+  Object.fromEntries(
+    Object.entries(methods).map(([name, method]) => [
+      name,
+      (...call: unknown[]): void => void (isSilent() || Reflect.apply(method, undefined, call)),
+    ]),
+  );
 
 function listen(server: Server, port: number, { tls }: StandInOptions): Promise<number> {
   const credentials = tls
@@ -193,4 +223,15 @@ export async function startStandIn(options: StandInOptions = {}): Promise<StandI
   started.push(standIn);
   await standIn.start();
   return standIn;
+}
+
+/** Three nodes of one log, of which the first leads, and the address that names them all. */
+export async function startCluster() {
+  const first = await startStandIn();
+  const nodes = [first, await startStandIn({ log: first.log }), await startStandIn({ log: first.log })] as const;
+  const url = `esdb://${nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')}?tls=false`;
+  const stop = (): void => nodes.forEach((node) => node.stop());
+  const cluster = { nodes, leader: first as Cluster['leader'], url, log: first.log, stop };
+  for (const node of nodes) node.cluster = cluster;
+  return cluster;
 }

@@ -65,7 +65,8 @@ export class Subscription {
     const { log } = this.node;
     while (!this.ended) {
       const record = log.records[log.indexAfter(this.last)];
-      if (this.node.faults.silence || (!record && this.caughtUp)) {
+      const { silence, hanging } = this.node.faults;
+      if (silence || hanging || (!record && this.caughtUp)) {
         await once(log.changes, 'appended');
         continue;
       }

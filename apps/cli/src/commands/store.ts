@@ -1,7 +1,8 @@
 import { Command } from 'commander';
 import { dataDirectory, eventStoreUrl } from '../options';
-import { backup, restore, restored, scavenge, verify } from '../store/backup';
+import { backup, restore, restored, verify } from '../store/backup';
 import { migrate } from '../store/migrate';
+import { scavenge } from '../store/scavenge';
 
 const defaultEnd = 'without it, JOINTLY_EVENT_STORE_URL';
 

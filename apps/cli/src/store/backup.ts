@@ -6,7 +6,6 @@ import {
   openEventStoreDb,
   restoreLog,
   announceRestore,
-  scavengeKeys,
   verifyLog,
   type LogSummary,
 } from '@jointly/event-store';
@@ -102,19 +101,6 @@ export async function restored({ dataDir, eventStoreUrl: url }: Options): Promis
     await log.close();
   }
   console.log(afterRestore);
-}
-
-/** Makes erasures final on the disks of EventStoreDB. Servers may run. */
-export async function scavenge({ eventStoreUrl: url }: Pick<Options, 'eventStoreUrl'>): Promise<void> {
-  if (url === embedded) throw new Failure('The log is in the data directory, where an erasure is final at once.');
-  const { nodes, busy } = await scavengeKeys(url);
-  if (busy > 0)
-    throw new Failure(
-      `Another scavenge is running on ${busy} of ${nodes} nodes and may leave keys of erased people on their disks. Run this again when it has ended.`,
-    );
-  console.log(
-    `A scavenge has started on each node of the address (${nodes}). Once all are complete, no disk has the keys of erased people.`,
-  );
 }
 
 const afterRestore =

@@ -5,7 +5,7 @@ import { record, type RecordedAppend } from '../record';
 import type { ClientThread } from './client-thread';
 import { CallFailed } from './errors';
 import type { EventStoreDbOptions } from './options';
-import { retryCall } from './retry-call';
+import { retryCall, type Patience } from './retry-call';
 import { Repeats } from './repeats';
 
 /**
@@ -26,7 +26,7 @@ export class Appends {
   constructor(
     head: Position,
     private readonly client: ClientThread,
-    private readonly limits: Required<Pick<EventStoreDbOptions, 'queueLimit' | 'patience'>>,
+    private readonly limits: Patience & Required<Pick<EventStoreDbOptions, 'queueLimit'>>,
   ) {
     this.repeats = new Repeats(head);
   }
@@ -34,6 +34,8 @@ export class Appends {
   /** See `EventStore.append`. */
   async append(append: Append): Promise<AppendResult> {
     if (this.closed) throw new LogStopped('it was closed');
+    // Nobody could read the result here, and the command may have been decided on a wrong copy.
+    if (this.client.status.state === 'stopped') throw new LogStopped('this server’s copy of it has stopped');
     if (this.inFlight.size >= this.limits.queueLimit || this.inFlightBytes >= queueBytes)
       throw new Overloaded(retryAfterMs);
     const recorded = record(append);
@@ -55,7 +57,7 @@ export class Appends {
   /** @param mark the newest position when the append was requested */
   private async write(append: RecordedAppend, mark: Position): Promise<AppendResult> {
     try {
-      return await retryCall(this.limits.patience, () => this.attempt(append, mark));
+      return await retryCall(this.limits, () => this.attempt(append, mark));
     } catch (fault) {
       throw fault instanceof CallFailed ? new OutcomeUnknown(append.stream, fault) : fault;
     }

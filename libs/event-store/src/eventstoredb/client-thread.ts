@@ -4,8 +4,8 @@ import { Worker } from 'node:worker_threads';
 import type { KeyRecord } from '@jointly/kernel';
 import { LogStopped } from '../errors';
 import { ChangeSignal } from '../follow';
-import { CallFailed, LogRefused } from './errors';
-import type { CallName, Calls, ClientStart, FromClient, ToClient } from './messages';
+import { CallDenied, CallFailed, CopyStopped, LogRefused } from './errors';
+import type { CallName, Calls, ClientStart, FaultKind, FromClient, ToClient } from './messages';
 import type { KeyTaker } from './options';
 import type { LogStatus } from '../status';
 import type { StatusListeners } from './status-record';
@@ -17,6 +17,13 @@ const firstPause = 50;
 const longestPause = 5_000;
 /** Milliseconds, long enough to start a thread on a busy machine. */
 const startTimeout = 30_000;
+
+const faults: Record<FaultKind, (call: CallName, why: string) => Error> = {
+  unanswered: (call, why) => new CallFailed(call, why),
+  denied: (call, why) => new CallDenied(call, why),
+  refused: (call, why) => new LogRefused(call, why),
+  lost: (call, why) => (call === 'check' ? new CopyStopped(why) : new LogStopped('the database has lost events')),
+};
 
 interface Pending {
   readonly call: CallName;
@@ -151,9 +158,7 @@ export class ClientThread {
     if ('keys' in message) return this.storeKeys(message.keys);
     const pending = this.settle(message.id);
     if ('answer' in message) return pending?.resolve(message.answer);
-    // A fault is `final` if repeating the call is useless.
-    const Fault = message.final ? LogRefused : CallFailed;
-    pending?.reject(new Fault(pending.call, message.fault));
+    pending?.reject(faults[message.kind](pending.call, message.fault));
   }
 
   private storeKeys(keys: readonly KeyRecord[]): void {

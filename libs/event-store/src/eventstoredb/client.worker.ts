@@ -4,16 +4,27 @@ import { leafBody } from '@jointly/kernel/without-schemas';
 import { commitChannel } from '../sqlite/messages';
 import type { Position } from '../port';
 import { Acknowledged, type ExpectedEvent } from './acknowledged';
+import { describe, isDenial, isFinal } from './client-errors';
 import { clockAhead } from './clock-ahead';
-import { Connection, isFinal } from './connection';
-import { ForeignEvent } from './errors';
+import { Connection } from './connection';
+import { Continuity } from './continuity';
+import { EventsLost, ForeignEvent } from './errors';
 import { Follower } from './follower';
 import { HeadSearch } from './heads';
 import { identify, markRestored } from './identity';
 import { appendKeys, readKeys } from './key-stream';
-import type { AppendAnswer, Calls, ClientStart, FromClient, ToClient, WireAppend } from './messages';
+import type {
+  AppendAnswer,
+  CallName,
+  Calls,
+  ClientStart,
+  FaultKind,
+  FromClient,
+  ToClient,
+  WireAppend,
+} from './messages';
 import { Mirror } from './mirror';
-import { checkOverlap } from './overlap';
+import { checkOverlap, lossOf } from './overlap';
 import { markOfPapers } from './papers-stream';
 import { appendTypes, readTypes, rejectUnreadable } from './types-stream';
 import { fromWire, isOurs } from './wire-event';
@@ -27,7 +38,7 @@ const connection = new Connection(url, callTimeout, namespace);
 const acknowledged = new Acknowledged();
 const heads = new HeadSearch(connection, callTimeout, () => following?.mirror);
 /** Set once this thread keeps a local copy of the log (`mirror`) up to date. */
-let following: { mirror: Mirror; follower: Follower; commits: BroadcastChannel } | undefined;
+let following: { mirror: Mirror; continuity: Continuity; follower: Follower; commits: BroadcastChannel } | undefined;
 
 const calls: Calls = {
   identify: (clock) => identify(connection, clock),
@@ -36,15 +47,23 @@ const calls: Calls = {
 
   async check(directory) {
     const mirror = new Mirror(directory);
-    return checkOverlap(connection, mirror).finally(() => mirror.close());
+    try {
+      if (await checkOverlap(connection, mirror)) return true;
+      const loss = await lossOf(connection, mirror);
+      if (loss) throw loss;
+      return false;
+    } finally {
+      mirror.close();
+    }
   },
 
   async follow(directory, logId, statusBefore) {
     if (following) return; // the first answer came too late, and the question was repeated
     const mirror = new Mirror(directory);
     const commits = new BroadcastChannel(commitChannel(logId));
-    const parts = { connection, heads, acknowledged, mirror };
-    const follower = new Follower(parts, {
+    const continuity = new Continuity(connection, mirror, (loss) => follower.fail(loss));
+    const parts = { connection, continuity, heads, acknowledged, mirror };
+    const follower: Follower = new Follower(parts, {
       before: statusBefore,
       quiet: maxSilenceMs,
       onKeys: sendKeys,
@@ -52,7 +71,7 @@ const calls: Calls = {
       onStatus: (status) => send({ status }),
       onMended: (pastFault) => send({ mended: pastFault }),
     });
-    following = { mirror, follower, commits };
+    following = { mirror, continuity, follower, commits };
     void follower.run();
   },
 
@@ -67,6 +86,9 @@ const calls: Calls = {
 
   async readStream(stream, from, count) {
     const events = await connection.readStream(stream, from, count);
+    const last = events.at(-1);
+    if (last?.position)
+      following?.continuity.saw({ position: last.position.commit, stream, revision: Number(last.revision) });
     return events.map((event) => leafBody(fromWire(event)));
   },
 
@@ -105,13 +127,16 @@ async function write(append: WireAppend): Promise<AppendAnswer> {
   const answer = await connection.append(append);
   if (answer.is === 'wrong version') return answer;
   const { revision, position = await head() } = answer;
+  if (answer.position) following?.continuity.saw({ position, stream: append.stream, revision });
   expectInCopy({ stream: append.stream, revision, position });
   return { is: 'written', revision, position };
 }
 
 /** The end of our part of the log. Other applications may write to the same server. */
 async function head(): Promise<Position> {
-  return (await heads.read()).ours;
+  const { ours } = await heads.read();
+  following?.continuity.saw({ position: ours });
+  return ours;
 }
 
 /** Notes that the copy must hold this event once it has reached its position. */
@@ -136,21 +161,38 @@ function sendKeys(keys: readonly KeyRecord[]): Promise<void> {
   return stored;
 }
 
-port.on('message', ({ id, call, values }: ToClient) => {
+/** These calls don't go to the server. */
+const localCalls: readonly CallName[] = ['follow', 'keysTaken', 'close'];
+
+async function carryOut({ call, values }: ToClient): Promise<unknown> {
   // The values have the types of the call, since only `ClientThread.ask` sends such messages.
   const method = calls[call] as (...values: readonly unknown[]) => Promise<unknown>;
-  method(...values).then(
-    (value) => send({ id, answer: value }),
-    (error: Error) => send({ id, fault: describe(error), final: isFinal(error) || error instanceof ForeignEvent }),
+  if (!localCalls.includes(call)) await following?.continuity.confirm();
+  try {
+    return await method(...values);
+  } catch (error) {
+    following?.continuity.interrupted();
+    throw error;
+  }
+}
+
+function kindOf(error: Error): FaultKind {
+  if (error instanceof EventsLost) return 'lost';
+  if (isDenial(error)) return 'denied';
+  return isFinal(error) || error instanceof ForeignEvent ? 'refused' : 'unanswered';
+}
+
+port.on('message', (message: ToClient) => {
+  const { id } = message;
+  carryOut(message).then(
+    (answer) => send({ id, answer }),
+    (error: Error) => send({ id, fault: describe(error), kind: kindOf(error) }),
   );
 });
 
 function send(message: FromClient): void {
   port.postMessage(message);
 }
-
-const describe = (error: Error & { type?: string }): string =>
-  [error.type, error.message].filter((part) => part).join(': ') || String(error);
 
 // Other servers propose new event types before they write them. This rejects those that this server can't read.
 if (eventTypes) rejectUnreadable(connection, eventTypes);

@@ -6,13 +6,15 @@ test.each([
   'esdb://admin:changeit@eventstore.example.org',
   'esdb://jointly:p%40ss%3Aw%2Frd@node1:2113,node2:2113,node3:2113?tlsCAFile=/etc/ca.pem&nodePreference=leader',
   'esdb+discover://admin:changeit@cluster.example.org:2113/?gossipTimeout=5&keepAliveInterval=10000',
+  'kurrentdb://localhost:2113?tls=false',
+  'kurrentdb+discover://admin:changeit@node1:2113,node2:2113,node3:2113',
 ])('%s is taken as it is', (url) => {
   expect(checkConnectionString(url)).toBe(url);
 });
 
 test.each([
   ['no scheme', 'localhost:2113', /look like esdb/],
-  ["the successor's scheme", 'kurrentdb://localhost:2113', /begin with esdb/],
+  ['the address of the admin pages', 'https://localhost:2113', /begin with esdb.*kurrentdb/],
   ['a password with @, which the client would take for a host', 'esdb://admin:p@ss@host', /two @/],
   ['a password with a colon, which the client would cut off there', 'esdb://u:a:b@h', /percent-encoded/],
   ['a password with a slash', 'esdb://u:a/b@h', /percent-encoded/],
@@ -21,7 +23,6 @@ test.each([
   ['a stray percent sign', 'esdb://u:100%@h', /% is %25/],
   ['an IPv6 address, which the client refuses', 'esdb://[::1]:2113?tls=false', /IPv6/],
   ['no host', 'esdb://?tls=false', /each host/],
-  ['several hosts to discover, of which the client would use one', 'esdb+discover://u:p@a,b', /one host only/],
   ['credentials that the client would drop', 'esdb://u:p@h?tls=false', /dropped without TLS/],
   ['TLS and nobody to log in', 'esdb://h', /asks who you are/],
   ['a switch that has no effect', 'esdb://u:p@h?tlsVerifyCert=false', /tlsCAFile/],

@@ -14,7 +14,8 @@ const refusedOptions: Readonly<Record<string, string>> = {
 
 /**
  * Returns the connection string if the client will read it as it was meant. The client's own parser is lenient: it
- * reads `admin:p@ss@host` as a host named `ss@host`, and ignores the credentials where TLS is off.
+ * reads `admin:p@ss@host` as a host named `ss@host`, and ignores the credentials where TLS is off. KurrentDB is the
+ * new name of EventStoreDB, so its addresses are accepted too.
  * @throws InvalidEventStoreUrl
  */
 export function checkConnectionString(url: string): string {
@@ -22,13 +23,38 @@ export function checkConnectionString(url: string): string {
     throw new InvalidEventStoreUrl(url, why);
   };
   const [, scheme, rest] = /^([^:]*):\/\/(.*)$/s.exec(url.trim()) ?? fail('it has to look like esdb://host:2113');
-  if (scheme !== 'esdb' && scheme !== 'esdb+discover') fail('it has to begin with esdb:// or esdb+discover://');
+  if (!/^(esdb|kurrentdb)(\+discover)?$/.test(scheme!))
+    fail('it has to begin with esdb://, esdb+discover://, kurrentdb:// or kurrentdb+discover://');
   const [authority = '', query = '', ...more] = rest!.split('?');
   if (more.length > 0) fail('it has two question marks; percent-encode the user and the password');
   const credentials = checkCredentials(authority.replace(/\/$/, ''), fail);
-  checkHosts(credentials.hosts, scheme === 'esdb+discover', fail);
+  checkHosts(credentials.hosts, fail);
   checkOptions(query, credentials.given, fail);
   return url.trim();
+}
+
+/** Where the nodes of a database are. */
+export interface Address {
+  /** Each is `name` or `name:port`. */
+  readonly hosts: readonly string[];
+  /** Whether the hosts are asked which node leads. */
+  readonly isCluster: boolean;
+  /** The milliseconds that a node has to answer this. */
+  readonly gossipTimeout: number;
+  /** The client's connection string for one node, with the same credentials and options. */
+  urlOf(host: string): string;
+}
+
+/** @param url checked by `checkConnectionString` */
+export function readAddress(url: string): Address {
+  const [, scheme, login, list, rest] = /^(.*?):\/\/([^@]*@|)([^/?]*)(.*)$/s.exec(url)!;
+  const hosts = list!.split(',');
+  return {
+    hosts,
+    isCluster: hosts.length > 1 || scheme!.endsWith('+discover'),
+    gossipTimeout: 1_000 * Number(/[?&]gossipTimeout=(\d+)/.exec(rest!)?.[1] ?? 5),
+    urlOf: (host) => `esdb://${login}${host}${rest}`,
+  };
 }
 
 type Fail = (why: string) => never;
@@ -47,12 +73,10 @@ function checkCredentials(authority: string, fail: Fail): { hosts: string; given
   return { hosts, given: true };
 }
 
-function checkHosts(hosts: string, discover: boolean, fail: Fail): void {
+function checkHosts(hosts: string, fail: Fail): void {
   if (hosts.includes('[')) fail('the client takes no IPv6 address; give a name');
-  const list = hosts.split(',');
-  for (const host of list)
+  for (const host of hosts.split(','))
     if (!/^[A-Za-z0-9._-]+(:\d{1,5})?$/.test(host)) fail('each host has to look like name or name:port');
-  if (discover && list.length > 1) fail('with esdb+discover the client uses one host only; use esdb:// for several');
 }
 
 function checkOptions(query: string, credentials: boolean, fail: Fail): void {

@@ -15,9 +15,16 @@ export class CallFailed extends NamedError {
   }
 }
 
+export const missingRights =
+  'EventStoreDB denies the user of JOINTLY_EVENT_STORE_URL access. A node does this for some seconds after its start. ' +
+  'If it goes on, make sure that the user may read $all and may read and write the streams of the log.';
+
+/** The server denied the user a call. It may allow it in a moment, so this counts as a call without an answer. */
+export class CallDenied extends CallFailed {}
+
 /**
- * The server refused a call, and would refuse it again: the user lacks a right, a stream was deleted, or an event is
- * not ours.
+ * The server refused a call, and would refuse it again: the password is wrong, a stream was deleted, or an event is
+ * not ours. Also if it denies the user a right for longer than a start waits.
  */
 export class LogRefused extends NamedError {
   constructor(call: string, why: string) {
@@ -51,8 +58,31 @@ export class FeedSkipped extends NamedError {
 export class CopyDamaged extends NamedError {
   constructor(why: string) {
     super(
-      `The copy of the event log is damaged: ${why}. Nothing is lost on the server. ` +
-        'Stop this server, delete log-copy/, read/ and processes.db of its data directory, and start it again: all three are made anew.',
+      `The copy of the event log is damaged: ${why}. Stop this server, move log-copy/, read/ and processes.db ` +
+        'out of its data directory, and start it again: all three are made anew.',
+    );
+  }
+}
+
+/** The events of an association that are only in the copy. `from` is the sequence number of the first one. */
+export interface LostEvents {
+  readonly association: string;
+  readonly from: number;
+  readonly count: number;
+}
+
+/** The server no longer has events that this process has seen. The copy may be the only place that still has them. */
+export class EventsLost extends NamedError {
+  constructor(lost: readonly LostEvents[]) {
+    const total = lost.reduce((sum, { count }) => sum + count, 0);
+    const places = lost.map(({ association, from }) => `${association} from event ${from}`).join(', ');
+    const inCopy =
+      total === 0
+        ? 'It lacks events that this server has seen. They are not in this server’s copy of the log either'
+        : `${total === 1 ? '1 event is' : `${total} events are`} only in this server’s copy of the log: ${places}`;
+    super(
+      `The database may have been restored from a backup. ${inCopy}. This server takes no commands. ` +
+        'Keep log-copy/, and follow “After a restore” in docs/operations/eventstoredb.md.',
     );
   }
 }

@@ -31,9 +31,9 @@ import { Appends } from './appends';
 import { ClientThread } from './client-thread';
 import { checkConnectionString } from './connection-string';
 import { prepareCopy } from './copy-directory';
-import { CallFailed, CopyStopped, redactUrl } from './errors';
+import { CallDenied, CallFailed, CopyStopped, LogRefused, missingRights, redactUrl } from './errors';
 import { defaults, type EventStoreDbOptions } from './options';
-import { retryCall } from './retry-call';
+import { retryCall, whenAllowed, type Patience } from './retry-call';
 import type { LogStatus } from '../status';
 
 const pageSize = 256;
@@ -168,7 +168,7 @@ class EventStoreDbEventStore implements EventStoreDbLog {
   }
 
   private reading<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
-    return answered(this.options.patience, ask);
+    return answered(this.options, ask);
   }
 
   /**
@@ -191,7 +191,7 @@ class EventStoreDbEventStore implements EventStoreDbLog {
 }
 
 /** Repeats a call until it is answered. @throws LogUnreachable after `patience` milliseconds */
-async function answered<Answer>(patience: number, ask: () => Promise<Answer>): Promise<Answer> {
+async function answered<Answer>(patience: Patience, ask: () => Promise<Answer>): Promise<Answer> {
   try {
     return await retryCall(patience, ask);
   } catch (fault) {
@@ -199,12 +199,12 @@ async function answered<Answer>(patience: number, ask: () => Promise<Answer>): P
   }
 }
 
-const keyRecords = (client: ClientThread, patience: number): KeyRecords => ({
+const keyRecords = (client: ClientThread, patience: Patience): KeyRecords => ({
   read: (from) => answered(patience, () => client.ask('readKeys', from)),
   append: (next, records) => answered(patience, () => client.ask('appendKeys', next, records)),
 });
 
-const typesRecords = (client: ClientThread, patience: number): TypesRecords => ({
+const typesRecords = (client: ClientThread, patience: Patience): TypesRecords => ({
   read: (from) => answered(patience, () => client.ask('readTypes', from)),
   append: (next, record) => answered(patience, () => client.ask('appendTypes', next, record)),
 });
@@ -213,35 +213,35 @@ const typesRecords = (client: ClientThread, patience: number): TypesRecords => (
  * Opens the log on an EventStoreDB server or cluster, to which several processes may write at once. A new log gets its
  * identity here. The process's only client runs in a thread of its own and keeps a copy of the log up to date.
  * @throws InvalidEventStoreUrl, LogUnreachable, LogRefused, LogMissing, ClockMismatch; for the copy's directory
- * LogLocked, NotACopy
+ * LogLocked, NotACopy, CopyStopped
  */
 export async function openEventStoreDb(given: EventStoreDbOptions): Promise<EventStoreDbLog> {
   const options = { ...defaults, ...given, url: checkConnectionString(given.url) };
-  const { url, clock, mustExist, restored, directory, namespace, callTimeout, quiet, patience, eventTypes } = options;
+  const { url, clock, mustExist, restored, directory, namespace, callTimeout, quiet, eventTypes } = options;
   const client = new ClientThread({ url, namespace, callTimeout, quiet, eventTypes }, options);
   // If a clock is given, a missing log is created with it.
   const identify = (newLogClock?: ClockKind): Promise<LogIdentity | undefined> =>
-    retryCall(patience, () => client.ask('identify', newLogClock));
+    retryCall(options, () => client.ask('identify', newLogClock));
   let lock: Database | undefined;
   try {
     // Nothing is created on disk or on the server before it is certain that it will be used.
-    const found = await identify();
+    const found = await whenAllowed(options.accessPatience, identify);
     if (!found && (!clock || mustExist)) throw new LogMissing(redactUrl(url));
     lock = holdLock(directory);
-    client.keys = await options.openKeys(keyRecords(client, patience), !found);
-    const existingIdentity = restored ? await retryCall(patience, () => client.ask('markRestored')) : found;
+    client.keys = await options.openKeys(keyRecords(client, options), !found);
+    const existingIdentity = restored ? await retryCall(options, () => client.ask('markRestored')) : found;
     const identity = existingIdentity ?? (await identify(clock))!;
     if (clock && identity.clock !== clock) throw new ClockMismatch(redactUrl(url), identity.clock, clock);
-    const types = eventTypes && new AgreedTypes(typesRecords(client, patience), options.typesPatience);
+    const types = eventTypes && new AgreedTypes(typesRecords(client, options), options.typesPatience);
     await types?.begin(eventTypes!);
     await options.beforeCopy({
       identity,
-      eventAt: (position) => retryCall(patience, () => client.ask('eventAt', position)),
+      eventAt: (position) => retryCall(options, () => client.ask('eventAt', position)),
     });
-    const check = (): Promise<boolean> => retryCall(patience, () => client.ask('check', directory));
+    const check = (): Promise<boolean> => retryCall(options, () => client.ask('check', directory));
     await prepareCopy(directory, identity, check, options.onMended);
     client.follow(directory, identity.logId);
-    const head = await retryCall(patience, () => client.ask('head'));
+    const head = await retryCall(options, () => client.ask('head'));
     // In the background, since other servers may take long to agree on new event types.
     void types?.prepare(eventTypes!);
     const log = new EventStoreDbEventStore(identity, head, client, lock, types, options);
@@ -250,6 +250,12 @@ export async function openEventStoreDb(given: EventStoreDbOptions): Promise<Even
   } catch (fault) {
     await client.close();
     lock?.close();
-    throw fault instanceof CallFailed ? new LogUnreachable(fault, redactUrl(url)) : fault;
+    throw whyNotOpened(fault, url);
   }
+}
+
+function whyNotOpened(fault: unknown, url: string): unknown {
+  const isDenied = fault instanceof CallDenied || (fault as Error).cause instanceof CallDenied;
+  if (isDenied) return new LogRefused('open the log', missingRights);
+  return fault instanceof CallFailed ? new LogUnreachable(fault, redactUrl(url)) : fault;
 }

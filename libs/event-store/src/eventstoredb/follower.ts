@@ -2,8 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { KeyRecord } from '@jointly/kernel';
 import type { Acknowledged } from './acknowledged';
 import { Batches } from './batches';
+import { isDenial } from './client-errors';
 import type { Connection } from './connection';
-import { CallFailed, CopyDamaged, CopyNotWritten, FeedSkipped, ForeignEvent } from './errors';
+import type { Continuity } from './continuity';
+import { CallFailed, CopyDamaged, CopyNotWritten, FeedSkipped, ForeignEvent, missingRights } from './errors';
 import { noPosition, type Feed, type FeedItem, type WirePosition } from './feed';
 import type { HeadSearch } from './heads';
 import { keysAmong } from './key-stream';
@@ -38,6 +40,7 @@ export interface FollowerOptions extends StatusListeners {
 /** The parts that a follower works with. Its thread has one of each. */
 export interface FollowerParts {
   readonly connection: Connection;
+  readonly continuity: Continuity;
   readonly heads: HeadSearch;
   readonly acknowledged: Acknowledged;
   readonly mirror: Mirror;
@@ -69,7 +72,8 @@ export class Follower {
     while (!this.stopped) {
       const fault = await this.runSubscription().catch((error: Error) => error);
       if (this.stopped) return;
-      const failuresInARow = this.record.failed(fault);
+      this.parts.continuity.interrupted();
+      const failuresInARow = this.record.failed(isDenial(fault) ? new Error(missingRights) : fault);
       const final = this.prepareRetry(fault);
       if (final) return this.record.stopped(final);
       await sleep(Math.min(firstWait * 2 ** (failuresInARow - 1), longestWait));
@@ -79,6 +83,12 @@ export class Follower {
   stop(): void {
     this.stopped = true;
     this.feed?.break(new CallFailed('a subscription', 'it was closed'));
+  }
+
+  /** Stops for good, and reports why. */
+  fail(fault: Error): void {
+    this.stop();
+    this.record.stopped(fault);
   }
 
   /**
@@ -99,12 +109,13 @@ export class Follower {
   /** Follows one subscription until it ends in any way. @returns the error to report if it ended without one */
   private async runSubscription(): Promise<Error> {
     const { connection, mirror, acknowledged } = this.parts;
-    // After an interruption, the server may have been restored from a backup. A thread that died may also have known of
-    // an event that the copy lacks.
-    if (!(await checkOverlap(connection, mirror))) throw new CopyDamaged('its last events are not those of the server');
+    // The first check may have met a leader that did not show everything yet, or a restore that happened meanwhile.
+    if (!(await this.fitsServer()) && !(await this.fitsServer()))
+      throw new CopyDamaged('its last events are not those of the server');
     this.record.subscribes();
-    const feed = connection.subscribe(mirror.checkpoint);
+    const feed = await connection.subscribe(mirror.checkpoint);
     this.feed = feed;
+    if (this.stopped) this.stop();
     const silenceTimer = this.watch(feed);
     const batches = new Batches({
       beforeCommit: async (items) => {
@@ -129,6 +140,15 @@ export class Follower {
       clearInterval(silenceTimer);
       feed.close();
     }
+  }
+
+  /** A thread that died may have known of an event that the copy lacks. @throws EventsLost */
+  private async fitsServer(): Promise<boolean> {
+    const { connection, continuity, mirror } = this.parts;
+    await continuity.confirm();
+    const fits = await checkOverlap(connection, mirror);
+    if (!fits) continuity.interrupted();
+    return fits;
   }
 
   private commit(items: readonly FeedItem[]): void {

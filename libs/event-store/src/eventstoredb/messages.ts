@@ -33,7 +33,10 @@ export interface Calls {
   identify(clock: ClockKind | undefined): Promise<LogIdentity | undefined>;
   /** Begins a new epoch and returns the log's identity. */
   markRestored(): Promise<LogIdentity | undefined>;
-  /** Whether the copy holds what the server holds. Called before anybody keeps the copy up to date. */
+  /**
+   * Whether the copy holds what the server holds. Called before anybody keeps the copy up to date. Fails as `lost` if
+   * only the copy has some events.
+   */
   check(directory: string): Promise<boolean>;
   /**
    * Begins to keep the copy in `directory` up to date, and to announce new events. `before` is the last status that an
@@ -73,12 +76,17 @@ export interface ToClient {
   readonly values: readonly unknown[];
 }
 
+/**
+ * Why a call failed. It can be repeated if it is `unanswered` or `denied`. It can't if it was `refused`, or if the server
+ * has `lost` events.
+ */
+export type FaultKind = 'unanswered' | 'denied' | 'refused' | 'lost';
+
 export type FromClient =
   /** The thread has loaded its code and accepts calls. */
   | 'up'
   | { readonly id: number; readonly answer: unknown }
-  /** `final` if repeating the call is useless. */
-  | { readonly id: number; readonly fault: string; readonly final: boolean }
+  | { readonly id: number; readonly fault: string; readonly kind: FaultKind }
   /** Keys of events that follow in the feed. The copy gets these events once `keysTaken` is called. */
   | { readonly keys: readonly KeyRecord[] }
   /** A fault that had stopped the follower is over. */

@@ -6,7 +6,7 @@ import type { Position } from '../port';
 import { openForWriting } from '../sqlite/log-file';
 import { StoredTrees } from '../sqlite/stored-trees';
 import type { ExpectedEvent } from './acknowledged';
-import { CopyDamaged, CopyNotWritten, FeedSkipped } from './errors';
+import { CopyDamaged, CopyNotWritten, FeedSkipped, type LostEvents } from './errors';
 import type { WirePosition } from './feed';
 
 /** An event with its position in the server's log. */
@@ -20,7 +20,7 @@ type Trees = Map<AssociationId, Frontier>;
 /**
  * A local copy of the log in the format of the embedded log. It gives each association its sequence numbers and its
  * tree, and local readers read from it. Both follow only from the order of the server's log, so that every copy has the
- * same. The copy may be deleted: it is made again from the server.
+ * same. A missing copy is made again from the server.
  */
 export class Mirror {
   private readonly db: Database;
@@ -77,6 +77,26 @@ export class Mirror {
     return new Map(rows.map(([at, id]) => [BigInt(at), id]));
   }
 
+  lastEventUpTo(position: Position): { readonly position: Position; readonly eventId: EventId } | undefined {
+    const row = this.db
+      .prepare<[Position], [number, EventId]>(
+        'SELECT position, event_id FROM events WHERE position <= ? ORDER BY position DESC LIMIT 1',
+      )
+      .raw()
+      .get(position);
+    return row && { position: BigInt(row[0]), eventId: row[1] };
+  }
+
+  /** How many events each association has after a position. */
+  eventsAfter(position: Position): LostEvents[] {
+    return this.db
+      .prepare<[Position], LostEvents>(
+        `SELECT association, min(sequence) AS "from", count(*) AS count FROM events NOT INDEXED
+         WHERE position > ? GROUP BY association`,
+      )
+      .all(position);
+  }
+
   /**
    * Writes all events and the checkpoint, or nothing. Events that the copy already holds are skipped.
    * @param through the position in the server's log up to which these events were read
@@ -113,7 +133,7 @@ export class Mirror {
     })();
   }
 
-  /** Removes the log's id from the copy, so that the copy is deleted when it is next opened. */
+  /** Removes the log's id from the copy, so that the copy is replaced when it is next opened. */
   markDamaged(): void {
     this.db.exec("UPDATE meta SET log_id = 'damaged'");
   }

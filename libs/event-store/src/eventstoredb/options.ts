@@ -4,7 +4,7 @@ import type { EventFeed } from '../port';
 import type { LogStatus } from '../status';
 
 export interface EventStoreDbOptions {
-  /** `esdb://…`. With TLS it contains user and password, percent-encoded. */
+  /** `esdb://…` or `kurrentdb://…`. With TLS it contains user and password, percent-encoded. */
   readonly url: string;
   /**
    * The clock of a new log; it can't be changed later. Without it no log is created, and an existing one is opened as
@@ -17,7 +17,7 @@ export interface EventStoreDbOptions {
    * Whether the server was restored from a backup. Earlier positions are then invalid, and the log has to record it.
    */
   readonly restored?: boolean;
-  /** The directory of this process's copy of the log, from which it reads. The copy may be deleted. */
+  /** The directory of this process's copy of the log, from which it reads. */
   readonly directory: string;
   /** A prefix for all streams on the server, for several logs in one database: letters, digits and a dot. */
   readonly namespace?: string;
@@ -27,6 +27,8 @@ export interface EventStoreDbOptions {
   readonly callTimeout?: number;
   /** The milliseconds during which a command or a query is repeated while the server does not answer. */
   readonly patience?: number;
+  /** The milliseconds for which a start waits while the server denies the user access. */
+  readonly accessPatience?: number;
   /** The milliseconds of silence after which the feed checks whether it misses events. */
   readonly quiet?: number;
   /**
@@ -49,6 +51,8 @@ export interface EventStoreDbOptions {
   readonly beforeCopy?: (log: Pick<EventFeed, 'identity' | 'eventAt'>) => Promise<void>;
   /** Called whenever the status of the copy changes. */
   readonly onStatus?: (status: LogStatus) => void;
+  /** Called with advice when a command or a query has failed because the server kept denying the user access. */
+  readonly onDenied?: (advice: string) => void;
   /** Called with a fault that is over, for the server's log output. */
   readonly onMended?: (what: string) => void;
 }
@@ -62,6 +66,7 @@ export const defaults = {
   queueLimit: 10_000,
   callTimeout: 5_000,
   patience: 15_000,
+  accessPatience: 45_000,
   quiet: 10_000,
   eventTypes: undefined,
   typesPatience: 10_000,
@@ -70,5 +75,6 @@ export const defaults = {
   openKeys: () => Promise.resolve({ take: () => undefined }),
   beforeCopy: () => Promise.resolve(),
   onStatus: () => undefined,
+  onDenied: () => undefined,
   onMended: () => undefined,
 };

@@ -1,6 +1,7 @@
 import type { EventId } from '@jointly/kernel';
 import type { Position } from '../port';
 import type { Connection } from './connection';
+import { EventsLost } from './errors';
 import type { Mirror } from './mirror';
 import { fromWire, isOurs, type Recorded } from './wire-event';
 
@@ -27,6 +28,28 @@ export async function checkOverlap(connection: Connection, copy: Mirror): Promis
   if (missing.some((position) => position < head)) return false;
   if (!eventsToCheckpoint || missing.length > 0) copy.moveCheckpointBack();
   return true;
+}
+
+/**
+ * Finds the events of a copy that the server no longer has. A restore takes the log back to an earlier end, so these are
+ * the copy's last events, and the first of them is found by bisection.
+ * @returns undefined if the server has the copy's last event
+ */
+export async function lossOf(connection: Connection, copy: Mirror): Promise<EventsLost | undefined> {
+  const hasAllUpTo = async (position: Position): Promise<boolean> => {
+    const last = copy.lastEventUpTo(position);
+    if (!last) return true;
+    const event = await connection.readAt(last.position);
+    return event !== undefined && isOurs(event.streamId) && fromWire(event).eventId === last.eventId;
+  };
+  let [kept, lost] = [0n, copy.head];
+  if (await hasAllUpTo(lost)) return undefined;
+  while (lost - kept > 1n) {
+    const middle = (kept + lost) / 2n;
+    if (await hasAllUpTo(middle)) kept = middle;
+    else lost = middle;
+  }
+  return new EventsLost(copy.eventsAfter(kept));
 }
 
 function idsOf(events: readonly Recorded[]): Map<Position, EventId> {

@@ -1,47 +1,72 @@
 // Removes the keys of erased people from the disks of an EventStoreDB server or cluster.
 import type { KeyRecord } from '@jointly/kernel';
 import { LogUnreachable } from '../errors';
-import { Connection, isFinal } from './connection';
-import { checkConnectionString } from './connection-string';
-import { LogRefused, redactUrl } from './errors';
+import { describe, isDenial, isFinal } from './client-errors';
+import { Connection } from './connection';
+import { checkConnectionString, readAddress } from './connection-string';
+import { CallFailed, LogRefused, redactUrl } from './errors';
 import { appendKeys, forgetKeysBefore, readKeys } from './key-stream';
+import { NodeClient } from './node-client';
+import { NodeScavenge, type Repeating } from './node-scavenge';
+import { defaults } from './options';
+import { retryCall } from './retry-call';
 
 const callTimeout = 10_000;
 const maxRecordsPerAppend = 500;
 
 /**
- * Drops destroyed keys from the stream of keys and starts a scavenge on each node, after which they are on no disk.
+ * Drops destroyed keys from the stream of keys and scavenges one node after the other, after which they are on no disk.
  * Servers may run meanwhile.
- * @param url with the credentials of an administrator, and all nodes of a cluster
- * @returns the number of nodes, and of those that were `busy` with another scavenge, which may leave destroyed keys
+ * @param url with the credentials of an administrator
+ * @param report called with a sentence for each step
+ * @param patience the milliseconds for which a node may be unreachable
+ * @returns the nodes that did not finish, and may still have such keys
  * @throws InvalidEventStoreUrl, LogRefused, LogUnreachable
  */
-export async function scavengeKeys(url: string): Promise<{ readonly nodes: number; readonly busy: number }> {
-  await connected(checkConnectionString(url), dropDestroyed);
-  // Splits the URL before and after its list of hosts.
-  const [, before, hosts, after] = /^(.*?:\/\/(?:[^@]*@)?)([^/?]*)(.*)$/.exec(url)!;
-  const nodes = hosts!.split(',').map((host) => `${before}${host}${after}`);
-  let busy = 0;
-  for (const node of nodes) if (!(await connected(node, (connection) => connection.startScavenge()))) busy++;
-  return { nodes: nodes.length, busy };
+export async function scavengeKeys(url: string, report: (step: string) => void, patience = defaults.patience) {
+  const address = readAddress(checkConnectionString(url));
+  const repeating: Repeating = (call) => retryCall({ patience }, () => call().catch(rethrow));
+  const { members, end } = await prepare(url.trim(), repeating);
+  // A cluster forgets a node that has long been down, and a single node may know itself by an unreachable name.
+  const hosts = members.length > address.hosts.length ? members : address.hosts;
+  const unfinished: string[] = [];
+  for (const [index, host] of hosts.entries()) {
+    const say = (step: string): void => report(`Node ${index + 1} of ${hosts.length}, ${host}: ${step}`);
+    const node = new NodeClient(address.urlOf(host), callTimeout);
+    try {
+      await new NodeScavenge(node, repeating, say).runPast(end);
+      say('done.');
+    } catch (error) {
+      say(`not finished: ${(error as Error).message}`);
+      unfinished.push(host);
+    }
+    await node.close();
+  }
+  return unfinished;
 }
 
-/** Does some work on a connection, and turns faults into errors that say what the operator can do. */
-async function connected<Result>(url: string, work: (connection: Connection) => Promise<Result>): Promise<Result> {
+/** Drops the destroyed keys. @returns the nodes of the cluster, and the position at which its log ends afterwards */
+async function prepare(url: string, repeating: Repeating) {
   // The last argument is a prefix for the names of streams. Only tests use one.
   const connection = new Connection(url, callTimeout, '');
   try {
-    return await work(connection);
+    await repeating(() => dropDestroyed(connection));
+    const [last] = await repeating(() => connection.readBackwards(undefined, 1));
+    const members = await repeating(() => connection.members());
+    return { members: [...new Set(members.map(({ host }) => host))], end: last!.position!.commit };
   } catch (error) {
-    const { message, code } = error as Error & { code?: number };
-    // The codes of gRPC for a user without the right, and for no valid user.
-    const isDenied = code === 7 || code === 16;
-    if (isDenied || isFinal(error))
-      throw new LogRefused('scavenge', message || 'only an administrator may do this; give their user and password');
-    throw new LogUnreachable(error, redactUrl(url));
+    throw error instanceof CallFailed ? new LogUnreachable(error, redactUrl(url)) : error;
   } finally {
     await connection.close();
   }
+}
+
+/** No node denies an administrator anything, not even after its start. So a denial is final here. */
+function rethrow(error: Error): never {
+  if (isDenial(error))
+    throw new LogRefused('scavenge', 'only an administrator may do this; give their user and password');
+  if (isFinal(error)) throw new LogRefused('scavenge', describe(error));
+  throw error instanceof CallFailed ? error : new CallFailed('a call', describe(error));
 }
 
 /** Writes the records again at the end of the stream, without destroyed keys, and deletes all earlier ones. */

@@ -69,9 +69,11 @@ describe('settings', () => {
   });
 
   it('select EventStoreDB by its address, and never show its password', () => {
-    const url = 'esdb://jointly:secret@eventstore:2113';
-    expect(readSettings({ JOINTLY_EVENT_STORE_URL: url }).eventStoreUrl).toBe(url);
-    const [message] = problemsOf({ JOINTLY_EVENT_STORE_URL: 'kurrentdb://jointly:secret@eventstore:2113' });
+    for (const scheme of ['esdb', 'esdb+discover', 'kurrentdb', 'kurrentdb+discover']) {
+      const url = `${scheme}://jointly:secret@eventstore:2113`;
+      expect(readSettings({ JOINTLY_EVENT_STORE_URL: url }).eventStoreUrl).toBe(url);
+    }
+    const [message] = problemsOf({ JOINTLY_EVENT_STORE_URL: 'https://jointly:secret@eventstore:2113' });
     expect(message).toContain('esdb://');
     expect(message).not.toContain('secret');
   });

@@ -116,7 +116,9 @@ export class Settings implements InstallationSettings {
     embeddedLog,
     isSecret,
   )
-  @Matches(/^(sqlite:|esdb(\+discover)?:\/\/.+)$/, { message: 'it must be sqlite: or begin with esdb://' })
+  @Matches(/^(sqlite:|(esdb|kurrentdb)(\+discover)?:\/\/.+)$/, {
+    message: 'it must be sqlite: or begin with esdb:// or kurrentdb://',
+  })
   eventStoreUrl = embeddedLog;
 
   @Setting('JOINTLY_READ_MODEL_URL', 'Where the read models are stored: `sqlite:` for the data directory.', 'sqlite:')

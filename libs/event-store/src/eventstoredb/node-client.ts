@@ -1,0 +1,146 @@
+import { BACKWARDS, END, ErrorType, EventStoreDBClient } from '@eventstore/db-client';
+import { GossipClient } from '@eventstore/db-client/generated/gossip_grpc_pb';
+import { MemberInfo, type ClusterInfo } from '@eventstore/db-client/generated/gossip_pb';
+import { OperationsClient } from '@eventstore/db-client/generated/operations_grpc_pb';
+import { ScavengeResp, StartScavengeReq } from '@eventstore/db-client/generated/operations_pb';
+import { ServerFeaturesClient } from '@eventstore/db-client/generated/serverfeatures_grpc_pb';
+import { Empty } from '@eventstore/db-client/generated/shared_pb';
+import type { CallOptions, Channel, Metadata, requestCallback } from '@grpc/grpc-js';
+import { typeOf } from './client-errors';
+import { overdue } from './deadline';
+import type { Recorded } from './wire-event';
+
+/**
+ * Methods that the client does not publish in its types. With them, this file makes calls for which the client has no
+ * function of its own.
+ */
+interface Operating {
+  callArguments(options: { credentials: object; deadline: number }): [Metadata, Partial<CallOptions>];
+  execute<Service, Answer>(
+    service: new (...options: never) => Service,
+    name: string,
+    call: (client: Service) => Promise<Answer>,
+  ): Promise<Answer>;
+  getChannel(): Promise<Channel>;
+}
+
+export type Read = ReturnType<EventStoreDBClient['readAll']> | ReturnType<EventStoreDBClient['readStream']>;
+
+/** A node of a cluster, as one of its nodes sees it. */
+export interface Member {
+  /** `name:port` */
+  readonly host: string;
+  readonly isLeader: boolean;
+}
+
+/**
+ * Credentials for calls if the URL has none. The client does not send them without TLS, but it treats an append with
+ * credentials differently: see `Connection.append`.
+ */
+const anybody = { username: 'anybody', password: 'anybody' };
+
+/** The client of one node. Each call has a time limit, because many would wait forever for a silent node. */
+export class NodeClient {
+  readonly client: EventStoreDBClient;
+  readonly credentials: { username: string; password: string };
+  private readonly operating: Operating;
+
+  /** @param url with one host */
+  constructor(
+    url: string,
+    private readonly callTimeout: number,
+  ) {
+    this.client = EventStoreDBClient.connectionString(url);
+    this.operating = this.client as unknown as Operating;
+    this.credentials = credentialsOf(url) ?? anybody;
+  }
+
+  /** The nodes of this node's cluster, also those that have been down for a short time. */
+  async members(timeout = this.callTimeout): Promise<Member[]> {
+    const [metadata] = this.callArguments();
+    const deadline = Date.now() + timeout;
+    const info = await this.ask<GossipClient, ClusterInfo>(GossipClient, (gossip, answer) =>
+      gossip.read(new Empty(), metadata, { deadline }, answer),
+    );
+    return info.getMembersList().map((member) => ({
+      host: `${member.getHttpEndPoint()?.getAddress()}:${member.getHttpEndPoint()?.getPort()}`,
+      isLeader: member.getIsAlive() && member.getState() === MemberInfo.VNodeState.LEADER,
+    }));
+  }
+
+  /**
+   * Makes this node begin to rewrite its files without deleted events.
+   * @returns the id of this run; undefined if another one is under way
+   */
+  async startScavenge(): Promise<string | undefined> {
+    const request = new StartScavengeReq().setOptions(new StartScavengeReq.Options().setThreadCount(1));
+    const run = await this.ask<OperationsClient, ScavengeResp>(OperationsClient, (operations, answer) =>
+      operations.startScavenge(request, ...this.callArguments(), answer),
+    );
+    return run.getScavengeResult() === ScavengeResp.ScavengeResult.STARTED ? run.getScavengeId() : undefined;
+  }
+
+  /**
+   * The time on the node's clock, from the header of an answer. It has whole seconds and may be a second old. Undefined
+   * if a proxy removes it.
+   */
+  async time(): Promise<number | undefined> {
+    let date: string | undefined;
+    await this.ask(ServerFeaturesClient, (features, answer) =>
+      features
+        .getSupportedMethods(new Empty(), ...this.callArguments(), answer)
+        .on('metadata', (headers) => (date = headers.get('date')[0]?.toString())),
+    );
+    return date === undefined ? undefined : Date.parse(date);
+  }
+
+  /** The last events that this node has of a stream, the newest first. The leader may have later ones. */
+  lastEvents(stream: string, maxCount: number): Promise<Recorded[]> {
+    const { credentials } = this;
+    const read = this.client.readStream(stream, { fromRevision: END, direction: BACKWARDS, maxCount, credentials });
+    return this.collect(read, `a read of ${stream}`);
+  }
+
+  /** Returns the events of a read, or none if its stream does not exist. */
+  async collect(read: Read, call: string): Promise<Recorded[]> {
+    read.on('error', () => undefined); // an error that arrives after the last listener is gone would end the process
+    const timer = setTimeout(() => read.destroy(overdue(call, this.callTimeout)), this.callTimeout);
+    const events: Recorded[] = [];
+    try {
+      for await (const { event } of read) if (event) events.push(event);
+      return events;
+    } catch (error) {
+      if (typeOf(error) === ErrorType.STREAM_NOT_FOUND) return [];
+      throw error;
+    } finally {
+      clearTimeout(timer);
+      void read.cancel().catch(() => undefined);
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.client.dispose();
+    (await this.operating.getChannel()).close();
+  }
+
+  private callArguments(): [Metadata, Partial<CallOptions>] {
+    return this.operating.callArguments({ credentials: this.credentials, deadline: this.callTimeout });
+  }
+
+  private ask<Service, Answer>(
+    service: new (...options: never) => Service,
+    call: (client: Service, answer: requestCallback<Answer>) => unknown,
+  ): Promise<Answer> {
+    const answered = (client: Service): Promise<Answer> =>
+      new Promise(
+        (resolve, reject) => void call(client, (error, answer) => (error ? reject(error) : resolve(answer!))),
+      );
+    return this.operating.execute(service, service.name, answered);
+  }
+}
+
+function credentialsOf(url: string): { username: string; password: string } | undefined {
+  const [, username, password] = /\/\/([^:@]+):([^@]+)@/.exec(url) ?? [];
+  if (username === undefined || password === undefined) return undefined;
+  return { username: decodeURIComponent(username), password: decodeURIComponent(password) };
+}
