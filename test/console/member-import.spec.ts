@@ -1,8 +1,10 @@
 import fc from 'fast-check';
+import { eventually } from '../journeys/client';
 import { SpawnedServer } from '../journeys/spawned-server';
 import { evidence, found, type Village } from '../journeys/village';
 import { flawsOf } from './browser';
 import { paper, signIn, type Page } from './driver';
+import { submission } from './driver/form';
 import type { HttpPage } from './driver/http-page';
 
 describe('A coordinator imports a list of members', () => {
@@ -54,6 +56,44 @@ describe('A coordinator imports a list of members', () => {
     await update();
     await enter('Import 2 members');
     await page.getByText('1 member added, 1 updated').waitFor();
+  });
+
+  it('follows a long list to its end, although the form is sent twice, and a treasurer approves it in parts', async () => {
+    const town = await found(server, 'town', 0, ['coordinator', 'treasurer']);
+    const [coordinator, treasurer] = await signIn(server, town, [town.by.coordinator, town.by.treasurer]);
+    const progress = `${server.url}/town/members/import/progress`;
+    await coordinator.goto(progress);
+    await coordinator.getByText('There is no progress to show.').waitFor();
+
+    const rows = Array.from({ length: 230 }, (_, n) => `Mill ${n};Owner ${n}`);
+    await coordinator.goto(`${server.url}/town/members/import`);
+    await coordinator.getByLabel('paste them here').fill(['Business name;Contact person', ...rows].join('\n'));
+    await coordinator.getByRole('button', { name: 'Preview' }).click();
+    await coordinator.getByLabel('Signed list').setInputFiles(paper);
+    const { root } = coordinator as HttpPage;
+    const [form] = root.querySelectorAll('form:has([value=registerEnterprises])');
+    const { url, body } = submission(form!, undefined, coordinator.url());
+    const answers = await Promise.all([1, 2].map(() => (coordinator as HttpPage).fetch(url, body)));
+    expect(answers.map((one) => one.url)).toEqual([progress, progress]);
+    for (const answer of answers) expect(await answer.text()).toMatch(/>\d+ of 230 members imported/);
+
+    const added = coordinator.getByText('230 members added');
+    await eventually(() => coordinator.goto(progress).then(() => added.count()), Boolean);
+    const { enterprises, memberImport } = await town.by.treasurer.ask(
+      '{ enterprises(first: 1) { totalCount } memberImport { done } }',
+    );
+    expect([enterprises.totalCount, memberImport]).toEqual([230, null]);
+    expect((await town.by.coordinator.ask('{ proposals { id } }')).proposals).toEqual([]);
+
+    await treasurer.goto(`${server.url}/town/tasks`);
+    await treasurer.getByText('0 of 230 decided').waitFor();
+    await treasurer.getByText('30 more follow after these.').waitFor();
+    const approve = treasurer.locator('button').filter({ hasText: 'Approve selected' });
+    await approve.click();
+    await treasurer.reload();
+    await treasurer.getByText('200 of 230 decided').waitFor();
+    await approve.click();
+    expect((await town.by.treasurer.ask('{ proposals { id } }')).proposals).toEqual([]);
   });
 
   it('changes nothing with the downloaded list, in any language and format', async () => {

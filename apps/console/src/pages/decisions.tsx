@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { Card, Field, FoldedForm, PaperLink, Row, SelectField, Table } from '../components';
+import { Card, Field, FoldedForm, Meter, PaperLink, Row, SelectField, Table } from '../components';
 import { groupBy } from '@jointly/kernel';
 import { useVisit, type MemberVisit } from '../visit';
 import { ApprovalCard } from './approval-card';
@@ -44,12 +44,14 @@ interface TogetherProps<One> {
   readonly nameOf: (one: One) => string | null | undefined;
   /** Below a name, such as the member's record. */
   readonly noteOf?: (one: One) => ComponentChildren;
+  /** All proposals from the same list. A long one is shown in parts. */
+  readonly progress?: ProgressProps['of'] | null | undefined;
   /** Above the table, such as a link to what it is about. */
   readonly children?: ComponentChildren;
 }
 
 /** Proposals that one person entered from one list. The viewer compares them with it, and approves the ticked ones. */
-export function ApproveTogether<One extends Listed>({ all, title, children, ...props }: TogetherProps<One>) {
+export function ApproveTogether<One extends Listed>({ all, title, progress, children, ...props }: TogetherProps<One>) {
   const { t, format } = useVisit();
   const nameOf = (one: One) => props.nameOf(one) ?? t('common.erasedName');
   const { proposedBy, proposedAt, evidence } = all[0]!;
@@ -75,6 +77,7 @@ export function ApproveTogether<One extends Listed>({ all, title, children, ...p
         </RejectForm>
       }
     >
+      {progress && progress.total > all.length && <Progress of={progress} shown={all.length} />}
       <Table
         name={title}
         rows={all}
@@ -89,6 +92,22 @@ export function ApproveTogether<One extends Listed>({ all, title, children, ...p
         }}
       />
     </Card>
+  );
+}
+
+interface ProgressProps {
+  readonly of: { readonly total: number; readonly open: number };
+  readonly shown: number;
+}
+
+function Progress({ of: { total, open }, shown }: ProgressProps) {
+  const { t } = useVisit();
+  return (
+    <div class="body stack tight">
+      <b>{t('approval.progress', { done: total - open, total })}</b>
+      <Meter value={total - open} of={total} isThick />
+      {open > shown && <small>{t('approval.moreFollow', { count: open - shown })}</small>}
+    </div>
   );
 }
 

@@ -1,12 +1,13 @@
 // Serves the pages of the console, and lets them use the API.
 import cookies from '@fastify/cookie';
-import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify';
+import type { FastifyPluginAsync, FastifyReply } from 'fastify';
 import { holderOfSession } from '@jointly/installation';
 import { maxPaperBytes } from '@jointly/papers';
 import { logExportPath, routes, type Address } from '@jointly/console-contract';
 import { Fault } from '../../core/http/fault';
 import { sendFault } from '../../core/http/respond';
 import { asRequest, openConsole, sendPage } from '../../core/pages/console';
+import { answeringEarly } from './long-import';
 import { serverFor, type ConsoleParts, type PageRequest } from './server';
 
 const formTypes = ['application/x-www-form-urlencoded', 'multipart/form-data'];
@@ -20,6 +21,13 @@ export const consolePages =
     http.addContentTypeParser(formTypes, { parseAs: 'buffer', bodyLimit: maxPaperBytes }, (_request, body, done) =>
       done(null, body),
     );
+    const withLongImports = answeringEarly(http);
+    const answer = async (request: PageRequest, reply: FastifyReply, takesAnyOrigin = false) => {
+      const origin = originOf(parts, request, takesAnyOrigin);
+      const ordinary = await serverFor(parts, http, request, reply, origin.startsWith('https:'));
+      const server = withLongImports(ordinary, request.params.association ?? '');
+      return sendPage(reply, await openConsole().respond(asRequest(request, origin), server));
+    };
     const exportRoute = { exposeHeadRoute: false };
     http.get(`/:association/${logExportPath.join('/')}`, exportRoute, (request: PageRequest, reply) =>
       sendExport(parts, request, reply),
@@ -37,9 +45,9 @@ export const consolePages =
           const { association } = request.params;
           if (request.method !== 'POST' || association === undefined) return undefined;
           const grant = await parts.sessions.holderOf(request.cookies['session'], association);
-          return grant ? undefined : answer(parts, http, request, reply.header('connection', 'close'));
+          return grant ? undefined : answer(request, reply.header('connection', 'close'));
         },
-        handler: (request, reply) => answer(parts, http, request, reply, takesAnyOrigin),
+        handler: (request, reply) => answer(request, reply, takesAnyOrigin),
       });
     }
   };
@@ -52,16 +60,10 @@ async function sendExport({ sessions, exports }: ConsoleParts, request: PageRequ
   return exports.send({ holder: holderOfSession(grant), correlationId: request.id, association }, reply);
 }
 
-async function answer(
-  parts: ConsoleParts,
-  http: FastifyInstance,
-  request: PageRequest,
-  reply: FastifyReply,
-  takesAnyOrigin = false,
-) {
+/** @throws Fault if a form was sent from another origin */
+function originOf(parts: ConsoleParts, request: PageRequest, takesAnyOrigin: boolean): string {
   const origin = parts.publicUrl ?? `${request.protocol}://${request.host}`;
   if (request.method === 'POST' && request.headers.origin !== origin && !takesAnyOrigin)
     throw new Fault('FORBIDDEN', 'This form was not sent from a page of this server. Open the page again.', 403);
-  const server = await serverFor(parts, http, request, reply, origin.startsWith('https:'));
-  return sendPage(reply, await openConsole().respond(asRequest(request, origin), server));
+  return origin;
 }

@@ -1,11 +1,15 @@
 // What one person entered about people, for the second person to check.
+import { unlessWithheld } from '../../api/withheld';
 import { Form } from '../../components';
 import { keepsBooks, type MemberVisit } from '../../visit';
 import { ApprovalCard } from '../approval-card';
 import { ApproveTogether, enteredTogether, type Proposal } from '../decisions';
 import type { Sheet } from './approve-codes';
 
-type Waiting = Proposal & { readonly person: { readonly id: string; readonly name: string | null } | null };
+type Waiting = Proposal & {
+  readonly person: { readonly id: string; readonly name: string | null } | null;
+  readonly samePaper: { readonly total: number; readonly open: number } | null;
+};
 
 const kinds = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION'] as const;
 
@@ -31,6 +35,7 @@ export function ApprovePeople({ visit, all, sheets }: PeopleProps) {
       <ApproveTogether
         all={ownHandoverLast(visit, group)}
         title={t(`people.confirm.kinds.${kind}`, { count: group.length })}
+        progress={unlessWithheld(() => first.samePaper)}
         nameOf={(one) => (one.person ?? one.supplier)?.name}
       >
         {codes}

@@ -36,7 +36,7 @@ export const people: Page = async (visit, part) => {
 };
 
 /** `/members`: all members, one member, the forms to add some, suppliers and networks. */
-export const members: Page = async (visit, part) => {
+export const members: Page = async (visit, part, step) => {
   if (part === undefined) return allMembers(visit);
   if (part === 'new') return addMember(visit);
   if (part === 'suppliers') return suppliers(visit);
@@ -44,5 +44,5 @@ export const members: Page = async (visit, part) => {
   if (part.startsWith('network_')) return network(visit, part);
   if (part !== 'import' && part !== 'duplicate') return firm(visit, part);
   if (!visit.who.me?.roles.includes('COORDINATOR')) return undefined;
-  return part === 'import' ? importMembers(visit) : duplicate(visit);
+  return part === 'import' ? importMembers(visit, step) : duplicate(visit);
 };

@@ -24,6 +24,10 @@ const document = graphql(
           id
           name
         }
+        samePaper {
+          total
+          open
+        }
         supplier {
           record {
             orders

@@ -22,6 +22,7 @@ import type { MemberVisit } from '../../../visit';
 import { answerField, compared, type Compared } from './changes';
 import { Group, Questions } from './groups';
 import { meanings, membersIn, type MemberList } from './member-list';
+import { codesForAll, importProgress, latestImport } from './progress';
 
 const document = graphql(`
   query BeforeImport {
@@ -38,8 +39,14 @@ const document = graphql(`
 /** The API takes 2,000 members at once. There may be a title and empty rows above them. */
 const [mostMembers, mostRows] = [2_000, 2_100];
 
-export const importMembers: Page = async (visit) => {
+/** A list of up to so many members is imported before the next page is shown. */
+const mostWithoutProgress = 100;
+
+export const importMembers: Page = async (visit, step) => {
   const { t, linkTo } = visit;
+  const latest = visit.form ? null : await latestImport(visit);
+  // Whoever comes back sees the import that is running, and not the form to start it again.
+  if (step === 'progress' || latest?.status === 'RUNNING') return importProgress(visit, latest);
   const table = await tableIn(visit);
   const content = typeof table === 'object' ? await preview(visit, table) : table;
   const isPreview = typeof content === 'object';
@@ -147,10 +154,12 @@ interface SummaryProps {
 }
 
 /** What the list would change, and the form that enters it. */
-function Summary({ visit: { t, linkTo }, rows, values, isFirst }: SummaryProps) {
+function Summary({ visit, rows, values, isFirst }: SummaryProps) {
+  const { t, linkTo } = visit;
   const count = (outcome: Compared['outcome']) => rows.filter((one) => one.outcome === outcome).length;
   const toEnter = rows.filter(({ outcome }) => outcome === 'NEW' || outcome === 'CHANGED').map(({ input }) => input);
   const answers = Object.fromEntries(rows.map(({ member, answer }) => [answerField(member), answer || undefined]));
+  const isLong = toEnter.length > mostWithoutProgress;
   const another = <a href={linkTo('members', 'import')}>{t('people.import.chooseAnother')}</a>;
   return (
     <Card title={t('people.import.foundCount', { count: rows.length })} footer={another}>
@@ -161,11 +170,16 @@ function Summary({ visit: { t, linkTo }, rows, values, isFirst }: SummaryProps) 
         <Notice tone="wait">{t('people.import.unanswered', { count: count('UNCLEAR') })}</Notice>
       )}
       {toEnter.length > 0 && (
-        // The next page asks for codes to sign in, with all members ticked.
         <Form
           mutation="registerEnterprises"
-          then={`${linkTo('people', 'codes')}?all=members`}
-          values={{ ...values, ...answers, 'packed.members': JSON.stringify(toEnter) }}
+          then={isLong ? linkTo('members', 'import', 'progress') : codesForAll(visit)}
+          done={isLong ? t('people.import.progress.started') : undefined}
+          values={{
+            ...values,
+            ...answers,
+            'packed.members': JSON.stringify(toEnter),
+            ...(isLong && { showsProgress: 'true' }),
+          }}
           submit={t('people.import.submit', { count: toEnter.length })}
         >
           {isFirst && <Field name="sector" label={t('people.members.sector')} required />}

@@ -1,0 +1,53 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import fastify from 'fastify';
+import type { FieldReader, Server } from '@jointly/console-contract';
+import type { MutationContext } from '../../core/commands/mutations';
+import { inTurn } from '../parties/member-list/progress';
+import { answeringEarly } from './long-import';
+
+/** Sends forms whose imports report their first row, and end when the test says so. */
+async function withImports(actor: string) {
+  const http = fastify();
+  const withLongImports = answeringEarly(http);
+  await http.ready();
+  const ends: (() => void)[] = [];
+  const act: Server['act'] = (_mutation, form) =>
+    inTurn({ association: 'town', actor, idempotencyKey: form.get('idempotencyKey') } as MutationContext, (report) => {
+      report({ total: 2, done: 1, entered: 1, updated: 0 });
+      return new Promise((resolve) => ends.push(() => resolve({ refused: [] })));
+    });
+  const send = (idempotencyKey: string) => {
+    const form = new FormData();
+    for (const [name, value] of Object.entries({ idempotencyKey, showsProgress: 'true' })) form.set(name, value);
+    const checkedFirst: Server['act'] = (...sent) => nextTurn().then(() => act(...sent));
+    return withLongImports({ act: checkedFirst } as Server, 'town').act('registerEnterprises', form, {} as FieldReader);
+  };
+  return { http, ends, send };
+}
+
+const isPending = async (promise: PromiseLike<unknown>): Promise<boolean> => {
+  const later = async (): Promise<boolean> => {
+    for (let turn = 0; turn < 20; turn++) await nextTurn();
+    return true;
+  };
+  return Promise.race([promise.then(() => false), later()]);
+};
+
+it('A form is answered while its import runs, and a server that stops waits for the import', async () => {
+  const { http, ends, send } = await withImports('person_1');
+  expect(await send('first')).toEqual({ refused: [] });
+  const closed = http.close();
+  expect(await isPending(closed)).toBe(true);
+  ends[0]!();
+  await closed;
+});
+
+it('A person’s second list is imported when the first one is over', async () => {
+  const { ends, send } = await withImports('person_2');
+  await send('first');
+  const second = send('second');
+  expect(await isPending(second)).toBe(true);
+  ends[0]!();
+  await second;
+  expect(ends).toHaveLength(2);
+});

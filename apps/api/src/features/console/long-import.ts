@@ -1,0 +1,37 @@
+// Lets the import of a long list go on after its form was answered, so that the next page can show how far it is.
+import type { FastifyInstance } from 'fastify';
+import type { Sent, Server } from '@jointly/console-contract';
+import { onImporting } from '../parties/member-list/progress';
+
+/**
+ * Returns the function that changes a `Server` for this. A form with the field `showsProgress` is answered when its rows
+ * are checked, so refusals still appear in the form. A server that is told to stop finishes these imports first.
+ */
+export function answeringEarly(http: FastifyInstance): (server: Server, association: string) => Server {
+  const running = new Set<Promise<unknown>>();
+  http.addHook('onClose', async () => void (await Promise.all(running)));
+
+  const untilImporting = (association: string, form: FormData, sent: Promise<Sent>) =>
+    new Promise<Sent>((resolve, reject) => {
+      let isAnswered = false;
+      const stopListening = onImporting(association, form.get('idempotencyKey') as string, () => {
+        isAnswered = true;
+        resolve({ refused: [] });
+      });
+      const over = sent
+        .then(resolve, (err: Error) => (isAnswered ? http.log.error({ err }, 'An import stopped.') : reject(err)))
+        .finally(() => {
+          stopListening();
+          running.delete(over);
+        });
+      running.add(over);
+    });
+
+  return (server, association) => ({
+    ...server,
+    act(mutation, form, reading) {
+      const sent = server.act(mutation, form, reading);
+      return form.has('showsProgress') ? untilImporting(association, form, sent) : sent;
+    },
+  });
+}

@@ -1,0 +1,66 @@
+// `/members/import/progress`: how far the import of a long list is, and what became of it.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { Card, LinkButton, Meter, Notice, PageHeader, Row } from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { MemberVisit } from '../../../visit';
+
+const document = graphql(`
+  query MemberImport {
+    memberImport {
+      status
+      total
+      done
+      entered
+      updated
+    }
+  }
+`);
+
+type Import = NonNullable<ResultOf<typeof document>['memberImport']>;
+
+export const latestImport = async (visit: MemberVisit): Promise<Import | null> =>
+  (await visit.query(document, {})).memberImport;
+
+/** The form for codes to sign in, with all members ticked. It follows an import. */
+export const codesForAll = ({ linkTo }: MemberVisit): string => `${linkTo('people', 'codes')}?all=members`;
+
+export function importProgress(visit: MemberVisit, of: Import | null): PageContent {
+  const { t, linkTo } = visit;
+  const title = t('people.import.title');
+  const body = (
+    <>
+      <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
+      <Card title={of && t('people.import.progress.count', { done: of.done, total: of.total })}>
+        {of && <Meter value={of.done} of={of.total} isThick />}
+        <Outcome visit={visit} of={of} />
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true, ...(of?.status === 'RUNNING' && { reloadAfter: 2 }) };
+}
+
+function Outcome({ visit, of }: { readonly visit: MemberVisit; readonly of: Import | null }) {
+  const { t, linkTo } = visit;
+  if (of?.status === 'RUNNING') return <p>{t('people.import.progress.running')}</p>;
+  const isDone = of?.status === 'DONE';
+  return (
+    <>
+      {isDone ? (
+        <Notice tone="good" title={t('people.import.done', { entered: of.entered, updated: of.updated })}>
+          {t('people.import.progress.next')}
+        </Notice>
+      ) : (
+        <Notice tone={of ? 'bad' : 'wait'}>
+          {t(of ? 'people.import.progress.stopped' : 'people.import.progress.unknown')}
+        </Notice>
+      )}
+      <Row>
+        <LinkButton href={isDone ? codesForAll(visit) : linkTo('members', 'import')} look="primary">
+          {t(isDone ? 'people.import.progress.toCodes' : 'people.import.progress.again')}
+        </LinkButton>
+        <LinkButton href={linkTo('members')}>{t('people.import.progress.toMembers')}</LinkButton>
+      </Row>
+    </>
+  );
+}
