@@ -1,7 +1,7 @@
 // Random histories of one account.
 import fc from 'fast-check';
 import { days, later, money, systemActor, type RecordedEvent, type Instant, type NewFact } from '@jointly/kernel';
-import { accountStream, campaignStream } from '../framework/streams';
+import { campaignStream } from '../framework/streams';
 import { campaignOpened, idIn, memberId, testAssociation, Story, treasurer } from '../testing';
 import type { Answer, PlainAccount, World } from '../testing';
 import { checkEvent, EnterPayment, FreeAdvances, PostObligation, emptyCheck, type AccountEvent } from '.';

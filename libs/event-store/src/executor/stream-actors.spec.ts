@@ -21,7 +21,7 @@ describe('The actors of streams', () => {
   });
 
   it('stay in memory while they are small', () => {
-    const all = actors(100_000);
+    const all = actors(1_000_000);
     for (let turn = 0; turn < 3; turn++) for (let n = 0; n < 5_000; n++) all.get(stream(n));
     expect(made).toBe(5_000);
   });
@@ -31,7 +31,7 @@ describe('The actors of streams', () => {
     const [first, second] = [all.get(stream(1)), all.get(stream(2))];
     for (let n = 3; n <= 12; n++) {
       const heavier = all.get(stream(n));
-      weigh(heavier, 98);
+      weigh(heavier, 88);
       all.updateWeight(heavier);
     }
     expect(all.get(stream(2))).toBe(second);

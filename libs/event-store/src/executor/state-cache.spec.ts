@@ -1,0 +1,51 @@
+import type { StreamId } from '@jointly/kernel';
+import { StateCache } from './state-cache';
+
+const streams = (count: number, kind = 'jar'): StreamId[] =>
+  Array.from({ length: count }, (_, n) => `${kind}-reop/${n}` as StreamId);
+
+describe('A cache of a million bytes', () => {
+  let cache: StateCache<object>;
+  beforeEach(() => (cache = new StateCache(1_000_000)));
+
+  /** @returns the number of streams that had to be read */
+  function use(all: readonly StreamId[], bytes: number): number {
+    let read = 0;
+    for (const stream of all) {
+      if (cache.get(stream)) continue;
+      cache.set(stream, {}, bytes);
+      read++;
+    }
+    return read;
+  }
+  const keptOf = (all: readonly StreamId[]): StreamId[] => all.filter((stream) => cache.get(stream));
+
+  it('spends a tenth on streams that are used once, and keeps the latest of them', () => {
+    use(streams(5_000), 1_000);
+    expect(keptOf(streams(5_000))).toEqual(streams(5_000).slice(-100));
+  });
+
+  it('keeps streams that are used again and again, after reading them twice at most', () => {
+    const [first, ...later] = [1, 2, 3, 4].map(() => use(streams(600), 1_000));
+    expect([first, later]).toEqual([600, [500, 0, 0]]);
+  });
+
+  it('keeps heavy streams at once, however many others pass', () => {
+    use(streams(50, 'account'), 10_000);
+    use(streams(5_000), 1_000);
+    expect(use(streams(50, 'account'), 10_000)).toBe(0);
+  });
+
+  it('drops the least recently used of the heavy streams when it is full', () => {
+    use(streams(200), 10_000);
+    expect(keptOf(streams(200))).toEqual(streams(200).slice(-90));
+  });
+
+  it('has only the latest state of a stream that has become heavy', () => {
+    const [stream] = streams(1) as [StreamId];
+    const grown = { revision: 2 };
+    cache.set(stream, { revision: 1 }, 1_000);
+    cache.set(stream, grown, 5_000_000);
+    expect(cache.get(stream)).toBe(grown);
+  });
+});
