@@ -1,10 +1,10 @@
 // Starts on a long log: `npm run bench -- first-start [events] [embedded|shared]`.
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { FirstData } from '@jointly/installation';
-import { openKeys, SharedFolder } from '@jointly/privacy';
+import { masterKeyIn, openKeys, SharedFolder } from '@jointly/privacy';
 import type { Bench, Cost } from './figures';
 import { directoryWithLog, newDirectory, startServer, type Started } from './long-log';
 
@@ -62,7 +62,7 @@ async function shared(events: number): Promise<Cost[]> {
   });
   await started(first);
   await share(directory, join(papers, 'first-data'));
-  const masterKey = readFileSync(join(directory, 'keys/master.key')).toString('base64');
+  const masterKey = masterKeyIn(join(directory, 'keys')).toString('base64');
   const server = await started({ ...settings, JOINTLY_DATA_DIR: newDirectory(), JOINTLY_MASTER_KEY: masterKey });
   return costsOf(`new server on EventStoreDB, from shared data of ${logOf(events)}`, server);
 }

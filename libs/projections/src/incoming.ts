@@ -1,13 +1,21 @@
 // Prepares events for all projections at once.
 import {
+  compactedIfDue,
   updatedWeight,
   type AnyAggregate,
   type EventRegistry,
   type RecordedEvent,
   type StateWeight,
+  type StreamId,
 } from '@jointly/kernel';
-import { resume, type EventFeed, type FeedBatch, type SequencedEvent, type SnapshotReader } from '@jointly/event-store';
-import { LRUCache } from 'lru-cache';
+import {
+  resume,
+  StateCache,
+  type EventFeed,
+  type FeedBatch,
+  type SequencedEvent,
+  type SnapshotReader,
+} from '@jointly/event-store';
 import type { Recorded, StreamStates } from './projection';
 
 /** An event that was prepared once for all projections, or the reason why it can't be folded. */
@@ -31,15 +39,9 @@ interface Folded {
   readonly weight?: StateWeight;
 }
 
-/** The most bytes of states in memory. A state that is not there has to be folded from its stream again. */
-const maxCachedBytes = 250_000_000;
-
 /** Upcasts a batch of events and folds the states of their aggregates, once for all projections. */
 export class Preparation {
-  private readonly known = new LRUCache<string, Folded>({
-    maxSize: maxCachedBytes,
-    sizeCalculation: ({ weight }) => weight!.bytes,
-  });
+  private readonly known = new StateCache<Folded>();
   private readonly aggregates: ReadonlyMap<string, AnyAggregate>;
 
   /** @param snapshots avoid reading a long stream from its beginning; a rebuild works without them */
@@ -56,8 +58,8 @@ export class Preparation {
     const states = await this.statesBefore(batch.events);
     const incoming = batch.events.map((stored) => this.incoming(stored, states));
     for (const [stream, folded] of states) {
-      const { weight, revision, state } = folded;
-      this.known.set(stream, { ...folded, weight: updatedWeight(weight, revision, state) });
+      const weight = updatedWeight(folded.weight, folded.revision, folded.state);
+      this.known.set(stream, { ...folded, weight }, weight.bytes);
     }
     return incoming;
   }
@@ -66,8 +68,8 @@ export class Preparation {
    * The states of the streams before the batch. They are collected first, since the cache could drop one in the middle
    * of the batch.
    */
-  private async statesBefore(events: readonly SequencedEvent[]): Promise<Map<string, Folded>> {
-    const states = new Map<string, Folded>();
+  private async statesBefore(events: readonly SequencedEvent[]): Promise<Map<StreamId, Folded>> {
+    const states = new Map<StreamId, Folded>();
     for (const { stream, revision } of events) {
       const aggregate = this.aggregates.get(categoryOf(stream));
       if (!aggregate || states.has(stream)) continue;
@@ -92,7 +94,7 @@ export class Preparation {
     return { revision: -1, state: aggregate.initial };
   }
 
-  private incoming(stored: SequencedEvent, states: Map<string, Folded>): PreparedEvent {
+  private incoming(stored: SequencedEvent, states: Map<StreamId, Folded>): PreparedEvent {
     const category = categoryOf(stored.stream);
     const aggregate = this.aggregates.get(category);
     let event: Recorded = stored;
@@ -114,7 +116,8 @@ export class Preparation {
     if (folded.error) return folded;
     try {
       const happened = event();
-      return { ...folded, revision: happened.revision, state: aggregate.evolve(folded.state, happened) };
+      const state = compactedIfDue(aggregate, aggregate.evolve(folded.state, happened), happened);
+      return { ...folded, revision: happened.revision, state };
     } catch (error) {
       return { ...folded, error };
     }
