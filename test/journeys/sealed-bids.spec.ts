@@ -140,7 +140,7 @@ describe('Before the bids are opened', () => {
   });
 });
 
-it('A supplier who looks again and again adds one version to a bucket, so that its file’s time shows no bid', async () => {
+it('A supplier who looks again and again adds one version to a bucket with versioning', async () => {
   const store = await startBucket();
   const server = await SpawnedServer.here(undefined, { JOINTLY_PAPERS_DIR: store.setting });
   try {

@@ -33,6 +33,8 @@ const noFaults = () => ({
   etags: ['quoted', 'bare'] as ('quoted' | 'bare')[],
   /** Without `s3:ListBucket`, Amazon S3 answers 403 for an object that is not there. */
   denies: [] as ('s3:ListBucket' | 's3:DeleteObject')[],
+  /** Versioning is on, and the answer to a write has the new version's id. Amazon S3 may say `null` if it is suspended. */
+  versioning: 'on' as 'on' | 'suspended' | 'off',
   /** The number of requests that it answers with 503. */
   failures: 0,
   /** The number of connections that it closes before it does what was asked. */
@@ -98,7 +100,8 @@ class Store {
     const fault = faults.afterWrites.shift();
     await faults.beforeAnswer?.();
     if (fault === 'fail') return error(500, 'InternalError');
-    return fault === 'drop' ? fault : [200];
+    const version = { on: `v${this.versions.length}`, suspended: 'null', off: undefined }[faults.versioning];
+    return fault === 'drop' ? fault : [200, '', version ? { 'x-amz-version-id': version } : {}];
   }
 
   private holds(headers: IncomingHttpHeaders, object: Buffer | undefined): boolean {

@@ -1,4 +1,6 @@
+import { createSecretKey } from 'node:crypto';
 import { Bucket, BucketRefused, BucketUnreachable } from '@jointly/papers';
+import { SealedFiles } from '@jointly/privacy';
 import { startBucket } from './bucket-stand-in';
 
 type Store = Awaited<ReturnType<typeof startBucket>>;
@@ -118,7 +120,10 @@ describe('A change', () => {
     store.faults.etags = [];
     const impatient = Bucket.at(store.setting, 2_000);
     await expect(impatient.change('count', addDot)).rejects.toThrow(BucketUnreachable);
-    expect(impatient.health).toMatchObject({ state: 'retrying', error: expect.stringContaining('no try') });
+    expect(impatient.health).toMatchObject({
+      state: 'retrying',
+      error: expect.stringContaining('could not be changed'),
+    });
   });
 
   it('does not claim that nothing was stored if the store fails after the write', async () => {
@@ -139,5 +144,19 @@ describe('A change', () => {
       lengths.add(store.metadataOf('/papers/count')?.['x-amz-meta-changes']?.toString().length);
     }
     expect([...lengths]).toEqual([800]);
+  });
+});
+
+describe('A supplier looks at its invitation three times', () => {
+  it.each([
+    ['off', 'each time, so that a bid looks the same', 3],
+    ['suspended', 'each time, so that a bid looks the same', 3],
+    ['on', 'once, so that the bucket does not grow', 1],
+  ] as const)('and if versioning is %s, its file is written %s', async (versioning, _, writes) => {
+    const bids = new SealedFiles(files.folder('bids'), createSecretKey(Buffer.alloc(32, 7)));
+    store.faults.versioning = versioning;
+    await bids.make('one');
+    for (let look = 0; look < 3; look++) await bids.touch('one');
+    expect(store.versions).toHaveLength(1 + writes);
   });
 });

@@ -53,6 +53,8 @@ export class BucketClient {
   fault: string | undefined;
   /** Ceph and DigitalOcean Spaces send an ETag in quotes, but recognise it only without them. */
   etags: 'as sent' | 'without quotes' = 'as sent';
+  /** Whether the last write got a version id, as it does in a bucket with versioning. */
+  keepsVersions = false;
   private readonly signer: AwsClient;
 
   /** @param patience the milliseconds that the store has for an answer */
@@ -95,8 +97,9 @@ export class BucketClient {
       this.fault = 'the store does not answer';
       throw new BucketUnreachable(error);
     });
-    const { ok, status, bytes } = answer;
+    const { ok, status, headers, bytes } = answer;
     this.fault = undefined;
+    if (ok && method === 'PUT') this.keepsVersions = (headers.get('x-amz-version-id') ?? 'null') !== 'null';
     if (ok || options.expected?.includes(status)) return answer;
     const why = [`it answered ${method} with ${status}`, ...(/(?<=<Code>)\w+/.exec(bytes.toString()) ?? [])].join(' ');
     this.fault = why;

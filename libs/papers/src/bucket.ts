@@ -41,6 +41,10 @@ export class Bucket implements SharedFiles {
     return new Bucket(this.client, `${this.prefix}${name}/`);
   }
 
+  get keepsVersions(): boolean {
+    return this.client.keepsVersions;
+  }
+
   /** What the last request for any paper has shown. */
   get health() {
     const { fault } = this.client;
@@ -94,7 +98,7 @@ export class Bucket implements SharedFiles {
       found = await this.get(name);
       if (found.headers.get(lastChanges)?.includes(id)) return;
       if (performance.now() > end) {
-        this.client.fault = `no try of ${tries} could change a file`;
+        this.client.fault = `a file could not be changed in ${tries} tries`;
         throw new BucketUnreachable(this.client.fault);
       }
       if (found.headers.get('etag') !== before.headers.get('etag')) bytes = change(found.ok ? found.bytes : undefined);

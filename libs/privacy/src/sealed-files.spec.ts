@@ -16,14 +16,14 @@ describe('A sealed file', () => {
   const files = new SealedFiles<{ price?: string }>(new SharedFolder(directory), createSecretKey(Buffer.alloc(32, 7)));
   const read = (name: string): Buffer => readFileSync(join(directory, name));
 
-  it('keeps what was changed, in one size, and is written again at the first look before the opening', async () => {
+  it('keeps what was changed, in one size, and is written again at every look before the opening', async () => {
     await expect(files.touch('one')).rejects.toThrow('is lost');
     await files.make('one');
     const before = read('one');
     await files.touch('one');
     const looked = read('one');
     await files.touch('one');
-    expect(read('one').equals(looked)).toBe(true);
+    expect(read('one').equals(looked)).toBe(false);
     await files.change('one', () => ({ price: '590' }));
     expect(looked.equals(before)).toBe(false);
     expect([before.length, looked.length]).toEqual([statSync(join(directory, 'one')).size, before.length]);

@@ -33,11 +33,12 @@ export class SealedFiles<Value extends object> {
   }
 
   /**
-   * Writes a file again as it is, so that a new time on a file does not show that it was changed. A process does this
-   * only once for each file, since a bucket with versioning keeps all that is written.
+   * Writes a file again as it is, so that nobody can see from outside whether it was changed or only read. Where all
+   * versions are kept, a process does this only once for each file.
    * @throws Error if the file is lost
    */
   touch(name: string): Promise<void> {
+    if (!this.files.keepsVersions) return this.change(name);
     const touching =
       this.touched.get(name) ??
       this.change(name).catch((error: unknown) => {

@@ -6,6 +6,8 @@ import { Turns } from './file-lock';
 
 /** Files that all servers of an installation share. */
 export interface SharedFiles {
+  /** Whether a file's earlier contents are kept, so that each write takes up more room. */
+  readonly keepsVersions?: boolean;
   /** Returns undefined if there is no such file. */
   read(name: string): Promise<Buffer | undefined>;
   has(name: string): Promise<boolean>;

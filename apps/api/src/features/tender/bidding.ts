@@ -28,7 +28,7 @@ interface SentLink extends BidLink {
   readonly address: string;
 }
 
-/** The cost of one request in the work budget. Any request may write the supplier's file. */
+/** The cost of one request in the work budget. A request may write the supplier's file, even if nothing changed. */
 const cost = 3_000;
 
 interface Invited {
