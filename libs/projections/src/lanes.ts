@@ -26,6 +26,8 @@ export async function followInLanes(projectors: readonly Projector[], options: L
   const foremost = positionsOf(projectors).reduce((a, b) => (a > b ? a : b));
   const late = projectors.filter(({ position }) => count(position, foremost) > nearBatches * batchSize);
   const lateGroups = [true, false].map((is) => late.filter(({ projection }) => (projection.name === first) === is));
+  const head = await options.feed.head();
+  if (late.length === 0) for (const projector of projectors) projector.deferIndexes(head);
   let current = projectors.filter((projector) => !late.includes(projector));
   for (const group of lateGroups.filter(({ length }) => length > 0)) {
     await catchUpBeside(current, group, options);

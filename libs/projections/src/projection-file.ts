@@ -6,7 +6,7 @@ import { OwnershipLost } from './errors';
 import { Folding } from './folding';
 import type { PreparedEvent } from './incoming';
 import type { AnyProjection } from './projection';
-import { indexDdl, tableDdl } from './tables';
+import { indexesOf, quote, tableDdl } from './tables';
 
 /**
  * The position up to which a projection has folded the log, and the event that shows whether the log is still the same.
@@ -111,6 +111,18 @@ export class ProjectionFile {
     this.folding.afterCommit();
   }
 
+  dropIndexes(): void {
+    for (const { name } of allIndexesOf(this.projection)) this.database.exec(`DROP INDEX IF EXISTS ${quote(name)}`);
+  }
+
+  /** Creates one of the indexes that the file lacks. Returns false if it has all. */
+  addMissingIndex(): boolean {
+    const present = this.database.prepare(`SELECT name FROM sqlite_schema WHERE type = 'index'`).pluck().all();
+    const missing = allIndexesOf(this.projection).find(({ name }) => !present.includes(name));
+    if (missing) this.database.exec(missing.ddl);
+    return missing !== undefined;
+  }
+
   /** Stores a fault for people who look at the file while no projector runs. */
   fault(at: Position, reason: string): void {
     this.noteError.run(reason, `${at}`);
@@ -143,8 +155,11 @@ export function createTables(database: Database.Database, projection: AnyProject
     .run(identity.logId, identity.restoreEpoch);
 }
 
-export function createIndexes(database: Database.Database, { tables }: AnyProjection): void {
-  for (const [name, table] of Object.entries(tables)) database.exec(indexDdl(name, table));
+const allIndexesOf = ({ tables }: AnyProjection) =>
+  Object.entries(tables).flatMap(([name, table]) => indexesOf(name, table));
+
+export function createIndexes(database: Database.Database, projection: AnyProjection): void {
+  for (const { ddl } of allIndexesOf(projection)) database.exec(ddl);
 }
 
 /** The path of a projection's current version. */

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   isDamage,
   retryTransientFaults,
@@ -23,6 +24,8 @@ export class Projector {
   /** The checkpoint in the file. It may be behind if the projection had nothing to fold since. */
   private saved: Checkpoint;
   private caughtUp = false;
+  private hasIndexes = false;
+  private indexesFrom: Position = 0n;
   private failure: Required<Status> | undefined;
 
   /**
@@ -54,6 +57,14 @@ export class Projector {
     return { projection: name, version: foldVersion, position: this.position, ...status, ...this.failure };
   }
 
+  /**
+   * Lets a new file go without indexes up to a position, where it is much cheaper to make them at once. On a long log that
+   * blocks the thread for seconds, so it is only for a start at which no other projection can be read yet.
+   */
+  deferIndexes(until: Position): void {
+    this.indexesFrom = until;
+  }
+
   /** @throws LogBehindReadModel when the checkpoint can't come from this log */
   async refuseRestoredLog(feed: EventFeed): Promise<void> {
     const why = await whyLogIsBehind(feed, this.file.foldedFrom, this.checkpoint);
@@ -72,6 +83,7 @@ export class Projector {
     if (!this.running) return;
     const newEvents = events.filter(({ event }) => event.position > this.position);
     try {
+      if (!this.hasIndexes) await this.prepareIndexes(batch.through, signal);
       if (batch.through > this.position) await this.advance(newEvents, batch.through, signal);
       this.caughtUp ||= batch.caughtUp;
     } catch (error) {
@@ -102,19 +114,28 @@ export class Projector {
     this.checkpoint = to;
   }
 
-  // Writes the events, and repeats this while the disk is at fault. All files of a directory are on one disk, so the
-  // other projections would have to wait too.
+  /** A file gets the indexes that it lacks, also after an interrupted start, before it reaches the position for readers. */
+  private async prepareIndexes(through: Position, signal: AbortSignal): Promise<void> {
+    if (through >= this.indexesFrom) {
+      while (await this.write(() => this.file.addMissingIndex(), signal)) await nextTurn();
+      this.hasIndexes = true;
+    } else if (this.position === 0n) await this.write(() => this.file.dropIndexes(), signal);
+  }
+
   private async commit(events: readonly PreparedEvent[], to: Checkpoint, signal: AbortSignal): Promise<void> {
-    await retryTransientFaults(
-      () => this.file.commit(this.saved.position, to, events),
-      signal,
-      ({ message: error }) => {
-        this.failure = { state: 'retrying', error };
-        this.onHeldUp();
-      },
-    );
-    this.failure = undefined;
+    await this.write(() => this.file.commit(this.saved.position, to, events), signal);
     this.saved = to;
+  }
+
+  // Writes to the file, and repeats this while the disk is at fault. All files of a directory are on one disk, so the
+  // other projections would have to wait too.
+  private async write<Result>(work: () => Result, signal: AbortSignal): Promise<Result> {
+    const result = await retryTransientFaults(work, signal, ({ message: error }) => {
+      this.failure = { state: 'retrying', error };
+      this.onHeldUp();
+    });
+    this.failure = undefined;
+    return result;
   }
 
   private fault(error: unknown): void {

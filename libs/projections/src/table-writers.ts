@@ -4,6 +4,7 @@ import type { AssociationId } from '@jointly/kernel';
 import { MissingDocument } from './errors';
 import {
   columnsOf,
+  indexesOf,
   quote,
   type AnyTable,
   type Changed,
@@ -153,6 +154,8 @@ class RowWriter<Row extends { [Column in keyof Row]: SqlValue }> implements Rows
 
   amend(having: Partial<Row>, change: (row: Row) => Row): void {
     const { database, name, table, place } = this;
+    // A file that is being folded from the start has no indexes yet, and each call would read the whole table.
+    for (const { ddl } of indexesOf(name, table)) database.exec(ddl);
     const conditions = ['association', ...Object.keys(having)].map((column) => `${quote(column)} IS ?`).join(' AND ');
     const assignments = table.columns.map((column) => `${quote(column)} = ?`).join(', ');
     const found = database

@@ -120,9 +120,12 @@ export function tableDdl(name: string, table: AnyTable): string {
   return `CREATE TABLE ${quote(name)} (${columns.join(', ')});`;
 }
 
-export const indexDdl = (name: string, table: AnyTable): string =>
-  table.indexes
-    .map((index, i) => `CREATE INDEX ${quote(`${name}_${i}`)} ON ${quote(name)} (${index.map(quote).join(', ')});`)
-    .join('\n');
+/** The name of each index of a table, and the statement that creates it unless it exists. */
+export const indexesOf = (name: string, table: AnyTable): { readonly name: string; readonly ddl: string }[] =>
+  table.indexes.map((columns, number) => {
+    const index = `${name}_${number}`;
+    const ddl = `CREATE INDEX IF NOT EXISTS ${quote(index)} ON ${quote(name)} (${columns.map(quote).join(', ')})`;
+    return { name: index, ddl };
+  });
 
 export const quote = (identifier: string): string => `"${identifier.replaceAll('"', '""')}"`;

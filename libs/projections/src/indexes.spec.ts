@@ -1,0 +1,59 @@
+import Database from 'better-sqlite3';
+import { defineProjection, type AnyProjection, type Recorded } from './projection';
+import { projectionPath } from './projection-file';
+import { runProjections } from './run';
+import { logOf, numbers, registry, type Counted, type FixtureLog } from './testing/fixture-log';
+import { ledger, totals } from './testing/fixture-projections';
+import { foldAll, removeTemporaryDirectories, temporaryDirectory } from './testing/fixture-run';
+
+afterAll(removeTemporaryDirectories);
+
+function hasIndex(directory: string, projection: AnyProjection): boolean {
+  const database = new Database(projectionPath(directory, projection), { readonly: true });
+  const found = database.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'entries_0'`).get();
+  database.close();
+  return found !== undefined;
+}
+
+/** Folds ten events at a time until the last projection is at `end`. Returns whether it had its index after each batch. */
+async function indexedAt(feed: FixtureLog, directory: string, projections: readonly AnyProjection[], end: bigint) {
+  const [seen, stop] = [new Map<bigint, boolean>(), new AbortController()];
+  await runProjections({
+    ...{ feed, registry, directory, projections, batchSize: 10, signal: stop.signal },
+    onProgress(report) {
+      const { position } = report.projections.at(-1)!;
+      if (position > 0n && !seen.has(position)) seen.set(position, hasIndex(directory, projections.at(-1)!));
+      if (position >= end) stop.abort();
+    },
+  });
+  return [...seen.values()];
+}
+
+describe('On a long log', () => {
+  it('a first start makes the indexes just before it reaches the end', async () => {
+    expect(await indexedAt(logOf(numbers(30)), temporaryDirectory(), [ledger], 30n)).toEqual([false, false, true]);
+  });
+
+  it('the next start makes them if the first one was interrupted', async () => {
+    const [log, directory] = [logOf(numbers(40)), temporaryDirectory()];
+    expect(await indexedAt(log, directory, [ledger], 20n)).toEqual([false, false]);
+    await foldAll(log, directory, [ledger]);
+    expect(hasIndex(directory, ledger)).toBe(true);
+  });
+
+  it('a read model that is made again beside others keeps its indexes, so that it never holds them up', async () => {
+    const [log, directory] = [logOf(numbers(100)), temporaryDirectory()];
+    await foldAll(log, directory, [totals]);
+    expect(await indexedAt(log, directory, [totals, ledger], 100n)).not.toContain(false);
+  });
+
+  it('a table gets its indexes as soon as the fold searches it', async () => {
+    const amending = defineProjection({
+      ...ledger,
+      fold({ data }: Recorded<Counted>, { entries }) {
+        if (data.amount === 15) entries.amend({ amount: 1 }, (row) => row);
+      },
+    });
+    expect(await indexedAt(logOf(numbers(30)), temporaryDirectory(), [amending], 30n)).toEqual([false, true, true]);
+  });
+});
