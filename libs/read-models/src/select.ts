@@ -1,19 +1,43 @@
 // Common parts of the queries on stored documents: conditions, pages and counts.
 import type { AssociationId } from '@jointly/kernel';
-import { sql, type Kysely, type RawBuilder, type SelectQueryBuilder } from 'kysely';
+import { CompiledQuery, sql, type Kysely, type RawBuilder, type SelectQueryBuilder } from 'kysely';
 import { documentKey, parseDocument } from './documents';
 import { pageOf, type Page, type PageRequest } from './paging';
 
 type Values = Readonly<Record<string, string | number | readonly string[] | undefined>>;
 
+/**
+ * SQL with a question mark for each parameter. The commonest queries are written like this, since Kysely takes longer to
+ * build one than a read model takes to answer it.
+ */
+interface Sql {
+  readonly text: string;
+  readonly parameters: readonly unknown[];
+}
+
+function matching(values: Values): Sql {
+  const conditions: string[] = [];
+  const parameters: unknown[] = [];
+  for (const [column, value] of Object.entries(values)) {
+    if (value === undefined) continue;
+    const allowed: readonly unknown[] = Array.isArray(value) ? value : [value];
+    conditions.push(`"${column}" IN (${allowed.map(() => '?').join(', ')})`);
+    parameters.push(...allowed);
+  }
+  return { text: conditions.join(' AND '), parameters };
+}
+
 /** A condition for rows whose columns have these values. Columns without a value are not compared. */
-export const columnsMatch = (values: Values) => {
-  const givenColumns = Object.entries(values).filter(([, value]) => value !== undefined);
-  return sql<boolean>`${sql.join(
-    givenColumns.map(([column, value]) => sql`${sql.ref(column)} IN (${sql.join([value].flat())})`),
-    sql` AND `,
-  )}`;
-};
+export function columnsMatch(values: Values): RawBuilder<boolean> {
+  const { text, parameters } = matching(values);
+  // These are the two arguments that a template would pass.
+  return sql<boolean>(text.split('?') as unknown as TemplateStringsArray, ...parameters);
+}
+
+async function select<Schema, Row>(database: Kysely<Schema>, what: string, table: string, which: Sql): Promise<Row[]> {
+  const query = CompiledQuery.raw(`SELECT ${what} FROM "${table}" WHERE ${which.text}`, [...which.parameters]);
+  return (await database.executeQuery<Row>(query)).rows;
+}
 
 /**
  * The parsed documents of rows. Until its file changes, a read model returns the same row objects for the same query.
@@ -30,14 +54,17 @@ function documentIn<Document>(row: { readonly document: string }): Document {
  * The documents of the rows that meet the condition `which`, which may also set their order. Several callers may get the
  * same document, so nobody may change it.
  */
-export async function findDocuments<Schema, Document>(
+export const findDocuments = <Schema, Document>(
   database: Kysely<Schema>,
   table: keyof Schema & string,
   which: RawBuilder<unknown>,
-): Promise<Document[]> {
-  const query = sql<{ document: string }>`SELECT document FROM ${sql.table(table)} WHERE ${which}`;
-  return (await query.execute(database)).rows.map(documentIn<Document>);
-}
+): Promise<Document[]> => {
+  const { sql: text, parameters } = which.compile(database);
+  return documentsWhere(database, table, { text, parameters });
+};
+
+const documentsWhere = async <Schema, Document>(database: Kysely<Schema>, table: string, which: Sql) =>
+  (await select<Schema, { document: string }>(database, 'document', table, which)).map(documentIn<Document>);
 
 /**
  * The documents with these ids, in no particular order. Ids that do not exist are left out. An id may consist of
@@ -48,11 +75,16 @@ export const findByIds = <Schema, Document>(
   table: keyof Schema & string,
   association: AssociationId,
   ids: readonly (string | readonly string[])[],
-): Promise<Document[]> =>
-  findDocuments(database, table, keysAre(ids.map((id) => documentKey(association, ...[id].flat()))));
+): Promise<Document[]> => documentsWhere(database, table, keysAre(ids.map((id) => keyOf(association, id))));
+
+const keyOf = (association: AssociationId, id: string | readonly string[]): string =>
+  typeof id === 'string' ? documentKey(association, id) : documentKey(association, ...id);
 
 /** One parameter for all keys, so that the query has the same text for any number of them. */
-const keysAre = (keys: readonly string[]) => sql`key IN (SELECT value FROM json_each(${JSON.stringify(keys)}))`;
+const keysAre = (keys: readonly string[]): Sql => ({
+  text: 'key IN (SELECT value FROM json_each(?))',
+  parameters: [JSON.stringify(keys)],
+});
 
 /** The documents that contain this id. Each document of the association is searched, so this is for small tables. */
 export const findMentioning = <Schema, Document>(
@@ -81,11 +113,11 @@ export async function oldestFirst<Schema, Document>(
   values: Values,
   { first, after, backward }: PageRequest,
 ): Promise<Page<Document>> {
-  const rest = backward
-    ? sql`since < ${after ?? Number.MAX_SAFE_INTEGER} ORDER BY since DESC`
-    : sql`since > ${after ?? 0} ORDER BY since`;
-  const which = sql`${columnsMatch(values)} AND ${rest} LIMIT ${first + 1}`;
-  return pageOf(await findDocuments<Schema, Document>(database, table, which), first);
+  const { text, parameters } = matching(values);
+  const rest = backward ? 'since < ? ORDER BY since DESC' : 'since > ? ORDER BY since';
+  const from = after ?? (backward ? Number.MAX_SAFE_INTEGER : 0);
+  const which = { text: `${text} AND ${rest} LIMIT ?`, parameters: [...parameters, from, first + 1] };
+  return pageOf(await documentsWhere<Schema, Document>(database, table, which), first);
 }
 
 /** The same in reverse order. */
@@ -98,8 +130,6 @@ export async function countOf<Schema>(
   table: keyof Schema & string,
   values: Values,
 ): Promise<number> {
-  const query = sql<{
-    total: number;
-  }>`SELECT count(*) AS total FROM ${sql.table(table)} WHERE ${columnsMatch(values)}`;
-  return (await query.execute(database)).rows[0]!.total;
+  const [found] = await select<Schema, { total: number }>(database, 'count(*) AS total', table, matching(values));
+  return found!.total;
 }

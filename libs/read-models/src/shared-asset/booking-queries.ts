@@ -2,7 +2,6 @@ import { overlap, type BookingStatus } from '@jointly/domain';
 import type { Period } from '@jointly/indicators';
 import type { AssociationId, CommandId, EnterpriseId } from '@jointly/kernel';
 import { sql, type Kysely } from 'kysely';
-import { parseDocument } from '../documents';
 import { pageOf, type Page, type PageRequest } from '../paging';
 import { findByIds, findDocuments, columnsMatch } from '../select';
 import type { BookingDocument, SeriesDocument } from './booking-documents';
@@ -38,16 +37,12 @@ export class BookingQueries {
     only: BookingFilter,
   ): Promise<Page<BookingDocument>> {
     const { asset, enterprise, statuses: status, period } = only;
-    let query = this.database
-      .selectFrom('bookings')
-      .select('document')
-      .where(columnsMatch({ association, asset, enterprise, status }))
-      .orderBy('start', backward ? 'desc' : 'asc')
-      .orderBy('since', backward ? 'desc' : 'asc')
-      .limit(first + 1);
-    if (period !== undefined) query = query.where('start', '>=', period.from).where('start', '<', period.until);
-    if (after !== undefined) query = query.where(isAfter(association, after, backward));
-    return pageOf((await query.execute()).map(parseDocument<BookingDocument>), first);
+    let which = columnsMatch({ association, asset, enterprise, status });
+    if (period !== undefined) which = sql`${which} AND start >= ${period.from} AND start < ${period.until}`;
+    if (after !== undefined) which = sql`${which} AND ${isAfter(association, after, backward)}`;
+    const order = backward ? sql`start DESC, since DESC` : sql`start, since`;
+    const page = sql`${which} ORDER BY ${order} LIMIT ${first + 1}`;
+    return pageOf(await findDocuments<SharedAssetSchema, BookingDocument>(this.database, 'bookings', page), first);
   }
 
   /** The bookings that a command displaced, in the order of their start. */
