@@ -5,6 +5,7 @@ import { isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf 
 import { largeQuantityRefusal } from '../../../parts/item';
 import { basketLinesSchema, type BasketLine } from '../events/ordering';
 import { minorAt, partRefusal, type Article } from '../price-list/article';
+import { millionths } from '../price-list/millionths';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { basketValue, isWaivedByRecord, limitWithTax } from '../rules/order';
@@ -42,9 +43,12 @@ const hasRoom: BasketRule = ({ baskets }, { data }) =>
 
 function lineRefusal({ quantity, most = quantity }: BasketLine, article: Article, at: string): Refusal | undefined {
   const { code, unit, step, priceAlone } = article;
-  const uneven = Object.entries({ quantity, most }).find(([, value]) => !new Decimal(value).mod(step).isZero());
-  if (uneven) return refusal('NOT_WHOLE_STEPS', { code, step: { value: step, unit }, field: `${at}.${uneven[0]}` });
-  if (new Decimal(most).lt(quantity)) return refusal('MOST_BELOW_QUANTITY', { code, field: `${at}.most` });
+  const [wanted, accepted, size] = [millionths(quantity), millionths(most), millionths(step)];
+  if (wanted % size !== 0n || accepted % size !== 0n) {
+    const field = `${at}.${wanted % size === 0n ? 'most' : 'quantity'}`;
+    return refusal('NOT_WHOLE_STEPS', { code, step: { value: step, unit }, field });
+  }
+  if (accepted < wanted) return refusal('MOST_BELOW_QUANTITY', { code, field: `${at}.most` });
   return (
     largeQuantityRefusal({ value: most, unit }, `${at}.quantity`) ??
     (priceAlone && partRefusal(minorAt(priceAlone, most), `${at}.quantity`))

@@ -17,6 +17,7 @@ import { itemSchema, largeQuantityRefusal } from '../../../parts/item';
 import { unitPriceSchema, type UnitPrice } from '../../../parts/price';
 import { tierSchema } from '../../../parts/tiers';
 import { refusal } from '../refusals';
+import { fitsMillionths, millionths } from './millionths';
 
 export const articleCodeSchema = described(textSchema(40), 'The article’s code in the price list.');
 
@@ -46,16 +47,19 @@ export type Article = Static<typeof articleSchema>;
 export const listPriceOf = ({ tiers }: Article): UnitPrice => tiers[0]!.unitPrice;
 
 /** Price × quantity in minor units, halves rounded away from zero. */
-export const minorAt = ({ amount, currency }: UnitPrice, quantity: Decimal | string): number =>
-  new Decimal(amount)
-    .times(quantity)
-    .times(10 ** currencyDigits(currency))
-    .round()
-    .toNumber();
+export function minorAt({ amount, currency }: UnitPrice, quantity: Decimal | string): number {
+  const minorInUnit = 10 ** currencyDigits(currency);
+  if (!fitsMillionths(amount) || !fitsMillionths(quantity))
+    return new Decimal(amount).times(quantity).times(minorInUnit).round().toNumber();
+  const product = millionths(amount) * millionths(quantity) * BigInt(minorInUnit);
+  return Number((product + trillion / 2n) / trillion);
+}
+
+const trillion = 10n ** 12n;
 
 /** An amount of which thousands are added up has to be this much smaller than the largest amount. */
 export const partRefusal = (minor: number, field: string): Refusal | undefined =>
-  amountRefusal(new Decimal(minor).times(100), field);
+  amountRefusal(new Decimal(minor * 100), field);
 
 /** The refusal for an article that can't be ordered as it stands. `row` names its place in the list. */
 export function articleRefusal(
