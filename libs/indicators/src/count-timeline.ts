@@ -9,9 +9,12 @@ export type Counts = Readonly<Record<string, number>>;
  */
 export type CountTimeline = Readonly<Record<Instant, Counts>>;
 
+/** Without a prototype, V8 keeps an object as a table. Otherwise it would make a hidden class for each set of moments. */
+const emptyTimeline = () => Object.create(null) as Record<Instant, Counts>;
+
 /** The timeline of counts that change only at these moments, which must be in order. */
 export function timelineOf(moments: Iterable<Instant>, countsAt: (asOf: Instant) => Counts): CountTimeline {
-  const timeline: Record<Instant, Counts> = {};
+  const timeline = emptyTimeline();
   let previous: Counts | undefined;
   for (const moment of moments) {
     const next = countsAt(moment);
@@ -35,7 +38,7 @@ export function updatedTotal(
   after: CountTimeline,
   asOf: Instant,
 ): CountTimeline {
-  const sums: Record<Instant, Counts> = {};
+  const sums = emptyTimeline();
   const add = (timeline: CountTimeline, times: 1 | -1): void => {
     for (const moment of momentsOf(timeline)) {
       const at = moment < asOf ? asOf : moment;
@@ -45,8 +48,10 @@ export function updatedTotal(
   add(total, 1);
   add(before, -1);
   add(after, 1);
-  const changing = momentsOf(sums).filter((at) => Object.values(sums[at]!).some((count) => count !== 0));
-  return Object.fromEntries(changing.sort().map((at) => [at, sums[at]!]));
+  const changing = emptyTimeline();
+  for (const at of momentsOf(sums).sort())
+    if (Object.values(sums[at]!).some((count) => count !== 0)) changing[at] = sums[at]!;
+  return changing;
 }
 
 export const momentsOf = (timeline: CountTimeline): Instant[] => Object.keys(timeline) as Instant[];

@@ -76,11 +76,12 @@ export const facts = defineProjection({
     for (const fact of factsIn(before, event, after)) {
       tables.facts.append(rowOf(fact, asOf));
       if (!('enterprise' in fact)) continue;
-      notePart(fact, asOf, folds.participation, tables.participation);
-      noteAction(fact, tables);
-      notePart(fact, asOf, folds.savings, tables.savings);
-      notePart(fact, asOf, folds.reliability, tables.reliability);
-      notePart(fact, asOf, folds.memberships, tables.memberships);
+      const key = keyOfPart(fact);
+      notePart(fact, asOf, folds.participation, tables.participation, key);
+      noteAction(fact, key, tables);
+      notePart(fact, asOf, folds.savings, tables.savings, key);
+      notePart(fact, asOf, folds.reliability, tables.reliability, key);
+      notePart(fact, asOf, folds.memberships, tables.memberships, key);
     }
   },
   totals: { participation: totalParticipation, savings: totalSavings },
@@ -97,8 +98,8 @@ export function notePart<State>(
   asOf: Instant,
   { initial, evolve }: Fold<State>,
   table: Pick<Documents<PartDocument<State>>, 'get' | 'put'>,
+  key = keyOfPart(fact),
 ): void {
-  const key = keyOfPart(fact);
   const before = table.get(key)?.state ?? initial;
   const state = evolve(before, fact);
   if (state !== before) table.put(key, { actionId: fact.action.id, enterprise: fact.enterprise, state, asOf });
@@ -107,9 +108,9 @@ export function notePart<State>(
 /** Lists the action once an enterprise is involved in it, and notes why an invitation was declined. */
 function noteAction(
   fact: FactOfEnterprise,
+  key: string,
   tables: Writers<Pick<typeof factTables, 'participation' | 'actions' | 'declines'>>,
 ): void {
-  const key = keyOfPart(fact);
   const part = tables.participation.get(key);
   // Some facts, such as a membership, involve nobody in an action.
   if (!part) return;

@@ -10,9 +10,14 @@ interface Paper {
 
 /** The papers that the data of an event cites, at any depth. */
 export function papersIn(data: JsonValue | undefined): Paper[] {
-  if (typeof data !== 'object' || data === null || isSealed(data)) return [];
-  if ('sha256' in data && 'uri' in data) return [data as unknown as Paper];
-  return Object.values(data).flatMap(papersIn);
+  const found: Paper[] = [];
+  const search = (value: JsonValue | undefined): void => {
+    if (typeof value !== 'object' || value === null || isSealed(value)) return;
+    if ('sha256' in value && 'uri' in value) found.push(value as unknown as Paper);
+    else Object.values(value).forEach(search);
+  };
+  search(data);
+  return found;
 }
 
 const endings = [
@@ -23,20 +28,16 @@ const endings = [
 
 /** What the event opens, approves or ends of the things that need a second person. */
 export function decisionStepsOf(event: RecordedEvent): { readonly id: string; readonly as: DecisionStep }[] {
-  const ended = endings.flatMap(([as, table]) =>
-    [lookUp(table, event) ?? []].flat().map((one) => ({ id: typeof one === 'string' ? one : one.partly, as })),
-  );
-  const paired = allProposals.byTwoPeople
-    .filter((pair) => pair.includes(event.type))
-    .map(
-      ([first, , field]) =>
-        ({ id: event.data[field] as string, as: first === event.type ? 'OPENS' : 'CHECKS' }) as const,
-    );
-  const steps = [
-    ...ended,
-    ...paired,
-    { id: confirmedPaperCommandId(event), as: 'APPROVES' } as const,
-    { id: lookUp(allProposals.opened, event)?.id, as: 'OPENS' } as const,
-  ];
-  return steps.flatMap(({ id, as }) => (id === undefined ? [] : [{ id, as }]));
+  const steps: { id: string; as: DecisionStep }[] = [];
+  const add = (id: string | undefined, as: DecisionStep): unknown => id !== undefined && steps.push({ id, as });
+  for (const [as, table] of endings) {
+    const ended = lookUp(table, event);
+    if (ended) for (const one of [ended].flat()) add(typeof one === 'string' ? one : one.partly, as);
+  }
+  for (const [first, second, field] of allProposals.byTwoPeople)
+    if (event.type === first || event.type === second)
+      add(event.data[field] as string | undefined, event.type === first ? 'OPENS' : 'CHECKS');
+  add(confirmedPaperCommandId(event), 'APPROVES');
+  add(lookUp(allProposals.opened, event)?.id, 'OPENS');
+  return steps;
 }

@@ -30,7 +30,7 @@ export const history = defineProjection({
     mentions.append({ id: eventId, as: 'EVENT' });
     // If no event led to the command, the command itself is the cause.
     if (metadata.causationId !== metadata.commandId) mentions.append({ id: metadata.causationId, as: 'CAUSE' });
-    for (const id of new Set(subjectsOf(event))) mentions.append({ id, as: 'THING' });
+    for (const id of subjectsOf(event)) mentions.append({ id, as: 'THING' });
     const papers = new Set(papersIn(event.data).map(({ sha256 }) => sha256));
     for (const id of papers) mentions.append({ id, as: 'PAPER' });
     for (const step of decisionStepsOf(event)) mentions.append(step);
@@ -68,14 +68,19 @@ function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
  * The ids of everything and everybody that an event is about: in its stream, its metadata, and every field whose name
  * ends in `Id` or `Ids`.
  */
-function subjectsOf({ association, stream, data, metadata: { actor, onBehalfOf } }: Recorded): string[] {
+function subjectsOf({ association, stream, data, metadata: { actor, onBehalfOf } }: Recorded): Set<string> {
+  const found = new Set<string>();
+  const add = (id: JsonValue | undefined): unknown => typeof id === 'string' && found.add(id);
+  const addNamedIn = (part: JsonValue): void => {
+    if (typeof part !== 'object') return;
+    for (const field in part) if (/Ids?$/.test(field)) listOf((part as JsonObject)[field]!).forEach(add);
+  };
   const { party, action } = data as { readonly party?: JsonObject; readonly action?: JsonObject };
-  const listItems = Object.values(data).flatMap((value) => (Array.isArray(value) ? (value as JsonValue[]) : []));
-  const named = [data, ...listItems.filter((one) => typeof one === 'object' && one !== null)]
-    .flatMap((part) => Object.entries(part as JsonObject))
-    .flatMap(([field, value]) => (/Ids?$/.test(field) ? [value].flat() : []));
-  const all: (JsonValue | undefined)[] = [parseStreamId(stream).id, actor, onBehalfOf, party?.['id'], action?.['id']];
-  return [...all, ...named, stream === associationStream(association) && association].filter(
-    (id) => typeof id === 'string',
-  );
+  [parseStreamId(stream).id, actor, onBehalfOf, party?.['id'], action?.['id']].forEach(add);
+  addNamedIn(data);
+  for (const value of Object.values(data)) if (Array.isArray(value)) value.forEach(addNamedIn);
+  if (stream === associationStream(association)) add(association);
+  return found;
 }
+
+const listOf = (value: JsonValue): readonly JsonValue[] => (Array.isArray(value) ? (value as JsonValue[]) : [value]);
