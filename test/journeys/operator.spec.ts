@@ -1,12 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import Database from 'better-sqlite3';
 import { openSqliteFeed } from '@jointly/event-store';
 import { platform } from '@jointly/kernel';
+import { projectionPath } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 import { deliveredAfter } from '../contract/example-events';
 import { jointly as run, type Ran } from './command-line';
 import { SpawnedServer } from './spawned-server';
-import { eventually } from './client';
+import { caughtUp } from './caught-up';
+import { Client, eventually } from './client';
 import { enterWith } from './sign-in';
 
 describe('An operator at the command line', () => {
@@ -125,10 +128,25 @@ describe('An operator at the command line', () => {
     expect(await people()).toBe(before);
   });
 
-  it('can’t rebuild read models while the server runs', async () => {
-    const { code, err } = await jointly('projections', 'rebuild');
-    expect(code).toBe(1);
-    expect(err).toBe(`jointly: A server runs on ${directory}. Stop it, then rebuild.\n`);
+  it('rebuilds a read model with a wrong row while the server runs, and the server takes it over', async () => {
+    const client = await Client.of(server, 'operator', 'platform');
+    const path = projectionPath(join(directory, 'read'), readModels[0]!);
+    const count = (change = ''): unknown => {
+      const file = new Database(path).exec(change);
+      const people = file.prepare('SELECT count(*) FROM persons').pluck().get();
+      file.close();
+      return people;
+    };
+    await caughtUp(server);
+    const people = count();
+    expect(count('DELETE FROM persons')).not.toBe(people);
+    expect(await jointly('projections', 'rebuild', 'directory')).toMatchObject({
+      code: 0,
+      out: '1 read model was rebuilt.\nThe running server has taken over the new files.\n',
+    });
+    expect(count()).toBe(people);
+    const { projections } = await client.ask('{ projections { error } }');
+    expect(projections).toEqual(readModels.map(() => ({ error: null })));
   });
 
   it('rebuilds read models while the server is stopped', async () => {

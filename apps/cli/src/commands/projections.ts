@@ -1,7 +1,16 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { Command } from 'commander';
-import { LogLocked, openSqliteEventStore, openSqliteFeed, verifyLog, type EventFeed } from '@jointly/event-store';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Argument, Command } from 'commander';
+import {
+  holdLock,
+  LogLocked,
+  LogRows,
+  openSqliteEventStore,
+  openSqliteFeed,
+  verifyLog,
+  type EventFeed,
+} from '@jointly/event-store';
 import { allEvents } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
 import {
@@ -10,15 +19,15 @@ import {
   rebuildProjections,
   requireWholeLog,
   fileStatusOf,
+  withRebuiltFile,
+  type AnyProjection,
 } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 import { Failure, terminalProgress } from '@jointly/terminal';
 import { dataDirectory, eventStoreUrl, logDirectory } from '../options';
 import { embedded } from '../store/places';
 
-/**
- * `jointly projections status|rebuild` shows or rebuilds the read models of a data directory. No server may run on it.
- */
+/** `jointly projections status|rebuild` shows or rebuilds the read models of a data directory. A server may run on it. */
 export const projectionsCommand = (): Command =>
   new Command('projections')
     .description('show the read models, or rebuild them')
@@ -27,14 +36,22 @@ export const projectionsCommand = (): Command =>
         .description('print how much of the log each read model has processed, and why it stopped if it did')
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())
-        .action((options: Options) => withFeed(options, (feed) => status(feed, options.dataDir))),
+        .action((options: Options) => withFeed(options, (feed, logPath) => status(feed, logPath, options.dataDir))),
     )
     .addCommand(
       new Command('rebuild')
-        .description('rebuild every read model from the first event; the server has to be stopped')
+        .description('rebuild read models from the first event; a running server goes on, and then takes them over')
+        .addArgument(
+          new Argument('[names...]', 'the read models; all if none is named').choices(
+            readModels.map(({ name }) => name),
+          ),
+        )
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())
-        .action((options: Options) => withFeed(options, (feed, logPath) => rebuild(feed, logPath, options.dataDir))),
+        .action((names: string[], options: Options) => {
+          const chosen = readModels.filter(({ name }) => names.length === 0 || names.includes(name));
+          return withFeed(options, (feed, logPath) => rebuild(feed, logPath, options.dataDir, chosen));
+        }),
     );
 
 interface Options {
@@ -56,45 +73,71 @@ async function withFeed({ dataDir, eventStoreUrl: url }: Options, work: Work): P
   }
 }
 
-async function status(feed: EventFeed, dataDir: string): Promise<void> {
+async function status(feed: EventFeed, logPath: string, dataDir: string): Promise<void> {
+  // The files are read first, so that none is ahead of the log's end.
+  const files = readModels.map((readModel) => fileStatusOf(join(dataDir, 'read'), readModel));
   const head = await feed.head();
-  for (const readModel of readModels) {
-    const { projection, position, error } = fileStatusOf(join(dataDir, 'read'), readModel);
-    const summary = error === undefined ? `${head - position} behind` : `stopped: ${error}`;
-    console.log(`${projection.padEnd(14)} ${position} of ${head}, ${summary}`);
+  const rows = new LogRows(logPath);
+  const all = rows.eventsBetween(0n, head);
+  for (const { projection, position, error } of files) {
+    const done = rows.eventsBetween(0n, position);
+    const summary = error === undefined ? `${all - done} behind` : `stopped: ${error}`;
+    console.log(`${projection.padEnd(14)} ${done} of ${all}, ${summary}`);
   }
+  rows.close();
 }
 
-async function rebuild(feed: EventFeed, logPath: string, dataDir: string): Promise<void> {
-  // The open store locks the log, so that no server starts while the read models are replaced.
-  const store = await openSqliteEventStore({ directory: logPath, clock: feed.identity.clock }).catch(
-    (error: unknown) => {
-      if (error instanceof LogLocked) throw new Failure(`A server runs on ${dataDir}. Stop it, then rebuild.`);
-      throw error;
-    },
-  );
-  const progress = terminalProgress();
-  progress.begin('Reading the log', Number(await feed.head()));
+type Projections = readonly AnyProjection[];
+
+async function rebuild(feed: EventFeed, logPath: string, dataDir: string, projections: Projections): Promise<void> {
   const directory = join(dataDir, 'read');
+  const lock = await unlessLocked(async () => holdLock(directory));
+  if (!lock) throw new Failure(`Another rebuild runs on ${dataDir}. Wait until it has ended.`);
+  // If no server runs, the open store locks the log, so that none starts while the read models are replaced.
+  const store = await unlessLocked(() => openSqliteEventStore({ directory: logPath, clock: feed.identity.clock }));
   try {
-    // If the log has lost events, the present read models show it, and new ones would not. So this is checked first. The
-    // local copy of a log on EventStoreDB is not checked, since it may be incomplete.
-    if (logPath === logDirectory(dataDir, embedded)) await requireWholeLog(feed, directory, readModels);
+    // If the log has lost events, the present read models show it, and new ones would not. So this is checked first. A
+    // running server has done so. The local copy of a log on EventStoreDB is not checked, since it may be incomplete.
+    if (store && logPath === logDirectory(dataDir, embedded)) await requireWholeLog(feed, directory, readModels);
     verifyLog(logPath);
-    await rebuildProjections({
-      feed,
-      registry: new EventRegistry(allEvents),
-      directory,
-      projections: readModels,
-      onProgress: ({ position }) => progress.at(Number(position)),
-    });
+    await fold(feed, directory, projections, !store);
   } catch (error) {
     if (error instanceof ProjectionFaulted || error instanceof LogShortened)
       throw new Failure(`${error.message} The read models stay as they were.`);
     throw error;
   } finally {
-    progress.end();
-    await store.close();
+    await store?.close();
+    lock.close();
   }
-  console.log(`${readModels.length} read models were rebuilt.`);
+  const { length } = projections;
+  console.log(length === 1 ? '1 read model was rebuilt.' : `${length} read models were rebuilt.`);
+  if (!store) console.log(await handOver(directory, projections));
+}
+
+const unlessLocked = <Opened>(open: () => Promise<Opened>): Promise<Opened | undefined> =>
+  open().catch((error: unknown) => {
+    if (error instanceof LogLocked) return undefined;
+    throw error;
+  });
+
+async function fold(feed: EventFeed, directory: string, projections: Projections, isInUse: boolean): Promise<void> {
+  const progress = terminalProgress();
+  progress.begin('Reading the log', Number(await feed.head()));
+  await rebuildProjections({
+    feed,
+    registry: new EventRegistry(allEvents),
+    directory,
+    projections,
+    isInUse,
+    onProgress: ({ position }) => progress.at(Number(position)),
+  }).finally(() => progress.end());
+}
+
+const maxHandOverMs = 30_000;
+
+/** Waits for the server to take the new files, and says whether it did. */
+async function handOver(directory: string, projections: Projections): Promise<string> {
+  for (const end = Date.now() + maxHandOverMs; Date.now() < end; await sleep(100))
+    if (withRebuiltFile(directory, projections).length === 0) return 'The running server has taken over the new files.';
+  return 'The server has not taken over the new files. It does so at its next start.';
 }
