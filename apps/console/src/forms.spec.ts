@@ -17,3 +17,16 @@ it('What was refused is filled in again in its own form, and in no other', () =>
   const page = renderToString(h(VisitContext.Provider, { value: visit, children: ['one', 'two'].map(count) }));
   expect(page.split('</form>').map((one) => one.includes('value="12"'))).toEqual([true, false, false]);
 });
+
+it.each([
+  ['PROJECTION_BEHIND', true],
+  ['OVERLOADED', true],
+  ['NOT_PERMITTED', false],
+])('A form that comes back with %s keeps its key only if it may have been saved', (code, keepsKey) => {
+  const form = new FormData();
+  form.append('do', 'enterPayments');
+  form.append('idempotencyKey', 'first-attempt');
+  const visit = { refused: { form, reasons: [{ code }] } } as unknown as Visit;
+  const children = h(MutationForm, { mutation: 'enterPayments' });
+  expect(renderToString(h(VisitContext.Provider, { value: visit, children })).includes('first-attempt')).toBe(keepsKey);
+});

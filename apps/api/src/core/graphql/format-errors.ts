@@ -44,7 +44,7 @@ export function formatErrors(
 }
 
 /** Gives a decided mutation its payload back, if a fault in one of its lists has made it null. */
-export async function keepPayload(execution: ExecutionResult, context: MercuriusContext): Promise<void> {
+export async function keepPayload(execution: { readonly data?: unknown }, context: MercuriusContext): Promise<void> {
   const cause = !execution.data && requestOf(context).decided && nulledBy.get(context);
   if (!cause) return;
   const { data, errors = [] } = await answerWithoutLists(requestOf(context), cause);
