@@ -148,11 +148,19 @@ export class PendingState {
     return { eventId: id, type, schemaVersion: definition.version, data: sealedData };
   }
 
-  private add(event: Sealed, recordedAt: Instant, occurredAt: Instant, core: MetadataCore): void {
+  private add(
+    { eventId: id, type, schemaVersion, data }: Sealed,
+    recordedAt: Instant,
+    occurredAt: Instant,
+    core: MetadataCore,
+  ): void {
     const { clock, salt } = this.eventParts;
     const { stream } = this.base;
     const stored: StoredEvent = {
-      ...event,
+      eventId: id,
+      type,
+      schemaVersion,
+      data,
       stream,
       association: parseStreamId(stream).association,
       revision: this.revision + 1,
