@@ -86,18 +86,31 @@ describe('Packed accounts give the same events, refusals, facts and figures as p
     fc.assert(property, { numRuns: 60 });
   });
 
-  it.each(Object.entries(beginnings))('for any invoices and disputes of a purchase that was %s', (_, begin) => {
-    const property = fc.property(nth, history, (every, taken) =>
-      expectSameOutcome(every, (world) => {
-        const steps = stepsOf(begin([], world));
-        for (const [name, n] of taken) {
-          world.now = later(world.now, days(1));
-          steps[name](n);
-        }
-      }),
-    );
-    fc.assert(property, { numRuns: 20 });
-  });
+  /** Random steps rarely get as far as a decision on a dispute, and never fill the reserve. */
+  const reduced = (maxima: string[], world?: World) => {
+    const story = beginnings.charged(maxima, world).saves(1_000_00);
+    const steps = stepsOf(story);
+    steps.dispute(0);
+    steps.decide(2);
+    expect(story.types()).toContain('DisputeDecided');
+    return story;
+  };
+
+  it.each(Object.entries({ ...beginnings, 'reduced by a dispute': reduced }))(
+    'for any invoices and disputes of a purchase that was %s',
+    (_, begin) => {
+      const property = fc.property(nth, history, (every, taken) =>
+        expectSameOutcome(every, (world) => {
+          const steps = stepsOf(begin([], world));
+          for (const [name, n] of taken) {
+            world.now = later(world.now, days(1));
+            steps[name](n);
+          }
+        }),
+      );
+      fc.assert(property, { numRuns: 20 });
+    },
+  );
 });
 
 describe('An account with a bill and a payment every four days', () => {
