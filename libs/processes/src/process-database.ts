@@ -148,11 +148,14 @@ export class ProcessDatabase {
   }
 
   private replacement(): (next: NextByStream) => void {
-    const clear = this.db.prepare<[StreamId]>('DELETE FROM timers WHERE stream = ?');
-    const insert = this.db.prepare<[StreamId, string, string]>('INSERT INTO timers VALUES (?, ?, ?)');
+    // A timer that stays the same is not written again, as after most events of a stream.
+    const clearOthers = this.db.prepare<[StreamId, string | null, string | null]>(
+      'DELETE FROM timers WHERE stream = ? AND (name IS NOT ? OR due IS NOT ?)',
+    );
+    const insert = this.db.prepare<[StreamId, string, string]>('INSERT OR IGNORE INTO timers VALUES (?, ?, ?)');
     return this.db.transaction((next: NextByStream) => {
       for (const [stream, timer] of next) {
-        clear.run(stream);
+        clearOthers.run(stream, timer?.name ?? null, timer?.due ?? null);
         if (timer) insert.run(stream, timer.name, timer.due);
       }
     });
