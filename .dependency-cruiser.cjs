@@ -37,6 +37,7 @@ const mayImport = {
 const testsMayAlsoImport = { merkle: ['kernel'], 'read-models': ['event-store'] };
 
 const spec = '\\.spec\\.ts$';
+const fixture = '\\.fixture\\.ts$';
 const pure = '^libs/(kernel|domain|indicators)/';
 /** Other libraries import a library by its index. Two parts have an index of their own: stories for tests, and the kernel without schemas. */
 const index = '^libs/[^/]+/src/((testing/)?index|without-schemas)\\.ts$';
@@ -54,7 +55,7 @@ const frameworks = ['@nestjs', 'graphql', 'mercurius', 'fastify', 'class-validat
 
 const package_ = (names) => `(^|/)node_modules/(${names.join('|')})(/|$)`;
 
-const tests = [spec, '/testing/', '\\.fixture\\.ts$'];
+const tests = [spec, '/testing/', fixture];
 
 const knows = (library, known, name, from) => ({
   name,
@@ -158,7 +159,7 @@ module.exports = {
     {
       name: 'domain-with-pure-packages-only',
       severity: 'error',
-      from: { path: pure, pathNot: spec },
+      from: { path: pure, pathNot: [spec, fixture] },
       to: { path: 'node_modules/', pathNot: package_(purePackages) },
     },
     {
