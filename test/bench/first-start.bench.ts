@@ -1,7 +1,7 @@
 // Starts on a long log: `npm run bench -- first-start [events] [embedded|shared]`.
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
+import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { FirstData } from '@jointly/installation';
 import { masterKeyIn, openKeys, SharedFolder } from '@jointly/privacy';
@@ -60,21 +60,28 @@ async function shared(events: number): Promise<Cost[]> {
     env: { ...process.env, ...first },
     stdio: ['ignore', 'ignore', 'inherit'],
   });
-  await started(first);
-  await share(directory, join(papers, 'first-data'));
+  const costs = costsOf(`first server on EventStoreDB, on ${logOf(events)}`, await started(first));
+  costs.push(await share(directory, join(papers, 'first-data')));
   const masterKey = masterKeyIn(join(directory, 'keys')).toString('base64');
-  const server = await started({ ...settings, JOINTLY_DATA_DIR: newDirectory(), JOINTLY_MASTER_KEY: masterKey });
-  return costsOf(`new server on EventStoreDB, from shared data of ${logOf(events)}`, server);
+  const own = { JOINTLY_DATA_DIR: newDirectory(), JOINTLY_MASTER_KEY: masterKey, JOINTLY_LOG_LEVEL: 'info' };
+  const server = await started({ ...settings, ...own });
+  if (!server.messages.some((message) => message.includes('starts with data')))
+    throw new Error('The new server did not take the shared data.');
+  return [...costs, ...costsOf('new server on EventStoreDB, from shared data', server)];
 }
 
-/** A server does this by itself, but only a minute or more after it has caught up. It may have begun already. */
-async function share(directory: string, place: string): Promise<void> {
+/** A server does this by itself, but only a minute or more after its start. It may have begun already. */
+async function share(directory: string, place: string): Promise<Cost> {
   rmSync(place, { recursive: true, force: true });
   const keys = openKeys(join(directory, 'keys'));
-  await new FirstData(new SharedFolder(place), keys.secrets.firstData, directory, 0).share(
-    new AbortController().signal,
-  );
+  const data = new FirstData(new SharedFolder(place), keys.secrets.firstData, directory, 0);
+  const began = process.cpuUsage();
+  await data.share(new AbortController().signal);
+  const { user, system } = process.cpuUsage(began);
   keys.store.close();
+  const files = readdirSync(place, { recursive: true, encoding: 'utf8' }).map((name) => statSync(join(place, name)));
+  const note = `${Math.round(files.reduce((sum, { size }) => sum + size, 0) / 1e6)} MB`;
+  return { name: 'writing the shared data: processor time', used: [(user + system) / 1e6], unit: 's', note };
 }
 
 export const bench: Bench = {

@@ -5,6 +5,7 @@ import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openSqliteEventStore } from '@jointly/event-store';
 import { partsOf, type HealthReport } from '@jointly/installation';
@@ -49,6 +50,8 @@ export interface Started {
   readonly processorSeconds: number;
   /** The most bytes that were seen in use on the heap of each thread, including garbage. */
   readonly heaps: Readonly<Record<string, number>>;
+  /** What it logged until it accepted connections. */
+  readonly messages: readonly string[];
   stop(): Promise<void>;
 }
 
@@ -63,16 +66,25 @@ export async function startServer(settings: Readonly<Record<string, string>>): P
   });
   process.once('exit', () => child.kill());
   const ended = once(child, 'exit');
-  const heaps = await heapsUntilCaughtUp(await addressIn(child.stdout));
+  const { url, messages } = await untilListening(child.stdout);
+  child.stdout.resume();
+  const heaps = await heapsUntilCaughtUp(url);
   const stop = async (): Promise<void> => {
     child.kill();
     await ended;
   };
-  return { seconds: (performance.now() - began) / 1_000, processorSeconds: processorTime([child.pid!]), heaps, stop };
+  const seconds = (performance.now() - began) / 1_000;
+  return { seconds, processorSeconds: processorTime([child.pid!]), heaps, messages, stop };
 }
 
-async function addressIn(output: NodeJS.ReadableStream): Promise<string> {
-  for await (const line of createInterface(output)) return (JSON.parse(line) as { listening: string }).listening;
+/** Reads a server's output until it prints its address. The rest is thrown away. */
+async function untilListening(output: Readable): Promise<{ url: string; messages: string[] }> {
+  const messages: string[] = [];
+  for await (const line of createInterface(output)) {
+    const { listening: url, msg = '' } = JSON.parse(line) as { listening?: string; msg?: string };
+    if (url !== undefined) return { url, messages };
+    messages.push(msg);
+  }
   throw new Error('The server ended before it accepted connections.');
 }
 
