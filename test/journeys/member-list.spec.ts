@@ -1,3 +1,4 @@
+import { CommandExecutor, LogUnreachable } from '@jointly/event-store';
 import { eventually, moveClock, proposals, verdict } from './client';
 import { SpawnedServer } from './spawned-server';
 import { evidence, found } from './village';
@@ -123,6 +124,32 @@ describe('A list of members', () => {
       'Sara Alemu',
     ]);
     expect((await by.treasurer.send(query, { members: [mill] })).body.data).toEqual({ memberListChanges: null });
+  });
+
+  it('completes an import that was cut off before the mandates, and enters no person twice', async () => {
+    const { coordinator } = (await found(server, 'sebeta', 0)).by;
+    const namesake = await coordinator.does('registerPerson', { person: { name: 'Sara' } }, 'personId');
+    const list = { members: ['Mill', 'Bakery'].map((name) => ({ name, person: 'Sara' })), evidence };
+    const people: string[] = [];
+    const { execute } = CommandExecutor.prototype;
+    const cutOff = jest.spyOn(CommandExecutor.prototype, 'execute').mockImplementation(function (
+      this: CommandExecutor,
+      request,
+    ) {
+      if (request.type !== 'AppointDelegate') return execute.call(this, request);
+      people.push(request.data['personId'] as string);
+      return Promise.reject(new LogUnreachable('the test cut it off'));
+    });
+    await expect(coordinator.say('registerEnterprises', list)).rejects.toThrow();
+    cutOff.mockRestore();
+    expect(await coordinator.ask('{ memberImport { status } }')).toEqual({ memberImport: { status: 'STOPPED' } });
+
+    // This request has another idempotency key, like a list that is uploaded again.
+    const answer = await coordinator.does('registerEnterprises', list, 'proposals { person { id } }');
+    const holders = (answer['proposals'] as { person: { id: string } }[]).map(({ person }) => person.id);
+    expect(holders.sort()).toEqual(people.sort());
+    expect(holders).toHaveLength(2);
+    expect(holders).not.toContain(namesake['personId']);
   });
 
   it('gives a new mandate to a person whose mandate has expired', async () => {

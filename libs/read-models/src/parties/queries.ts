@@ -123,6 +123,14 @@ export class DirectoryQueries {
     return findDocuments(this.database, 'persons', sql`key > ${`${association}/`} AND key < ${`${association}0`}`);
   }
 
+  /** The people who never had a mandate. `since` is the number of the last event that changed them. */
+  async peopleWithoutMandate(association: AssociationId): Promise<{ id: string; since: number }[]> {
+    const query = sql<{ id: string; since: number }>`SELECT document ->> 'id' AS id, sequence AS since FROM persons
+      WHERE key > ${`${association}/`} AND key < ${`${association}0`}
+      AND document ->> 'id' NOT IN (SELECT person FROM mandates WHERE association = ${association})`;
+    return (await query.execute(this.database)).rows;
+  }
+
   private mandates(association: AssociationId, by: 'person' | 'enterprise', id: string): Promise<MandateDocument[]> {
     return findDocuments(this.database, 'mandates', sql`${columnsMatch({ association, [by]: id })} ORDER BY key`);
   }

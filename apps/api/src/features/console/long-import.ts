@@ -5,7 +5,7 @@ import { onImporting } from '../parties/member-list/progress';
 
 /**
  * Returns the function that changes a `Server` for this. A form with the field `showsProgress` is answered when its rows
- * are checked, so refusals still appear in the form. A server that is told to stop finishes these imports first.
+ * are checked, so refusals still appear in the form. A server that is told to stop waits for these imports.
  */
 export function answeringEarly(http: FastifyInstance): (server: Server, association: string) => Server {
   const running = new Set<Promise<unknown>>();

@@ -138,6 +138,8 @@ async function enterRows(work: MutationContext, rows: readonly Row[], about: Abo
     const refused = refusalOf(row, list) ?? (await enterRow(work, row, about).catch(refusalIn));
     return refused ? [{ ...refused, field: `members.${row.index}` }] : [];
   });
+  // After a fault, the other rows end first, so that a second attempt meets none that is under way.
+  await Promise.allSettled(refusals);
   return (await Promise.all(refusals)).flat();
 }
 

@@ -18,6 +18,8 @@ export type Plan =
       readonly known: KnownMember;
       readonly differences: Differences;
       readonly number?: string | undefined;
+      /** Set if an import that was cut off has entered the new person already. */
+      readonly personId?: string | undefined;
     }
   | { readonly is: 'LEFT'; readonly known: KnownMember }
   | { readonly is: 'UNCLEAR'; readonly why: Doubt; readonly like: readonly KnownMember[] };
@@ -36,7 +38,8 @@ export const planned = defineQuery({
     const plans = await Promise.all(
       members.map((row, index) => planOf(row, register, `namesake ${index} of ${request}`)),
     );
-    return { plans: withoutRepeats(members, plans), nextNumber: register.nextNumber };
+    const completed = withoutRepeats(members, plans).map((plan) => withLeftPerson(plan, register));
+    return { plans: completed, nextNumber: register.nextNumber };
   },
 });
 
@@ -44,6 +47,11 @@ export const changesSomething = (plan: Extract<Plan, { is: 'KNOWN' }>): boolean 
   Object.keys({ ...plan.differences.entry, ...plan.differences.person }).length > 0 ||
   plan.number !== undefined ||
   plan.known.membership === 'NONE';
+
+const withLeftPerson = (plan: Plan, { takeLeftPerson }: Register): Plan =>
+  plan.is === 'KNOWN' && !plan.differences.delegate && 'name' in plan.differences.person
+    ? { ...plan, personId: takeLeftPerson(plan.known, plan.differences.person) }
+    : plan;
 
 async function planOf(row: Listed, register: Register, ownIdentity: string): Promise<Plan> {
   const { registrationNumber: number, name } = row;

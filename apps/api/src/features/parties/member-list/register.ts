@@ -6,9 +6,10 @@ import type { ReadModels } from '@jointly/installation';
 import { plain } from '../../../core/queries/search';
 import { hasEnded } from '../has-ended';
 import { nextMemberNumber } from '../member-numbers';
+import { leftPeople, type TakeLeftPerson } from './left-people';
 
 /** A registered enterprise, with the details that a list may correct. */
-export interface KnownMember extends Pick<EnterpriseDocument, 'membership' | 'memberNumber'> {
+export interface KnownMember extends Pick<EnterpriseDocument, 'membership' | 'memberNumber' | 'since'> {
   readonly id: string;
   readonly name: string | null;
   readonly village: string | null;
@@ -36,6 +37,7 @@ export interface KnownDelegate {
 
 export interface Register {
   readonly nextNumber: number;
+  readonly takeLeftPerson: TakeLeftPerson;
   withId(id: string): KnownMember | undefined;
   /** By its member number or its registration number, or by what else it was registered under. */
   withNumber(number: string): Promise<KnownMember | undefined>;
@@ -53,8 +55,8 @@ export async function registerOf(association: AssociationId, models: ReadModels)
   const joined = indexed(await models.directory.enterprisesById(association, joinedIds), ({ originalId }) => [
     originalId!,
   ]);
-  const all = entries.map(({ id, membership, memberNumber, name, village }) => ({
-    ...{ id, membership, memberNumber, name: models.name(name), village: models.name(village) },
+  const all = entries.map(({ id, since, membership, memberNumber, name, village }) => ({
+    ...{ id, since, membership, memberNumber, name: models.name(name), village: models.name(village) },
     otherNames: joined(id).flatMap((other) => models.name(other.name) ?? []),
     delegates: peopleOf(id, (mandate) => !hasEnded(mandate, models.clock.now())),
     dismissed: peopleOf(id, ({ endedAt }) => endedAt !== null),
@@ -79,6 +81,7 @@ export async function registerOf(association: AssociationId, models: ReadModels)
   );
   return {
     nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => joined(id))]),
+    takeLeftPerson: await leftPeople(association, people, models),
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),
     withContact: indexed(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),

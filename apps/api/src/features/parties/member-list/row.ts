@@ -87,7 +87,7 @@ const isEmpty = (values: object): boolean => Object.keys(values).length === 0;
 async function amend(
   work: MutationContext,
   member: Listed,
-  { known, differences: { entry, person, delegate }, number }: Extract<Plan, { is: 'KNOWN' }>,
+  { known, differences: { entry, person, delegate }, number, personId: enteredId }: Extract<Plan, { is: 'KNOWN' }>,
   evidence: Evidence,
 ): Promise<void> {
   const { id: enterpriseId } = known;
@@ -98,6 +98,6 @@ async function amend(
   if (!isEmpty(entry)) await work.send(CorrectEntry, { id: enterpriseId, ...entry });
   if (isEmpty(person)) return;
   if (delegate) return void (await work.send(CorrectEntry, { id: delegate.id, ...person }, 'delegate'));
-  const personId = newPersonId((await enterPerson(work, person)).commandId);
+  const personId = enteredId ?? newPersonId((await enterPerson(work, person)).commandId);
   await work.send(AppointDelegate, { enterpriseId, personId, identity: identityOf(work), scopes, evidence });
 }

@@ -1,0 +1,36 @@
+// An import that was cut off may have entered a member and its person, but not the mandate that links them.
+import type { ReadModels } from '@jointly/installation';
+import { groupBy, type AssociationId } from '@jointly/kernel';
+import { eventAt } from '../../../core/queries/event-at';
+
+const fields = ['name', 'phone', 'otherPhones', 'email', 'sex', 'yearOfBirth'] as const;
+type Details = Readonly<Partial<Record<(typeof fields)[number], string | null>>>;
+
+/** `since` is the number of the event that entered it. */
+interface Entry {
+  readonly id: string;
+  readonly since: number;
+}
+
+/** The id of the person with these details who was entered for this member. It returns each person once. */
+export type TakeLeftPerson = (member: Entry, details: Details) => string | undefined;
+
+const keyOf = (details: Details): string => JSON.stringify(fields.map((field) => details[field] ?? null));
+
+/** Only a person who was entered by the same request as the member counts, so that no namesake gets the mandate. */
+export async function leftPeople(
+  association: AssociationId,
+  people: ReadonlyMap<string, Details>,
+  models: ReadModels,
+): Promise<TakeLeftPerson> {
+  const withoutMandate = await models.directory.peopleWithoutMandate(association);
+  const byDetails = groupBy(withoutMandate, ({ id }) => keyOf(people.get(id) ?? {}));
+  const taken = new Set<Entry>();
+  const requestOf = ({ since }: Entry) => eventAt(association, since, models).event.metadata.correlationId;
+  return (member, details) => {
+    const alike = byDetails.get(keyOf(details)) ?? [];
+    const found = alike.find((person) => !taken.has(person) && requestOf(person) === requestOf(member));
+    if (found) taken.add(found);
+    return found?.id;
+  };
+}
