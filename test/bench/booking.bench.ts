@@ -8,7 +8,6 @@ import { createSealer, openKeys, type Keys } from '@jointly/privacy';
 import { ahead, association, delegate, enterpriseId, found, hoursAfter, share } from './bookings';
 import { interleaved, perSecond, type Bench, type Figure } from './figures';
 
-const past = 100_000;
 const perRound = 60;
 const rounds = 7;
 const now = instant('2026-03-01T08:00:00Z');
@@ -79,9 +78,8 @@ const fail = (error: unknown): never => {
   throw error;
 };
 
-const compared = `an asset with ${past.toLocaleString('en')} past bookings beside an empty one`;
-
-async function figures(desk: Desk): Promise<readonly Figure[]> {
+async function figures(desk: Desk, past: number): Promise<readonly Figure[]> {
+  const compared = `an asset with ${past.toLocaleString('en')} past bookings beside an empty one`;
   const emptyAfterStart = async (): Promise<number> => desk.bookFirst(await desk.empty());
   const whole = 1 / (await desk.bookFirst('long'));
   const empty = await desk.empty();
@@ -99,13 +97,13 @@ async function figures(desk: Desk): Promise<readonly Figure[]> {
 }
 
 export const bench: Bench = {
-  async run(): Promise<readonly Figure[]> {
+  async run(past = 100_000): Promise<readonly Figure[]> {
     const directory = mkdtempSync(join(tmpdir(), 'jointly-bench-'));
     const store = await openSqliteEventStore({ directory: join(directory, 'log'), clock: 'controlled' });
     await found(store, hoursAfter(now, -past - ahead));
     await share(store, 'long', now, past);
     const keys = openKeys(join(directory, 'keys'));
-    const result = await figures(new Desk(store, keys, join(directory, 'snapshots.db')));
+    const result = await figures(new Desk(store, keys, join(directory, 'snapshots.db')), past);
     await store.close();
     keys.store.close();
     rmSync(directory, { recursive: true });

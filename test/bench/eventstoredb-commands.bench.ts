@@ -6,19 +6,18 @@ import { start } from './load';
 
 const rounds = 3;
 const warmUp = 2;
-const enterprises = 200;
 
 /** Appends events one after the other, the way the client's documentation shows. */
-async function appendOneByOne(client: Client, stream: string): Promise<number> {
-  for (let count = 0; count < enterprises; count++) {
+async function appendOneByOne(client: Client, stream: string, events: number): Promise<number> {
+  for (let count = 0; count < events; count++) {
     const expectedRevision = count === 0 ? ('no_stream' as const) : BigInt(count - 1);
     await client.appendToStream(stream, jsonEvent({ type: 'Counted', data: { count } }), { expectedRevision });
   }
-  return enterprises;
+  return events;
 }
 
 export const bench: Bench = {
-  async run(): Promise<readonly Figure[]> {
+  async run(enterprises = 200): Promise<readonly Figure[]> {
     const standIn = await start<string>('eventstoredb-stand-in.js', ...answerDelays.map(String));
     const url = await standIn.told();
     const counts = JSON.stringify({ enterprises, invited: 2 * (warmUp + rounds), listed: 0 });
@@ -33,7 +32,7 @@ export const bench: Bench = {
         ...(await interleaved(
           rounds,
           () => demandLoad(shared, 'registerDemand', shared.purchaseIds[round++]!, 1),
-          () => perSecond(() => appendOneByOne(client, `bare-${round}`)),
+          () => perSecond(() => appendOneByOne(client, `bare-${round}`, enterprises)),
           warmUp,
         )),
       },

@@ -8,10 +8,8 @@ import { Receivers } from '../messages/receivers';
 import { perBusySecond, type Bench, type Figure } from './figures';
 import { processorTime } from './processor-time';
 
-const people = 1_000;
-
 /** Sends to the same receiver without Jointly. The processor time includes that of the receiver. */
-const bareLoop = ({ settings }: Receivers): Promise<number> =>
+const bareLoop = ({ settings }: Receivers, people: number): Promise<number> =>
   perBusySecond(async () => {
     const { PHONE: send } = openChannels(readSettings(settings));
     const letter = { type: 'tasks.waiting', language: 'en', subject: '', text: '', short: 'Seed', parts: {} };
@@ -33,7 +31,7 @@ async function answerTimes(client: Client, isOver: () => boolean): Promise<numbe
 
 /** Tells all members of an invitation that is due within a day. */
 export const bench: Bench = {
-  async run(): Promise<readonly Figure[]> {
+  async run(people = 1_000): Promise<readonly Figure[]> {
     const receivers = await Receivers.start();
     const settings = { ...receivers.settings, JOINTLY_WORK_PER_PERSON: '1000000' };
     const server = await SpawnedServer.start(undefined, settings);
@@ -50,7 +48,7 @@ export const bench: Bench = {
     const used = processorTime([server.pid]) - before;
     const slowest = times[Math.floor(times.length * 0.99)]!;
     const note = `${seconds.toFixed(0)} s, ${used.toFixed(1)} s of processor time; 99 % of answers meanwhile within ${slowest.toFixed(0)} ms`;
-    const bare = await bareLoop(receivers);
+    const bare = await bareLoop(receivers, people);
     await server.discard();
     await receivers.stop();
     return [{ name: `messages to ${people} people`, unit: 'messages', ours: [people / used], bare: [bare], note }];

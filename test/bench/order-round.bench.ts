@@ -10,7 +10,7 @@ import { articleCount, linesInBasket, linesOf } from './baskets';
 import { interleaved, median, type Bench, type Figure } from './figures';
 import { isMeasurable, processorTime } from './processor-time';
 
-const [memberCount, repeats] = [600, 3];
+const repeats = 3;
 
 type Member = Village['members'][number];
 
@@ -113,7 +113,7 @@ class Desk {
 }
 
 /** Ten times the members may cost twelve times as much. */
-function scaling(step: string, costs: ReadonlyMap<number, readonly Cost[]>): Figure {
+function scaling(step: string, memberCount: number, costs: ReadonlyMap<number, readonly Cost[]>): Figure {
   const rates = (size: number): number[] => costs.get(size)!.map(({ seconds }) => size / seconds);
   const large = costs.get(memberCount)!;
   const [seconds, wait] = [
@@ -128,8 +128,9 @@ function scaling(step: string, costs: ReadonlyMap<number, readonly Cost[]>): Fig
 }
 
 export const bench: Bench = {
-  async run(): Promise<readonly Figure[]> {
+  async run(size = 600): Promise<readonly Figure[]> {
     if (!isMeasurable) return [];
+    const memberCount = 10 * Math.ceil(size / 10);
     const server = await SpawnedServer.start(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
     try {
       const village = await found(server, 'bench', memberCount, ['coordinator', 'approver', 'treasurer']);
@@ -142,8 +143,8 @@ export const bench: Bench = {
       const name = `setting a basket of ${linesInBasket} lines, beside registerDemand`;
       return [
         { name, unit: 'requests', goal: 0.33, ...baskets },
-        scaling('ordering', desk.orders),
-        scaling('billing', desk.billings),
+        scaling('ordering', memberCount, desk.orders),
+        scaling('billing', memberCount, desk.billings),
       ];
     } finally {
       await server.stop();

@@ -12,7 +12,6 @@ import { settledPurchases } from './history';
 import { write } from './write';
 
 const members = 50;
-const purchases = 100;
 const rounds = 5;
 const registry = new EventRegistry(allEvents);
 
@@ -70,7 +69,7 @@ async function bareLoop({ directory, events }: Log): Promise<number> {
   return rate;
 }
 
-async function writtenLog(): Promise<Log> {
+async function writtenLog(purchases: number): Promise<Log> {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-bench-log-'));
   const store = await openSqliteEventStore({ directory, clock: 'controlled' });
   const events = await write(store, settledPurchases(members, purchases));
@@ -79,15 +78,16 @@ async function writtenLog(): Promise<Log> {
 }
 
 export const bench: Bench = {
-  async run(): Promise<readonly Figure[]> {
-    const log = await writtenLog();
+  async run(purchases = 100, part = ''): Promise<readonly Figure[]> {
+    const log = await writtenLog(purchases);
     const compare = async (name: string, ours: () => Promise<number>): Promise<Figure> => {
       const rates = await interleaved(rounds, ours, () => bareLoop(log));
       return { name, unit: 'events', ...rates };
     };
     const all = await compare(`rebuild of all ${readModels.length} read models`, () => rebuild(log, readModels));
     const figures: Figure[] = [{ ...all, goal: 0.5 }];
-    for (const one of readModels) figures.push(await compare(`– of ${one.name} alone`, () => rebuild(log, [one])));
+    for (const one of readModels.filter(({ name }) => name.includes(part)))
+      figures.push(await compare(`– of ${one.name} alone`, () => rebuild(log, [one])));
     rmSync(log.directory, { recursive: true });
     return figures;
   },

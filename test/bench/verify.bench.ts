@@ -8,7 +8,7 @@ import { interleaved, perBusySecond, type Bench, type Figure } from './figures';
 import { association, settledPurchases } from './history';
 import { write } from './write';
 
-const [members, purchases, rounds] = [50, 60, 5];
+const [members, rounds] = [50, 5];
 
 /** As `jointly audit verify` does on a data directory. @throws Error where something is found to be wrong */
 const verify = (rows: LogRows, checks: () => readonly Check[]) =>
@@ -35,22 +35,21 @@ const bare = (rows: LogRows) =>
   });
 
 export const bench: Bench = {
-  async run(): Promise<readonly Figure[]> {
+  async run(purchases = 60): Promise<readonly Figure[]> {
     const directory = mkdtempSync(join(tmpdir(), 'jointly-bench-verify-'));
     const store = await openSqliteEventStore({ directory, clock: 'controlled' });
     await write(store, settledPurchases(members, purchases));
     await store.close();
     const rows = new LogRows(directory);
-    const whole = await interleaved(
-      rounds,
-      () => verify(rows, () => allChecks(false)),
-      () => bare(rows),
-    );
-    const intact = await interleaved(
-      rounds,
-      () => verify(rows, integrity),
-      () => bare(rows),
-    );
+    const compare = (checks: () => readonly Check[]) =>
+      interleaved(
+        rounds,
+        () => verify(rows, checks),
+        () => bare(rows),
+      );
+    const whole = await compare(() => allChecks(false));
+    const intact = await compare(integrity);
+    const exported = await compare(() => allChecks(true));
     rows.close();
     rmSync(directory, { recursive: true });
     return [
@@ -62,6 +61,7 @@ export const bench: Bench = {
         note: 'beside hashing and parsing',
       },
       { name: '– that it is whole and well-formed', ...intact, unit: 'events' },
+      { name: '– with the figures too, as for an export', ...exported, unit: 'events' },
     ];
   },
 };

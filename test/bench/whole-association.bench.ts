@@ -10,7 +10,7 @@ import { interleaved, perBusySecond, type Bench, type Figure } from './figures';
 import { association, settledPurchases } from './history';
 import { write } from './write';
 
-const [members, few, many] = [50, 4, 80];
+const [members, few] = [50, 4];
 const [rounds, questions] = [7, 100];
 
 /** The read model of an association after so many purchases. */
@@ -42,7 +42,8 @@ async function after(purchases: number) {
 }
 
 export const bench: Bench = {
-  async run(): Promise<readonly Figure[]> {
+  /** 1,935 purchases are a million events. */
+  async run(many = 80): Promise<readonly Figure[]> {
     const [young, old] = [await after(few), await after(many)];
     const name = `participation and savings of all members after ${old.events} events, beside after ${young.events}`;
     const rates = await interleaved(rounds, old.ask, young.ask);
