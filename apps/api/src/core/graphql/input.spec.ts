@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { Type } from '@sinclair/typebox';
 import fc from 'fast-check';
-import { OpenBulkPurchase, RecordInvoice, RecordOffer, RegisterDemand } from '@jointly/domain';
+import { OpenBulkPurchase, RecordInvoice, RecordOffer, RegisterDemand, SetBasket } from '@jointly/domain';
 import { moneySchema, inputRefusals, type AnyCommandDefinition } from '@jointly/kernel';
 import { domainData, inputType } from './input';
 
@@ -22,6 +22,13 @@ const wrongIn = ({ input }: Pick<AnyCommandDefinition, 'input'>, written: object
   Object.fromEntries(inputRefusals(input, domainData(input, written)).map(({ field, message }) => [field, message]));
 
 describe('the input of a mutation', () => {
+  it('gets one spelling for each decimal', () => {
+    const written = ['007', '1.50', '2.0', '00.5', '0.0', '0', '100', '0.05', '1.0000000'];
+    const lines = written.map((quantity) => ({ quantity }));
+    const read = ['7', '1.5', '2', '0.5', '0', '0', '100', '0.05', '1.0000000'];
+    expect(domainData(SetBasket.input, { lines })).toEqual({ lines: read.map((quantity) => ({ quantity })) });
+  });
+
   it('loses the sender and null fields, and gets the domain’s values, also in lists', () => {
     expect(domainData(RecordInvoice.input, invoice(birr('1250.50'), birr('3')))).toEqual({
       purchaseId: 'purchase_1',

@@ -71,7 +71,9 @@ function domainValue(schema: TSchema, written: unknown): JsonValue {
 
 /** "007.50" → "7.5". Each number needs one spelling, or a repeated request would not be recognised. */
 const canonical = (decimal: string): string =>
-  /^\d{1,12}(\.\d{1,6})?$/.test(decimal) ? new Decimal(decimal).toFixed() : decimal;
+  needlessZero.test(decimal) && /^\d{1,12}(\.\d{1,6})?$/.test(decimal) ? new Decimal(decimal).toFixed() : decimal;
+
+const needlessZero = /^0\d|\..*0$/;
 
 type Written = Pick<MoneyInput, 'amount' | 'currency'>;
 
