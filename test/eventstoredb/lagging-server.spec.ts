@@ -199,6 +199,7 @@ describe('A server whose read models lag', () => {
     const { status, refresh, html } = await page('/village/money', formOf('Fourth'));
     expect([status, refresh]).toEqual([503, null]);
     expect(html).toContain('Send again');
+    expect(html).not.toContain('id="done"');
     expect(html).toContain('name="idempotencyKey" value="Fourth"');
     expect(html).toContain('name="payments.0.amount.amount" value="70"');
   });

@@ -18,12 +18,13 @@ export function waitingPage(visit: Visit & Sent, { isLate, percent }: Unavailabl
   const reason = !isLate ? 'unavailable' : percent === undefined ? 'updating' : 'preparing';
   const title = t(`waiting.${reason}.title`);
   const reloads = isLate && !form;
+  const isUnfinished = form !== undefined && !secret;
   const body = (
     <>
       <PageHeader title={title} />
       <Card>
         <Stack>
-          <p>{t(`waiting.${reason}.text`)}</p>
+          {!isUnfinished && <p>{t(`waiting.${reason}.text`)}</p>}
           {percent !== undefined && (
             <Stack isTight>
               <Meter value={percent} of={100} />
@@ -34,13 +35,14 @@ export function waitingPage(visit: Visit & Sent, { isLate, percent }: Unavailabl
           {secret && (
             <LongTextField name="secret" label={t('keys.secret.label')} hint={t('keys.secret.hint')} value={secret} />
           )}
-          {form && !secret && <SendAgain form={form} />}
+          {isUnfinished && <SendAgain form={form} />}
         </Stack>
       </Card>
     </>
   );
   const content = { title, body, status: 503, isNarrow: true, ...(reloads && { reloadAfter: reloadSeconds }) };
-  return keepingDone(visit, renderPage(visit, content));
+  // "Saved" would be about an earlier form, and could be taken for the answer to this one.
+  return form ? renderPage({ ...visit, done: undefined }, content) : keepingDone(visit, renderPage(visit, content));
 }
 
 /**
