@@ -104,14 +104,9 @@ async function decideOnOne(
 }
 
 /**
- * Decisions of one group are carried out in their order. Each account item, such as a payment, is a group of its own.
- * Other decisions may need an earlier one: a sign-in code can only be approved after the role of its owner.
- */
-const groupOf = ({ proposalId }: Decision): string => (proposalId.startsWith('item_') ? proposalId : 'others');
-
-/**
- * A list of members leaves thousands of mandates to confirm, and none depends on another. If a request has nothing else,
- * they are looked up once and decided at the same time. Otherwise each decision waits until the read models have the last.
+ * Decisions are carried out in their order, since one may depend on an earlier one: a sign-in code on the role of its
+ * owner, or a payment on the bills that the last one left open. Mandates do not, and a list of members leaves thousands.
+ * So if a request has nothing else, they are looked up once and decided at the same time.
  */
 const isOnMandate = ({ proposalId }: Decision): boolean => proposalId.startsWith('proposal_mandate_');
 
@@ -138,7 +133,7 @@ export class Decide {
       items: decisions,
       idempotencyKey,
       nameOf: idOf,
-      groupOf: areIndependent ? idOf : groupOf,
+      groupOf: areIndependent ? idOf : () => 'all',
     };
     const { answer } = await carryOutEach(list, (one, itemEnvelope, inputPath) => {
       const handle: MutationHandler = async (work) => decideOnOne(work, one, await knownFor(one, work.ask));
