@@ -6,21 +6,28 @@ import { inTurn } from '../parties/member-list/progress';
 import { answeringEarly } from './long-import';
 
 /** Sends forms whose imports report their first row, and end when the test says so. */
-async function withImports(actor: string) {
+async function withImports(association: string) {
   const http = fastify();
   const withLongImports = answeringEarly(http);
   await http.ready();
   const ends: (() => void)[] = [];
   const act: Server['act'] = (_mutation, form) =>
-    inTurn({ association: 'town', actor, idempotencyKey: form.get('idempotencyKey') } as MutationContext, (report) => {
-      report({ total: 2, done: 1, entered: 1, updated: 0 });
-      return new Promise((resolve) => ends.push(() => resolve({ refused: [] })));
-    });
+    inTurn(
+      { association, actor: 'person_1', idempotencyKey: form.get('idempotencyKey') } as MutationContext,
+      (report) => {
+        report({ total: 2, done: 1, entered: 1, updated: 0 });
+        return new Promise((resolve) => ends.push(() => resolve({ refused: [] })));
+      },
+    );
   const send = (idempotencyKey: string) => {
     const form = new FormData();
     for (const [name, value] of Object.entries({ idempotencyKey, showsProgress: 'true' })) form.set(name, value);
     const checkedFirst: Server['act'] = (...sent) => nextTurn().then(() => act(...sent));
-    return withLongImports({ act: checkedFirst } as Server, 'town').act('registerEnterprises', form, {} as FieldReader);
+    return withLongImports({ act: checkedFirst } as Server, association).act(
+      'registerEnterprises',
+      form,
+      {} as FieldReader,
+    );
   };
   return { http, ends, send };
 }
@@ -34,7 +41,7 @@ const isPending = async (promise: PromiseLike<unknown>): Promise<boolean> => {
 };
 
 it('A form is answered while its import runs, and a server that stops waits for the import', async () => {
-  const { http, ends, send } = await withImports('person_1');
+  const { http, ends, send } = await withImports('town');
   expect(await send('first')).toEqual({ refused: [] });
   const closed = http.close();
   expect(await isPending(closed)).toBe(true);
@@ -42,8 +49,8 @@ it('A form is answered while its import runs, and a server that stops waits for 
   await closed;
 });
 
-it('A person’s second list is imported when the first one is over', async () => {
-  const { ends, send } = await withImports('person_2');
+it('An association’s second list is imported when the first one is over', async () => {
+  const { ends, send } = await withImports('city');
   await send('first');
   const second = send('second');
   expect(await isPending(second)).toBe(true);

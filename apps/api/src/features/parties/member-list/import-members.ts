@@ -106,7 +106,7 @@ async function enterAll(
     counts.done += rows.length - refused.length;
     for (const { part, plan } of rows)
       if (written.parts.has(part)) counts[plan.is === 'KNOWN' ? 'updated' : 'entered']++;
-    report?.(counts);
+    report?.({ ...counts, written: written.last?.position });
   }
   if (refusals.length > 0) throw new MalformedCommand(refusals);
   // The payload's field `listed` returns this state.

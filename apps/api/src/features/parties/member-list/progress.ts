@@ -2,8 +2,9 @@
 import { EventEmitter } from 'node:events';
 import { Type, type Static } from '@sinclair/typebox';
 import { LRUCache } from 'lru-cache';
+import type { Position } from '@jointly/event-store';
 import { described, enumSchema } from '@jointly/kernel';
-import { defineDocument } from '@jointly/read-models';
+import { defineDocument, directory } from '@jointly/read-models';
 import type { MutationContext } from '../../../core/commands/mutations';
 import { objectType } from '../../../core/graphql/output';
 import { Fault } from '../../../core/http/fault';
@@ -13,7 +14,7 @@ import { defineQuery } from '../../../core/queries/queries';
 const shape = defineDocument('MemberImport', 'How far `registerEnterprises` has come with a list of members.', {
   status: described(
     enumSchema('MemberImportStatus', 'Whether a list of members is still being imported.', {
-      RUNNING: 'Its rows are being entered.',
+      RUNNING: 'Its rows are being entered, or the lists of members don’t show all of them yet.',
       DONE: 'All its rows are done.',
       STOPPED: 'Some of its rows could not be entered. Sending the list again completes it, or names the reason.',
     }),
@@ -25,27 +26,28 @@ const shape = defineDocument('MemberImport', 'How far `registerEnterprises` has 
   updated: described(Type.Integer(), 'The number of members in the register whose details were changed so far.'),
 });
 
-type Progress = Readonly<Static<typeof shape>>;
+/** `written` is the end of the log after the rows that are done. */
+type Progress = Readonly<Static<typeof shape> & { written?: Position | undefined }>;
 export type Counts = Omit<Progress, 'status'>;
 
 const keyOf = (association: string, personOrRequest: string): string => `${association} ${personOrRequest}`;
 
 /** The latest import of each person, with the idempotency key of its request. */
 const latest = new LRUCache<string, Progress & { readonly request: string }>({ max: 1_000, ttl: 86_400_000 });
-/** For each person who is importing: the end of their last import. */
+/** For each association that is importing: the end of its last import. */
 const turns = new Map<string, Promise<unknown>>();
 const reports = new EventEmitter().setMaxListeners(0);
 
 /**
- * Runs an import when the person's earlier ones are over. So a list that is sent twice is compared with a register that
- * has all of it, and not with half a row. The import calls `report` when it begins to record, and as it goes on.
+ * Runs an import when the association's earlier ones are over. So a list that is sent twice, or by two people, is compared
+ * with a register that has all of it. The import calls `report` when it begins to record, and as it goes on.
  */
 export function inTurn<Result>(work: MutationContext, run: (report: (counts: Counts) => void) => Promise<Result>) {
-  const person = keyOf(work.association, work.actor);
+  const { association } = work;
   const start = () => reported(work, run);
-  const turn = turns.get(person)?.then(start, start) ?? start();
-  turns.set(person, turn);
-  return turn.finally(() => turns.get(person) === turn && turns.delete(person));
+  const turn = turns.get(association)?.then(start, start) ?? start();
+  turns.set(association, turn);
+  return turn.finally(() => turns.get(association) === turn && turns.delete(association));
 }
 
 async function reported<Result>(
@@ -77,9 +79,13 @@ export function onImporting(association: string, idempotencyKey: string, listene
 
 const ownImport = defineQuery({
   waitsFor: [],
-  answer: async (viewer, _args: object) => {
+  answer: async (viewer, _args: object, { status }): Promise<Progress | null> => {
     if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can import a list of members.');
-    return latest.get(keyOf(viewer.association, viewer.person)) ?? null;
+    const progress = latest.get(keyOf(viewer.association, viewer.person));
+    if (!progress) return null;
+    // The page after an import offers all members, so it must not come too early.
+    const isShown = status.position(directory.name) >= (progress.written ?? 0n);
+    return isShown ? progress : { ...progress, status: 'RUNNING' };
   },
 });
 
