@@ -61,7 +61,7 @@ describe('A coordinator imports a list of members', () => {
   it('follows a long list to its end, although the form is sent twice, and a treasurer approves it in parts', async () => {
     const town = await found(server, 'town', 0, ['coordinator', 'treasurer']);
     const [coordinator, treasurer] = await signIn(server, town, [town.by.coordinator, town.by.treasurer]);
-    const progress = `${server.url}/town/members/import/progress`;
+    const progress = `${server.url}/town/members/import/progress?rows=230`;
     await coordinator.goto(progress);
     await coordinator.getByText('There is no progress to show.').waitFor();
 

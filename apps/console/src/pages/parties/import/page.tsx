@@ -22,7 +22,7 @@ import type { MemberVisit } from '../../../visit';
 import { answerField, compared, type Compared } from './changes';
 import { Group, Questions } from './groups';
 import { meanings, membersIn, type MemberList } from './member-list';
-import { codesForAll, importProgress, latestImport } from './progress';
+import { codesForAll, importProgress, latestImport, progressOf } from './progress';
 
 const document = graphql(`
   query BeforeImport {
@@ -54,6 +54,7 @@ export const importMembers: Page = async (visit, step) => {
   const body = (
     <>
       <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
+      {latest?.status === 'STOPPED' && <Notice tone="bad">{t('people.import.progress.stopped')}</Notice>}
       {isPreview ? content : <ListForm visit={visit} fault={content} />}
     </>
   );
@@ -172,7 +173,7 @@ function Summary({ visit, rows, values, isFirst }: SummaryProps) {
       {toEnter.length > 0 && (
         <Form
           mutation="registerEnterprises"
-          then={isLong ? linkTo('members', 'import', 'progress') : codesForAll(visit)}
+          then={isLong ? progressOf(visit, toEnter.length) : codesForAll(visit)}
           done={isLong ? t('people.import.progress.started') : undefined}
           values={{
             ...values,

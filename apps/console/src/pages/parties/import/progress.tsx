@@ -19,8 +19,16 @@ const document = graphql(`
 
 type Import = NonNullable<ResultOf<typeof document>['memberImport']>;
 
-export const latestImport = async (visit: MemberVisit): Promise<Import | null> =>
-  (await visit.query(document, {})).memberImport;
+/** The page that follows the import of so many rows. */
+export const progressOf = ({ linkTo }: MemberVisit, rows: number): string =>
+  `${linkTo('members', 'import', 'progress')}?rows=${rows}`;
+
+/** If another server carries out the import that the address names, this one may know an earlier one. That is left out. */
+export async function latestImport(visit: MemberVisit): Promise<Import | null> {
+  const { memberImport } = await visit.query(document, {});
+  const rows = visit.address.searchParams.get('rows');
+  return rows === null || Number(rows) === memberImport?.total ? memberImport : null;
+}
 
 /** The form for codes to sign in, with all members ticked. It follows an import. */
 export const codesForAll = ({ linkTo }: MemberVisit): string => `${linkTo('people', 'codes')}?all=members`;
