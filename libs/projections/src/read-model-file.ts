@@ -107,4 +107,16 @@ function lengthOf({ rows }: Answer, question: string): number {
   return length;
 }
 
-const openFile = (path: string): Database.Database => new Database(path, { readonly: true, fileMustExist: true });
+/**
+ * SQLite opens the write-ahead log by its name at the first read. So the file is read at once: if it were replaced before
+ * that, the old file would be read with the log of the new one.
+ */
+function openFile(path: string): Database.Database {
+  const database = new Database(path, { readonly: true, fileMustExist: true });
+  try {
+    database.pragma('data_version');
+  } catch {
+    // The first query meets the same fault, which is then repaired or reported.
+  }
+  return database;
+}
