@@ -14,7 +14,7 @@ export const healthy: PartHealth = { state: 'running', lag: 0 };
 export type NamedHealth = PartHealth & { readonly name: string };
 
 export interface HealthReport {
-  /** Whether commands and all queries are answered. */
+  /** Whether commands are recorded, and each read model has caught up since the start or has stopped. */
   readonly ready: boolean;
   readonly log: PartHealth;
   readonly clock: PartHealth;

@@ -73,8 +73,8 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   if (settings.eventStoreUrl === embeddedLog) await requireWholeLog(feed, readDirectory, readModels);
   const rows = new LogRows(logDirectory);
   const count = rows.eventsBetween.bind(rows);
-  const followed = { endAtStart: await store.head(), count };
-  const projections = await startProjectionsWorker({ logDirectory, readDirectory, snapshotsPath }, followed);
+  const endAtStart = await store.head();
+  const projections = await startProjectionsWorker({ logDirectory, readDirectory, snapshotsPath, endAtStart }, count);
   const reporting = reportPreparation(projections.status, log);
   // Queries wait for no particular revision of a stream, so the second argument is undefined.
   const load: Load = (stream, asOf) => executor.load(stream, undefined, asOf);

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { startProjections, type FollowedLog, type RunningProjections } from '@jointly/projections';
+import type { Position } from '@jointly/event-store';
+import { startProjections, type CountEvents, type RunningProjections } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 
 /** The data that the worker thread starts with. */
@@ -7,8 +8,9 @@ export interface ProjectionsWorkerData {
   readonly logDirectory: string;
   readonly readDirectory: string;
   readonly snapshotsPath: string;
+  readonly endAtStart: Position;
 }
 
 /** Folds the log into the read models in a thread of its own. */
-export const startProjectionsWorker = (data: ProjectionsWorkerData, log: FollowedLog): Promise<RunningProjections> =>
-  startProjections(join(__dirname, 'projections.worker.js'), data, readModels, log);
+export const startProjectionsWorker = (data: ProjectionsWorkerData, count: CountEvents): Promise<RunningProjections> =>
+  startProjections(join(__dirname, 'projections.worker.js'), data, readModels, { endAtStart: data.endAtStart, count });

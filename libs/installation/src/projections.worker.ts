@@ -6,7 +6,7 @@ import { directory, readModels } from '@jointly/read-models';
 import { registry } from './catalogue';
 import type { ProjectionsWorkerData } from './projections';
 
-const { logDirectory, readDirectory, snapshotsPath } = workerData as ProjectionsWorkerData;
+const { logDirectory, readDirectory, snapshotsPath, endAtStart } = workerData as ProjectionsWorkerData;
 const rows = new LogRows(logDirectory);
 
 void serveProjections({
@@ -14,6 +14,7 @@ void serveProjections({
   registry,
   directory: readDirectory,
   projections: readModels,
+  endAtStart,
   first: directory.name,
   count: (after, upTo) => rows.eventsBetween(after, upTo),
   // The main thread, which writes the snapshots, reports their faults.

@@ -15,13 +15,13 @@ export class ProjectionBehind extends NamedError {
   }
 }
 
-/** A read model stopped at an event that it can't process. It keeps its last good state, and waiting does not help. */
+/** A read model stopped at an event that it can't process. Waiting does not help. */
 export class ProjectionFaulted extends NamedError {
   constructor(
     readonly projection: string,
     readonly reason: string,
   ) {
-    super(`${projection} has stopped and shows its last good state: ${reason}`);
+    super(`${projection} has stopped: ${reason}`);
   }
 }
 

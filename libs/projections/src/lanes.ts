@@ -22,12 +22,12 @@ const nearBatches = 5;
  * join the others at its end.
  */
 export async function followInLanes(projectors: readonly Projector[], options: LaneOptions): Promise<void> {
-  const { count = withoutGaps, batchSize = defaultBatchSize, first, signal } = options;
+  const { count = withoutGaps, batchSize = defaultBatchSize, endAtStart = 0n, first, signal } = options;
   const foremost = positionsOf(projectors).reduce((a, b) => (a > b ? a : b));
   const late = projectors.filter(({ position }) => count(position, foremost) > nearBatches * batchSize);
   const lateGroups = [true, false].map((is) => late.filter(({ projection }) => (projection.name === first) === is));
   const head = await options.feed.head();
-  if (late.length === 0) for (const projector of projectors) projector.deferIndexes(head);
+  for (const projector of projectors) projector.aimAt(head > endAtStart ? head : endAtStart, late.length === 0);
   let current = projectors.filter((projector) => !late.includes(projector));
   for (const group of lateGroups.filter(({ length }) => length > 0)) {
     await catchUpBeside(current, group, options);

@@ -41,6 +41,9 @@ const checkpointTable = `
     error TEXT
   ) STRICT;`;
 
+/** The `user_version` of a file that has only a part of what it has to show. */
+const incomplete = 1;
+
 /** The SQLite file of a projection. A projector keeps it up to date, and its content can always be folded again. */
 export class ProjectionFile {
   private readonly folding: Folding;
@@ -69,6 +72,7 @@ export class ProjectionFile {
           if (findCheckpointTable.get()) return;
           createTables(database, projection, identity);
           createIndexes(database, projection);
+          database.pragma(`user_version = ${incomplete}`);
         })
         .immediate();
       const file = new ProjectionFile(database, path, projection);
@@ -87,6 +91,15 @@ export class ProjectionFile {
   get foldedFrom(): Pick<LogIdentity, 'logId' | 'restoreEpoch'> {
     const { log_id, restore_epoch } = this.row();
     return { logId: log_id, restoreEpoch: restore_epoch };
+  }
+
+  /** Whether the file has ever reached the end of the log. */
+  get isComplete(): boolean {
+    return this.database.pragma('user_version', { simple: true }) !== incomplete;
+  }
+
+  markComplete(): void {
+    this.database.pragma('user_version = 0');
   }
 
   /**

@@ -16,6 +16,8 @@ export interface ProjectionProgress extends Status {
   readonly projection: string;
   readonly version: number;
   readonly position: Position;
+  /** Set if it has stopped after it was complete. It can then still be read. */
+  readonly hasLastGoodState?: true;
 }
 
 /** Keeps one projection up to date, batch by batch. If its fold fails, only this projection stops. */
@@ -25,7 +27,10 @@ export class Projector {
   private saved: Checkpoint;
   private caughtUp = false;
   private hasIndexes = false;
-  private indexesFrom: Position = 0n;
+  private isComplete: boolean;
+  /** The position at which a new file is complete. */
+  private end: Position = 0n;
+  private defersIndexes = false;
   private failure: Required<Status> | undefined;
 
   /**
@@ -39,6 +44,7 @@ export class Projector {
     private readonly madeAgain = false,
   ) {
     this.checkpoint = this.saved = file.checkpoint;
+    this.isComplete = file.isComplete;
   }
 
   get position(): Position {
@@ -54,15 +60,18 @@ export class Projector {
     const status: Status = this.caughtUp
       ? { state: 'running' }
       : { state: 'catching-up', ...(this.madeAgain && { error: beingMadeAgain }) };
-    return { projection: name, version: foldVersion, position: this.position, ...status, ...this.failure };
+    const progress = { projection: name, version: foldVersion, position: this.position, ...status, ...this.failure };
+    return !this.running && this.isComplete ? { ...progress, hasLastGoodState: true } : progress;
   }
 
   /**
-   * Lets a new file go without indexes up to a position, where it is much cheaper to make them at once. On a long log that
-   * blocks the thread for seconds, so it is only for a start at which no other projection can be read yet.
+   * @param end the end of the log
+   * @param defersIndexes lets a new file go without indexes until then, since it is much cheaper to make them at once. On
+   * a long log that blocks the thread for seconds, so it is only for a start at which no other projection can be read yet.
    */
-  deferIndexes(until: Position): void {
-    this.indexesFrom = until;
+  aimAt(end: Position, defersIndexes: boolean): void {
+    this.end = end;
+    this.defersIndexes = defersIndexes;
   }
 
   /** @throws LogBehindReadModel when the checkpoint can't come from this log */
@@ -85,6 +94,7 @@ export class Projector {
     try {
       if (!this.hasIndexes) await this.prepareIndexes(batch.through, signal);
       if (batch.through > this.position) await this.advance(newEvents, batch.through, signal);
+      if (!this.isComplete && this.position >= this.end) await this.complete(signal);
       this.caughtUp ||= batch.caughtUp;
     } catch (error) {
       if (signal.aborted) throw error;
@@ -116,10 +126,15 @@ export class Projector {
 
   /** A file gets the indexes that it lacks, also after an interrupted start, before it reaches the position for readers. */
   private async prepareIndexes(through: Position, signal: AbortSignal): Promise<void> {
-    if (through >= this.indexesFrom) {
+    if (!this.defersIndexes || through >= this.end) {
       while (await this.write(() => this.file.addMissingIndex(), signal)) await nextTurn();
       this.hasIndexes = true;
     } else if (this.position === 0n) await this.write(() => this.file.dropIndexes(), signal);
+  }
+
+  private async complete(signal: AbortSignal): Promise<void> {
+    await this.write(() => this.file.markComplete(), signal);
+    this.isComplete = true;
   }
 
   private async commit(events: readonly PreparedEvent[], to: Checkpoint, signal: AbortSignal): Promise<void> {

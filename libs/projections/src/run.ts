@@ -36,6 +36,8 @@ export interface ProjectionOptions {
   readonly rest?: Rest;
   /** Absent if the log's positions have no gaps. */
   readonly count?: CountEvents;
+  /** The end of the log when the server started. The feed ends before it while a copy of the log is being filled. */
+  readonly endAtStart?: Position;
   /** The name of a projection that all readers need. It is made again before the others that have to be. */
   readonly first?: string;
 }

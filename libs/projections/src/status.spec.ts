@@ -124,10 +124,9 @@ describe('A projection that has not reached the end that the log had at the star
     expect(waits).not.toHaveBeenCalled();
   });
 
-  it('is not shown if it stops on the way, unless it stops where it stood before the start', async () => {
+  it('is not shown if it stops on the way, and the server is ready without it', async () => {
     const known = status(undefined, 8n);
-    report(known, 5n, 0n, 'catching-up');
-    report(known, 5n, 5n, 'stopped');
+    report(known, 8n, 5n, 'stopped');
     await known.waitFor(['directory'], 0n, 0);
     await expect(known.waitFor(['accounts'], 0n, 0)).rejects.toBeInstanceOf(ProjectionFaulted);
     expect(known.hasStarted).toBe(true);

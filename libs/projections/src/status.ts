@@ -39,8 +39,6 @@ export class ProjectionStatus {
   private readonly waiters = new Set<Waiter>();
   /** The position from which each projection can be read: the log's end at the start, or the highest that it has had. */
   private readonly readableFrom = new Map<string, Position>();
-  /** The position of each projection at the start. */
-  private readonly began = new Map<string, Position>();
   /** Projections that have not been readable since the start, and have not stopped. */
   private readonly starting = new Set<string>();
   /** Projections whose file is damaged and was not made again yet. */
@@ -129,44 +127,41 @@ export class ProjectionStatus {
 
   /**
    * Resolves when every named projection can be read, and has folded all events up to `position`.
+   * @param signal ends the wait as if its time were over
    * @throws ProjectionBehind after `withinMs`, or at once if preparing one takes far longer; ProjectionFaulted at once if
    * one has stopped before that position
    */
-  async waitFor(names: readonly string[], position: Position, withinMs: number): Promise<void> {
+  async waitFor(names: readonly string[], position: Position, withinMs: number, signal?: AbortSignal): Promise<void> {
     if (this.reached(names, position)) return;
-    if (!names.every((name) => this.isReadable(name))) {
+    if (signal?.aborted || !names.every((name) => this.isReadable(name))) {
       const behind = this.behind(names, position);
-      if (behind.lagEvents > withinMs * mostEventsPerMs) throw behind;
+      if (signal?.aborted || behind.lagEvents > withinMs * mostEventsPerMs) throw behind;
     }
     await new Promise<void>((resolve, reject) => {
-      const waiter: Waiter = {
-        names,
-        position,
-        settle: (error) => {
-          clearTimeout(timer);
-          this.waiters.delete(waiter);
-          if (error) reject(error);
-          else resolve();
-        },
+      const settle = (error?: Error): void => {
+        clearTimeout(timer);
+        signal?.removeEventListener('abort', giveUp);
+        this.waiters.delete(waiter);
+        if (error) reject(error);
+        else resolve();
       };
-      const timer = setTimeout(() => waiter.settle(this.behind(names, position)), withinMs);
+      const waiter: Waiter = { names, position, settle };
+      const giveUp = (): void => settle(this.behind(names, position));
+      const timer = setTimeout(giveUp, withinMs);
+      signal?.addEventListener('abort', giveUp);
       this.waiters.add(waiter);
       this.onWait();
     });
   }
 
   private note(progress: ProjectionProgress, wasReplaced: boolean): void {
-    const { projection, position, state } = progress;
+    const { projection, position, state, hasLastGoodState } = progress;
     // This report was sent before the projector knew of the damage.
     if (this.damaged.has(projection) && position > 0n) return;
     if (this.damaged.delete(projection) || wasReplaced || position < this.position(projection))
       this.remade.set(projection, this.timesRemade(projection) + 1);
     this.known.set(projection, progress);
-    if (!this.began.has(projection)) this.began.set(projection, position);
-    // One that stops at once shows its last good state, as it did before the start.
-    const stopsAgain = state === 'stopped' && position > 0n && position === this.began.get(projection);
-    if (this.isReadable(projection) || (stopsAgain && this.starting.has(projection)))
-      this.readableFrom.set(projection, position);
+    if (this.isReadable(projection) || hasLastGoodState) this.readableFrom.set(projection, position);
     if (this.isReadable(projection) || state === 'stopped') this.starting.delete(projection);
   }
 

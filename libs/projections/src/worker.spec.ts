@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { resolve } from 'node:path';
 import Database from 'better-sqlite3';
 import { openSqliteEventStore, openSqliteFeed, type EventStore } from '@jointly/event-store';
-import { ProjectionsFailed } from './errors';
+import { ProjectionFaulted, ProjectionsFailed } from './errors';
 import { counted, counter, registry } from './testing/fixture-log';
 import { ledger, totals } from './testing/fixture-projections';
 import { openReadModel } from './open-read-model';
@@ -91,6 +91,15 @@ describe('The projections in their thread', () => {
     await status.waitFor(['totals', 'ledger'], await append(store, 1), 60_000);
     expect(await sums()).toEqual([{ sum: 10 }]);
     await Promise.all([database.destroy(), stop(), feed.close(), store.close()]);
+  });
+
+  it('let nobody wait on once they are stopped', async () => {
+    const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
+    await (await openSqliteEventStore({ directory: log, clock: 'controlled' })).close();
+    const { status, stop } = await start(log, directory);
+    const waiting = status.waitFor(['totals'], 1n, 20_000).catch((error: unknown) => error);
+    await stop();
+    expect(await waiting).toBeInstanceOf(ProjectionFaulted);
   });
 
   it('refuse to start on another log, in a sentence for the operator', async () => {

@@ -103,6 +103,8 @@ export async function startProjections(
       stopping = true;
       sendToWorker('stop');
       await ended;
+      // A reader that still waits would otherwise look at the log after it is closed.
+      status.stopped('The server is stopping.');
     },
   };
 }

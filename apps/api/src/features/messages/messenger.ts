@@ -77,7 +77,7 @@ export class Messenger implements OnModuleDestroy {
     // The first 15 characters of the time change every ten minutes.
     const seen = `${head} ${now.slice(0, 15)}`;
     if (seen === before && now < outbox.retryAt) return seen;
-    await models.status.waitFor([...namesIn(toDo.waitsFor), memberInvoices.name], head, 60_000);
+    await models.status.waitFor([...namesIn(toDo.waitsFor), memberInvoices.name], head, 60_000, this.stopping.signal);
     await (this.beginning ??= this.begin().finally(() => (this.beginning = undefined)));
     await outbox.sendAll();
     return seen;
