@@ -62,6 +62,16 @@ describe('The command line as a client of the server', () => {
     await expect(client.query('{ now }')).rejects.toThrow('Not yours. (FORBIDDEN)');
   });
 
+  it('says how far a server is that still prepares its data', async () => {
+    const preparing = (percent: number) => ({
+      errors: [{ message: 'Wait.', extensions: { code: 'PROJECTION_BEHIND', percent } }],
+    });
+    answers.push(...[38, 39, 39, 40].map(preparing));
+    await expect(client.query('{ now }')).rejects.toThrow(
+      `${url} is still preparing its data (40% done). Try again later.`,
+    );
+  });
+
   it('names the server that does not take its token: it may be another one than was meant', async () => {
     answers.push({ errors: [{ message: 'Get a new one.', extensions: { code: 'UNAUTHENTICATED' } }] });
     await expect(client.query('{ now }')).rejects.toThrow(

@@ -18,7 +18,7 @@ interface Answer {
   readonly data?: unknown;
   readonly errors?: readonly {
     readonly message: string;
-    readonly extensions?: Readonly<Partial<Record<'code' | 'consistencyToken', string>>>;
+    readonly extensions?: { readonly code?: string; readonly consistencyToken?: string; readonly percent?: number };
   }[];
 }
 
@@ -50,7 +50,7 @@ export class GraphQLClient {
 
   /** @throws Failure when the server can't be reached or answers with an error */
   async query<Data>(document: string, variables: Variables = {}): Promise<Data> {
-    let advice = 'Try again later.';
+    let [state, advice] = ['is too busy to answer', 'Try again later.'];
     for (const wait of pauses) {
       const { data, errors } = await this.post(document, variables);
       if (!errors) return data as Data;
@@ -58,11 +58,12 @@ export class GraphQLClient {
       const code = extensions?.code ?? 'UNKNOWN';
       if (code === 'UNAUTHENTICATED') throw new Failure(`${this.url} does not take the token. ${message} (${code})`);
       if (code !== 'OVERLOADED' && code !== 'PROJECTION_BEHIND') throw new Failure(`${message} (${code})`);
+      if (extensions?.percent !== undefined) state = `is still preparing its data (${extensions.percent}% done)`;
       // Something was recorded, and the message says what.
       if (extensions?.consistencyToken) advice = message;
       await pause(wait);
     }
-    throw new Failure(`${this.url} is too busy to answer. ${advice}`);
+    throw new Failure(`${this.url} ${state}. ${advice}`);
   }
 
   /**
