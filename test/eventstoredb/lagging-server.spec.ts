@@ -183,7 +183,8 @@ describe('A server whose read models lag', () => {
   it('tells the treasurer that the payment is saved, while the next page waits', async () => {
     const { status, html } = await page('/village/money', formOf('Second'));
     expect(status).toBe(503);
-    expect(html).toMatch(/Payment recorded\..*This page is being updated/);
+    // The list of its proposals is empty only because it can't be read yet.
+    expect(html).toMatch(/Payment recorded\. If it needs approval, it now waits .*This page is being updated/);
     expect(html).not.toContain('Send again');
     releaseCopies();
     const next = await eventually(

@@ -1,4 +1,5 @@
 // Carries the sentence about what a form did to the next page. It travels in a cookie, so that no link can contain it.
+import type { Sent } from '@jointly/console-contract';
 import { textIn } from './form-text';
 import type { MemberVisit, Visit } from './visit';
 
@@ -9,10 +10,11 @@ const cookie = ({ address }: Visit, text: string, seconds = 60) =>
   `done=${Buffer.from(text).toString('base64url')}; Path=/${address.pathname.split('/')[1]}; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
 
 /** The header for the answer to a form that was carried out. */
-export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: boolean): HeadersInit {
+export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: Sent['awaitsApproval']): HeadersInit {
   const { t } = visit;
   const happened = textIn(form, 'notice.done') || (t.optional(`done.${textIn(form, 'do')}`) ?? t('frame.saved'));
-  const text = [happened.slice(0, mostLetters), awaitsApproval && t('frame.awaitsApproval')].filter(Boolean).join(' ');
+  const approval = awaitsApproval === 'unknown' ? t('frame.mayAwaitApproval') : t('frame.awaitsApproval');
+  const text = [happened.slice(0, mostLetters), awaitsApproval && approval].filter(Boolean).join(' ');
   return { 'set-cookie': cookie(visit, text) };
 }
 

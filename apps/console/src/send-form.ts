@@ -1,5 +1,5 @@
 // Sends the forms of an association's pages to the API.
-import type { Refusal, Server } from '@jointly/console-contract';
+import type { Refusal, Sent, Server } from '@jointly/console-contract';
 import { declaredCommands } from './api/declared';
 import { mutations, type Mutation } from './api/mutations';
 import { textIn } from './form-text';
@@ -22,18 +22,18 @@ export async function sendForm(
   member: MemberVisit,
   form: FormData,
   mutation: Mutation,
-): Promise<{ readonly reasons: readonly Refusal[]; readonly awaitsApproval: boolean; readonly secret?: string }> {
+): Promise<Pick<Sent, 'awaitsApproval' | 'secret'> & { readonly reasons: readonly Refusal[] }> {
   const { format } = member;
   const refusal =
     changedQuantity(form, format) ?? questionAboutAmount(form, format) ?? (await questionAboutDate(member, form));
   if (refusal) return { reasons: [refusal], awaitsApproval: false };
   const reasons: Refusal[] = [];
-  let awaitsApproval = false;
+  let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
   for (const one of requestsIn(form)) {
     // A row can have a mutation of its own, which stands before that of the form.
     const ownMutation = mutationsFor(member).find((known) => known === one.get('do')) ?? mutation;
     const { refused, listed, ...sent } = await server.act(ownMutation, one, format.reading);
-    awaitsApproval ||= sent.awaitsApproval ?? false;
+    if (sent.awaitsApproval && awaitsApproval !== true) awaitsApproval = sent.awaitsApproval;
     if (sent.secret) return { reasons, awaitsApproval, secret: sent.secret };
     if (sent.createdId) form.set('then', textIn(form, 'then').replace('{id}', sent.createdId));
     const then = form.get('then');

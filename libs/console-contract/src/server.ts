@@ -56,8 +56,8 @@ export interface Sent {
   readonly createdId?: string | null | undefined;
   /** The secret of a new key. It is shown once, in the answer to the form. */
   readonly secret?: string | null | undefined;
-  /** Whether a second person has to approve it. */
-  readonly awaitsApproval?: boolean;
+  /** Whether a second person has to approve it. That is unknown while the read model of proposals is late. */
+  readonly awaitsApproval?: boolean | 'unknown';
   /** How many members a list added and changed. */
   readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;
 }

@@ -7,7 +7,7 @@ import type { SessionGrant } from '@jointly/privacy';
 import { UnreadableTable } from '@jointly/tables';
 import { tableIn, textIn } from '@jointly/bank-statements';
 import { asSignedList, evidenceOf, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
-import { myDayPath, type Answer, type BidLink, type Sent, type Server } from '@jointly/console-contract';
+import { myDayPath, type Answer, type ApiError, type BidLink, type Sent, type Server } from '@jointly/console-contract';
 import { type EvidenceFiles } from '../papers/evidence-files';
 import { costOfList } from '../../core/graphql/cost';
 import { domainData } from '../../core/graphql/input';
@@ -194,15 +194,18 @@ const sendingForms =
     const { consistencyToken, userErrors, listed, createdId, secret } = data.done;
     const refused = userErrors.map((one) => inForm(one, fieldOf));
     if (consistencyToken) cookies.noteWrite(consistencyToken);
-    const awaitsApproval = mutation !== 'decide' && data.done.proposals.some(({ status }) => status === 'OPEN');
     return {
       refused,
-      awaitsApproval,
+      awaitsApproval: mutation !== 'decide' && awaitsApproval(data.done, errors),
       createdId,
       secret,
       listed: counts ? { entered: 0, updated: 0, ...listed } : null,
     };
   };
+
+/** The list of proposals is also empty if it could not be read. It then has an error. */
+const awaitsApproval = ({ proposals }: Done, errors: Written['errors'] = []): boolean | 'unknown' =>
+  errors.some(({ path }) => path?.[1] === 'proposals') ? 'unknown' : proposals.some(({ status }) => status === 'OPEN');
 
 /** Reads lists. The work counts against the budget of the person who sent them. */
 function readingLists(budget: WorkBudget, grant: SessionGrant | undefined): Pick<Server, 'textOf' | 'tableOf'> {
@@ -284,5 +287,5 @@ interface Done {
 
 interface Written {
   readonly data: { readonly done: Done } | null;
-  readonly errors?: readonly { readonly message: string; readonly extensions: { readonly code: string } }[];
+  readonly errors?: readonly (ApiError & { readonly extensions: { readonly code: string } })[];
 }
