@@ -22,7 +22,7 @@ export async function sendForm(
   member: MemberVisit,
   form: FormData,
   mutation: Mutation,
-): Promise<Pick<Sent, 'awaitsApproval' | 'secret'> & { readonly reasons: readonly Refusal[] }> {
+): Promise<Pick<Sent, 'awaitsApproval'> & { readonly reasons: readonly Refusal[]; readonly secret?: string }> {
   const { format } = member;
   const refusal =
     changedQuantity(form, format) ?? questionAboutAmount(form, format) ?? (await questionAboutDate(member, form));
