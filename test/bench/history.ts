@@ -41,6 +41,8 @@ const price = (amount: string) => ({ amount, currency: 'ETB' });
 const kg = (value: number) => ({ value: String(value), unit: 'kg' });
 const each = 100;
 
+const invoiceIdOf = (purchaseId: string): string => `invoice_${purchaseId}`;
+
 export type HistoryEntry = readonly [stream: StreamId, event: DomainEvent, at?: Instant];
 
 /**
@@ -183,16 +185,21 @@ function* delivered(purchaseId: string, members: readonly EnterpriseId[], at: In
   for (const share of shares) yield { type: 'MemberDeliveryShared', data: { purchaseId, ...share } };
   const total = etb(each * 4000 * members.length);
   const lines = [{ lineId: 'line', kind: 'GOODS' as const, amount: total }];
-  const invoice = { invoiceId: 'invoice', supplierId: 'supplier', number: 'A-17', lines, total };
+  const invoice = { invoiceId: invoiceIdOf(purchaseId), supplierId: 'supplier', number: 'A-17', lines, total };
   yield { type: 'InvoiceRecorded', data: { purchaseId, ...invoice, dueAt: later(at, days(45)), evidence } };
-  const allocation = { allocationId: 'allocation', invoiceIds: ['invoice'], total, members: members.length };
+  const allocation = {
+    allocationId: 'allocation',
+    invoiceIds: [invoiceIdOf(purchaseId)],
+    total,
+    members: members.length,
+  };
   const charged = { borneByAssociation: etb(0), dueAt: later(at, days(45)), parts: Math.ceil(members.length / 300) };
   yield { type: 'CostsAllocated', data: { purchaseId, ...allocation, ...charged } };
 }
 
 function allocated(purchaseId: string, enterpriseId: EnterpriseId, members: number, at: Instant): BulkPurchaseEvent {
   const amount = etb(each * 4000);
-  const line = { invoiceId: 'invoice', lineId: 'line', kind: 'GOODS', method: 'UNIFORM_PRICE' } as const;
+  const line = { invoiceId: invoiceIdOf(purchaseId), lineId: 'line', kind: 'GOODS', method: 'UNIFORM_PRICE' } as const;
   const shared = { driver: 'ACCEPTED_QUANTITY', weight: String(each), totalWeight: String(each * members) } as const;
   return {
     type: 'MemberCostAllocated',

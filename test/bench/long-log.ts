@@ -12,10 +12,11 @@ import { partsOf, type HealthReport } from '@jointly/installation';
 import { days } from '@jointly/kernel';
 import { settledPurchases } from './history';
 import { processorTime } from './processor-time';
+import { withSupplierPaid } from './supplier-paid';
 import { write } from './write';
 
 const members = 50;
-const eventsOfPurchase = 516;
+const eventsOfPurchase = 521;
 
 /** A directory that is removed when the bench ends. */
 export function newDirectory(): string {
@@ -39,7 +40,8 @@ async function writeLog(events: number, years: number): Promise<string> {
   await (await startServer({ JOINTLY_DATA_DIR: directory })).stop();
   const store = await openSqliteEventStore({ directory: join(directory, 'log'), clock: 'controlled' });
   const purchases = Math.ceil(events / eventsOfPurchase);
-  await write(store, settledPurchases(members, purchases, Math.floor(days(365 * years) / purchases)));
+  const apart = Math.floor(days(365 * years) / purchases);
+  await write(store, withSupplierPaid(settledPurchases(members, purchases, apart)));
   await store.close();
   return directory;
 }
