@@ -73,6 +73,21 @@ describe('While a node hangs', () => {
     expect((await deliveredAfter(log)).events).toHaveLength(2);
   });
 
+  it('a server does not go back to the former leader, which wakes up and thinks that it still leads', async () => {
+    const log = await open({ url: `${cluster.url}&gossipTimeout=1`, ...endless });
+    first.faults.hanging = true;
+    cluster.leader = third;
+    await log.append(exampleAppend(sesame));
+    first.cluster = { nodes: cluster.nodes, leader: first };
+    first.faults.hanging = false;
+    const { append, gossip } = first.calls;
+    // While the new leader is slow, all nodes are asked again and again.
+    third.faults.delay = 1_200;
+    for (let at = 0; first.calls.gossip < gossip + 3 && first.calls.append === append; at++)
+      await log.append(exampleAppend(sesame, at));
+    expect(first.calls.append).toBe(append);
+  });
+
   it('a server starts without waiting for it', async () => {
     for (const node of [first, second]) node.faults.hanging = true;
     cluster.leader = third;

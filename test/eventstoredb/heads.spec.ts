@@ -27,6 +27,18 @@ describe('the end of our part of a log that others write to too', () => {
     expect(standIn.calls.read - before).toBeLessThan(70);
   });
 
+  test('is waited for at the start as long as the search gets further', async () => {
+    const first = await nodes.open(standIn, patient);
+    await first.append(exampleAppend(sesame));
+    await first.close();
+    standIn.log.writeSystemEvents(5_000);
+    // The search takes 24 reads, and so more than the patience. The copy does not help it.
+    standIn.faults.readDelay = 200;
+    standIn.faults.silence = true;
+    const log = await nodes.open(standIn, { callTimeout: 2_000, patience: 1_000, quiet: 60_000 });
+    expect(await log.head()).toBe(standIn.log.streams.get(sesame)![0]!.position);
+  });
+
   test('is not looked for again where it was looked for before', async () => {
     const log = await nodes.open(standIn, { ...patient, quiet: 60_000 });
     const { position } = await log.append(exampleAppend(sesame));

@@ -66,6 +66,19 @@ describe('A server whose database is restored from a backup', () => {
     elsewhere.stop();
   });
 
+  it('goes on by itself if the database has the events again, as after a former leader has answered', async () => {
+    const { log, backup } = await withBackup();
+    await log.append(exampleAppend(sesame, 1));
+    await deliveredAfter(log);
+    const lost = standIn.log.records.slice(backup);
+    await standIn.restore(backup);
+    await until(() => log.status().state === 'stopped');
+    standIn.log.append(sesame, 1, lost);
+    await until(() => log.status().state !== 'stopped');
+    expect((await log.append(exampleAppend(sesame, 2))).revision).toBe(3);
+    expect((await deliveredAfter(log)).events).toHaveLength(4);
+  });
+
   it('goes on if the backup has all events', async () => {
     const { log, backup } = await withBackup();
     await standIn.restore(backup);

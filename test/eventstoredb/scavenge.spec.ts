@@ -74,7 +74,7 @@ describe('An operator who scavenges three nodes after an erasure', () => {
 
   it('waits for a scavenge that is running already, and repeats one that fails', async () => {
     const [first, second] = cluster.nodes;
-    first.scavenger.held = until(() => first.scavenger.requests >= 5);
+    first.scavenger.held = until(() => first.scavenger.requests >= 6);
     void first.scavenger.run();
     second.scavenger.results.push('Success', 'Errored');
     const { code, out } = await scavenge();
@@ -94,10 +94,13 @@ describe('An operator who scavenges three nodes after an erasure', () => {
     expect(err).toContain(`may still be on the disks of 127.0.0.1:${first.port}, 127.0.0.1:${second.port}.`);
   });
 
-  it('is told of a node that is down', async () => {
+  it('is told of a node that is down, and no other one is scavenged, since it could not catch up then', async () => {
     const down = cluster.nodes[1];
     down.stop();
-    expect(await scavengeKeys(cluster.url, () => undefined, 1_000)).toEqual([`127.0.0.1:${down.port}`]);
+    const steps: string[] = [];
+    expect(await scavengeKeys(cluster.url, (step) => steps.push(step), 1_000)).toHaveLength(3);
+    expect(steps).toEqual([expect.stringContaining(`127.0.0.1:${down.port} can’t be reached`)]);
+    expect(cluster.nodes.map(({ scavenger }) => scavenger.requests)).toEqual([0, 0, 0]);
   });
 
   it('is told at once that only an administrator may do this', async () => {

@@ -72,9 +72,10 @@ const eventTypes = registry
 function changesTo(log: Logger): (status: LogStatus) => void {
   let last: LogStatus['state'] = 'running';
   return ({ state, error }) => {
-    if (state === 'stopped') log.error({ error }, 'the event log has stopped');
+    if (state === 'stopped' && last !== state) log.error({ error }, 'the event log has stopped');
     else if (state === 'retrying' && last !== state) log.warn({ error }, 'the event log is unavailable');
-    else if (state === 'running' && last === 'retrying') log.warn('the event log is available again');
+    else if (state === 'running' && (last === 'retrying' || last === 'stopped'))
+      log.warn('the event log is available again');
     last = state;
   };
 }

@@ -61,7 +61,7 @@ const calls: Calls = {
     if (following) return; // the first answer came too late, and the question was repeated
     const mirror = new Mirror(directory);
     const commits = new BroadcastChannel(commitChannel(logId));
-    const continuity = new Continuity(connection, mirror, (loss) => follower.fail(loss));
+    const continuity = new Continuity(connection, mirror, (loss) => follower.onLoss(loss));
     const parts = { connection, continuity, heads, acknowledged, mirror };
     const follower: Follower = new Follower(parts, {
       before: statusBefore,
@@ -93,6 +93,8 @@ const calls: Calls = {
   },
 
   head,
+
+  searchedPages: async () => heads.pages,
 
   async eventAt(position) {
     const event = await connection.readAt(position);
@@ -162,7 +164,7 @@ function sendKeys(keys: readonly KeyRecord[]): Promise<void> {
 }
 
 /** These calls don't go to the server. */
-const localCalls: readonly CallName[] = ['follow', 'keysTaken', 'close'];
+const localCalls: readonly CallName[] = ['follow', 'searchedPages', 'keysTaken', 'close'];
 
 async function carryOut({ call, values }: ToClient): Promise<unknown> {
   // The values have the types of the call, since only `ClientThread.ask` sends such messages.

@@ -12,8 +12,9 @@ interface Seen {
   readonly revision?: number;
 }
 
-/** The milliseconds before a loss is checked again, since a leader that was just elected may not show everything yet. */
+/** The milliseconds before a loss is checked again. A former leader may have answered, which lacks the newest events. */
 const secondLook = 1_000;
+const laterLooks = 2_000;
 
 /**
  * Makes sure that the server's log still is the one that this process knows. A restore from a backup interrupts the
@@ -28,11 +29,11 @@ export class Continuity {
   private checking: Promise<void> | undefined;
   private loss: EventsLost | undefined;
 
-  /** @param onLoss called once, before any call fails for it */
+  /** @param onLoss called before any call fails for a loss, and without one if the server has the events again */
   constructor(
     private readonly connection: Connection,
     private readonly mirror: Mirror,
-    private readonly onLoss: (loss: EventsLost) => void,
+    private readonly onLoss: (loss: EventsLost | undefined) => void,
   ) {}
 
   saw(event: Seen): void {
@@ -43,7 +44,7 @@ export class Continuity {
     this.interruptions++;
   }
 
-  /** Resolves at once unless there was an interruption. @throws EventsLost, for ever; errors of the server */
+  /** Resolves at once unless there was an interruption. @throws EventsLost, errors of the server */
   async confirm(): Promise<void> {
     const { interruptions } = this;
     while (this.checked < interruptions && !this.loss)
@@ -54,8 +55,15 @@ export class Continuity {
   private async check(): Promise<void> {
     const { interruptions } = this;
     const loss = (await this.findLoss()) && (await sleep(secondLook).then(() => this.findLoss()));
-    if (loss) this.onLoss((this.loss = loss));
+    if (loss) void this.refuseWhileLost(loss);
     else this.checked = interruptions;
+  }
+
+  private async refuseWhileLost(loss: EventsLost): Promise<void> {
+    this.onLoss((this.loss = loss));
+    do await sleep(laterLooks, undefined, { ref: false });
+    while (await this.findLoss().catch(() => loss));
+    this.onLoss((this.loss = undefined));
   }
 
   private async findLoss(): Promise<EventsLost | undefined> {

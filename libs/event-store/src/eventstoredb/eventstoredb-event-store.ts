@@ -199,6 +199,22 @@ async function answered<Answer>(patience: Patience, ask: () => Promise<Answer>):
   }
 }
 
+/**
+ * Waits as long as the search makes progress. After a move or a scavenge, all keys lie behind the log's last event, and
+ * the first search has to read them. @throws CallFailed
+ */
+async function firstHead(client: ClientThread, patience: Patience): Promise<Position> {
+  for (let pagesBefore = 0; ;) {
+    try {
+      return await retryCall(patience, () => client.ask('head'));
+    } catch (fault) {
+      const pages = await client.ask('searchedPages');
+      if (!(fault instanceof CallFailed) || pages === pagesBefore) throw fault;
+      pagesBefore = pages;
+    }
+  }
+}
+
 const keyRecords = (client: ClientThread, patience: Patience): KeyRecords => ({
   read: (from) => answered(patience, () => client.ask('readKeys', from)),
   append: (next, records) => answered(patience, () => client.ask('appendKeys', next, records)),
@@ -241,7 +257,7 @@ export async function openEventStoreDb(given: EventStoreDbOptions): Promise<Even
     const check = (): Promise<boolean> => retryCall(options, () => client.ask('check', directory));
     await prepareCopy(directory, identity, check, options.onMended);
     client.follow(directory, identity.logId);
-    const head = await retryCall(options, () => client.ask('head'));
+    const head = await firstHead(client, options);
     // In the background, since other servers may take long to agree on new event types.
     void types?.prepare(eventTypes!);
     const log = new EventStoreDbEventStore(identity, head, client, lock, types, options);

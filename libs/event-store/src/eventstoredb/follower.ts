@@ -85,10 +85,10 @@ export class Follower {
     this.feed?.break(new CallFailed('a subscription', 'it was closed'));
   }
 
-  /** Stops for good, and reports why. */
-  fail(fault: Error): void {
-    this.stop();
-    this.record.stopped(fault);
+  /** Called when the server lacks events of the copy, and without a loss when it has them again. */
+  onLoss(loss: Error | undefined): void {
+    this.record.lost(loss);
+    if (loss) this.feed?.break(loss);
   }
 
   /**
@@ -115,7 +115,6 @@ export class Follower {
     this.record.subscribes();
     const feed = await connection.subscribe(mirror.checkpoint);
     this.feed = feed;
-    if (this.stopped) this.stop();
     const silenceTimer = this.watch(feed);
     const batches = new Batches({
       beforeCommit: async (items) => {

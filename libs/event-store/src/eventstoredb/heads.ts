@@ -27,6 +27,8 @@ interface Copy {
  * each event of another application is read only once, however many there are.
  */
 export class HeadSearch {
+  /** The number of pages that all searches have read, which shows whether one makes progress. */
+  pages = 0;
   private found: Heads = { all: 0n, ours: 0n };
   /** The range in which a failed search found no event of ours. The next search skips it. */
   private seen: { readonly from: bigint; readonly downTo: bigint } | undefined;
@@ -70,6 +72,7 @@ export class HeadSearch {
     let before: bigint | undefined;
     for (let page = firstPage; ; page = Math.min(page * 4, longestPage)) {
       const events = await this.connection.readBackwards(before, page);
+      this.pages++;
       const known = this.known();
       for (const { streamId, position } of events) {
         before = position!.commit;

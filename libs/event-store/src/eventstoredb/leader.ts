@@ -18,6 +18,7 @@ export class Leader {
   private members: readonly string[] = [];
   /** Undefined until a leader is found for the first time. */
   private host: string | undefined;
+  private former: string | undefined;
   private onFound = (): void => undefined;
   private readonly found = new Promise<void>((resolve) => (this.onFound = resolve));
   private changes = 0;
@@ -100,8 +101,10 @@ export class Leader {
     const { changes } = this;
     const members = await this.nodeAt(host).members(this.address.gossipTimeout);
     const leader = members.find(({ isLeader }) => isLeader);
-    // A late answer may come from the former leader, which does not know yet that it was replaced.
+    // An answer to a question from before the last change may be out of date.
     if (!leader || changes !== this.changes) return;
+    // A leader that wakes up does not know yet that it was replaced. If it is elected again, the others say so.
+    if (host === this.former && host === leader.host) return;
     this.members = members.map((member) => member.host);
     this.changeTo(leader.host);
   }
@@ -109,7 +112,7 @@ export class Leader {
   private changeTo(host: string): void {
     const former = this.host;
     if (host === former || this.isClosed) return;
-    this.host = host;
+    [this.former, this.host] = [former, host];
     this.changes++;
     if (!former) return this.onFound();
     const fault = new CallFailed(`a call to ${former}`, `the leader is now ${host}`);

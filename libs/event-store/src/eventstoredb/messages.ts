@@ -52,6 +52,8 @@ export interface Calls {
   /** Returns the events' bodies as text, which is faster to send between threads than objects. */
   readStream(stream: StreamId, from: number, count: number): Promise<readonly string[]>;
   head(): Promise<Position>;
+  /** The number of pages that were read in search of the head. */
+  searchedPages(): Promise<number>;
   eventAt(position: Position): Promise<EventId | undefined>;
   /** Returns the milliseconds by which this machine's clock is ahead of the server's; negative if it is behind. */
   clockAhead(): Promise<number>;

@@ -55,11 +55,12 @@ export class NodeScavenge {
 
   /** @returns the id of the run */
   private start(): Promise<string> {
-    let tries = 0;
-    return this.poll(() => {
+    let refusals = 0;
+    return this.poll(async () => {
+      const id = await this.node.startScavenge();
       // A node is still busy for a moment after a run has ended, which is not worth a word.
-      if (++tries === 5) this.say('waiting for another scavenge.');
-      return this.node.startScavenge();
+      if (!id && ++refusals === 5) this.say('waiting for another scavenge.');
+      return id;
     });
   }
 

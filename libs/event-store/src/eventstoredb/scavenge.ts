@@ -23,26 +23,52 @@ const maxRecordsPerAppend = 500;
  * @returns the nodes that did not finish, and may still have such keys
  * @throws InvalidEventStoreUrl, LogRefused, LogUnreachable
  */
-export async function scavengeKeys(url: string, report: (step: string) => void, patience = defaults.patience) {
+export async function scavengeKeys(url: string, report: Report, patience = defaults.patience) {
   const address = readAddress(checkConnectionString(url));
   const repeating: Repeating = (call) => retryCall({ patience }, () => call().catch(rethrow));
   const { members, end } = await prepare(url.trim(), repeating);
   // A cluster forgets a node that has long been down, and a single node may know itself by an unreachable name.
   const hosts = members.length > address.hosts.length ? members : address.hosts;
-  const unfinished: string[] = [];
-  for (const [index, host] of hosts.entries()) {
-    const say = (step: string): void => report(`Node ${index + 1} of ${hosts.length}, ${host}: ${step}`);
-    const node = new NodeClient(address.urlOf(host), callTimeout);
+  const nodes = new Map(hosts.map((host) => [host, new NodeClient(address.urlOf(host), callTimeout)]));
+  try {
+    return await scavengeEach(nodes, end, repeating, report);
+  } finally {
+    for (const node of nodes.values()) await node.close();
+  }
+}
+
+type Nodes = ReadonlyMap<string, NodeClient>;
+type Report = (step: string) => void;
+
+/** @returns the nodes that have not completed a scavenge point after `end` */
+async function scavengeEach(nodes: Nodes, end: bigint, repeating: Repeating, report: Report): Promise<string[]> {
+  const unfinished = new Set(nodes.keys());
+  for (const [index, [host, node]] of [...nodes].entries()) {
+    if (!(await areAllUp(nodes, repeating, report))) break;
+    const say: Report = (step) => report(`Node ${index + 1} of ${nodes.size}, ${host}: ${step}`);
     try {
       await new NodeScavenge(node, repeating, say).runPast(end);
+      unfinished.delete(host);
       say('done.');
     } catch (error) {
       say(`not finished: ${(error as Error).message}`);
-      unfinished.push(host);
     }
-    await node.close();
   }
-  return unfinished;
+  return [...unfinished];
+}
+
+/**
+ * If the leader rewrites the file in which the log of a node that is down ends, this node has to cut its log back to
+ * the beginning of that file. KurrentDB refuses to cut that much, and the node no longer starts.
+ */
+async function areAllUp(nodes: Nodes, repeating: Repeating, report: Report): Promise<boolean> {
+  for (const [host, node] of nodes) {
+    const fault = await repeating(() => node.lastEvents('$scavengePoints', 1)).catch((error: Error) => error);
+    if (!(fault instanceof Error)) continue;
+    report(`${host} can’t be reached. No node is scavenged while one is down. ${fault.message}`);
+    return false;
+  }
+  return true;
 }
 
 /** Drops the destroyed keys. @returns the nodes of the cluster, and the position at which its log ends afterwards */

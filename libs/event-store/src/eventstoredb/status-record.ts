@@ -15,6 +15,8 @@ export class StatusRecord {
   private live = false;
   /** Whether the follower has stopped for good. */
   private over = false;
+  /** Set while the server lacks events of the copy. */
+  private loss: Error | undefined;
   private error: string | undefined;
   private failedAttempts: number;
   private progressAt: number;
@@ -32,6 +34,7 @@ export class StatusRecord {
 
   get status(): LogStatus {
     const { progressAt, failedAttempts, error } = this;
+    if (this.loss) return { state: 'stopped', progressAt, failedAttempts, error: this.loss.message };
     const state = this.over ? 'stopped' : error !== undefined ? 'retrying' : this.live ? 'running' : 'catching-up';
     return { state, progressAt, failedAttempts, ...(error !== undefined && { error }) };
   }
@@ -66,6 +69,11 @@ export class StatusRecord {
   stopped({ message }: Error): void {
     this.over = true;
     this.error = message;
+    this.report();
+  }
+
+  lost(loss: Error | undefined): void {
+    this.loss = loss;
     this.report();
   }
 
