@@ -39,3 +39,35 @@ describe('an overloaded server', () => {
     expect((await crowd(3)).answers).toEqual([200, 200, 200]);
   });
 });
+
+/** The most requests that are started in one turn of the event loop, if each of 30 takes so many milliseconds. */
+async function mostInOneTurn(each: number): Promise<number> {
+  const server = fastify();
+  let [now, inTurn, most, isOver] = [0, 0, 0, false];
+  takeInTurn(server, () => now);
+  server.get('/work', async () => {
+    now += each;
+    most = Math.max(most, ++inTurn);
+    return 'done';
+  });
+  await server.ready();
+  const newTurn = (): void => {
+    inTurn = 0;
+    if (!isOver) setImmediate(newTurn);
+  };
+  newTurn();
+  await Promise.all(Array.from({ length: 30 }, () => server.inject('/work')));
+  isOver = true;
+  await server.close();
+  return most;
+}
+
+describe('a busy server', () => {
+  it.each([
+    [0, 8],
+    [4, 3],
+    [50, 1],
+  ])('starts requests of %d ms at most %d in a turn', async (each, most) => {
+    expect(await mostInOneTurn(each)).toBe(most);
+  });
+});

@@ -5,6 +5,9 @@ import { sendFault } from './respond';
 /** After this many milliseconds, a refusal is better than more waiting. */
 const patience = 5_000;
 
+/** A turn starts at most this many requests, and none after this many milliseconds. */
+const [mostInTurn, turnMs] = [8, 10];
+
 /** Health and metrics are always answered, above all on an overloaded server. */
 const isForOperators = ({ routeOptions: { url = '' } }: FastifyRequest): boolean =>
   url.startsWith('/health/') || url === '/metrics';
@@ -16,21 +19,33 @@ interface Waiting {
 }
 
 /**
- * Starts one request in each turn of the event loop. Otherwise a thousand requests that arrive together would all be
- * answered before anything else happens. A request that has waited too long is refused, because the server is
- * overloaded.
+ * Starts a few requests in each turn of the event loop. Otherwise a thousand requests that arrive together would all be
+ * answered before anything else happens. With only one, each command would have a commit of its own. A request that has
+ * waited too long is refused, because the server is overloaded.
  */
 export function takeInTurn(server: FastifyInstance, now: () => number = () => performance.now()): void {
   const queue: Waiting[] = [];
-  const next = (): void => {
+  let hasTurn = false;
+  const takeNext = (): void => {
     while (queue.length > 0 && now() - queue[0]!.since > patience) queue.shift()!.refuse();
     queue.shift()?.take();
-    if (queue.length > 0) setImmediate(next);
+  };
+  // Each step is a callback of its own, so a request has done what it can do at once before the next step looks at the time.
+  const planTurn = (): void => {
+    hasTurn = queue.length > 0;
+    if (!hasTurn) return;
+    let end: number;
+    setImmediate(() => {
+      end = now() + turnMs;
+      takeNext();
+    });
+    for (let step = 1; step < Math.min(queue.length, mostInTurn); step++) setImmediate(() => now() < end && takeNext());
+    setImmediate(planTurn);
   };
   server.addHook('onRequest', (request, reply, done) => {
     if (isForOperators(request)) return done();
     queue.push({ since: now(), take: done, refuse: () => sendFault(request, reply, overloaded) });
-    if (queue.length === 1) setImmediate(next);
+    if (!hasTurn) planTurn();
   });
 }
 
