@@ -3,6 +3,8 @@ import { Module, type Provider, type Type } from '@nestjs/common';
 import { GraphQLModule } from '@nestjs/graphql';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Health } from '@jointly/installation';
+// The options expect the type UserError, which loading this file declares.
+import '../core/graphql/mutation.graphql';
 import { graphqlOptions } from '../core/graphql/options';
 import type { WorkBudget } from '../core/graphql/work-budget';
 import { HttpModule } from '../core/http/http.module';
