@@ -40,6 +40,15 @@ describe('A server on three nodes', () => {
     expect(third.calls.append).toBeGreaterThan(0);
   });
 
+  it('goes back to the former leader if the others are lost and the operator runs it alone', async () => {
+    const log = await open({ patience: 10_000 });
+    cluster.leader = second;
+    await log.append(exampleAppend(sesame));
+    for (const node of [second, third]) node.stop();
+    first.cluster = { nodes: [first], leader: first };
+    expect((await log.append(exampleAppend(sesame, 0))).revision).toBe(1);
+  });
+
   it.each(['kurrentdb', 'kurrentdb+discover'])('finds the leader by an address that begins with %s', async (scheme) => {
     const log = await open({ url: second.url.replace('esdb', scheme) });
     expect((await log.append(exampleAppend(sesame))).revision).toBe(0);

@@ -2,12 +2,12 @@ import { execSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { LogStopped, noStream } from '@jointly/event-store';
+import { isTransient, LogStopped, noStream, OutcomeUnknown } from '@jointly/event-store';
 import { deliveredAfter, exampleAppend, linseed, sesame } from '../contract/example-events';
 import { jointly } from '../journeys/command-line';
 import { SpawnedServer, startFails } from '../journeys/spawned-server';
 import { found } from '../journeys/village';
-import { isComplete, Nodes, until } from './nodes';
+import { isComplete, Nodes, until, type Log } from './nodes';
 import { startStandIn, type StandIn } from './stand-in/stand-in';
 
 let standIn: StandIn;
@@ -29,12 +29,18 @@ describe('A server whose database is restored from a backup', () => {
     return { log, backup: standIn.log.records.length };
   }
 
+  /** The first append may meet the broken connection, and then its outcome is unknown. */
+  async function refusesToAppend(log: Log): Promise<void> {
+    await expect(log.append(exampleAppend(linseed))).rejects.toThrow(/has lost events|has stopped|is not known/);
+    await expect(log.append(exampleAppend(linseed))).rejects.toThrow(LogStopped);
+  }
+
   it('records nothing, not even in a stream that has lost no event, and says how many only its copy has', async () => {
     const { log, backup } = await withBackup();
     await log.append(exampleAppend(sesame, 1, 3));
     await deliveredAfter(log);
     await standIn.restore(backup);
-    await expect(log.append(exampleAppend(linseed))).rejects.toThrow(LogStopped);
+    await refusesToAppend(log);
     await expect(log.head()).rejects.toThrow(LogStopped);
     expect(standIn.log.records).toHaveLength(backup);
     expect(log.status()).toMatchObject({
@@ -48,7 +54,7 @@ describe('A server whose database is restored from a backup', () => {
     standIn.faults.silence = true;
     await log.append(exampleAppend(sesame, 1));
     await standIn.restore(backup);
-    await expect(log.append(exampleAppend(linseed))).rejects.toThrow(LogStopped);
+    await refusesToAppend(log);
     expect(standIn.log.records).toHaveLength(backup);
   });
 
@@ -77,6 +83,26 @@ describe('A server whose database is restored from a backup', () => {
     await until(() => log.status().state !== 'stopped');
     expect((await log.append(exampleAppend(sesame, 2))).revision).toBe(3);
     expect((await deliveredAfter(log)).events).toHaveLength(4);
+  });
+
+  it('does not say that nothing was recorded if a command was under way, since its events may come back', async () => {
+    const { log, backup } = await withBackup();
+    await log.append(exampleAppend(sesame, 1));
+    standIn.faults.onAppend('stall after commit');
+    const outcome = log.append(exampleAppend(linseed)).catch((fault: unknown) => fault);
+    await until(() => standIn.log.streams.has(linseed));
+    await standIn.restore(backup);
+    expect(await outcome).toBeInstanceOf(OutcomeUnknown);
+  });
+
+  it('lets processes that wait for its copy try again, since the events may come back', async () => {
+    const { log, backup } = await withBackup();
+    standIn.faults.silence = true;
+    await log.append(exampleAppend(sesame, 1));
+    const outcome = deliveredAfter(log).catch((fault: unknown) => fault);
+    await log.head();
+    await standIn.restore(backup);
+    expect(isTransient(await outcome)).toBe(true);
   });
 
   it('goes on if the backup has all events', async () => {

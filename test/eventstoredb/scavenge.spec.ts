@@ -103,6 +103,15 @@ describe('An operator who scavenges three nodes after an erasure', () => {
     expect(cluster.nodes.map(({ scavenger }) => scavenger.requests)).toEqual([0, 0, 0]);
   });
 
+  it('is asked to name all nodes if the cluster has forgotten one that has long been down', async () => {
+    const [first, second, third] = cluster.nodes;
+    third.stop();
+    for (const node of [first, second]) node.cluster = { nodes: [first, second], leader: first };
+    const { code, err } = await scavenge(first.url.replace('esdb', 'esdb+discover'));
+    expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(/knows 2 nodes.*Name all nodes/) as string });
+    expect(cluster.nodes.map(({ scavenger }) => scavenger.requests)).toEqual([0, 0, 0]);
+  });
+
   it('is told at once that only an administrator may do this', async () => {
     for (const node of cluster.nodes) node.faults.denying = true;
     expect(await scavenge()).toMatchObject({ code: 1, err: expect.stringMatching(/only an administrator/) as string });

@@ -15,4 +15,6 @@ export interface LogStatus extends Status {
   readonly progressAt: number;
   /** The number of attempts in a row without progress. */
   readonly failedAttempts: number;
+  /** Set while a copy is stopped because the database lacks its events. It continues if they come back. */
+  readonly mayContinue?: true;
 }

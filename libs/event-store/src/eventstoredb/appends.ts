@@ -56,10 +56,13 @@ export class Appends {
 
   /** @param mark the newest position when the append was requested */
   private async write(append: RecordedAppend, mark: Position): Promise<AppendResult> {
+    let mayBeWritten = false;
     try {
-      return await retryCall(this.limits, () => this.attempt(append, mark));
+      return await retryCall(this.limits, () => this.attempt(append, mark, () => (mayBeWritten = true)));
     } catch (fault) {
-      throw fault instanceof CallFailed ? new OutcomeUnknown(append.stream, fault) : fault;
+      // A database that lacks events can get them back, and these with them.
+      const isUnknown = fault instanceof CallFailed || (mayBeWritten && fault instanceof LogStopped);
+      throw isUnknown ? new OutcomeUnknown(append.stream, fault) : fault;
     }
   }
 
@@ -67,11 +70,13 @@ export class Appends {
    * After any failure, the content of the stream decides: a lost answer can look like a conflict or like no answer at
    * all.
    */
-  private async attempt(append: RecordedAppend, mark: Position): Promise<AppendResult> {
+  private async attempt(append: RecordedAppend, mark: Position, onNoAnswer: () => void): Promise<AppendResult> {
     const { stream, expected, bodies } = append;
     const answer = await this.client.ask('append', { stream, expected, bodies }).catch((fault: Error) => fault);
     if (answer instanceof Error) {
-      const earlierResult = answer instanceof CallFailed ? await this.earlierResultOf(append) : undefined;
+      if (!(answer instanceof CallFailed)) throw answer;
+      onNoAnswer();
+      const earlierResult = await this.earlierResultOf(append);
       if (earlierResult) return earlierResult;
       throw answer;
     }

@@ -143,7 +143,7 @@ class EventStoreDbEventStore implements EventStoreDbLog {
 
   /**
    * Reads from the copy, once the copy holds everything that the server had when the subscription began.
-   * @throws CopyStopped, LogUnreachable when the copy does not get that far
+   * @throws CopyStopped, LogStopped, LogUnreachable when the copy does not get that far
    */
   async *subscribe({ signal, ...options }: Parameters<EventFeed['subscribe']>[0]): AsyncGenerator<FeedBatch> {
     const either = AbortSignal.any([signal, this.closing.signal]);
@@ -174,13 +174,14 @@ class EventStoreDbEventStore implements EventStoreDbLog {
   /**
    * Waits until the copy has the event at `position`, as long as the copy makes progress.
    * @returns false when `signal` aborted first
-   * @throws CopyStopped, LogUnreachable
+   * @throws CopyStopped, LogStopped, LogUnreachable
    */
   private async reaches(position: Position, signal: AbortSignal): Promise<boolean> {
     const began = Date.now();
     while (!signal.aborted) {
       if (this.reader.head() >= position) return true;
-      const { state, progressAt, error } = this.status();
+      const { state, progressAt, error, mayContinue } = this.status();
+      if (mayContinue) throw new LogStopped('the database has lost events');
       if (state === 'stopped') throw new CopyStopped(error!);
       if (Date.now() - Math.max(began, progressAt) > this.options.patience)
         throw new LogUnreachable(error ?? 'the copy of the log gets no further');

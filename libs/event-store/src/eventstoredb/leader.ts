@@ -23,7 +23,8 @@ export class Leader {
   private readonly found = new Promise<void>((resolve) => (this.onFound = resolve));
   private changes = 0;
   private readonly questions = new Map<string, Promise<void>>();
-  private lastFault = '';
+  /** The nodes that did not answer their last question, and why. */
+  private readonly silent = new Map<string, string>();
   /** Each waiting call with the time at which it began, the oldest first. */
   private readonly waiting = new Map<(fault: Error) => void, number>();
   private readonly watch: NodeJS.Timeout | undefined;
@@ -74,8 +75,9 @@ export class Leader {
 
   private async first(): Promise<string> {
     await Promise.race([this.found, this.askAll()]);
-    if (!this.host) throw new CallFailed('a search for the leader', `no node names a leader. ${this.lastFault}`);
-    return this.host;
+    if (this.host) return this.host;
+    const faults = [...this.silent].map(([host, why]) => `${host}: ${why}`);
+    throw new CallFailed('a search for the leader', `no node names a leader. ${faults.join('; ')}`);
   }
 
   private askIfSlow(): void {
@@ -88,7 +90,7 @@ export class Leader {
     if (this.isClosed) return;
     for (const host of [...this.address.hosts, ...this.members]) {
       if (this.questions.has(host)) continue;
-      const question = this.ask(host).catch(({ message }: Error) => void (this.lastFault = `${host}: ${message}`));
+      const question = this.ask(host).catch(({ message }: Error) => void this.silent.set(host, message));
       this.questions.set(
         host,
         question.finally(() => this.questions.delete(host)),
@@ -100,11 +102,12 @@ export class Leader {
   private async ask(host: string): Promise<void> {
     const { changes } = this;
     const members = await this.nodeAt(host).members(this.address.gossipTimeout);
+    this.silent.delete(host);
     const leader = members.find(({ isLeader }) => isLeader);
     // An answer to a question from before the last change may be out of date.
     if (!leader || changes !== this.changes) return;
-    // A leader that wakes up does not know yet that it was replaced. If it is elected again, the others say so.
-    if (host === this.former && host === leader.host) return;
+    // A leader that wakes up does not know yet that it was replaced. Its word counts only if its successor is gone.
+    if (host === this.former && host === leader.host && !this.silent.has(this.host!)) return;
     this.members = members.map((member) => member.host);
     this.changeTo(leader.host);
   }

@@ -31,7 +31,12 @@ export interface Member {
   /** `name:port` */
   readonly host: string;
   readonly isLeader: boolean;
+  /** False for a read-only replica. */
+  readonly votes: boolean;
 }
+
+const { LEADER, PREREADONLYREPLICA, READONLYLEADERLESS, READONLYREPLICA } = MemberInfo.VNodeState;
+const statesOfReplicas = new Set([PREREADONLYREPLICA, READONLYLEADERLESS, READONLYREPLICA]);
 
 /**
  * Credentials for calls if the URL has none. The client does not send them without TLS, but it treats an append with
@@ -64,7 +69,8 @@ export class NodeClient {
     );
     return info.getMembersList().map((member) => ({
       host: `${member.getHttpEndPoint()?.getAddress()}:${member.getHttpEndPoint()?.getPort()}`,
-      isLeader: member.getIsAlive() && member.getState() === MemberInfo.VNodeState.LEADER,
+      isLeader: member.getIsAlive() && member.getState() === LEADER,
+      votes: !statesOfReplicas.has(member.getState()),
     }));
   }
 

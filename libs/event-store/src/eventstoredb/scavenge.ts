@@ -6,7 +6,7 @@ import { Connection } from './connection';
 import { checkConnectionString, readAddress } from './connection-string';
 import { CallFailed, LogRefused, redactUrl } from './errors';
 import { appendKeys, forgetKeysBefore, readKeys } from './key-stream';
-import { NodeClient } from './node-client';
+import { NodeClient, type Member } from './node-client';
 import { NodeScavenge, type Repeating } from './node-scavenge';
 import { defaults } from './options';
 import { retryCall } from './retry-call';
@@ -27,14 +27,30 @@ export async function scavengeKeys(url: string, report: Report, patience = defau
   const address = readAddress(checkConnectionString(url));
   const repeating: Repeating = (call) => retryCall({ patience }, () => call().catch(rethrow));
   const { members, end } = await prepare(url.trim(), repeating);
-  // A cluster forgets a node that has long been down, and a single node may know itself by an unreachable name.
-  const hosts = members.length > address.hosts.length ? members : address.hosts;
+  const hosts = allHosts(address.hosts, members);
   const nodes = new Map(hosts.map((host) => [host, new NodeClient(address.urlOf(host), callTimeout)]));
   try {
     return await scavengeEach(nodes, end, repeating, report);
   } finally {
     for (const node of nodes.values()) await node.close();
   }
+}
+
+/**
+ * The address counts unless the cluster knows more nodes. A cluster forgets a node that has long been down, and a single
+ * node may know itself by an unreachable name.
+ * @throws LogRefused if a node seems to be missing in both
+ */
+function allHosts(named: readonly string[], members: readonly Member[]): readonly string[] {
+  const known = [...new Map(members.map((member) => [member.host, member])).values()];
+  if (known.length <= new Set(named).size) return named;
+  const voters = known.filter(({ votes }) => votes).length;
+  if (voters % 2 === 1) return known.map(({ host }) => host);
+  throw new LogRefused(
+    'scavenge',
+    `the cluster knows ${voters} nodes, and their number should be odd. It may have forgotten one that has long been ` +
+      'down. Name all nodes in JOINTLY_EVENT_STORE_URL, and start those that are down.',
+  );
 }
 
 type Nodes = ReadonlyMap<string, NodeClient>;
@@ -79,7 +95,7 @@ async function prepare(url: string, repeating: Repeating) {
     await repeating(() => dropDestroyed(connection));
     const [last] = await repeating(() => connection.readBackwards(undefined, 1));
     const members = await repeating(() => connection.members());
-    return { members: [...new Set(members.map(({ host }) => host))], end: last!.position!.commit };
+    return { members, end: last!.position!.commit };
   } catch (error) {
     throw error instanceof CallFailed ? new LogUnreachable(error, redactUrl(url)) : error;
   } finally {

@@ -34,7 +34,7 @@ export class StatusRecord {
 
   get status(): LogStatus {
     const { progressAt, failedAttempts, error } = this;
-    if (this.loss) return { state: 'stopped', progressAt, failedAttempts, error: this.loss.message };
+    if (this.loss) return { state: 'stopped', progressAt, failedAttempts, error: this.loss.message, mayContinue: true };
     const state = this.over ? 'stopped' : error !== undefined ? 'retrying' : this.live ? 'running' : 'catching-up';
     return { state, progressAt, failedAttempts, ...(error !== undefined && { error }) };
   }
