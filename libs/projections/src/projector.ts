@@ -171,13 +171,17 @@ export class Projector {
 const afterUnannouncedRestore =
   'If EventStoreDB was restored from a backup, first stop every server and run `jointly store restored` on one of them';
 
+const afterMove =
+  'If the log was moved, its old place lacks all that was recorded since. Do not go on until JOINTLY_EVENT_STORE_URL names the new place';
+
 async function whyLogIsBehind(
   feed: EventFeed,
   foldedFrom: ProjectionFile['foldedFrom'],
   { position, lastEvent }: Checkpoint,
 ): Promise<string | undefined> {
   const { logId, restoreEpoch } = feed.identity;
-  if (foldedFrom.logId !== logId) return `it belongs to the log ${foldedFrom.logId}, and this is ${logId}`;
+  if (foldedFrom.logId !== logId)
+    return `it belongs to the log ${foldedFrom.logId}, and this is ${logId}. ${afterMove}`;
   if (foldedFrom.restoreEpoch !== restoreEpoch) return 'the log was restored from a backup since';
   const head = await feed.head();
   if (position > head)

@@ -109,7 +109,9 @@ describe('The projections in their thread', () => {
     await (await start(first, directory)).stop();
     const refused = await start(second, directory).catch((error: unknown) => error);
     expect(refused).toBeInstanceOf(ProjectionsFailed);
-    expect((refused as Error).message).toMatch(/belongs to the log .* Run `jointly projections rebuild`/);
+    expect((refused as Error).message).toMatch(
+      /belongs to the log .* until JOINTLY_EVENT_STORE_URL names the new place\. Run `jointly projections rebuild`/,
+    );
   });
 
   it('show as stopped when their thread can not be loaded', async () => {
