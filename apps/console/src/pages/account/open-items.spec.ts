@@ -24,6 +24,16 @@ describe('The list “To receive”', () => {
     expect(text.match(/Zewdu|Émile|Abebe|Fana/g)).toEqual(['Abebe', 'Émile', 'Fana', 'Zewdu']);
   });
 
+  it.each([
+    ['first', '', true],
+    ['last', '?after=next', false],
+  ])('keeps the order of the whole list on the %s page of many', async (_, query, hasNextPage) => {
+    const nodes = ['Zewdu', 'Abebe'].map((name) => due(name, 'DUE', '2026-04-01T00:00:00Z'));
+    const accountItems = { nodes, pageInfo: { hasNextPage, endCursor: 'next' } };
+    const { text } = await opened(treasurerWith([], { accountItems }, query), 'receive');
+    expect(text.match(/Zewdu|Abebe/g)).toEqual(['Zewdu', 'Abebe']);
+  });
+
   it('gives no total for one page of many, and all pages in the file', async () => {
     const answer = ({ after }: Asked) => ({
       accountItems: after

@@ -36,8 +36,7 @@ export const toPay = (visit: MemberVisit, book: Book) => openItems(visit, book, 
 
 async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
   const { t, format, address } = visit;
-  const { rows, limit } = await rowsOf(visit, book, side);
-  const isWhole = !rows.pageInfo.hasNextPage && !address.searchParams.has('after');
+  const { rows, limit, isWhole } = await rowsOf(visit, book, side);
   const held = isWhole && !isDownload(visit) ? rows.nodes.filter(isHeld) : [];
   const nodes = rows.nodes.filter((row) => !held.includes(row));
   const sum = (some: readonly Row[]) => sumOf(some.map(({ open }) => open)) as Money | undefined;
@@ -103,8 +102,10 @@ async function rowsOf(visit: MemberVisit, book: Book, side: Side) {
     if (item.isReserved) return 'reserved';
     return tasks && item.party?.__typename === 'Enterprise' && !refunds.has(item.id) ? 'advance' : 'refund';
   };
-  const nodes = orderBy && !isDownload(visit) ? rows.nodes : byUrgency(visit, rows.nodes);
-  return { rows: { ...rows, nodes: nodes.map((item): Row => ({ ...item, state: stateOf(item) })) }, limit };
+  const isWhole = !rows.pageInfo.hasNextPage && !visit.address.searchParams.has('after');
+  // One page of many keeps the API's order, which holds across pages.
+  const nodes = isDownload(visit) || (isWhole && !orderBy) ? byUrgency(visit, rows.nodes) : rows.nodes;
+  return { rows: { ...rows, nodes: nodes.map((item): Row => ({ ...item, state: stateOf(item) })) }, limit, isWhole };
 }
 
 /** Overdue items first, then by the day on which they are due, and by name. Items without such a day come last. */
