@@ -76,6 +76,11 @@ describe('A table', () => {
     expect(withAllSelected(form).getAll('ids')).toEqual(members.slice(60).map(({ id }) => id));
   });
 
+  it('offers no empty box "Select all" above rows that are all ticked', () => {
+    const { html } = shown('', { select: { name: 'ids', value: (one) => one.id, isTicked: true } });
+    expect(html.match(/<input[^>]*type="checkbox"[^>]*>/g)!.filter((box) => !box.includes(' checked'))).toEqual([]);
+  });
+
   it('leaves searching and paging to the API, and downloads all its pages', async () => {
     const load = ({ first, after }: { first: number; after: string | null }) => {
       const end = Number(after) + first;

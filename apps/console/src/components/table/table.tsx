@@ -79,7 +79,7 @@ function Rows<Row>({ name, select, list }: Listed<Row>) {
     <table class="table" aria-label={name}>
       <thead>
         <tr>
-          {select && <SelectAll name={select.name} values={matching.map(select.value)} />}
+          {select && (select.isTicked ? <td /> : <SelectAll name={select.name} values={matching.map(select.value)} />)}
           {columns.map((column) => (
             <Heading column={column} list={list} />
           ))}
