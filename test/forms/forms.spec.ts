@@ -43,7 +43,7 @@ describe('A page for somebody who may not see the accounts', () => {
 
   it('shows them to an auditor whose permit has no limits', async () => {
     const { pages } = await crawl(await appoint('an auditor of everything', permit({})), ['/reop']);
-    expect(pages.get('/reop')!.html).toContain('You see only what your audit permit covers');
+    expect(pages.get('/reop')!.html).not.toContain('You see only what your audit permit covers');
     expect(pages.get('/reop')!.html).toContain('href="/reop/money"');
     expect(pages.get('/reop/money/receive')).toEqual({ status: 200, html: expect.stringContaining('Outstanding') });
     expect([...pages].filter(([, { status }]) => status >= 500).map(([path]) => path)).toEqual([]);

@@ -28,9 +28,11 @@ export interface PageContent {
 
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
 
-/** The pages of the audit say it in their header. */
+/** The pages of the audit say it in their header. An auditor who is offered the books has a permit for everything. */
 const needsPermitNotice = (visit: MemberVisit): boolean =>
-  isOnlyAuditor(visit) && visit.address.pathname.split('/')[2] !== 'audit';
+  isOnlyAuditor(visit) &&
+  !visit.sections?.some(({ page }) => page === 'money') &&
+  visit.address.pathname.split('/')[2] !== 'audit';
 
 /** What became of the form that was sent: why it was refused, or what happened. */
 function Outcome({ visit: { t, format, refused, done } }: { readonly visit: Visit }) {
