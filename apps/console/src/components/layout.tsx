@@ -124,13 +124,17 @@ export const Card = ({ title, note, count, action, footer, isFlush, id, children
 interface ColumnsProps extends WithChildren {
   /** The second column is narrower. */
   readonly hasAside?: boolean;
+  /** The narrower column is written first. It is on top on a phone, and beside the other on a laptop. */
+  readonly isAsideFirst?: boolean;
   /** On a phone, the first column moves to the top of the `Stack` around them. */
   readonly leadsOnPhone?: boolean;
 }
 
 /** Two columns on a laptop, and one on a phone. */
-export const Columns = ({ hasAside, leadsOnPhone, children }: ColumnsProps) => (
-  <div class={classes('cols', hasAside && 'aside', leadsOnPhone && 'leads')}>{children}</div>
+export const Columns = ({ hasAside, isAsideFirst, leadsOnPhone, children }: ColumnsProps) => (
+  <div class={classes('cols', hasAside && 'aside', isAsideFirst && 'aside-first', leadsOnPhone && 'leads')}>
+    {children}
+  </div>
 );
 
 /** One below the other, such as several cards in a column. */

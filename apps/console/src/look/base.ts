@@ -66,6 +66,7 @@ html:not(.stale) .stale-note, .stale :is([method=post] button, .checkout) { disp
   main { padding: 1.75rem 2rem 3rem }
   .cols { grid-template-columns: repeat(2, minmax(0, 1fr)) }
   .cols.aside { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr) }
+  .aside-first > :first-child { order: 1 }
   /* A page that is projected on a wall, for everybody at a meeting. */
   .wall { font-size: 175% }
 }

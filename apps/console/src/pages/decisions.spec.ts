@@ -140,6 +140,16 @@ describe('Whoever decides on a proposal', () => {
     );
   });
 
+  it.each([
+    [2, 2, 'You have 2 approvals'],
+    [200, 400, 'You have at least 400 approvals'],
+  ])('sees %i of %i that wait, and reads “%s”', async (length, open, heading) => {
+    const one = { ...waiting('MANDATE', []), samePaper: { total: open, open } };
+    const answer = () => ({ proposals: Array.from({ length }, (_, n) => ({ ...one, id: `proposal_${n}` })) });
+    const html = await shown(visitBy(['TREASURER'], answer), 'tasks');
+    expect(/You have .*? approvals/.exec(html)?.[0]).toBe(heading);
+  });
+
   it('is told if the changes are withheld', () => {
     expect(page(waiting('RULES', null))).toContain('You can’t see the details.');
   });

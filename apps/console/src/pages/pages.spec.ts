@@ -34,6 +34,34 @@ describe('The pages for lists that somebody brings', () => {
     const unused = chosen.filter(([, , meaning]) => meaning === 'Not used').map(([, column]) => column);
     expect(unused).toEqual(['C: Age', 'D']);
   });
+
+  async function previewOf(length: number): Promise<string> {
+    const form = new FormData();
+    form.set('cells', ['Name\tVillage', ...Array.from({ length }, (_, n) => `Mill ${n}\tAmbo`)].join('\n'));
+    const memberListChanges = Array.from({ length }, () => ({ outcome: 'NEW', enterprises: [], differences: [] }));
+    const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
+    return shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import');
+  }
+
+  it('have the button that imports members before the rows', async () => {
+    const inOrder = ['2 members found', 'Import 2 members', '>Mill 1<'];
+    expect((await previewOf(2)).match(new RegExp(inOrder.join('|'), 'g'))).toEqual(inOrder);
+  });
+
+  it('write thousands of members in one way', async () => {
+    expect((await previewOf(1_000)).match(/1,?000 (members found|new)/g)).toEqual(['1,000 members found', '1,000 new']);
+  });
+});
+
+it('The page of sign-in codes says that it selects only the people on this page', async () => {
+  const mandates = [{ end: null, endedAt: null, person: { id: 'person_1', name: 'Abebe' } }];
+  const enterprises = { nodes: [{ name: 'Mill', mandates }], pageInfo: { hasNextPage: true, endCursor: 'next' } };
+  const html = await shown(
+    visitBy(['COORDINATOR'], () => ({ enterprises })),
+    'people',
+    'codes',
+  );
+  expect(/Select the [^<]*/.exec(html)?.[0]).toBe('Select the 1 person on this page who has not signed in');
 });
 
 it('A list of members is downloaded whole, and not only its first page', async () => {

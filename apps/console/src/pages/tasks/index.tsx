@@ -57,6 +57,9 @@ const othersDocument = graphql(
 
 type Proposal = NonNullable<ResultOf<typeof document>['proposals']>[number];
 
+/** The API lists no more at once. Beyond them, only the number of those from the same papers is known. */
+const mostProposals = 200;
+
 export const tasks: Page = async (visit, part) => {
   if (part === undefined) return forViewer(visit);
   if (part === 'done') return done(visit);
@@ -70,9 +73,12 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
   const shown = new Set(all.map(({ id }) => id));
   const { toDos, waiting } = await ownTasks(visit, ({ subject }) => !shown.has(subject?.id ?? ''));
   const sheets = signInSheets ?? [];
+  const isCut = proposals?.length === mostProposals;
+  const ofPapers = isCut ? all.map((one) => unlessWithheld(() => one.samePaper)?.open ?? 0) : [];
+  const counts = { approvals: Math.max(all.length, ...ofPapers), others: toDos.length };
   const summary =
     all.length > 0
-      ? t('tasks.summary', { approvals: all.length, others: toDos.length })
+      ? t(isCut ? 'tasks.summaryAtLeast' : 'tasks.summary', counts)
       : t('tasks.count', { count: toDos.length });
   const body = (
     <>

@@ -114,7 +114,15 @@ async function preview(visit: MemberVisit, { rows, ...notRead }: Rows) {
   const changes = await compared(visit, members);
   const cells = `sep=\t\n${tabbed(rows)}`;
   return (
-    <Columns hasAside>
+    <Columns hasAside isAsideFirst>
+      <Stack>
+        <Summary
+          visit={visit}
+          rows={changes}
+          values={{ cells, ...fieldsOf(chosen) }}
+          isFirst={clusters?.totalCount === 0}
+        />
+      </Stack>
       <PreviewForm values={{ cells }}>
         <NotRead {...notRead} />
         {members.length === 0 && <Notice tone="wait">{t('people.import.noNames')}</Notice>}
@@ -125,14 +133,6 @@ async function preview(visit: MemberVisit, { rows, ...notRead }: Rows) {
           <Group rows={changes} outcome={outcome} />
         ))}
       </PreviewForm>
-      <Stack>
-        <Summary
-          visit={visit}
-          rows={changes}
-          values={{ cells, ...fieldsOf(chosen) }}
-          isFirst={clusters?.totalCount === 0}
-        />
-      </Stack>
     </Columns>
   );
 }
