@@ -10,6 +10,7 @@ it.each([
   const who = { me: { roles: ['AUDITOR'], enterprises: [] }, association: { name: 'Village' } };
   const visit = visitBy([], () => ({ auditAccess: { isFull } }), { who });
   const sections = await sectionsFor(visit, {} as Server, ['home', 'money', 'audit']);
-  const html = await renderPage({ ...visit, sections }, { title: 'Home', body: null }).text();
+  const withSections = { ...visit, sections };
+  const html = await renderPage(withSections, { title: 'Home', body: null }).text();
   expect(html.includes('Lists leave out the rest.')).toBe(!isFull);
 });
