@@ -48,7 +48,8 @@ function bareAppend(client: Client, count: number) {
 }
 
 export const bench: Bench = {
-  async run(perWriter = 40): Promise<readonly Figure[]> {
+  // The stand-in keeps all events in memory: 400,000 fit, and 800,000 do not.
+  async run(perWriter = 20): Promise<readonly Figure[]> {
     // In a process of its own, the stand-in shares no thread with what is compared.
     const standIn = await start<string>('eventstoredb-stand-in.js');
     const url = await standIn.told();
