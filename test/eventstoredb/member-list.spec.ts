@@ -20,7 +20,7 @@ afterEach(() => {
 });
 afterAll(async () => {
   await server.discard();
-  await standIn.stop();
+  standIn.stop();
 });
 
 function releaseCopy(): void {

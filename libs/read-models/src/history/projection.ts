@@ -72,8 +72,9 @@ function subjectsOf({ association, stream, data, metadata: { actor, onBehalfOf }
   const found = new Set<string>();
   const add = (id: JsonValue | undefined): unknown => typeof id === 'string' && found.add(id);
   const addNamedIn = (part: JsonValue): void => {
-    if (typeof part !== 'object') return;
-    for (const field in part) if (/Ids?$/.test(field)) listOf((part as JsonObject)[field]!).forEach(add);
+    if (typeof part !== 'object' || Array.isArray(part)) return;
+    const fields = part as JsonObject;
+    for (const field in fields) if (/Ids?$/.test(field)) listOf(fields[field]!).forEach(add);
   };
   const { party, action } = data as { readonly party?: JsonObject; readonly action?: JsonObject };
   [parseStreamId(stream).id, actor, onBehalfOf, party?.['id'], action?.['id']].forEach(add);
