@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { entriesOf, purchase } from '@jointly/audit/testing';
 import { testAssociation } from '@jointly/domain/testing';
 import { openKeys } from '@jointly/privacy';
 import { openLog } from '../../apps/cli/src/store/places';
-import { entriesOf, purchase } from '../../libs/audit/src/testing/story-log';
 import { jointly, type Ran } from '../journeys/command-line';
 import { Nodes } from './nodes';
 import { startStandIn, type StandIn } from './stand-in/stand-in';

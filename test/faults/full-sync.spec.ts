@@ -4,9 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import Database from 'better-sqlite3';
-import { backUpLog, restoreLog } from '@jointly/event-store';
+import { backUpLog, openSqliteEventStore, restoreLog } from '@jointly/event-store';
 import { SqliteKeyStore } from '@jointly/privacy';
-import { prepareLog } from '../../libs/event-store/src/sqlite/log-file';
 
 const parent = mkdtempSync(join(tmpdir(), 'jointly-full-sync-'));
 afterAll(() => rmSync(parent, { recursive: true }));
@@ -22,7 +21,7 @@ it('The log, its backup, a restored log and the keys are written through the dis
     return reallyClose.call(this);
   });
   const [directory, backup] = [mkdtempSync(join(parent, 'log-')), join(parent, 'backup')];
-  prepareLog(directory, 'wall');
+  await (await openSqliteEventStore({ directory, clock: 'wall' })).close();
   await backUpLog({ directory, to: backup });
   await restoreLog({ backup, directory, replace: true });
   new SqliteKeyStore(join(parent, 'keys.db'), createSecretKey(Buffer.alloc(32, 7))).close();

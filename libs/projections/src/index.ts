@@ -8,7 +8,8 @@ export type { Repairs } from './read-model-file';
 export * from './open-read-model';
 export { rebuildProjections, type RebuildOptions, type RebuildProgress } from './rebuild';
 export { withRebuiltFile } from './rebuilt-files';
-export { runProjections, type ProgressReport, type ProjectionOptions } from './run';
+export { runProjections } from './run';
+export type { ProgressReport, ProjectionOptions } from './run-options';
 export * from './file-status';
 export * from './status';
 export {

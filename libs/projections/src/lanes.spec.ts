@@ -1,4 +1,5 @@
-import { runProjections, type ProgressReport, type ProjectionOptions } from './run';
+import { runProjections } from './run';
+import type { ProgressReport, ProjectionOptions } from './run-options';
 import { counter, logOf, numbers, registry, type FixtureLog } from './testing/fixture-log';
 import { derived, ledger, superstitious, totals } from './testing/fixture-projections';
 import { contents, foldAll, removeTemporaryDirectories, temporaryDirectory } from './testing/fixture-run';

@@ -4,7 +4,7 @@ import type { FeedBatch, Position } from '@jointly/event-store';
 import { withoutGaps } from './count-events';
 import { Preparation } from './incoming';
 import type { Projector } from './projector';
-import type { ProjectionOptions } from './run';
+import type { ProjectionOptions } from './run-options';
 
 export interface LaneOptions extends Omit<ProjectionOptions, 'onProgress'> {
   readonly signal: AbortSignal;

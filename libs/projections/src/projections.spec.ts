@@ -3,7 +3,7 @@ import { OwnershipLost } from './errors';
 import type { Recorded } from './projection';
 import { projectionPath, ProjectionFile } from './projection-file';
 import { openReadModel } from './open-read-model';
-import type { ProgressReport } from './run';
+import type { ProgressReport } from './run-options';
 import { counter, FixtureLog, logOf, numbers } from './testing/fixture-log';
 import { derivations, derived, ledger, totals } from './testing/fixture-projections';
 import { contents, foldAll, removeTemporaryDirectories, start, temporaryDirectory } from './testing/fixture-run';

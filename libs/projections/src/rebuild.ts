@@ -4,7 +4,7 @@ import { Preparation } from './incoming';
 import type { AnyProjection } from './projection';
 import { checkpointAt, projectionPath, replaceDatabase, type Checkpoint } from './projection-file';
 import { rebuiltPath, takeRebuiltFile } from './rebuilt-files';
-import type { ProjectionOptions } from './run';
+import type { ProjectionOptions } from './run-options';
 
 export interface RebuildProgress {
   readonly position: Position;

@@ -3,7 +3,7 @@ import type { Position } from '@jointly/event-store';
 import { withoutGaps, type CountEvents } from './count-events';
 import { beingMadeAgain, ProjectionBehind, ProjectionFaulted } from './errors';
 import type { ProjectionProgress } from './projector';
-import type { ProgressReport } from './run';
+import type { ProgressReport } from './run-options';
 
 export interface ProjectionLag extends ProjectionProgress {
   /** The number of events to the end of the log, as far as it is known here. */

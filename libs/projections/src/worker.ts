@@ -3,7 +3,8 @@ import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { ProjectionsFailed, ReadModelDamaged } from './errors';
 import { RebuiltFiles } from './rebuilt-files';
 import { Rest } from './rest';
-import { runProjections, type ProgressReport, type ProjectionOptions } from './run';
+import { runProjections } from './run';
+import type { ProgressReport, ProjectionOptions } from './run-options';
 import { ProjectionStatus, type FollowedLog } from './status';
 
 type FromWorker = { readonly report: ProgressReport } | { readonly failed: string };

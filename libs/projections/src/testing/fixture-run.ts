@@ -5,7 +5,8 @@ import Database from 'better-sqlite3';
 import type { EventFeed } from '@jointly/event-store';
 import { projectionPath } from '../projection-file';
 import type { AnyProjection } from '../projection';
-import { runProjections, type ProgressReport } from '../run';
+import { runProjections } from '../run';
+import type { ProgressReport } from '../run-options';
 import { registry } from './fixture-log';
 
 const made: string[] = [];
