@@ -46,6 +46,7 @@ const purePackages = [
   '@noble/hashes',
   'decimal\\.js',
   'currency-codes',
+  'es-toolkit',
   'fflate',
   'immutable',
   'uuid',
