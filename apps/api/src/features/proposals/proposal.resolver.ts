@@ -1,6 +1,6 @@
 // The API’s queries on proposals that wait for a second person.
 import { ArgsType, Context, Field, Parent, ResolveField, Resolver } from '@nestjs/graphql';
-import { CorrectUse, proposalKindSchema } from '@jointly/domain';
+import { proposalKindSchema } from '@jointly/domain';
 import { personShape, proposalShape, type ProposalDocument } from '@jointly/read-models';
 import type { Answer } from '../../core/commands/mutations';
 import type { RequestContext } from '../../core/graphql/context';
@@ -12,7 +12,6 @@ import { Association } from '../parties/association.resolver';
 import { fieldOf, queryField } from '../../core/queries/fields';
 import { Queries } from '../../core/queries/queries';
 import { entitiesByIds } from '../../core/queries/register-entities';
-import { correctedUse, correctedUseShape } from '../shared-asset/corrected-use';
 import { changeShape } from './change-shapes';
 import { changesShown } from './changes';
 import { Decide } from './decide';
@@ -30,7 +29,6 @@ import { whoMayDecide } from './who-may-decide';
 const Action = entityType('JointAction');
 const Proposal = objectType(proposalShape);
 const ProposalChange = objectType(changeShape);
-const CorrectedUse = objectType(correctedUseShape);
 
 @ArgsType()
 class WaitingArgs implements WaitingAsked {
@@ -58,24 +56,6 @@ class ProposalsInPayload {
 }
 
 @Resolver(() => Proposal)
-class CorrectedUseInProposal {
-  constructor(private readonly queries: Queries) {}
-
-  @ResolveField(() => CorrectedUse, {
-    nullable: true,
-    description: 'For a correction of the times of a use: the use as it is recorded now. Null once it is decided.',
-  })
-  @Costs(20)
-  async correctedUse(
-    @Parent() { data, terms }: ProposalDocument,
-    @Context() context: RequestContext,
-  ): Promise<object | null> {
-    const isCorrection = terms.some(({ field, value }) => field === 'command' && value === CorrectUse.type);
-    return isCorrection ? this.queries.ask(context, correctedUse, data as never) : null;
-  }
-}
-
-@Resolver(() => Proposal)
 class ChangesOfProposal {
   constructor(private readonly queries: Queries) {}
 
@@ -94,7 +74,6 @@ export const proposalResolvers = [
   Decide,
   ChangesOfProposal,
   ProposalsInPayload,
-  CorrectedUseInProposal,
   SamePaperOfProposal,
   queryField('proposals', waitingForViewer, {
     type: [Proposal],

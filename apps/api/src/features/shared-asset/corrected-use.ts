@@ -1,10 +1,14 @@
+import { Context, Parent, ResolveField, Resolver } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
-import { sharedAssetStream, useToCorrect, type SharedAssetState } from '@jointly/domain';
+import { CorrectUse, sharedAssetStream, useToCorrect, type SharedAssetState } from '@jointly/domain';
 import { described, instantSchema, moneySchema, nullable } from '@jointly/kernel';
-import { defineDocument } from '@jointly/read-models';
-import { defineQuery } from '../../core/queries/queries';
+import { defineDocument, proposalShape, type ProposalDocument } from '@jointly/read-models';
+import type { RequestContext } from '../../core/graphql/context';
+import { Costs } from '../../core/graphql/cost';
+import { objectType } from '../../core/graphql/output';
+import { defineQuery, Queries } from '../../core/queries/queries';
 
-export const correctedUseShape = defineDocument('CorrectedUse', 'A use whose times somebody wants to correct.', {
+const correctedUseShape = defineDocument('CorrectedUse', 'A use whose times somebody wants to correct.', {
   start: described(instantSchema, 'When the asset was handed over, as it is recorded now.'),
   end: described(instantSchema, 'When it was returned, as it is recorded now.'),
   amount: nullable(moneySchema, 'The present bill. Null if the use is not billed yet.'),
@@ -12,7 +16,7 @@ export const correctedUseShape = defineDocument('CorrectedUse', 'A use whose tim
 });
 
 /** Calculated from the asset's present state, since it may have changed after the correction was recorded. */
-export const correctedUse = defineQuery({
+const correctedUse = defineQuery({
   // The state is loaded from the log, so no read model has to catch up.
   waitsFor: [],
   answer: async (
@@ -24,3 +28,23 @@ export const correctedUse = defineQuery({
     return state.status === 'ABSENT' ? null : (useToCorrect(state, wordId, models.clock.now()) ?? null);
   },
 });
+
+const CorrectedUse = objectType(correctedUseShape);
+
+@Resolver(() => objectType(proposalShape))
+export class CorrectedUseInProposal {
+  constructor(private readonly queries: Queries) {}
+
+  @ResolveField(() => CorrectedUse, {
+    nullable: true,
+    description: 'For a correction of the times of a use: the use as it is recorded now. Null once it is decided.',
+  })
+  @Costs(20)
+  async correctedUse(
+    @Parent() { data, terms }: ProposalDocument,
+    @Context() context: RequestContext,
+  ): Promise<object | null> {
+    const isCorrection = terms.some(({ field, value }) => field === 'command' && value === CorrectUse.type);
+    return isCorrection ? this.queries.ask(context, correctedUse, data as never) : null;
+  }
+}

@@ -6,10 +6,11 @@ import { assetMutations } from './asset.mutations';
 import { assetsShownTo, readingsShownTo } from './asset.queries';
 import { assetResolvers } from './asset.resolver';
 import { bookingsShownTo, seriesShownTo } from './booking.queries';
+import { CorrectedUseInProposal } from './corrected-use';
 import { assetKind } from './kind';
 
 /** Members own or rent equipment together, and book it. */
-@Module({ providers: [...assetMutations, ...assetResolvers] })
+@Module({ providers: [...assetMutations, ...assetResolvers, CorrectedUseInProposal] })
 @RegisterKind(assetKind)
 @RegisterEntities(
   { type: 'SharedAsset', idPrefix: 'asset', query: byIds([sharedAssets, directory], assetsShownTo) },
