@@ -75,7 +75,7 @@ const backUp = (from = log, to = backup) => backUpLog({ directory: at(from), to:
 const restore = (to = log, replace = false) => restoreLog({ backup: at(backup), directory: at(to), replace });
 
 describe('A backup', () => {
-  test('is the log as it was when it was asked for, though the server goes on writing to it', async () => {
+  test('has the log as it was at the start, although the server keeps writing', async () => {
     const store = await openLog();
     for (let n = 0; n < 25; n++) await store.append(appendOfBytes(purchase(`large${n}`), 230 * 1024, leafBody));
     const before = await read(log);
@@ -190,7 +190,7 @@ describe('A restored log', () => {
     verifyLog(at(log));
   });
 
-  test('is in another epoch each time, also where nothing of the last time is left', async () => {
+  test('gets a new epoch at each restore, also in a new directory', async () => {
     await makeLog();
     await backUp();
     const epochs = new Set<number>();
@@ -235,7 +235,7 @@ describe('A restored log', () => {
     kept.close();
   });
 
-  test('holds nothing of a log whose file was moved away, though its server was killed', async () => {
+  test('ignores the write-ahead file that a killed server left from the old log', async () => {
     await makeLog();
     await backUp();
     const store = await openLog();
@@ -256,7 +256,7 @@ describe('A restored log', () => {
     expect((await read(log)).events).toHaveLength(4);
   });
 
-  test('does not take the place of one that is written to, or read, and leaves nothing beside it', async () => {
+  test('does not replace a log that is open, and leaves no temporary file', async () => {
     await makeLog();
     await backUp();
     const feed = openSqliteFeed(at(log));
@@ -282,7 +282,7 @@ describe('A restored log', () => {
     expect(readdirSync(base)).toEqual([]);
   });
 
-  test('may be the log itself, which somebody put back by other means', async () => {
+  test('may be restored in place, to start a new epoch after files were copied back', async () => {
     await makeLog();
     const before = await read(log);
     await restoreLog({ backup: at(log), directory: at(log), replace: true });

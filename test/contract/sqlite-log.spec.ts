@@ -65,7 +65,7 @@ describe('a small log of which the disk lost a sector', () => {
     }
   }
 
-  test('is called damaged, wherever the sector was, or is read whole', async () => {
+  test('is either reported as damaged or read completely, wherever the sector was', async () => {
     const store = await openStore();
     for (let expected = noStream; expected < 20; expected++) await store.append(exampleAppend(sesame, expected));
     await open.pop()!.close();
@@ -139,13 +139,13 @@ describe('the identity and format of a log', () => {
     expect(() => openSqliteFeed(directory)).toThrow('written by a development version before the first release');
   });
 
-  test('where no log is, a feed makes none', () => {
+  test('opening a feed without a log throws LogMissing', () => {
     expect(() => openSqliteFeed(directory)).toThrow(LogMissing);
   });
 });
 
 describe('under load', () => {
-  test('what does not fit into the queue is refused with a time to come back, and the rest is written', async () => {
+  test('appends beyond the queue’s limit are refused with a retry time, and the others are written', async () => {
     const store = await openStore({ queueLimit: 4 });
     const many = Array.from({ length: 10 }, (_, index) => store.append(exampleAppend(purchase(`p${index}`))));
     const outcomes = await Promise.allSettled(many);
@@ -180,7 +180,7 @@ describe('under load', () => {
 });
 
 describe('when the writer fails', () => {
-  test('what waits has an unknown outcome, and the log takes events again by itself once it can', async () => {
+  test('waiting appends get an unknown outcome, and the log recovers by itself', async () => {
     const store = await openStore();
     await store.append(exampleAppend(sesame));
     change('ALTER TABLE events RENAME TO moved');

@@ -51,7 +51,7 @@ test(`after kill -9, ${rounds} times, what is resumed from a snapshot is what th
   }
 });
 
-test('without the file the whole log is read, and nothing is lost but time', async () => {
+test('without snapshots.db the state is folded from the whole log, with the same result', async () => {
   await rm(join(directory, 'snapshots.db'));
   const { same, repeated, events, read } = await look();
   expect({ same, repeated, read }).toEqual({ same: true, repeated: true, read: events });

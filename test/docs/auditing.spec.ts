@@ -100,7 +100,7 @@ describe('docs/auditing.md', () => {
     ]);
   });
 
-  it('tells a paper from a changed one', () => {
+  it('detects a changed paper', () => {
     const verify = 'npx jointly audit verify data --evidence papers';
     const answer = run(
       `mkdir papers; printf '${quote}' > papers/quote.pdf; ${verify}; echo . >> papers/quote.pdf; ${verify} || true`,
@@ -114,14 +114,14 @@ describe('docs/auditing.md', () => {
     expect(answer).toContain('Several enterprises are called Tolosa Oil Press. Give the id of one: enterprise_1, ');
   });
 
-  it('tells no balance where payments are hidden', () => {
+  it('refuses to explain a balance if payments are hidden', () => {
     run('npx jointly audit export reop --permit person_auditor --to some.ndjson');
     const answer = run('npx jointly audit explain some.ndjson "$MEMBER" --figure balance 2>&1 || true');
     expect(answer).toContain('events are hidden here, so the balance can’t be calculated.');
     expect(run('npx jointly audit verify some.ndjson')).toContain('What hidden events contain could not be checked');
   });
 
-  it('writes into no file that is something else, or shows more', () => {
+  it('does not export into a file that is no export, or that shows more than the permit', () => {
     const precious = 'printf precious > notes.txt; npx jointly audit export reop --to notes.txt 2>&1 || cat notes.txt';
     expect(run(precious)).toMatch(/is no export of reop.*\nprecious$/);
     const more = 'npx jointly audit export reop --permit person_auditor --to reop.ndjson 2>&1 || true';

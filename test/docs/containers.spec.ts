@@ -56,11 +56,16 @@ describe('docker-compose.yml', () => {
     expect(started.flatMap(({ ports = [] }) => ports)).toEqual(['4000:4000']);
   });
 
-  it.each(['embedded', 'eventstoredb', 'cluster'])('builds the image once for %s, since builds collide', (chosen) => {
-    const [first, ...others] = servers.map(([, service]) => service).filter(({ profiles }) => profiles![0] === chosen);
-    expect(first!.build).toBe('.');
-    for (const { build, pull_policy } of others) expect([build, pull_policy]).toEqual([undefined, 'never']);
-  });
+  it.each(['embedded', 'eventstoredb', 'cluster'])(
+    'builds the image in only one service of the profile %s, since parallel builds collide',
+    (chosen) => {
+      const [first, ...others] = servers
+        .map(([, service]) => service)
+        .filter(({ profiles }) => profiles![0] === chosen);
+      expect(first!.build).toBe('.');
+      for (const { build, pull_policy } of others) expect([build, pull_policy]).toEqual([undefined, 'never']);
+    },
+  );
 
   it('names a supported version of the database, unless another tag is asked for', () => {
     const successor = 'kurrentplatform/kurrentdb:${KURRENTDB_TAG:-26.0.3}';

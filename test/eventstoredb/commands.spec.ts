@@ -29,7 +29,7 @@ describe('a command on a log that several servers write to', () => {
     expect([standIn.calls.read - read, standIn.calls.append - append]).toEqual([1, 1]);
   });
 
-  it('does not ask when its request knows the end of the log, unless another server was faster', async () => {
+  it('does not read the log’s end if the request knows it, and still succeeds if another server wrote since', async () => {
     const log = await openLog();
     const one = node(log);
     await one.execute(coin('first'));
@@ -47,7 +47,7 @@ describe('a command on a log that several servers write to', () => {
   it.each([
     ['from its copy', false],
     ['from the server while its copy gets no events', true],
-  ])('is bound by what another server answered before, which it reads %s', async (_, silence) => {
+  ])('sees what another server acknowledged before, which it reads %s', async (_, silence) => {
     const [one, other] = [await open(), await open()];
     standIn.faults.silence = silence;
     for (let turn = 0; turn < 20; turn++) {

@@ -14,7 +14,7 @@ afterEach(async () => {
   standIn.stop();
 });
 
-describe('whoever reads a log from its copy', () => {
+describe('a reader of the local copy of a log', () => {
   test('is told why the copy has stopped, instead of waiting for it', async () => {
     const log = await nodes.open(standIn, { callTimeout: 3_000 });
     await log.append(exampleAppend(sesame));
@@ -29,7 +29,7 @@ describe('whoever reads a log from its copy', () => {
     await expect(allOf(log.readAssociation(kaffa))).rejects.toThrow(why);
   });
 
-  test('waits no longer than the copy gets further', async () => {
+  test('gets an error if the copy makes no progress, and succeeds once it does', async () => {
     standIn.faults.silence = true;
     const log = await nodes.open(standIn, { callTimeout: 3_000, patience: 10_000, quiet: 60_000 });
     await log.append(exampleAppend(sesame));

@@ -28,8 +28,8 @@ afterEach(async () => {
 const open = (options?: Partial<EventStoreDbOptions>): Promise<Log> => nodes.open(standIn, options);
 const newDirectory = (): string => nodes.newDirectory();
 
-describe('the copy', () => {
-  test('gives two nodes the same sequences, positions and trees, whatever befell their subscriptions', async () => {
+describe('the local copy of a log', () => {
+  test('has the same sequences, positions and trees on two nodes, although their subscriptions are cut', async () => {
     const [here, there] = [newDirectory(), newDirectory()];
     const [one, other] = [await open({ directory: here }), await open({ directory: there })];
     for (let at = -1; at < 40; at++) {
@@ -59,7 +59,7 @@ describe('the copy', () => {
     expect(treeIn(here)).toEqual(treeIn(embedded));
   });
 
-  test('is gone on with after a restart, and made again where it is lost or of another log', async () => {
+  test('continues after a restart, and is rebuilt if it is lost or belongs to another log', async () => {
     const directory = newDirectory();
     const log = await open({ directory });
     await log.append(exampleAppend(sesame, noStream, 3));
@@ -91,7 +91,7 @@ describe('the copy', () => {
     expect(aside.map((name) => treeIn(join(directory, name)))).toEqual([tree]);
   });
 
-  test('never takes the place of a log', async () => {
+  test('refuses a directory that holds an embedded log', async () => {
     const directory = newDirectory();
     const embedded = await openSqliteEventStore({ directory, clock: 'controlled' });
     await embedded.append(exampleAppend(sesame));
@@ -108,7 +108,7 @@ describe('the copy', () => {
     await expect(open({ directory })).rejects.toThrow(LogLocked);
   });
 
-  test('is not behind for long where nothing of ours happens: how far it has looked goes along', async () => {
+  test('advances its checkpoint also while only foreign events are written', async () => {
     const directory = newDirectory();
     const log = await open({ directory });
     await log.append(exampleAppend(sesame));
@@ -118,7 +118,7 @@ describe('the copy', () => {
     await until(() => checkpointIn(directory) === last);
   });
 
-  test('does not go on from a position that no log has, as 24.10.0 may tell it', async () => {
+  test('ignores the invalid checkpoint that version 24.10.0 can send', async () => {
     standIn.stop();
     standIn = await startStandIn({ version: '24.10.0' });
     standIn.faults.brokenCheckpoint = true;

@@ -15,8 +15,8 @@ afterEach(async () => {
   standIn.stop();
 });
 
-describe('the end of our part of a log that others write to too', () => {
-  test('is found behind far more events of others than one read gives, in a few reads', async () => {
+describe('our last event in an EventStoreDB that others write to', () => {
+  test('is found in a few reads behind 10,000 foreign events', async () => {
     const first = await nodes.open(standIn, patient);
     const { position } = await first.append(exampleAppend(sesame));
     await first.close();
@@ -27,7 +27,7 @@ describe('the end of our part of a log that others write to too', () => {
     expect(standIn.calls.read - before).toBeLessThan(70);
   });
 
-  test('is waited for at the start as long as the search gets further', async () => {
+  test('is waited for at the start beyond the timeout, while the search makes progress', async () => {
     const first = await nodes.open(standIn, patient);
     await first.append(exampleAppend(sesame));
     await first.close();
@@ -39,7 +39,7 @@ describe('the end of our part of a log that others write to too', () => {
     expect(await log.head()).toBe(standIn.log.streams.get(sesame)![0]!.position);
   });
 
-  test('is not looked for again where it was looked for before', async () => {
+  test('is found with one read if an earlier search covered the rest', async () => {
     const log = await nodes.open(standIn, { ...patient, quiet: 60_000 });
     const { position } = await log.append(exampleAppend(sesame));
     await isComplete(log);
@@ -50,7 +50,7 @@ describe('the end of our part of a log that others write to too', () => {
     expect(standIn.calls.read - before).toBe(1);
   });
 
-  test('is looked for once for all who ask while somebody else’s search runs, and is never older than the question', async () => {
+  test('is searched once for concurrent callers, and is never older than their call', async () => {
     const log = await nodes.open(standIn, { ...patient, quiet: 60_000 });
     await isComplete(log);
     standIn.faults.delay = 50;

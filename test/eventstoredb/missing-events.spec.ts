@@ -29,7 +29,7 @@ const written = (): string[] =>
     .map(({ stream, revision }) => `${stream}/${revision}`);
 
 describe('an acknowledged event that the feed leaves out', () => {
-  test('is asked for again before anything behind it is taken, though its stream does not go on', async () => {
+  test('is fetched again before later events are copied, also if its stream gets no more events', async () => {
     const log = await open();
     await until(() => log.status().state === 'running');
     standIn.faults.withhold = 1;
@@ -38,7 +38,7 @@ describe('an acknowledged event that the feed leaves out', () => {
     expect(await read(log)).toEqual([`${sesame}/0`, `${linseed}/0`]);
   });
 
-  test('is not missing where everybody writes at once and the feed leaves out one again and again', async () => {
+  test('is always fetched again, also with concurrent writers and repeated gaps', async () => {
     const log = await open();
     await until(() => log.status().state === 'running');
     const writer = async (id: number): Promise<void> => {
@@ -54,7 +54,7 @@ describe('an acknowledged event that the feed leaves out', () => {
     expect(copied.map(({ sequence }) => sequence)).toEqual(copied.map((_, index) => index + 1));
   });
 
-  test('stops the copy loudly where it was acknowledged only after what follows was read; the next start has all', async () => {
+  test('stops the copy with an error if later events were copied before its acknowledgement, and a restart repairs it', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory });
     await until(() => log.status().state === 'running');
@@ -85,7 +85,7 @@ describe('an acknowledged event that the feed leaves out', () => {
 
 // A node that looks for what it lacks whenever the feed is silent may have it before anything follows: these don't look.
 describe('an event of another node that the feed has left out', () => {
-  test('behind the copy’s last one is found when the copy is opened', async () => {
+  test('after the copy’s last event is fetched when the copy is opened', async () => {
     const directory = nodes.newDirectory();
     const [log, other] = [await open({ directory }), await open()];
     await log.append(exampleAppend(sesame));
@@ -96,7 +96,7 @@ describe('an event of another node that the feed has left out', () => {
     expect(await read(await open({ directory }))).toEqual(written());
   });
 
-  test('between others is reported when the copy is opened, which is then made again', async () => {
+  test('in the middle of the copy is reported when the copy is opened, and the copy is rebuilt', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory, quiet: 60_000 });
     const other = await open();
@@ -126,7 +126,7 @@ describe('an event of another node that the feed has left out', () => {
     expect(await read(log)).toEqual([`${sesame}/0`, `${sesame}/1`]);
   });
 
-  test('before others of its stream stops the copy, which does not try for ever', async () => {
+  test('stops the copy with an error when a later event of its stream arrives', async () => {
     const [log, other] = [await open({ quiet: 60_000 }), await open()];
     await Promise.all([log, other].map((node) => until(() => node.status().state === 'running')));
     standIn.faults.withhold = 2;

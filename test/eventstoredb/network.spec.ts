@@ -14,7 +14,7 @@ beforeEach(async () => {
 });
 afterEach(() => standIn.stop());
 
-describe('a network that takes connections and lets nothing through', () => {
+describe('a network that accepts connections but passes no data', () => {
   let network: FrozenNetwork;
   let directory: string;
   const times = { clock: 'controlled' as const, callTimeout: 3_000, patience: 10_000, quiet: 200 };
@@ -28,7 +28,7 @@ describe('a network that takes connections and lets nothing through', () => {
     await rm(directory, { recursive: true });
   });
 
-  test('hangs no call and ends no process, and what was asked meanwhile is done once when it thaws', async () => {
+  test('makes calls fail in time, and an append is stored once when the network is back', async () => {
     const node = await RemoteNode.open({ url: network.url, directory, ...times });
     await node.append(exampleAppend(sesame));
     network.freeze();

@@ -124,7 +124,7 @@ describe('An operator who moves a log at the command line', () => {
       expect(out + err).not.toContain('sesame');
   });
 
-  test('makes nothing where there is nothing to move', async () => {
+  test('is refused if the source has no log, and nothing is created', async () => {
     const before = standIn.log.records.length;
     await refused(`There is no log in ${join(data, 'log')}`, standIn.url, '--from', 'sqlite:');
     await refused(/There is no log in esdb:/, standIn.url, '--to', 'sqlite:');
@@ -152,7 +152,7 @@ describe('An operator who moves a log at the command line', () => {
     await refused(/The two logs differ: the target has events of sidama/, standIn.url, '--from', 'sqlite:');
   });
 
-  test('is told that the target has other keys, and never to move the only ones of this log', async () => {
+  test('is refused if the target holds another log’s keys', async () => {
     const masterKey = Buffer.alloc(32, 1);
     const settings = { JOINTLY_EVENT_STORE_URL: standIn.url, JOINTLY_MASTER_KEY: masterKey.toString('base64') };
     const migrateOther = async (): Promise<Ran> => {
@@ -171,7 +171,7 @@ describe('An operator who moves a log at the command line', () => {
     await refused(/keeps wall time and can't be opened with a controlled clock/, standIn.url, '--from', 'sqlite:');
   });
 
-  test('is told that the copy’s place holds a log of its own', async () => {
+  test('is refused if the folder for the local copy holds an embedded log', async () => {
     await embeddedLog();
     const store = await openEmbedded('log-copy');
     await store.append(exampleAppend(sesame));

@@ -5,7 +5,7 @@ import { exampleAppend, kaffa, sesame } from '../contract/example-events';
 import { Nodes } from './nodes';
 import { startStandIn } from './stand-in/stand-in';
 
-test('A server with the keys of another log does not write them beside a log whose keys are still elsewhere', async () => {
+test('A server with the keys of another log refuses to start, and does not write them to the database', async () => {
   const standIn = await startStandIn();
   const nodes = new Nodes();
   try {

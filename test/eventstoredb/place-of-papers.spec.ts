@@ -50,7 +50,7 @@ describe('Several servers on one log', () => {
     expect(await warningsWith(shared)).toEqual([]);
   });
 
-  it('notice it if papers are in a bucket, and if one of them has no such setting', async () => {
+  it('warn if one of them keeps papers in a bucket and another has no setting for papers', async () => {
     const store = await startBucket();
     try {
       const notSet = expect.stringContaining('JOINTLY_PAPERS_DIR is not set');

@@ -72,7 +72,7 @@ describe('A server whose database is restored from a backup', () => {
     elsewhere.stop();
   });
 
-  it('goes on by itself if the database has the events again, as after a former leader has answered', async () => {
+  it('resumes by itself if the database has the lost events again', async () => {
     const { log, backup } = await withBackup();
     await log.append(exampleAppend(sesame, 1));
     await deliveredAfter(log);

@@ -42,7 +42,7 @@ describe.each([
   ['Append', { credentials }],
   ['BatchAppend', {}],
 ] as const)('%s', (method, options) => {
-  test('goes the way it should', async () => {
+  test('uses the expected gRPC method', async () => {
     await client.appendToStream('s-1', event(1), { ...options, expectedRevision: 'no_stream' });
     expect([standIn.calls.append, standIn.calls.batchAppend]).toEqual(method === 'Append' ? [1, 0] : [0, 1]);
   });
@@ -66,7 +66,7 @@ describe.each([
     await expect(absent).rejects.toMatchObject({ actualVersion: 'no_stream' });
   });
 
-  test('behind the current revision the same ids are the first append again', async () => {
+  test('treats the same event ids at the same earlier revision as a repeat', async () => {
     const first = await client.appendToStream('s-1', events('a', 'b'), { ...options, expectedRevision: 'no_stream' });
     await client.appendToStream('s-1', event(3), { ...options, expectedRevision: 1n });
     const again = { ...options, expectedRevision: 'no_stream' } as const;
@@ -82,13 +82,13 @@ describe.each([
     expect(await idsOf('s-1')).toHaveLength(3);
   });
 
-  test('at the current revision nobody looks at ids: the same event is there twice', async () => {
+  test('does not check event ids at the current revision, so an event can be stored twice', async () => {
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 'no_stream' });
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 0n });
     expect(await idsOf('s-1')).toEqual(['a', 'a']);
   });
 
-  test('a concrete revision is idempotent for ever, any until the server restarts', async () => {
+  test('is always idempotent for a given revision, and for "any" only until a restart', async () => {
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 'no_stream' });
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 'any' });
     expect(await idsOf('s-1')).toEqual(['a']);
@@ -155,7 +155,7 @@ describe('reading', () => {
     await expect(idsOf('s-9')).rejects.toMatchObject({ type: ErrorType.STREAM_NOT_FOUND });
   });
 
-  test('$all from a position: forwards with its event, backwards without, and only at an event', async () => {
+  test('$all includes the event at a position forwards but not backwards, and fails between events', async () => {
     const { position } = await client.appendToStream('s-1', event(0));
     const types = async (fromPosition: Position, backwards = false): Promise<string[]> => {
       const found: string[] = [];
@@ -240,7 +240,7 @@ describe('subscriptions to $all', () => {
     expect(seen.error).toMatchObject({ message: expect.stringContaining(message) as string });
   });
 
-  test('tell how far they have looked where nothing matches', async () => {
+  test('send checkpoints while no event matches the filter', async () => {
     const seen = subscribe();
     await until(() => seen.caughtUp === 1);
     const before = seen.checkpoints.length;
@@ -250,7 +250,7 @@ describe('subscriptions to $all', () => {
     expect(seen.events).toEqual([]);
   });
 
-  test('of 24.10.0 can tell a position that no log has', async () => {
+  test('of version 24.10.0 can send an invalid checkpoint', async () => {
     standIn.stop();
     standIn = await startStandIn({ version: '24.10.0' });
     client = EventStoreDBClient.connectionString(standIn.url);

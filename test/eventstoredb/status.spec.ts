@@ -34,7 +34,7 @@ describe('the status of a copy', () => {
     expect(log.status().error).toBeUndefined();
   });
 
-  test('held up, it says by what and how often it has tried, and calls nothing mended before it gets further', async () => {
+  test('it shows the error and the failed attempts while it retries, and reports recovery only after progress', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     standIn.faults.onSubscribe('refuse', 4);
@@ -82,7 +82,7 @@ describe('the status of a copy', () => {
     expect(mended).toEqual([]);
   });
 
-  test('it does not follow while its client is dead, and does again with the next one', async () => {
+  test('it runs again with a new client after its client died', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     standIn.faults.onAppend('not leader, unexplained');
@@ -92,7 +92,7 @@ describe('the status of a copy', () => {
     expect((await deliveredAfter(log)).events).toHaveLength(1);
   });
 
-  test('it is held up where the next client can’t open it, says why, and follows when that one can', async () => {
+  test('it shows the error while a new client can’t open the copy, and recovers when it can', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory });
     await until(() => stateOf(log) === 'running');
@@ -110,7 +110,7 @@ describe('the status of a copy', () => {
     expect(mended).toHaveLength(1);
   });
 
-  test('it counts the clients that die one after the other, and calls nothing mended before one of them gets further', async () => {
+  test('it counts clients that die in a row, and reports recovery only after progress', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     standIn.faults.onRead('not leader, unexplained', 6);

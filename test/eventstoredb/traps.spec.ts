@@ -57,7 +57,7 @@ describe('an append with an unclear answer', () => {
     expect(result).toEqual({ revision: 1, position: await log.head(), duplicate: true });
   });
 
-  test('a lost answer behind which others went on is no conflict', async () => {
+  test('an append whose answer is lost succeeds, although others appended after it', async () => {
     const [log, other] = [await open(), await open()];
     standIn.faults.onAppend('stall after commit');
     const stalled = log.append(exampleAppend(sesame, noStream, 2));
@@ -66,7 +66,7 @@ describe('an append with an unclear answer', () => {
     expect(await stalled).toMatchObject({ revision: 1 });
   });
 
-  test('no answer, and somebody else in that place, is a conflict', async () => {
+  test('an unanswered append is a conflict if another event took its revision', async () => {
     // The other one writes before this one has waited in vain.
     const [log, other] = [await open({ callTimeout: 10_000 }), await open()];
     standIn.faults.onAppend('stall');
@@ -76,13 +76,13 @@ describe('an append with an unclear answer', () => {
     await late;
   });
 
-  test('where no answer comes at all, the outcome is unknown, in time and by name', async () => {
+  test('an append that is never answered throws OutcomeUnknown in time', async () => {
     const log = await open({ patience: 10_000 });
     standIn.faults.onAppend('stall', 50);
     await expect(log.append(exampleAppend(sesame))).rejects.toThrow(OutcomeUnknown);
   });
 
-  test('a node that decided the same command too is told so, and the log keeps the bytes of the first', async () => {
+  test('the same command from a second node is reported as a duplicate, and the first node’s events stay', async () => {
     const [log, other] = [await open(), await open()];
     const append = exampleAppend(sesame, noStream, 2);
     await log.append(append);
@@ -90,7 +90,7 @@ describe('an append with an unclear answer', () => {
     expect(await allOf(other.readStream(sesame))).toEqual(append.events);
   });
 
-  test('an append that the server remembers after a restart and later events is reported as a repeat', async () => {
+  test('a repeated append is reported as a duplicate, also after later events and a restart', async () => {
     const log = await open({ callTimeout: 60_000 });
     const append = exampleAppend(sesame, noStream, 2);
     const first = await log.append(append);
@@ -117,7 +117,7 @@ describe('a silent server', () => {
     await expect(open(hurried)).rejects.toThrow(LogUnreachable);
   });
 
-  test('and one that is not there ends it too', async () => {
+  test('that is stopped makes opening the log fail with LogUnreachable', async () => {
     const { url } = standIn;
     standIn.stop();
     await expect(open({ url, ...hurried })).rejects.toThrow(LogUnreachable);
@@ -148,7 +148,7 @@ describe('credentials', () => {
     secure.stop();
   });
 
-  test('a client that can never be started fails the opening with its reason, and hangs nobody', async () => {
+  test('a missing certificate file makes opening the log fail with that reason', async () => {
     const url = `esdb://jointly:secret@localhost:${standIn.port}?tlsCAFile=/nowhere/ca.pem`;
     const opening = open({ url, ...hurried });
     const fault = (await opening.catch((error: unknown) => error)) as Error;
@@ -239,7 +239,7 @@ test('two logs on one server do not see each other', async () => {
   expect((await deliveredAfter(other)).events.map(({ sequence }) => sequence)).toEqual([1]);
 });
 
-test('what does not fit into the queue is refused with a time to come back, and the rest is written', async () => {
+test('appends beyond the queue’s limit are refused as overloaded, and the others are written', async () => {
   const log = await open({ queueLimit: 3 });
   const many = Array.from({ length: 5 }, (_, id) => log.append(exampleAppend(purchase(`p${id}`))));
   const outcomes = await Promise.allSettled(many);
@@ -256,7 +256,7 @@ test('closing waits for what is being written', async () => {
   await expect(Promise.all(appends)).resolves.toHaveLength(2);
 });
 
-test('an event that comes back holds what it held', async () => {
+test('an event with unusual characters and keys is read back unchanged', async () => {
   const log = await open();
   const note = '\u{1F33E} ቡና "\\"  line\u2028end';
   const event: StoredEvent = { ...exampleEvent(sesame, 0), data: { note, '': [null, { deep: [-1, 0] }], __proto_: 1 } };

@@ -31,7 +31,7 @@ describe('An installation that lost a file', () => {
     return directory;
   };
 
-  it('makes no new log in the place of a lost one, and no new read models of nothing', async () => {
+  it('refuses to start or rebuild without its log, and creates no new one', async () => {
     const directory = without('log');
     const message = /^There is no log in .*, or restore a backup\.\n$/;
     expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(message);
@@ -42,7 +42,7 @@ describe('An installation that lost a file', () => {
     empty.stop();
   });
 
-  it('says how many events are missing where the log got shorter, and does not forget it', async () => {
+  it('reports how many events are missing at the end of the log, at the start and in a rebuild', async () => {
     const directory = without();
     const log = new Database(join(directory, 'log', 'log.db'));
     log.exec('DROP TRIGGER events_stay; DELETE FROM events WHERE position > (SELECT max(position) - 3 FROM events)');
@@ -74,7 +74,7 @@ describe('An installation that lost a file', () => {
     await server.stop();
   });
 
-  it('does not start with other keys than its own, and once they are back shows null for what a single lost one had sealed', async () => {
+  it('refuses to start without its keys, and shows null for the fields of a single lost key', async () => {
     const directory = without('keys');
     expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(
       /^keys\/ does not have the key .* Put back the copy of keys\//,

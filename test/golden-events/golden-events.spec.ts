@@ -45,7 +45,7 @@ describe('golden events', () => {
     expect(names.sort()).toEqual(versions.sort());
   });
 
-  it.each(versions)('%s is still what its leaf was computed from', (name) => {
+  it.each(versions)('%s still has its recorded hash', (name) => {
     expect(hashLeaf(leafBody(golden(name))).toString('hex')).toBe(leaves[name]);
   });
 
@@ -56,13 +56,13 @@ describe('golden events', () => {
     registry.validate({ type: today.type, data: opened(today) });
   });
 
-  it.each(versions)('%s names what it was asked for by, or came of time', (name) => {
+  it.each(versions)('%s names a known command, unless a deadline caused it', (name) => {
     const { command, commandId } = golden(name).metadata;
     expect(allCommands.some(({ type }) => type === command)).toBe(commandId !== undefined);
   });
 
   it.each(definitions.map((definition) => [`${definition.type}.v${definition.version}`, definition] as const))(
-    '%s seals, where the log has it sealed, and nothing else',
+    '%s has the same fields encrypted as when it was recorded',
     (name, definition) => {
       const event = golden(name);
       const data = sealer.seal(definition, opened(event), event);

@@ -49,7 +49,7 @@ describe('a server that gets abusive requests', () => {
   const answersHonestPeople = async (): Promise<void> =>
     expect(await cast.village.by.coordinator.ask('{ me { roles } }')).toEqual({ me: { roles: ['COORDINATOR'] } });
 
-  it.each(Object.entries(hostileDocuments))('refuses or answers, and says which: %s', async (_what, query) => {
+  it.each(Object.entries(hostileDocuments))('gives a clear answer or refusal to %s', async (_what, query) => {
     const { status, body } = await cast.by['delegate']!.send(query);
     expect([200, 400, 413]).toContain(status);
     expect(body.data ?? body.errors[0].extensions.code).toBeTruthy();

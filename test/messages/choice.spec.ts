@@ -63,7 +63,7 @@ describe('A person who gets messages', () => {
     expect(receivers.mails[1]!.text).toContain('au plus tard le 20 janvier');
   });
 
-  it('is reached, or the coordinator sees why not', async () => {
+  it('has the reason shown to the coordinator if messages can’t reach them', async () => {
     const { coordinator, treasurer } = village.by;
     const [phone, { personId }] = ['+251911000002', village.members[1]!];
     const obstacle = async (): Promise<string> => {

@@ -58,7 +58,7 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
     if (entered.length > 0) await treasurer.does('decide', verdict({ proposals: entered }));
   };
 
-  it('invites all, who say how much they want', async () => {
+  it('invites all members by message, and they enter their demands', async () => {
     ({ purchaseId } = await inviteAll(village, {}));
     await areTold(all, 'Please answer by 20 January', '2026-01-06T05:00:00.000Z');
     for (const { to, parts } of receivers.posts.slice()) {

@@ -31,7 +31,7 @@ describe('A person signs in by a code that is sent to them', () => {
   const then = '/village/purchases?for=firm';
   const ask = (to: string): Promise<Response> => send('/enter', { to, then });
 
-  it('to each who shares the telephone, one for each person, and comes back to the page', async () => {
+  it('and each person on a shared telephone gets their own code, which leads back to the page', async () => {
     expect(await (await ask('0911 00 00 01')).text()).toContain('a code is on its way');
     await receivers.have(2);
     expect(new Set(receivers.posts.map(({ type, to }) => `${type} ${to}`))).toEqual(
@@ -47,7 +47,7 @@ describe('A person signs in by a code that is sent to them', () => {
     }
   });
 
-  it('but not to a number that only one person entered, nor to a stranger', async () => {
+  it('but no code goes to an unconfirmed or unknown number', async () => {
     const before = receivers.posts.length;
     const answers = await Promise.all(['+251911000003', '+251911000009'].map(async (to) => (await ask(to)).text()));
     expect(answers[0]).toBe(answers[1]!.replaceAll('000009', '000003'));

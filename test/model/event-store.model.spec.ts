@@ -147,7 +147,7 @@ async function follows(steps: readonly Step[], directory: string): Promise<void>
 }
 
 test(
-  'whatever is appended, repeated and killed, the SQLite log is what the model says',
+  'the SQLite log matches a simple model after any appends, repeats and kills',
   async () => {
     const property = fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 8 }), async (steps) => {
       const directory = await mkdtemp(join(tmpdir(), 'jointly-model-'));

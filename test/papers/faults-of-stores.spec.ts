@@ -75,7 +75,7 @@ describe('If the store drops connections', () => {
     expect(count()).toBe(60);
   });
 
-  it('before a write, the change is sent again and not made again', async () => {
+  it('before a write, the request is repeated without computing the change again', async () => {
     const change = jest.fn((before: Buffer | undefined) => {
       store.faults.drops = 2;
       return addDot(before);

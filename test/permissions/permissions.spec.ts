@@ -32,7 +32,7 @@ describe('every operation', () => {
     expect([...statuses]).toEqual([401]);
   });
 
-  it('is closed to a coordinator of another association, who writes nothing here by naming what is here either', async () => {
+  it('is closed to a coordinator of another association, also if they name this one’s ids', async () => {
     const size = async () => (await cast.village.by.treasurer.ask('{ checkpoint { size } }')).checkpoint.size;
     const before = await size();
     const { by } = await found(server, 'otherplace', 1);

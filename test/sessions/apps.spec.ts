@@ -44,7 +44,7 @@ const endSession = (id: string) =>
   `mutation { endSession(input: { idempotencyKey: "${id}", sessionId: "${id}" }) { userErrors { code } } }`;
 
 describe('An app signs a member in', () => {
-  it('with a code that it had sent, and learns nothing about strangers', async () => {
+  it('with a code that is sent by message, and gets the same answer for unknown numbers', async () => {
     await isReachedBy(village, member(0).personId, { phone: '+251911000001' });
     expect(await post(server, 'code', { to: '+251911000009' })).toEqual({ status: 202 });
     expect(await post(server, 'code', { to: '0911 00 00 01', association: 'village' })).toEqual({ status: 202 });

@@ -113,7 +113,7 @@ describe('the HTTP server', () => {
     });
   const codeOf = (answer: { body: string }) => JSON.parse(answer.body).errors[0].extensions.code;
 
-  it('answers a query, the first time and compiled', async () => {
+  it('gives the same answer to a query before and after it is compiled', async () => {
     for (let round = 0; round < 3; round++) {
       const answer = await send({ query: '{ thing { name inner { name } } }' });
       expect(answer.statusCode).toBe(200);
@@ -256,7 +256,7 @@ describe('the HTTP server', () => {
     expect(lines.join('')).not.toContain('hunter3');
   });
 
-  it('is alive, and ready when its parts are', async () => {
+  it('answers the liveness check, and answers the readiness check with 503 while a part is not ready', async () => {
     expect((await server.inject('/health/live')).statusCode).toBe(200);
     expect((await server.inject('/health/ready')).json()).toMatchObject({
       status: 'ready',

@@ -58,7 +58,7 @@ describe('The export of a log that has another id than the kept key names', () =
     expect(JSON.stringify(verdict)).not.toContain('[2J');
   });
 
-  it('is told from a copy that went its own way by a checkpoint from after the copy was made', async () => {
+  it('from a diverged copy fails against a checkpoint from after the copy was made', async () => {
     const copy = rewritten(30);
     const lines = exportWith(noteOf(copy, 'copy'), copy);
     expect(await verified(lines, kept)).toMatchObject({ unmet: [], otherLogIds: ['copy'] });

@@ -45,7 +45,7 @@ describe('verification finds and locates tampering:', () => {
     },
   );
 
-  it('what a reader sees first was changed', async () => {
+  it('the readable attributes of an exported event were changed', async () => {
     const changed = lines.with(at, lines[at]!.replace('"type":"CommitmentMade"', '"type":"CommitmentWithdrawn"'));
     expect(await first(changed)).toEqual([at + 1, 'its attributes were changed, or belong to another log', 0]);
   });
@@ -73,7 +73,7 @@ describe('verification finds and locates tampering:', () => {
     expect(await first(swapped)).toEqual([at + 2, expect.stringContaining(`number ${at + 1} of`), 1]);
   });
 
-  it('the end was cut off, with its checkpoint or with one that fits', async () => {
+  it('the end of the export was cut off, with or without a new checkpoint', async () => {
     const cut = lines.slice(0, at);
     expect(await first(cut)).toEqual([1, 'no checkpoint covers it: the end of this export is missing', 1]);
     expect(await first(exported(entries.slice(0, at)))).toEqual([undefined, undefined, 1]);
@@ -90,7 +90,7 @@ describe('verification finds and locates tampering:', () => {
     expect(await first(changed)).toEqual([at + 1, 'it is not written in canonical JSON', 1]);
   });
 
-  it('all of it was rewritten and signed: only a checkpoint that somebody else kept shows it', async () => {
+  it('the whole log was rewritten and signed again, which only a kept checkpoint reveals', async () => {
     const forked = exported(
       rewritten(at, ({ metadata }) => ({ metadata: { ...metadata, salt: 'AQECAwQFBgcICQoLDA0ODw' } })),
     );
@@ -146,7 +146,7 @@ describe('verification finds and locates tampering:', () => {
       byCommand({ actor: systemActor, command: 'GrantRole' }),
       'system was not allowed to',
     ],
-  ])('an event was written by hand %s', async (_, type, change, says) => {
+  ])('an event was forged %s', async (_, type, change, says) => {
     const place = placeOf(type);
     const { faults } = await verified(exported(rewritten(place, change)));
     expect(faults[0]).toMatchObject({ sequence: place + 1, says: expect.stringContaining(says) as string });

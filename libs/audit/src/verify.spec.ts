@@ -63,7 +63,7 @@ describe('an export of a whole purchase', () => {
     expect(unmet).toEqual([expect.stringContaining(`Event 21 of ${testAssociation} says that the log was restored`)]);
   });
 
-  it('proves the names that it opens, and detects a replaced name', async () => {
+  it('is valid with decrypted names beside its events, and invalid if a name was replaced', async () => {
     const [at, other] = [placeOf('EnterpriseRegistered'), entries.findLastIndex(({ event }) => event?.data['name'])];
     const [named, elsewhere] = [nameLine(entries[at]!), nameLine(entries[other]!)];
     const keyIn = (line: string): string => /"\/name":"(.*?)"/.exec(line)![1]!;
@@ -141,7 +141,7 @@ describe('an act under a revoked role', () => {
   });
 });
 
-it('an event keeps its leaf when it is hidden', () => {
+it('hiding an event does not change its hash in the Merkle tree', () => {
   const [entry] = entries;
   const line = JSON.parse(exportLine(log, { is: 'event', entry: hideEntry(entry!) })) as {
     leaf: string;
@@ -199,7 +199,7 @@ describe('the story of a disputed bill', () => {
   });
 });
 
-describe('an export under a permit', () => {
+describe('an export under a limited audit permit', () => {
   const { id: purchaseId } = purchase();
   /** A log with a payment two days after the purchase, and a permit for each of these auditors. */
   const logWith = (scopes: Readonly<Record<string, object>>): Entry[] => {
@@ -238,20 +238,20 @@ describe('an export under a permit', () => {
   });
 
   it.each([{}, { actions: [purchaseId] }])(
-    'is wrong if it hides a baseline that the permit %j covers',
+    'is invalid if it hides a baseline that the permit %j covers',
     async (scope) => {
       const all = under(logWith({ person_selam: scope, person_hirut: other }), scope);
       expect(await faultsIn(withoutBaselines(all))).toContain('it is hidden, but the permit of person_selam covers it');
     },
   );
 
-  it('is wrong if it hides anything while nobody has a permit', async () => {
+  it('is invalid if it hides anything while nobody has a permit', async () => {
     expect(await faultsIn(withoutBaselines(entries))).toContain(
       'it is hidden, but no permit in force gives this export',
     );
   });
 
-  it('is wrong for an auditor who was given the export of a narrower permit', async () => {
+  it('is invalid for an auditor who was given the export of a narrower permit', async () => {
     const narrow = under(logWith({ person_selam: {}, person_hirut: other }), other);
     expect(await faultsIn(narrow, 'person_hirut')).toEqual([]);
     expect(await faultsIn(narrow, 'person_selam')).toContain('it is hidden, but the permit of person_selam covers it');

@@ -58,7 +58,7 @@ describe('A list beside the cash book', () => {
     });
   });
 
-  it('takes a line from before the list for a row only if the balances show that it arrived late', () => {
+  it('pairs a row with an earlier line of the cash book only if the opening balance shows that it arrived late', () => {
     const [rows, lines] = [[on(15, -500)], [on(12, -500)]];
     expect(compare(rows, lines, '2027-01-15', 0)).toMatchObject({ onlyInList: [], earlier: 0 });
     expect(compare(rows, lines, '2027-01-15', -500)).toMatchObject({ onlyInList: rows, earlier: 0 });

@@ -37,7 +37,7 @@ describe('Lists as banks and mobile money write them', () => {
     expect(await read(rows, 'INR')).toEqual(['01-18 +125000']);
   });
 
-  it('may begin days with a short year, which the other rows show; else such a day is asked about', async () => {
+  it('may begin dates with a two-digit year, and the order is asked for if the other rows do not show it', async () => {
     const days = (...all: string[]) => ['Date;Text;Amount', ...all.map((day) => `${day};ABAY;5,00`)].join('\n');
     const daysIn = async (list: string) =>
       (await readBankList(list, { currency: 'EUR', decimals: 2 })).rows.map(({ day }) => day);
@@ -48,7 +48,7 @@ describe('Lists as banks and mobile money write them', () => {
     await expect(daysIn(days('26-01-18'))).rejects.toThrow('DAY_ORDER');
   });
 
-  it('may say "nota de crédito", "Af" or "Bij", also without a heading; where one word is unknown, it is asked about', async () => {
+  it('may give the direction as "N/C", "Af" or "Bij", and the columns are asked for if a word is unknown', async () => {
     expect(await read(['Fecha;Tipo;Concepto;Monto', '18/01/2026;N/C;A;5,00', '19/01/2026;N/D;B;6,00'])).toEqual([
       '01-18 +5',
       '01-19 -6',
@@ -87,7 +87,7 @@ describe('Lists as banks and mobile money write them', () => {
     expect(await read([head, '18/01/2026;FEE;;-5,00', '19/01/2026;A;6,00;'])).toEqual(['01-18 -5', '01-19 +6']);
   });
 
-  it('of mobile money may have the day in the number only', async () => {
+  it('may be messages whose date is only in the transaction number', async () => {
     const message =
       'Vous avez recu 5000 FCFA du 770000001 AWA. Nouveau solde: 12500 FCFA. Reference: PP260118.1012.A12345.';
     expect(await read([message], 'XOF', 0)).toEqual(['01-18 +5000']);

@@ -57,7 +57,7 @@ describe('A row of the bank', () => {
     expect(matched([row('GERA PRESS', '100')], { parties, items })).toEqual(['UNKNOWN gera']);
   });
 
-  it('is found by the name of whoever represents a member, since people pay from accounts of their own', () => {
+  it('matches a member by the name of its delegate, since people pay from their own accounts', () => {
     const parties = [...known.parties, { id: 'guna', name: 'Hana Wolde' }, { id: 'abay', name: 'Hana Desta' }];
     expect(matched([row('HANA WOLDE', '64758.02'), row('HANA', '5')], { parties })).toEqual([
       'SURE guna bill2',
@@ -115,7 +115,7 @@ describe('A row of the bank', () => {
   describe('with a payment reference', () => {
     const bankText = (id: string): string => `CASH ${paymentReferenceOf(id).replace(' ', '-')}`;
 
-    it('matches that bill for any payer and any part, ahead of rows that match only by name', () => {
+    it('matches that bill whoever pays and however little, before rows that match only by name', () => {
       const rows = [
         row('ABAY EDIBLE OIL', '90661.23'),
         row(`GUNA ${bankText('bill1')}`, '661.23'),
@@ -146,7 +146,7 @@ describe('One transfer for several bills', () => {
     })),
   });
 
-  it('is sure if it equals all bills of the member, or only one choice of them, and takes each bill once', () => {
+  it('is a sure match if exactly one combination of the member’s bills has that sum, and uses each bill once', () => {
     const paid = row('ABAY EDIBLE OIL', '0.30');
     expect(matched([paid, paid], owing('0.10', '0.20'))).toEqual(['SURE abay b0 b1', 'UNKNOWN abay']);
     expect(matched([paid], owing('5.00', '0.10', '0.20'))).toEqual(['SURE abay b1 b2']);

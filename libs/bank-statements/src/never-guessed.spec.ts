@@ -62,7 +62,7 @@ describe('A bank statement', () => {
     expect(await read(text, { columns: [{ column: 'D', meaning: 'none' }] })).toEqual(both);
   });
 
-  it.each(['26/01/18', '26.01.12'])('is asked about where the year of %s can be first or last', async (day) => {
+  it.each(['26/01/18', '26.01.12'])('asks for the date order if the year in %s can be first or last', async (day) => {
     const text = `Date;Text;Amount\n${day};Mill;52`;
     await expect(read(text)).rejects.toMatchObject({ question: 'DAY_ORDER' });
     expect(await read(text, { dayOrder: 'YEAR_FIRST' })).toEqual([`2026-01-${day.slice(-2)} +52 Mill`]);
@@ -86,13 +86,13 @@ describe('A bank statement', () => {
     ]);
   });
 
-  it('has a row marked as entered, once, although more of its columns are read now', () => {
+  it('marks one row as entered if an earlier import stored only a part of its text', () => {
     const row = { day: '2026-04-14', amount: '52', direction: 'IN', text: 'Salt Mill 12' } as const;
     const isEntered = enteredAmong(['Salt', 'Mill 1'].map((reference) => ({ ...row, reference, partyId: 'mill' })));
     expect([isEntered(row), isEntered(row)]).toEqual([true, false]);
   });
 
-  it('is refused if its end is missing, and has letters that are written as numbers', async () => {
+  it('decodes XML character references, and is refused if its end is missing', async () => {
     const entry =
       '<Ntry><Amt Ccy="EUR">52</Amt><CdtDbtInd>CRDT</CdtDbtInd><BookgDt><Dt>2026-04-14</Dt></BookgDt><AddtlNtryInf>Caf&#233;</AddtlNtryInf></Ntry>';
     expect(await read(`<BkToCstmrStmt>${entry}</BkToCstmrStmt>`)).toEqual(['2026-04-14 +52 Café']);

@@ -36,11 +36,11 @@ describe('A bank’s list', () => {
     ['900.00 Cr', '+900'],
     ['ETB 900', '+900'],
     ['900.0000', '+900'],
-  ])('says with %s which way the money went', async (amount, signed) => {
+  ])('shows the direction of a payment by the spelling %s', async (amount, signed) => {
     expect(await read(`Date;Text;Amount\n18.01.2026;X;${amount}`)).toEqual([`2026-01-18 ${signed} X`]);
   });
 
-  it('with a minus in the column of money in has money that was taken back', async () => {
+  it('is read as a returned payment where the credit column has a minus', async () => {
     const list = 'Date;Text;Credit;Debit\n18.01.2026;CHEQUE;5,00;\n19.01.2026;RETURNED;-5,00;\n20.01.2026;FEE;;-1,00';
     expect(await read(list)).toEqual(['2026-01-18 +5 CHEQUE', '2026-01-19 -5 RETURNED', '2026-01-20 -1 FEE']);
   });
@@ -70,7 +70,7 @@ describe('A bank’s list', () => {
     await expect(read([head, ...rows.slice(1), '16/01/2026,C,5.00,100.00'].join('\n'))).rejects.toThrow('COLUMNS');
   });
 
-  it('without signs is read by the balances of some rows, and asked about where they do not decide it', async () => {
+  it('without signs gets its directions from occasional balances, and the columns are asked for if these are ambiguous', async () => {
     const listed = (...rows: string[]): string =>
       ['Date,Text,Amount,Balance', '13/01/2026,OPENING BALANCE,,100.00', ...rows].join('\n');
     const days = ['14/01/2026,A,5.00,', '15/01/2026,B,10.00,95.00', '16/01/2026,C,7.00,', '17/01/2026,D,2.00,100.00'];

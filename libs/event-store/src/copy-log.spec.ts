@@ -72,7 +72,7 @@ function failing(log: Log, appends: number, lostAnswer: boolean): Pick<EventStor
 
 const interruptions = fc.array(fc.tuple(fc.nat({ max: 12 }), fc.boolean()), { maxLength: 6 });
 
-test('a copy that is stopped anywhere, any number of times, gives a reader the events in the same order', async () => {
+test('copyLog can be interrupted anywhere and resumed, and keeps the order of events', async () => {
   await fc.assert(
     fc.asyncProperty(histories, interruptions, async (history, stops) => {
       const [from, target] = [await logOf(history), openMemoryEventStore()];
@@ -148,7 +148,7 @@ describe('A copy is refused if the two logs differ', () => {
     );
   });
 
-  test('by what an event says', async () => {
+  test('by the content of an event', async () => {
     const [from, target] = [await logOf([[seed, 1]]), openMemoryEventStore()];
     await target.append({ stream: seed, expected: noStream, events: [exampleEvent(seed, 0, 'another amount')] });
     await expect(copyLog({ from, target, to: target })).rejects.toThrow(LogsDiffer);
@@ -171,7 +171,7 @@ describe('A copy is refused if the two logs differ', () => {
   });
 });
 
-test('an append is as large as the log takes, and no larger', async () => {
+test('copyLog fills each append up to the target’s size limit', async () => {
   const [from, target] = [openMemoryEventStore(), openMemoryEventStore()];
   for (let revision = 0; revision < 12; revision++)
     await from.append({

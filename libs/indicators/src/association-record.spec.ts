@@ -20,7 +20,7 @@ describe('the association’s record', () => {
     expect(quarterRecord([...two, refund('c', false)], spring).membersPaid).toEqual({ k: 2, n: 4, value: '0.500000' });
   });
 
-  it('counts who came back, and who of them committed more over the whole year', () => {
+  it('counts returning members, and those of them who committed more than in the year before', () => {
     const years = [period('2025-01-01', '2026-01-01'), period('2026-01-01', '2027-01-01')] as const;
     const stakes = (year: 0 | 1, ...all: [string, number][]) =>
       all.map(([member, minor]) => ({ member, minor, at: years[year].from }));

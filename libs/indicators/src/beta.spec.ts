@@ -30,7 +30,7 @@ test.each([
 const parameter = fc.double({ min: 1, max: 500, noNaN: true });
 const unit = fc.double({ min: 0, max: 1, noNaN: true });
 
-test('for whole numbers it is the binomial tail', () => {
+test('betaCdf equals the binomial tail for whole parameters', () => {
   const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n, k - 1) * (n - k + 1)) / k);
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 1, max: 12 }), unit, (a, b, x) => {
@@ -42,7 +42,7 @@ test('for whole numbers it is the binomial tail', () => {
   );
 });
 
-test('the quantile undoes the probability', () => {
+test('betaQuantile is the inverse of betaCdf', () => {
   fc.assert(
     fc.property(fc.double({ min: 0.01, max: 0.99, noNaN: true }), parameter, parameter, (p, a, b) => {
       expect(betaCdf(betaQuantile(p, a, b), a, b)).toBeCloseTo(p, 10);

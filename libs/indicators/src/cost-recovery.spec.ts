@@ -15,7 +15,7 @@ const year: CostAccount = {
   usedUnits: new Decimal(8_000),
 };
 
-test('income by the tariff over what the asset cost, and the tariff at which they would be equal', () => {
+test('costRecovery divides income by cost, and gives the break-even tariff', () => {
   expect(costRecovery(year)).toEqual({
     usageIncomeOfMembers: usd(3_200_00),
     usageIncomeOfOthers: usd(900_00),
@@ -35,7 +35,7 @@ test('income by the tariff over what the asset cost, and the tariff at which the
   });
 });
 
-test('a machine that is lent has to carry its upkeep alone', () => {
+test('costRecovery of a borrowed machine counts running costs, and no depreciation', () => {
   const month: CostAccount = {
     ...year,
     usage: { members: usd(153_90), others: usd(0) },
@@ -58,7 +58,7 @@ test('the break-even tariff follows (F + v·h)/h', () => {
   }
 });
 
-test('joint runs pay for themselves: both sides count, and no tariff has to carry them', () => {
+test('joint runs count as income and as cost, and do not change the break-even tariff', () => {
   const figure = costRecovery({ ...year, runs: { charged: usd(500_00), cost: usd(500_00) } });
   expect(figure).toMatchObject({
     runIncome: usd(500_00),
@@ -74,7 +74,7 @@ test('a loss is shown as it is', () => {
   expect(figure).toMatchObject({ result: usd(-3_700_00), recovery: '0.026316' });
 });
 
-test('without any cost or use there is nothing to recover and no tariff to break even at', () => {
+test('recovery is null without costs, and the break-even tariff is null without use', () => {
   const nothing = { fixed: usd(0), variable: usd(0), depreciation: usd(0) };
   expect(costRecovery({ ...year, ...nothing }).recovery).toBeNull();
   const unused = costRecovery({ ...year, usedHours: new Decimal(0), usedUnits: null });

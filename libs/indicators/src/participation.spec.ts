@@ -26,8 +26,8 @@ const purchaseOfFive = [
   shows('eleni', 'o2'),
 ];
 
-describe('The funnel', () => {
-  test('counts each step out of the one before', () => {
+describe('The participation funnel', () => {
+  test('gives each step as a share of the step before: invited, responded, committed, fulfilled', () => {
     expect(view(purchaseOfFive).funnel).toEqual({
       invited: 5,
       responded: { k: 4, n: 5, value: '0.800000' },
@@ -36,12 +36,12 @@ describe('The funnel', () => {
     });
   });
 
-  test('an intent is a response and never a commitment', () => {
+  test('counts a demand as a response, not as a commitment', () => {
     const { funnel } = view([invited('abebe'), intends('abebe')]);
     expect([funnel.responded.k, funnel.committed.k]).toEqual([1, 0]);
   });
 
-  test('a withdrawn commitment counts no longer', () => {
+  test('does not count a withdrawn commitment', () => {
     expect(view([commits('abebe'), commits('abebe', false)]).funnel.committed.k).toBe(0);
   });
 
@@ -58,12 +58,12 @@ describe('The funnel', () => {
     });
   });
 
-  test('an enterprise in two purchases is one enterprise', () => {
+  test('counts an enterprise once, also if it is in two purchases', () => {
     const facts = [commits('abebe'), commits('abebe', true, { action: purchase('bp2') })];
     expect(view(facts)).toMatchObject({ actions: 2, funnel: { invited: 1, committed: { k: 1, n: 1 } } });
   });
 
-  test('says why those who declined did', () => {
+  test('counts declines by reason', () => {
     expect(view([...purchaseOfFive, declines('abebe')]).declined).toEqual([
       { reason: 'NONE_GIVEN', count: 1 },
       { reason: 'COST', count: 1 },
@@ -143,7 +143,7 @@ test('each member has own counts: actions by step, and obligations fulfilled of 
   });
 });
 
-test('of three payments, of which two came late within grace, one was on time', () => {
+test('paymentsOnTime does not count payments that came late within the grace period', () => {
   const facts = [
     ...['o1', 'o2', 'o3'].map((id) => owes('eleni', id, { due: 10 })),
     ...[10, 22, 30].map((on, place) => shows('eleni', `o${place + 1}`, { on, outcome: on === 10 ? '1' : '0.5' })),

@@ -55,7 +55,7 @@ describe('A member’s record', () => {
     expect(record).toMatchObject({ kept: { n: 0 }, entries: [{ result: 'EXCUSED' }], notKept: [] });
   });
 
-  test('promises the figures that the member then gets by paying its debt and keeping its commitments', () => {
+  test('predicts the figures that the member gets by paying its debt and keeping its commitments', () => {
     const paid = bills({ month: 1, minor: 400_00 }, { month: 2, minor: 400_00, late: 15 });
     const march = (late: number | 'never') => [...paid, ...bill({ month: 3, minor: 400_00, late })];
     const { overdueAmount, ifPaidNow, afterNextMonth, monthsToGoodRecord } = recordFrom(march('never')).outlook;

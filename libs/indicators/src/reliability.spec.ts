@@ -67,13 +67,13 @@ describe('Reliability', () => {
     expect(broken(91)).toBeCloseTo(12 * broken(90), 4);
   });
 
-  test('forgets a missed payment only once it is paid', () => {
+  test('lets a missed payment fade with time only after it is paid', () => {
     const twoYearsOn = instant('2028-05-01');
     expect(figureOf(slipping(), twoYearsOn).expected).toBe('0.587798');
     expect(figureOf(slipping(47), twoYearsOn).expected).toBe('0.761519');
   });
 
-  test('counts what is disputed, and leaves out what is excused until another decision replaces the excuse', () => {
+  test('counts disputed bills, and leaves out excused ones until the excuse is withdrawn', () => {
     const disputed = [...slipping(), disputes('march')];
     expect(figureOf(disputed)).toEqual({ ...figureOf(slipping()), disputed: 1 });
     const excused = [...disputed, excuses('march')];

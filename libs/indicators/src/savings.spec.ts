@@ -30,7 +30,7 @@ describe('Savings', () => {
     expect(figure.verification).toEqual({ k: 0, n: 1, value: '0.000000' });
   });
 
-  test('leak by volume and by price, and the two add up', () => {
+  test('split the leakage between contracted and realised into volume and price', () => {
     const { volume, price, contracted, realised, n } = only(journey).leakage!;
     expect([contracted, realised, volume, price].map(formatMoney)).toEqual([
       '12000.00',
@@ -41,7 +41,7 @@ describe('Savings', () => {
     expect(n).toBe(1);
   });
 
-  test('are gains where something was sold: what came in beyond what traders would have paid, and where it leaked', () => {
+  test('of a sale are the gain over the traders’ price, with leakage by volume, price and market', () => {
     const sold = (alone: number) =>
       only([
         saves('CONTRACTED', 'abebe', 20_000, 32_000, 52_000, { basis: gatePrice }),
@@ -57,7 +57,7 @@ describe('Savings', () => {
     ]);
   });
 
-  test('leave out what others paid of the joint cost, and what was sold because of a campaign', () => {
+  test('show subsidies and extra sales from a campaign separately', () => {
     const figures = view([
       saves('REALISED', 'abebe', 1, 900, 700, { subsidy: money(40_000, 'ETB') }),
       saves('REALISED', 'abebe', 1, 0, 5_000, { basis: campaignSales, class: 'SOFT' }),
@@ -71,7 +71,7 @@ describe('Savings', () => {
     ]);
   });
 
-  test('what is contracted and not yet realised has leaked nothing', () => {
+  test('have no leakage before they are realised', () => {
     expect(only(journey.slice(0, 2)).leakage).toBeNull();
     const other = saves('CONTRACTED', 'chala', 500, 50_000, 45_000);
     expect(only([...journey, other]).leakage).toMatchObject({ n: 1, contracted: { minor: 1_200_000 } });
@@ -114,7 +114,7 @@ describe('Savings', () => {
     expect(figure.realised).toMatchObject({ n: 1, saving: { minor: 900_000 } });
   });
 
-  test('a correction takes the place of what it supersedes, even where that stood at another member', () => {
+  test('use a correction in place of the fact that it supersedes, also if that named another member', () => {
     const wrong = saves('REALISED', 'chala', 10, 1_000, 900);
     const right = saves('REALISED', 'abebe', 10, 1_000, 950, { supersedes: wrong.id });
     expect(only([wrong, right]).realised).toMatchObject({ n: 1, saving: { minor: 5_000 } });
@@ -132,7 +132,7 @@ describe('Savings', () => {
     expect(leakage).toMatchObject({ n: 1, volume: { minor: 1_200_000 }, price: { minor: 0 } });
   });
 
-  test('verification says how many of the realised parts somebody else confirmed', () => {
+  test('state how many of the realised parts are verified', () => {
     const figure = only([
       ...journey,
       saves('REALISED', 'chala', 100, 10_000, 9_500),

@@ -20,7 +20,7 @@ const ends = (who: string, part: string, outcome: string, on = 0): Fact =>
 const letsGo = (who: string, part: string): Fact =>
   fact({ fact: 'committed', enterprise: firm(who), value: null, binding: false }, booking(part));
 
-describe('Of a shared asset, the funnel', () => {
+describe('The participation funnel of a shared asset', () => {
   const view = (facts: readonly Fact[], on = 0) => participation.view(fold(participation, facts), day(on));
   const funnel = (...facts: Fact[]) => {
     const { committed, fulfilled } = view(facts).funnel;
@@ -35,7 +35,7 @@ describe('Of a shared asset, the funnel', () => {
     ]);
   });
 
-  test('leaves a booking that stands when another one is released', () => {
+  test('still counts a member as committed if it releases one of two bookings', () => {
     expect(funnel(...books('abebe', 'a', 9), ...books('abebe', 'b', 9), letsGo('abebe', 'b'))).toEqual([1, 0]);
   });
 
@@ -48,7 +48,7 @@ describe('Of a shared asset, the funnel', () => {
     expect(funnel(...facts)).toEqual([1, 0]);
   });
 
-  test('lets a displaced booking count neither way', () => {
+  test('ignores a displaced booking', () => {
     const displaced = [...books('abebe', 'b'), ends('abebe', 'b', neutral), letsGo('abebe', 'b')];
     expect(funnel(...displaced)).toEqual([0, 0]);
     const kept = [...books('abebe', 'a'), ends('abebe', 'a', '1')];
@@ -64,7 +64,7 @@ describe('Of a shared asset, the funnel', () => {
     expect(participantsIn(fold(participation, released.slice(0, 3)), period).size).toBe(1);
   });
 
-  test('waits for what is due of its bills, which belong to the same bookings', () => {
+  test('counts a member as fulfilled only once its due bills are paid', () => {
     const used = [...books('abebe', 'a'), ends('abebe', 'a', '1')];
     expect(funnel(...used, owes('abebe', 'charge', { due: 9 }, booking('a')))).toEqual([1, 1]);
     const facts = [...used, owes('abebe', 'charge', { due: 0 }, booking('a'))];
@@ -72,14 +72,14 @@ describe('Of a shared asset, the funnel', () => {
     expect(funnel(...facts, shows('abebe', 'charge', {}, booking('a')))).toEqual([1, 1]);
   });
 
-  test('adds up from pieces that are kept apart', () => {
+  test('gives the same result if partial states are merged', () => {
     const responded = fact({ fact: 'responded', enterprise: firm('abebe'), response: 'JOINED' }, asset);
     const pieces = [[responded], books('abebe', 'a'), [...books('abebe', 'b'), ends('abebe', 'b', '1')]];
     expect(mergeStates(pieces.map((facts) => fold(participation, facts)))).toEqual(fold(participation, pieces.flat()));
   });
 });
 
-describe('Of a shared asset, savings', () => {
+describe('The savings of a shared asset', () => {
   const view = (facts: readonly Fact[]) => savings.view(fold(savings, facts), day(0));
 
   test('add up over bookings, whatever each is measured in', () => {
@@ -112,12 +112,12 @@ describe('Of a shared asset, savings', () => {
   });
 });
 
-describe('Of a shared asset, reliability', () => {
+describe('Reliability for a shared asset', () => {
   const rules = { ...initialReliabilityRules, version: 1, minimumObservations: 1 };
   const of = (facts: readonly Fact[], enterprise = firm('abebe')) =>
     reliabilityOf(fold(reliability, facts), enterprise, day(0), rules);
 
-  test('sees every booking, its return and its bill', () => {
+  test('counts each booking, its return and its bill', () => {
     const kept = [...books('abebe', 'a'), ends('abebe', 'a', '1')];
     const back = [
       owes('abebe', 'a_return', {}, booking('a')),
@@ -127,7 +127,7 @@ describe('Of a shared asset, reliability', () => {
     expect(of([...kept, ...back, ...paid])).toMatchObject({ n: 3, months: 1, kept: '0.750000', broken: '0.250000' });
   });
 
-  test('is neither earned nor lost by use that is free, while participation knows who did not come', () => {
+  test('ignores free use, while participation still counts a no-show', () => {
     const committed = fact({ fact: 'committed', enterprise: firm('abebe'), value: null, binding: true }, booking('a'));
     const free = (outcome: string) => [
       committed,
@@ -140,7 +140,7 @@ describe('Of a shared asset, reliability', () => {
     expect([fulfilled('1'), fulfilled('0')]).toMatchObject([{ k: 1 }, { k: 0 }]);
   });
 
-  test('is left alone by what displaced a booking', () => {
+  test('ignores a displaced booking', () => {
     expect(of([...books('abebe', 'a'), ends('abebe', 'a', neutral)])).toMatchObject({ n: 0, evidence: '0.000000' });
   });
 });

@@ -24,20 +24,20 @@ const figuresOf = (...facts: readonly Fact[]) => {
   return [TAKING_PART, JOINT_ACTIONS, SAVED, KEPT].map((figure) => figure?.toFixed() ?? null);
 };
 
-describe('What members did together in several joint actions', () => {
-  test('counts who met an obligation once, however often', () => {
+describe('The figures of several joint actions together', () => {
+  test('count a member once, however many obligations it met', () => {
     const again = [owes('abebe', 'oil'), shows('abebe', 'oil')].map((one) => ({ ...one, action: purchase('bp2') }));
     expect(figuresOf(...seed, ...again)).toEqual(['1', '2', '100', '66.7']);
   });
 
-  test('adds up what was saved against hard baselines and in one currency', () => {
+  test('add up only savings against hard baselines in one currency', () => {
     const soft = { ...saves('REALISED', 'chala', 10, 1_000, 500), class: 'SOFT' } as Fact;
     const dollars = saves('REALISED', 'dita', 10, 1_000, 500);
     const abroad = { ...dollars, baselineCost: money(100, 'USD'), jointCost: money(50, 'USD') } as Fact;
     expect(figuresOf(...seed, soft, abroad)[2]).toBe('100');
   });
 
-  test('has no share of obligations before one is due', () => {
+  test('have no share of met obligations before one is due', () => {
     expect(figuresOf()).toEqual(['0', '0', '0', null]);
   });
 });

@@ -66,7 +66,7 @@ test('a month of 252 open hours with 22 of downtime, of which 19 were used', () 
   });
 });
 
-test('what lies outside the period counts for another one', () => {
+test('a use across the end of a period is split between both periods', () => {
   const use = { ...hours(17, 33), member: true };
   const time = { ...unused, open: [hours(8, 18), hours(32, 42)], uses: [use], booked: [use] };
   expect(utilisation(time, day)).toMatchObject({ openHours: '10.000000', usedHours: '7.000000' });
@@ -82,7 +82,7 @@ test('downtime during planned maintenance lowers availability no further', () =>
   expect(figure).toMatchObject({ scheduledHours: '6.000000', downtimeHours: '0.000000', availability: '1.000000' });
 });
 
-test('what was never open has neither a utilisation nor an availability', () => {
+test('utilisation and availability are null for an asset that was never open', () => {
   const figure = utilisation({ ...unused, open: [] }, day);
   expect(figure).toMatchObject({ utilisation: null, availability: null, noShows: { k: 0, n: 0, value: null } });
 });

@@ -1,7 +1,7 @@
 import { pino } from 'pino';
 import { shareFirstData } from './share-first-data';
 
-it('a server looks whether to share its data once it has caught up with the log, soon after its start', async () => {
+it('shareFirstData shares the server’s data as soon as it has caught up with the log', async () => {
   const answers = [false, false, true];
   const isComplete = (): boolean => answers.shift()!;
   let sharing!: ReturnType<typeof shareFirstData>;

@@ -27,7 +27,7 @@ describe('the access token of an app', () => {
 });
 
 describe('a token of this installation', () => {
-  it('says who holds it', async () => {
+  it('is verified to its issuer and subject, and then cached', async () => {
     const issuer = await local();
     const verifier = tokenVerifier({ authAudience: 'jointly' }, issuer);
     const holder = { issuer: 'urn:jointly:local', subject: 'almaz', issuedAt: expect.any(Number) as number };
@@ -37,7 +37,7 @@ describe('a token of this installation', () => {
     expect(verifier.known(token)).toEqual(holder);
   });
 
-  it('is not remembered beyond its time', async () => {
+  it('leaves the cache when it expires', async () => {
     const issuer = await local();
     const verifier = tokenVerifier({ authAudience: 'jointly' }, issuer);
     const token = await issuer.mint('almaz', 10);
@@ -118,7 +118,7 @@ describe('a token of the association’s own identity provider', () => {
     await expect(verifier.verify(await sign({ sub: 'hawi' }))).rejects.toMatchObject({ name: 'ProviderUnreachable' });
   });
 
-  it('is not needed to detect that the provider is down or back', async () => {
+  it('is not needed for health to report that the provider is down or back', async () => {
     const { port } = provider.address() as AddressInfo;
     const verifier = tokenVerifier(settings, await local());
     const whenAway = async (away: boolean): Promise<void> => {
@@ -143,7 +143,7 @@ describe('a token of the association’s own identity provider', () => {
     await expect(verifier.verify(await sign({ exp: inSeconds(-70) }))).rejects.toThrow('expired');
   });
 
-  it('is found among several keys without a name', async () => {
+  it('is verified against each published key if it has no key id', async () => {
     const other = await exportJWK((await generateKeyPair('ES256')).publicKey);
     delete published[0]!.kid;
     published.unshift(other);

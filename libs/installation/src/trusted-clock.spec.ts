@@ -45,7 +45,7 @@ describe('the clock that deadlines and decisions go by', () => {
     },
   );
 
-  it('is asked about at a start long before or after the log’s last event, unless the operator has confirmed the day', () => {
+  it('refuses a start long before or after the log’s last event, unless the operator has confirmed the day', () => {
     const at = (...known: string[]) => new TrustedClock(known.map(instant), undefined, machine());
     expect(() => at('2026-05-01T14:00:00Z')).toThrow(/Correct the clock. If it is right, set JOINTLY_CLOCK_CONFIRMED/);
     expect(() => at('2025-10-01')).toThrow(ClockInDoubt);

@@ -30,7 +30,7 @@ describe('Sharing an amount', () => {
     expect(minors(parts).sort()).toEqual([33_333, 33_333, 33_334]);
   });
 
-  test('the largest remainder comes first, whatever the tie-break says', () => {
+  test('the largest remainder gets the odd unit before any tie-break applies', () => {
     expect(minors(allocate(money(10, 'ETB'), by({ a: 1.4, b: 1.5, c: 7.1 }), tie))).toEqual([1, 2, 7]);
   });
 
@@ -42,7 +42,7 @@ describe('Sharing an amount', () => {
     expect(lines.map((line) => winner('bp_2', line))).toEqual(['a', 'c', 'c', 'b', 'a', 'c']);
   });
 
-  test('the tie-break keeps action and line apart', () => {
+  test('the tie-break differs for action "ab" with line "c" and action "a" with line "bc"', () => {
     const ids = Array.from({ length: 60 }, (_, n) => `m${n}`);
     const odd = (action: string, line: string) => minors(allocate(money(30, 'ETB'), equal(...ids), { action, line }));
     expect(odd('ab', 'c')).not.toEqual(odd('a', 'bc'));
@@ -102,7 +102,7 @@ describe('Sharing an amount', () => {
     ['a negative weight', by({ a: 2, b: -1 }), 'The weight of b is -1'],
     ['a weight that is no number', by({ a: 1, b: 'NaN' }), 'The weight of b is NaN'],
     ['a member named twice', equal('a', 'a'), 'a is named twice'],
-  ])('%s is a fault', (_, shares, why) => {
+  ])('%s throws InvalidShares', (_, shares, why) => {
     const share = () => allocate(money(100, 'ETB'), shares, tie);
     expect(share).toThrow(InvalidShares);
     expect(share).toThrow(why);
@@ -140,7 +140,7 @@ describe('Sharing a quantity', () => {
     );
   });
 
-  test('a total finer than the unit is a fault', () => {
+  test('a total with more decimals than allowed throws InvalidShares', () => {
     expect(() => allocateQuantity(new Decimal('0.5'), equal('a'), 0, tie)).toThrow(InvalidShares);
   });
 });

@@ -17,7 +17,7 @@ describe('Rules that refuse', () => {
   });
 });
 
-test('a decision is events, or none and a refusal', () => {
+test('accept gives the events, and refuse gives no events and the refusal', () => {
   const event = { type: 'Happened', data: {} };
   expect(accept(event)).toStrictEqual({ events: [event] });
   const refusal = { code: 'NO', message: 'No.', remedy: 'REFRESH' } as const;

@@ -33,8 +33,8 @@ const asks = (data: Partial<Wish>, actor = 'almaz', shut = false) =>
     Promise.resolve({ stream, revision: 0, state: 'almaz' }),
   ).then((refusal) => refusal?.code);
 
-describe('a refusal that is foreseen from incomplete input', () => {
-  it('comes from the first rule that needs no more input', async () => {
+describe('a refusal that is predicted from incomplete input', () => {
+  it('comes from the first failing rule that has all its input', async () => {
     expect(await asks({ jar: 'honey' }, 'almaz', true)).toBe('SHUT');
     expect(await asks({ jar: 'honey' }, 'berhanu')).toBe('NOT_THE_KEEPER');
   });
@@ -47,7 +47,7 @@ describe('a refusal that is foreseen from incomplete input', () => {
     expect(await asks({ jar: 'honey', coins: 4 })).toBe('TOO_MANY');
   });
 
-  it('leaves out rules about what can’t be looked up yet', async () => {
+  it('skips rules whose lookups need missing input', async () => {
     expect(await asks({}, 'berhanu')).toBeUndefined();
     expect(await asks({}, 'berhanu', true)).toBe('SHUT');
   });

@@ -41,7 +41,7 @@ describe('Ids', () => {
     expect(other).not.toBe(command);
   });
 
-  test('of what one command makes are all different', () => {
+  test('that one command creates are all different', () => {
     const made = [
       eventId(command, 0),
       eventId(command, 1),
@@ -80,7 +80,7 @@ describe("A stream's name", () => {
   });
 
   test.each(['$all', 'bulkPurchase', 'bulkPurchase-reop', 'bulkPurchase-reop.', 'x-reop.a-b.c'])(
-    'is not "%s"',
+    'is refused by parseStreamId if it is "%s"',
     (name) => {
       expect(() => parseStreamId(name)).toThrow(RangeError);
     },

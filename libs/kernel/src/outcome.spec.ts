@@ -34,7 +34,7 @@ describe('The outcome of a payment', () => {
     );
   });
 
-  test('what can be late by hours is judged alike', () => {
+  test('lateOutcome applies the same scale to a grace period of hours', () => {
     const hours = (count: number) => later(due, count * 3_600_000);
     expect([hours(-1), hours(1), hours(4), hours(9)].map((at) => lateOutcome(due, at, 4 * 3_600_000))).toEqual([
       '1',
@@ -45,7 +45,7 @@ describe('The outcome of a payment', () => {
     expect(observedWithin(due, hours(9), 4 * 3_600_000)).toBe(hours(4));
   });
 
-  test('it is observed when paid, at the latest when grace ends', () => {
+  test('it is observed on the day of payment, or at the end of the grace period at the latest', () => {
     expect(observedAt(due, after(-3), 30)).toBe(after(-3));
     expect(observedAt(due, after(12), 30)).toBe(after(12));
     expect(observedAt(due, after(45), 30)).toBe(after(30));
@@ -69,6 +69,6 @@ test.each([
   [25_000, 100_000, '0.25'],
   [1, 3, '0.333333'],
   [0, 0, '1'],
-])('%d of %d santim owed discharge a share of %s', (part, whole, share) => {
+])('a payment of %d on a debt of %d santim is a share of %s', (part, whole, share) => {
   expect(shareOfValue(money(part, 'ETB'), money(whole, 'ETB'))).toBe(share);
 });

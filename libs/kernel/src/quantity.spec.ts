@@ -42,7 +42,7 @@ describe('A quantity', () => {
     { value: '01', unit: 'kg' },
     { value: '1', unit: '' },
     { value: 1, unit: 'kg' },
-  ])('is not what its schema lets through when written as %j', (written) => {
+  ])('fails its schema when written as %j', (written) => {
     expect(Value.Check(quantitySchema, written)).toBe(false);
   });
 });

@@ -39,7 +39,7 @@ describe('A table of refusals', () => {
     expect(refusal('CLOSED', { field: 'id' }).field).toBe('id');
   });
 
-  it('knows its codes, and what each sentence needs', () => {
+  it('checks codes and their values at compile time', () => {
     // @ts-expect-error -- no such code
     expect(() => refusal('OPEN')).toThrow();
     // @ts-expect-error -- a value is missing

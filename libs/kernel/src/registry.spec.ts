@@ -25,13 +25,13 @@ const stored = (type: string, schemaVersion: number, data = {}) =>
   ({ type, schemaVersion, data, revision: 4 }) as unknown as StoredEvent;
 
 describe('The registry of events', () => {
-  test('is not made with a type declared twice', () => {
+  test('throws for a type that is declared twice', () => {
     expect(() => new EventRegistry([registered, named, { ...registered }])).toThrow(
       'PersonRegistered is declared twice.',
     );
   });
 
-  test('is not made with a version that can not be reached', () => {
+  test('throws if an upcaster is missing between two versions', () => {
     const gap = { ...named, upcasters: { 1: named.upcasters[1]! } };
     expect(() => new EventRegistry([gap])).toThrow('ClusterNamed version 2 has no upcaster to 3.');
   });
@@ -52,7 +52,7 @@ describe('The registry of events', () => {
     expect(old.data).toEqual({ name: 'REOP' });
   });
 
-  test('hands on an event of today as it is', () => {
+  test('returns an event of the current version unchanged', () => {
     const today = stored('ClusterNamed', 3);
     expect(registry.upcast(today)).toBe(today);
   });

@@ -10,7 +10,7 @@ const first = (JSON.parse(vectors) as { leaves: { event: StoredEvent }[] }).leav
 const leafOf = (event: StoredEvent) => hashLeaf(leafBody(event)).toString('hex');
 
 describe('The leaf of an event', () => {
-  test('shows the place of what is hidden, whatever the event holds', () => {
+  test('is split into a public header and the rest, whatever the event’s data contains', () => {
     const tricky = { ...first, data: { data: [{ a: 1 }, { data: '},{"data":' }] } };
     const [place, rest] = leafParts(leafBody(tricky)).map((part) => JSON.parse(part) as object);
     const { association, stream, revision, recordedAt, ...others } = tricky;
@@ -18,7 +18,7 @@ describe('The leaf of an event', () => {
     expect(rest).toEqual(others);
   });
 
-  test('is found from the place and the hash of the rest alone', () => {
+  test('can be computed from the header and the hash of the rest', () => {
     const [place, rest] = leafParts(leafBody(first));
     const hash = createHash('sha256').update(rest).digest();
     expect(hashHidden(place, hash).toString('hex')).toBe(leafOf(first));

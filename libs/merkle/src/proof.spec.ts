@@ -36,7 +36,7 @@ const rootsOf = (spans: readonly Span[], of: readonly Uint8Array[] = leaves): Ui
   spans.map(({ from, to }) => rootOf(of.slice(from, to).reduce(withLeaf, emptyFrontier)));
 
 describe('a proof by RFC 6962', () => {
-  it('goes up to the root that is known for every size of tree', () => {
+  it('gives the known root for every leaf of every tree size', () => {
     for (const [index, root] of roots.entries()) {
       const size = index + 1;
       for (const [at, leaf] of leaves.slice(0, size).entries())
@@ -44,7 +44,7 @@ describe('a proof by RFC 6962', () => {
     }
   });
 
-  it('of inclusion has these very hashes', () => {
+  it('of inclusion matches the known test vector', () => {
     expect(rootsOf(inclusionSpans(5, 8)).map(hex)).toEqual([
       'bc1a0643b12e4d2d7c77918f44e0f4f79a838b6cf9ec5b5c283e1f4d88599e6b',
       'ca854ea128ed050b41b35ffc1b87b8eb2bde461e9e3b5596ece6b9d5975a0ae0',
@@ -52,7 +52,7 @@ describe('a proof by RFC 6962', () => {
     ]);
   });
 
-  it('of consistency has these very hashes', () => {
+  it('of consistency matches the known test vector', () => {
     expect(rootsOf(consistencySpans(6, 8)).map(hex)).toEqual([
       '0ebc5d3437fbe2db158b9f126a1d118e308181031d0a949f8dededebc558ef6a',
       'ca854ea128ed050b41b35ffc1b87b8eb2bde461e9e3b5596ece6b9d5975a0ae0',

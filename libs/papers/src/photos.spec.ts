@@ -12,7 +12,7 @@ const heldUpright = {
 };
 
 describe('A paper of several photos', () => {
-  it('becomes one PDF with a page for each, whose table finds every object', () => {
+  it('becomes one PDF with a page for each photo and a valid cross-reference table', () => {
     const pdf = joinedPaper([photo(), photo(), photo()]).toString('latin1');
     expect(pdf.match(/\/MediaBox\[0 0 595 447\]/g)).toHaveLength(3);
     expect(pdf.split(photo().toString('latin1'))).toHaveLength(4);

@@ -18,7 +18,7 @@ describe('a sealed value', () => {
     expect(openField(field, fieldKey(field, secret, place), place)).toBe(value);
   });
 
-  it('is proven by its own key, which opens nothing else of the same person', () => {
+  it('opens with its own field key, which opens no other field of the same person', () => {
     const [name, phone] = [seal('Almaz'), seal('+251 911 000000', '/phone')];
     const key = fieldKey(name, secret, place);
     expect(openField(name, key, place)).toBe('Almaz');

@@ -33,7 +33,7 @@ describe('the token of a calendar feed', () => {
     expect(tokens.decode(earlier)).toEqual(long);
   });
 
-  it('shows its reader nothing, and is another one each time', () => {
+  it('does not reveal its content, and differs each time', () => {
     const [first, second] = [tokens.encode(grant), tokens.encode(grant)];
     expect(first).toMatch(/^[\w-]+$/);
     expect(first).not.toBe(second);

@@ -63,7 +63,7 @@ function ambiguous(first: string, second: string, additional: string) {
   }
 }
 
-it('a sealed name can not open as 1 with one key and as 9 with another', () => {
+it('a ciphertext that is valid under two keys opens only with the key that it names', () => {
   const own = { v: 1, keyId: 'key', path: '/name', schemaVersion: 1 } as const;
   const idOf = (key: Buffer): string => keyIdOf(createSecretKey(key));
   const { keys, bytes } = ambiguous('1', '9', canonicalJson({ ...own, ...place }));

@@ -74,7 +74,7 @@ describe.each([
     store.close();
   });
 
-  it('tells a key it never held from a destroyed one', () => {
+  it('throws UnknownKey for a key that it never held', () => {
     const store = open();
     expect(() => store.find('AAAAAAAAAAAAAAAAAAAAAA')).toThrow(UnknownKey);
     store.close();

@@ -116,7 +116,7 @@ describe('changing the master key', () => {
     rotateMasterKey(directory);
   });
 
-  it('that was cut off has either not begun or is finished by the next start', () => {
+  it('that was interrupted leaves the old key in force, or is finished at the next start', () => {
     const marks = marksOf();
     put('master.key.next', Buffer.alloc(32, 3).toString('base64url'));
     expect(marksOf()).toEqual(marks);
@@ -132,7 +132,7 @@ describe('changing the master key', () => {
 describe('what is derived from the log’s secret', () => {
   const secrets = deriveSecrets(Buffer.alloc(32, 1));
 
-  it('is what it was in every earlier release', () => {
+  it('has the same values as in earlier releases', () => {
     expect(secrets.fingerprint('{}')).toBe('-sIU-Fha5EnY4WbOz8VorBjNxXQmUjXaRnMtoXewdjE');
     expect(secrets.identityKey(reop, 'https://id.example', 'u1')).toBe('fXxXYZpxivJXWUIsVlYg6gQ4zCOUwkRc4uY29xR5zO0');
     expect(secrets.legalIdentityKey(reop, 'ET/2004-17')).toBe('OocYZJUFrBIaAcig3LcxEccciRP9XAEW7jcL_xz755A');
@@ -163,7 +163,7 @@ describe('what is derived from the log’s secret', () => {
     expect(secrets.legalIdentityKey(reop, 'ET/2004-18')).not.toBe(secrets.legalIdentityKey(reop, 'ET/2004-17'));
   });
 
-  it('names streams', () => {
+  it('gives identity keys that are valid in a stream name', () => {
     expect(streamId('identity', reop, secrets.identityKey(reop, 'i', 's'))).toMatch(/^identity-reop\.[\w-]{43}$/);
   });
 });

@@ -32,7 +32,7 @@ describe('the local issuer', () => {
     expect(statSync(join(directory, 'auth', 'token-key.json')).mode & 0o777).toBe(0o600);
   });
 
-  it('is made whole or not at all, and says which file to delete where it is damaged by other means', async () => {
+  it('ignores a half-written key file, and says which file to delete if the key is damaged', async () => {
     const directory = fresh();
     mkdirSync(join(directory, 'auth'));
     writeFileSync(join(directory, 'auth', 'token-key.json.half'), '{"crv":');
@@ -41,7 +41,7 @@ describe('the local issuer', () => {
     await expect(openLocalIssuer(directory)).rejects.toThrow(/auth\/token-key\.json is damaged\. Delete it/);
   });
 
-  it('has nobody delete a key that only can’t be read', async () => {
+  it('does not advise deleting a key file that it only fails to read', async () => {
     const directory = fresh();
     mkdirSync(join(directory, 'auth', 'token-key.json'), { recursive: true });
     await expect(openLocalIssuer(directory)).rejects.toThrow(/^EISDIR/);

@@ -16,7 +16,7 @@ describe('A sealed file', () => {
   const files = new SealedFiles<{ price?: string }>(new SharedFolder(directory), createSecretKey(Buffer.alloc(32, 7)));
   const read = (name: string): Buffer => readFileSync(join(directory, name));
 
-  it('keeps what was changed, in one size, and is written again at every look before the opening', async () => {
+  it('has a fixed size, and is rewritten at each access so that a change can’t be seen from outside', async () => {
     await expect(files.touch('one')).rejects.toThrow('is lost');
     await files.make('one');
     const before = read('one');

@@ -83,7 +83,7 @@ describe('sealing an event', () => {
     expect(JSON.stringify(sealed)).not.toMatch(/Almaz|911 000000|almaz|Dawit|Hanna|"Ali?"/);
   });
 
-  it('gives back each field from its own place', () => {
+  it('lets each personal field be decrypted again', () => {
     const { sealer } = setup();
     const sealed = sealer.seal(personRegistered, full, place);
     const opened = personalPointers.map((pointer) => sealer.openText(fieldAt(sealed, pointer), place));
@@ -136,7 +136,7 @@ describe('sealing an event', () => {
     expect(first!.ciphertext).not.toBe(second!.ciphertext);
   });
 
-  it('opens what was sealed, whatever it was', () => {
+  it('gives back any JSON value unchanged after decryption', () => {
     const { sealer } = setup();
     const anything = defineEvent('Anything', '.', { id: Type.String(), value: personal(Type.Unknown(), 'id') });
     const json = fc.oneof(
@@ -187,7 +187,7 @@ describe('erasing a person', () => {
     expect(opened).toEqual([erased, erased, erased, 'Dawit', 'Hanna', erased, erased]);
   });
 
-  it('holds for what read models kept, as JSON, with its place', () => {
+  it('also makes the encrypted copies in read models unreadable', () => {
     const { store, sealer } = setup();
     const sealed = sealer.seal(personRegistered, full, place);
     const kept = JSON.parse(JSON.stringify(sealedAt(sealed['name'], place))) as ReturnType<typeof sealedAt>;
@@ -197,7 +197,7 @@ describe('erasing a person', () => {
   });
 });
 
-describe('a schema that could leave personal data open is refused', () => {
+describe('sealing throws instead of leaving personal data unencrypted', () => {
   const sealing = (schema: TSchema, data: JsonObject = {}) => {
     const definition: EventDefinition = { ...defineEvent('Doubtful', '.', {}), schema };
     return () => setup().sealer.seal(definition, data, place);
@@ -217,7 +217,7 @@ describe('a schema that could leave personal data open is refused', () => {
     expect(sealing(schema)).toThrow(UnsealableSchema);
   });
 
-  it('and so is data that does not say whose it is', () => {
+  it('when the data lacks the id of its subject', () => {
     expect(sealing(Type.Object({ personId: optional(Type.String()), name }), { name: 'Almaz' })).toThrow(
       UnsealableSchema,
     );

@@ -53,7 +53,7 @@ describe('keys beside the log', () => {
     expect((await open('third')).store.find(key.id)).toMatchObject({ id: key.id });
   });
 
-  it('are one for each person, although two servers made one at once', async () => {
+  it('agree on one key for a person if two servers create one at once', async () => {
     const [one, other] = [await open('one', true), await open('other')];
     const [first, second] = [one.store.keyFor(reop, 'person'), other.store.keyFor(reop, 'person')];
     await one.settled([first.id]);
@@ -87,7 +87,7 @@ describe('keys beside the log', () => {
     expect(existsSync(join(data, 'other', 'keys', 'keys.db'))).toBe(false);
   });
 
-  it('come from the directory of the server that had them alone', async () => {
+  it('are taken over from the key directory of the first server, which must start first', async () => {
     const { store, secrets } = openKeys(join(data, 'one', 'keys'), masterKey);
     const { id } = store.keyFor(reop, 'person');
     store.close();

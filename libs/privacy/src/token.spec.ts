@@ -13,7 +13,7 @@ describe('a consistency token', () => {
     expect(consistencyTokens(key, log).decode(reop, tokens.encode(reop, far))).toEqual({ position: far });
   });
 
-  it('shows its reader nothing, not even that two are of the same position', () => {
+  it('does not reveal its position, and differs each time', () => {
     const [first, second] = [tokens.encode(reop, 7n), tokens.encode(reop, 7n)];
     expect(first).toMatch(/^[\w-]+$/);
     expect(first).not.toBe(second);

@@ -14,7 +14,7 @@ const plain: EventStore = {
   close: () => log.close(),
 };
 
-it('events of other servers wait for those of this one, or until they are some seconds old', async () => {
+it('ownFirst holds back other servers’ events until this server writes, or for a few seconds', async () => {
   const other = market({ store: log });
   let now = Date.parse(opening);
   const here = ownFirst(plain, log, () => now);

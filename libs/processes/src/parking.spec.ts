@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ProcessDatabase, processOf, startProcesses } from '.';
 import { market, takings } from './market.fixture';
 
-it('what was held back is tried again at the end of a long log, not with every page of it', async () => {
+it('parked events are retried once at the end of a long log, not after each page', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-parking-'));
   const database = new ProcessDatabase(join(directory, 'processes.db'));
   const { store: feed, registry, ...fair } = market();

@@ -25,7 +25,7 @@ describe('a process manager that meets a fault', () => {
     expect([await fair.coins('a'), await fair.coins('b')]).toEqual([1, 1]);
   });
 
-  it('waits out a disk that takes neither its checkpoint nor what it parks', async () => {
+  it('retries while a full disk refuses its checkpoint and parked events', async () => {
     const fair = market();
     await fair.sell('a', 'torn', 'b');
     const full = Object.assign(new Error('database or disk is full'), { code: 'SQLITE_FULL' });
@@ -60,7 +60,7 @@ describe('a process manager that meets a fault', () => {
     expect(await Promise.all(['a', 'b', 'c'].map((purse) => fair.coins(purse)))).toEqual([1, 0, 1]);
   });
 
-  it('tries again what it held back when something changes there, and at the next start, and then goes on in order', async () => {
+  it('retries parked events when their stream changes and at the next start, and keeps their order', async () => {
     const fair = market();
     const path = newPath();
     let isTorn = true;

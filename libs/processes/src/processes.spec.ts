@@ -8,7 +8,7 @@ afterEach(() => runs.stop());
 afterAll(() => runs.remove());
 
 describe('a process manager', () => {
-  it('does what follows from each event, from the first one on, and from those that come later', async () => {
+  it('handles the existing events and those that come later', async () => {
     const fair = market();
     await fair.sell('almaz', 'baraka', 'almaz');
     const { settled } = await start(fair, [toPurses(fair)]);
@@ -39,7 +39,7 @@ describe('a process manager', () => {
     expect(asked).toEqual(['c', 'a', 'b', 'a', 'e', 'd']);
   });
 
-  it('does at once what follows from one decision, and what follows from the next one after that', async () => {
+  it('sends the commands of one decision concurrently, and those of the next decision afterwards', async () => {
     const fair = market();
     const reports: string[] = [];
     const telling = toPurses(fair, (dispatch) => async (request) => {
@@ -66,7 +66,7 @@ describe('a process manager', () => {
     },
   );
 
-  it('goes on behind its checkpoint', async () => {
+  it('continues after its checkpoint when it is restarted', async () => {
     const fair = market();
     const path = newPath();
     await fair.sell('a', 'b', 'c');
@@ -80,7 +80,7 @@ describe('a process manager', () => {
     expect(asked).toEqual(['d']);
   });
 
-  it('that is new sees the log from its start, and nobody else sees it again', async () => {
+  it('that is new reads the log from its start, while the others keep their checkpoints', async () => {
     const fair = market();
     const path = newPath();
     const seen: string[] = [];
@@ -110,7 +110,7 @@ describe('a process manager', () => {
     expect((await start(fair, [watcher], path)).status()[0]!.position).toBe(4n);
   });
 
-  it('is settled when what it led to is handled as well', async () => {
+  it('is settled only when the events that it caused are handled too', async () => {
     const fair = market();
     const { settled, status } = await start(fair, [toPurses(fair)]);
     await fair.sell('a', 'b', 'c', 'd', 'e');

@@ -59,7 +59,7 @@ describe('deadlines', () => {
     expect(fair.clock.now()).toBe(instant('2026-05-25'));
   });
 
-  it('are passed only when what follows from the earlier ones is done', async () => {
+  it('are recorded only after the consequences of earlier deadlines', async () => {
     const { fair, ...room } = await running();
     await fair.open('a', { first: '2026-05-03', second: '2026-05-10' });
     await advance(fair.clock, instant('2026-05-25'), room);
@@ -83,7 +83,7 @@ describe('deadlines', () => {
     expect(second.timers.next()).toMatchObject({ name: 'second' });
   });
 
-  it('of one stream wait as one timer, however many there are', async () => {
+  it('of one stream use one timer, for the earliest of them', async () => {
     const path = newPath();
     const { fair, ...room } = await running(market(), {}, path);
     await fair.open('a', { third: '2026-05-20', first: '2026-05-03', second: '2026-05-10' });
@@ -99,7 +99,7 @@ describe('deadlines', () => {
     expect(waiting()).toEqual(['second']);
   });
 
-  it('that moved are forgotten at their old time', async () => {
+  it('that were moved do not fire at their old time', async () => {
     const { fair, ...room } = await running();
     await fair.open('a', { closing: '2026-05-03' });
     await fair.open('a', { closing: '2026-06-03' });
@@ -134,7 +134,7 @@ describe('deadlines', () => {
   it.each([
     ['an overload', new Overloaded(1)],
     ['a log that is away', new LogUnreachable('it is down')],
-  ])('wait out %s', async (_, trouble) => {
+  ])('are retried after %s', async (_, trouble) => {
     const fair = market();
     const executor = fair.node();
     let troubles = 2;

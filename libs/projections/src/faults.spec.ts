@@ -6,7 +6,7 @@ const projections = [totals, ledger];
 
 afterAll(removeTemporaryDirectories);
 
-describe('An event that a fold can not take', () => {
+describe('An event that makes a fold throw', () => {
   const unlucky = (): FixtureLog => logOf([1, 2, 3, 13, 5, 6], 1);
 
   it('stops that projection just before it, with its last good state, while the others go on', async () => {
@@ -21,7 +21,7 @@ describe('An event that a fold can not take', () => {
     expect(contents(directory, superstitious)['documents']).toEqual(contents(good, superstitious)['documents']);
   });
 
-  it('is named in the file, for whoever looks while nothing runs', async () => {
+  it('has its error stored with the checkpoint, where it can be read without a server', async () => {
     const directory = temporaryDirectory();
     await foldAll(unlucky(), directory, [superstitious]);
     expect(contents(directory, superstitious)['checkpoint']).toMatchObject([
@@ -51,7 +51,7 @@ describe('An event that a fold can not take', () => {
     }
   });
 
-  it('stops only those who look at states when its aggregate can not take it', async () => {
+  it('in an aggregate stops only the projections that use the aggregate’s state', async () => {
     const { projections: status } = await foldAll(logOf([1, uncountable, 3], 1), temporaryDirectory(), projections);
     expect(status).toMatchObject([
       { projection: 'totals', state: 'running', position: 3n },
@@ -59,7 +59,7 @@ describe('An event that a fold can not take', () => {
     ]);
   });
 
-  it('passes by where its category is not followed', async () => {
+  it('does not stop a projection that ignores its category', async () => {
     const directory = temporaryDirectory();
     const {
       projections: [status],

@@ -5,8 +5,8 @@ import { foldAll, removeTemporaryDirectories, temporaryDirectory } from './testi
 
 afterAll(removeTemporaryDirectories);
 
-describe('A projection’s file, looked at while nothing runs', () => {
-  it('tells how far it is, and why it stopped', async () => {
+describe('fileStatusOf', () => {
+  it('gives a projection’s position, and why it stopped', async () => {
     const directory = temporaryDirectory();
     await foldAll(logOf([1, 2, 13, 4], 1), directory, [totals, superstitious]);
     expect(fileStatusOf(directory, totals)).toMatchObject({ projection: 'totals', position: 4n });
@@ -17,7 +17,7 @@ describe('A projection’s file, looked at while nothing runs', () => {
     });
   });
 
-  it('stands at the beginning where it is not there', () => {
+  it('gives position zero if there is no file', () => {
     expect(fileStatusOf(temporaryDirectory(), totals)).toEqual({ projection: 'totals', position: 0n });
   });
 });

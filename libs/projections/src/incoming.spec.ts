@@ -31,14 +31,14 @@ function longStream(revision: number, sum: number) {
   };
 }
 
-describe('The states of a stream that is met in the middle', () => {
-  it('are those of the whole stream, of which only what is behind a snapshot is read', async () => {
+describe('The states of a stream whose start the projection has not seen', () => {
+  it('are loaded from a snapshot and the events after it', async () => {
     const room = longStream(6, 28);
     expect(await room.last(room.preparation(room.snapshots))).toEqual({ before: 45, after: 55 });
     expect(room.folded()).toBe(3);
   });
 
-  it('are folded from the beginning where the snapshot is further than they', async () => {
+  it('are folded from the beginning if the snapshot is newer than the event', async () => {
     const room = longStream(9, 55);
     expect(await room.last(room.preparation(room.snapshots))).toEqual({ before: 45, after: 55 });
     expect(room.folded()).toBe(10);

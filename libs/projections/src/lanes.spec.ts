@@ -31,7 +31,7 @@ describe('While a read model is made again', () => {
     for (const one of [totals, ledger]) expect(contents(directory, one)).toEqual(contents(fresh, one));
   });
 
-  it('the one that all readers need is made first', async () => {
+  it('the read model that all queries need is built first', async () => {
     const { seen } = await afterUpdate(logOf(numbers(200)), {
       projections: [totals, ledger, derived],
       first: 'derived',

@@ -51,7 +51,7 @@ describe('A projection', () => {
     ]);
   });
 
-  it('reads a stream again only if it has not followed it', async () => {
+  it('does not read a stream again while it follows it', async () => {
     const log = logOf(numbers(50), 3);
     const directory = temporaryDirectory();
     await foldAll(log, directory, projections, 7);
@@ -69,7 +69,7 @@ describe('A projection', () => {
     expect(contents(once, derived)).toEqual(contents(often, derived));
   });
 
-  it('joins others that are further on, and folds only what it has not folded yet', async () => {
+  it('that is new catches up with the others, which fold nothing twice', async () => {
     const [apart, together] = [temporaryDirectory(), temporaryDirectory()];
     await foldAll(logOf(numbers(6)), apart, [totals]);
     const log = logOf(numbers(9));

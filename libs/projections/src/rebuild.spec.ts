@@ -61,7 +61,7 @@ describe('A log that was restored', () => {
 });
 
 describe('A rebuild', () => {
-  it('gives what folding along gave, for any history, any batches and any stops between', async () => {
+  it('gives the same rows as live folding, for any history, batch sizes and restarts', async () => {
     const projections = [totals, ledger, grandTotals];
     const history = fc.array(fc.record({ stream: fc.nat(4), amount: fc.integer({ min: 0, max: 99 }) }), {
       maxLength: 40,

@@ -7,7 +7,7 @@ import { removeTemporaryDirectories, start, temporaryDirectory } from './testing
 
 afterAll(removeTemporaryDirectories);
 
-it('A reader whose first query comes while a rebuilt file is taken over gets the rows of the file before', async () => {
+it('A reader’s first query during the switch to a rebuilt file gets the rows of the old file', async () => {
   const [feed, directory] = [logOf(numbers(10)), temporaryDirectory()];
   const before = start(feed, directory, [ledger]);
   await before.until(({ projections }) => projections[0]!.position === 10n);

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Rest } from './rest';
 
-describe('The rest at the end of the log', () => {
+describe('The projector’s pause at the end of the log', () => {
   const which = (rest: Rest, events = 10) =>
     Promise.race([rest.take(0, events).then(() => 'ended'), sleep(50).then(() => 'goes on')]);
 
-  it('goes on while many events arrive and nobody waits for them', async () => {
+  it('continues while many events arrive and no reader waits', async () => {
     await expect(which(new Rest())).resolves.toBe('goes on');
   });
 

@@ -30,7 +30,7 @@ describe('A read model that has stopped', () => {
       await expect(readAfterStart(log, directory, superstitious)).rejects.toBeInstanceOf(ProjectionFaulted);
   });
 
-  it('shows its last good state if it was complete, also when it gets a little further after a start', async () => {
+  it('shows its last good state after a restart, if it had been complete', async () => {
     const [log, directory] = [logOf([1, 2], 1), temporaryDirectory()];
     await foldAll(log, directory, [superstitious]);
     for (const amount of [3, 13]) log.count(counter('c0'), amount);

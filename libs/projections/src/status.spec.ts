@@ -28,13 +28,13 @@ function report(to: ProjectionStatus, directory: bigint, accounts: bigint, state
 }
 
 describe('Waiting for a projection', () => {
-  it('ends at once where it has been already', async () => {
+  it('ends at once if it has reached the position', async () => {
     const known = status();
     report(known, 7n, 7n);
     await expect(known.waitFor(names, 7n, 0)).resolves.toBeUndefined();
   });
 
-  it('ends when the last of those asked for arrives', async () => {
+  it('ends when all the named projections have reached the position', async () => {
     const known = status();
     let arrived = false;
     const waiting = known.waitFor(names, 7n, 10_000).then(() => (arrived = true));
@@ -46,7 +46,7 @@ describe('Waiting for a projection', () => {
     expect(arrived).toBe(true);
   });
 
-  it('asks the projections to go on, and again after a report without the event', async () => {
+  it('wakes the projections, and again after each report that is still behind', async () => {
     const goOn = jest.fn();
     const known = status(goOn);
     const waiting = known.waitFor(['directory'], 7n, 10_000);
@@ -79,7 +79,7 @@ describe('Waiting for a projection', () => {
     await expect(waiting).rejects.toThrow(new ProjectionFaulted('accounts', 'broken'));
   });
 
-  it('is not held up by a fault behind the position', async () => {
+  it('succeeds if the projection stopped only after the position', async () => {
     const known = status();
     report(known, 8n, 8n, 'stopped');
     await expect(known.waitFor(names, 7n, 0)).resolves.toBeUndefined();

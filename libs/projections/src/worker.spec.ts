@@ -52,7 +52,7 @@ describe('The projections in their thread', () => {
     expect(contents(directory, totals)['documents']).toMatchObject([{ sum: 15 }]);
   });
 
-  it('make a file again in which a reader found damage, say so meanwhile, and go back behind nothing', async () => {
+  it('rebuild a file that a reader found damaged, report that meanwhile, and never serve older data', async () => {
     const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
     const { status, stop } = await start(log, directory);
@@ -93,7 +93,7 @@ describe('The projections in their thread', () => {
     await Promise.all([database.destroy(), stop(), feed.close(), store.close()]);
   });
 
-  it('let nobody wait on once they are stopped', async () => {
+  it('reject waiting readers when they are stopped', async () => {
     const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
     await (await openSqliteEventStore({ directory: log, clock: 'controlled' })).close();
     const { status, stop } = await start(log, directory);

@@ -18,7 +18,7 @@ describe('A day that somebody writes', () => {
     expect(writtenDay(text)).toEqual({ day: '2027-03-09' });
   });
 
-  it('shows whether days or months come first, or can be two days', () => {
+  it('gives the date order if it is clear, and both readings if it is not', () => {
     expect(writtenDay('29/03/2027')).toEqual({ day: '2027-03-29', order: 'DAY_FIRST' });
     expect(writtenDay('3/29/27 6:15 PM')).toEqual({ monthFirst: '2027-03-29', order: 'MONTH_FIRST' });
     expect(writtenDay('09/03/2027')).toEqual({ day: '2027-03-09', monthFirst: '2027-09-03' });

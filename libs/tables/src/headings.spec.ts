@@ -16,16 +16,16 @@ describe('The headings of a list', () => {
     });
   });
 
-  it('may say more: the longest known name counts, and one that is exactly so comes first', () => {
+  it('match longer headings by the longest known name, and prefer an exact match', () => {
     const rows = [['Name of owner', 'Village name', 'Name', 'Phone 1', 'Phone 2']];
     expect(findTable(rows, headings)?.columns).toEqual({ owner: [0], name: [2, 1], phone: [3, 4] });
   });
 
-  it('are two at least: one word may stand in any title', () => {
+  it('need at least two known names, since one word may be part of a title', () => {
     expect(findTable([['Name'], ['Élan']], headings)).toBeUndefined();
   });
 
-  it('may come again on every page, and totals stand below', () => {
+  it('may be repeated on every page, and rows with totals are set apart', () => {
     const heading = ['Name', 'Phone'];
     const rows = [heading, ['Total Repairs', 'Ada'], heading, ['Grand total', '2'], ['Somme', 2], ['Summit', '3']];
     const table = findTable(rows, headings)!;

@@ -24,7 +24,7 @@ describe('A list that somebody brings', () => {
     expect(await rowsIn(bytes)).toEqual(rows);
   });
 
-  it('keeps the signs that only windows-1252 has', async () => {
+  it('in windows-1252 keeps the euro sign and curly quotes', async () => {
     expect(await rowsIn(Uint8Array.from([0x80, 0x3b, 0x93, 0x41, 0x94]))).toEqual([['€', '“A”']]);
   });
 
@@ -71,7 +71,7 @@ describe('A list that somebody brings', () => {
     ]);
   });
 
-  it('may say its separator, and keep figures as text', async () => {
+  it('may name its separator with "sep=", and mark figures as text', async () => {
     expect(await rowsIn('sep=,\nx,="0911"\ny,\'0922')).toEqual([
       ['x', '0911'],
       ['y', '0922'],
@@ -80,7 +80,7 @@ describe('A list that somebody brings', () => {
 });
 
 describe('A workbook', () => {
-  it('gives days and numbers as it keeps them, and names the sheets that were not read', async () => {
+  it('gives dates and numbers by their stored values, and names the sheets that were not read', async () => {
     const cells = '<c r="A2" t="inlineStr"><is><t> Élan </t></is></c><c r="B2" s="1"><v>46054</v></c>';
     const sheet = `<row r="2">${cells}<c r="C2"><v>140.03000000000003</v></c><c r="D2" s="1"><v>46054.75</v></c></row>`;
     const { rows, otherSheets } = await readTable(workbook([sheet, '<row r="1"><c r="A1"><v>1</v></c></row>']));
@@ -91,7 +91,7 @@ describe('A workbook', () => {
     expect(otherSheets).toEqual(['Sheet 2']);
   });
 
-  it('has a text with the rows of all its sheets, whose figures can be read in one way alone', async () => {
+  it('is converted to text with the rows of all sheets, and with unambiguous figures', async () => {
     const sheets = [12.125, -1250].map(
       (value) => `<row r="1"><c r="A1"><v>${value}</v></c><c r="B1"><v>1</v></c></row>`,
     );
@@ -130,7 +130,7 @@ describe('A workbook', () => {
     expect(await readTable(packed)).toEqual({ rows: [[7]], otherSheets: [], hidden: [] });
   });
 
-  it('is read without what it hides, which is named, and with days that count from 1904', async () => {
+  it('is read without hidden sheets and rows, which are reported, and with the 1904 date system', async () => {
     const row = (at: number, more = '') => `<row r="${at}"${more}><c r="A${at}" s="1"><v>${at}</v></c></row>`;
     const sheets = '<sheet name="Old" state="hidden" r:id="r1"/><sheet name="New" r:id="r2"/>';
     const book = `<workbook xmlns:r="${office}"><workbookPr date1904="true"/><sheets>${sheets}</sheets></workbook>`;
@@ -160,7 +160,7 @@ describe('A workbook', () => {
   });
 });
 
-it('Longer lists than are read are refused', async () => {
+it('readTable refuses more than 50,000 rows or 20 MB', async () => {
   await expect(readTable('a,b\n'.repeat(50_001))).rejects.toMatchObject({ reason: 'TOO_MANY_ROWS' });
   await expect(readTable('a  b\n'.repeat(200_000))).rejects.toMatchObject({ reason: 'TOO_MANY_ROWS' });
   await expect(readTable(new Uint8Array(20 * 2 ** 20 + 1))).rejects.toMatchObject({ reason: 'TOO_LARGE' });

@@ -36,9 +36,12 @@ describe('A figure that somebody types', () => {
     ['qaa', 'ETB', 2, '3,400', ['3400', '3.4']],
     ['fr', 'TND', 3, '74.500', ['74500', '74.5']],
     ['es', 'kg', 3, '3,400', ['3400', '3.4']],
-  ] as const)('is asked where it can be two: %s, %s with %d decimals, %j', (language, of, decimals, text, either) => {
-    expect(read(language, of, decimals, text)).toEqual({ either });
-  });
+  ] as const)(
+    'gives both readings if it is ambiguous: %s, %s with %d decimals, %j',
+    (language, of, decimals, text, either) => {
+      expect(read(language, of, decimals, text)).toEqual({ either });
+    },
+  );
 
   it.each([
     ['GHS', 2, '5 dollars', { wrong: 'NOT_A_FIGURE' }],
@@ -53,7 +56,7 @@ describe('A figure that somebody types', () => {
     expect(read('en', of, decimals, text)).toEqual(refusal);
   });
 
-  it('is never read as another one, however its groups and decimals are marked', () => {
+  it('is never misread, whichever group and decimal marks it uses', () => {
     const marks = fc.constantFrom(...(['.,', ',.', ' ,', ' .', "'.", '\u202f,'] as const));
     const language = fc.constantFrom<Language>('en', 'fr', 'es', undefined);
     const figure = fc.tuple(fc.integer({ min: 0, max: 1e9 }), fc.integer({ min: 0, max: 99 }));

@@ -38,7 +38,7 @@ describe('The command line as a client of the server', () => {
   const done = { consistencyToken: 'seen-1', userErrors: [] };
   const refused = { consistencyToken: null, userErrors: [{ code: 'NO_MANDATE', message: 'Ask.', path: null }] };
 
-  it('names the input after the verb, and lets the next query wait for what was written', async () => {
+  it('derives the input type from the mutation’s name, and sends the consistency token with the next query', async () => {
     answers.push({ data: { registerDemand: { ...done, demand: { id: 'd' } } } }, { data: { now: 1 } });
     const payload = await client.mutate<{ demand: { id: string } }>('registerDemand', { kg: 1 }, 'demand { id }');
     expect(payload.demand.id).toBe('d');

@@ -18,7 +18,7 @@ describe('schema.graphql', () => {
   const print = `require('./dist/apps/api/src/schema/schema.js').schemaText().then((text) => process.stdout.write(text))`;
   const actual = execFileSync(process.execPath, ['-e', print], { encoding: 'utf8', maxBuffer: 10_000_000 });
 
-  it('is what the code says; `npm run generated` writes it', () => {
+  it('matches the schema of the code (if it does not: npm run generated)', () => {
     expect(actual).toBe(committed());
   });
 

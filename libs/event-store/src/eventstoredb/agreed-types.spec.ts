@@ -30,14 +30,14 @@ async function open(stream: Stream, patience: number): Promise<AgreedTypes> {
   return types;
 }
 
-it('event types that the first server on a log reads are written at once', async () => {
+it('the first server on a log writes its event types without waiting for others', async () => {
   const stream = new Stream();
   const types = await open(stream, 60_000);
   await types.require([eventOf('Old')]);
   expect(stream.records).toHaveLength(1);
 });
 
-it('new event types of two servers at once are agreed one after the other', async () => {
+it('two servers that propose new event types at once both get them agreed', async () => {
   const stream = new Stream();
   const servers = [await open(stream, 20), await open(stream, 20)];
   await Promise.all([servers[0]!.require([eventOf('New')]), servers[1]!.require([eventOf('Newer')])]);
@@ -45,7 +45,7 @@ it('new event types of two servers at once are agreed one after the other', asyn
   expect(agreed.sort()).toEqual(['New.v1', 'Newer.v1', 'Old.v1']);
 });
 
-it('a server that can’t read an event type prevents that it is written, and no others', async () => {
+it('a server that can’t read an event type blocks writing that type, and no other', async () => {
   const stream = new Stream(['New.v1']);
   const types = await open(stream, 60_000);
   await expect(types.require([eventOf('New')])).rejects.toThrow(NotReadableYet);

@@ -1,6 +1,6 @@
 import { clockAhead } from './clock-ahead';
 
-it('an old time of a server that was busy is measured again', async () => {
+it('clockAhead measures again if a busy server answered with an old time', async () => {
   const answers = [Date.now() - 30_000];
   expect(await clockAhead({ time: () => Promise.resolve(answers.pop() ?? Date.now()) })).toBe(0);
 });

@@ -45,7 +45,7 @@ test.each([
   'esdb://ad:sec/ret@h?tls=true',
   'esdb://a:s?ecret@h',
   'esdb:/a:secret@h',
-])('nobody reads the password of %s', (url) => {
+])('the password is hidden in messages about %s', (url) => {
   expect(redactUrl(url)).toMatch(/^esdb:\/+\*\*\*@h/);
   expect(new InvalidEventStoreUrl(url, 'so')).toMatchObject({
     message: expect.not.stringContaining('sec') as string,

@@ -43,8 +43,8 @@ async function insist<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   }
 }
 
-describe('the search for the end of our part of a log', () => {
-  it('finds the last event of ours, whatever stands around it, whatever fails, and whatever is known already', async () => {
+describe('The search for our last event in a shared EventStoreDB', () => {
+  it('finds it among any foreign events, despite failed reads, from any checkpoint', async () => {
     const streams = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 400 })), { maxLength: 12 });
     await fc.assert(
       fc.asyncProperty(
@@ -68,21 +68,21 @@ describe('the search for the end of our part of a log', () => {
     );
   });
 
-  it('goes on where it was when a read failed', async () => {
+  it('continues where it was after a failed read', async () => {
     const log = new FakeLog([ours, ...Array<string>(50_000).fill(theirs)], (read) => read % 20 === 19 && read < 400);
     const search = log.searchFor();
     expect(await insist(() => search.read())).toMatchObject({ ours: 1n });
     expect(log.reads).toBeLessThan(260);
   });
 
-  it('looks no further back than the copy has come', async () => {
+  it('reads back no further than the local copy’s checkpoint', async () => {
     const log = new FakeLog([ours, ...Array<string>(50_000).fill(theirs)]);
     const search = log.searchFor({ head: 1n, checkpoint: { commit: 49_990n, prepare: 49_990n } });
     expect(await search.read()).toEqual({ all: 50_001n, ours: 1n });
     expect(log.reads).toBe(3); // of 1, 4 and 16 events
   });
 
-  it('answers each with what was there when it was asked, and those who wait together with one search', async () => {
+  it('serves concurrent callers with one search, and never gives a result from before the call', async () => {
     const log = new FakeLog([ours]);
     const search = log.searchFor();
     const early = search.read();

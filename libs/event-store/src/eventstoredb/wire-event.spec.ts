@@ -80,7 +80,7 @@ test('correlation and causation go by the names that the server and its tools kn
   expect(toWire(leafBody(event({}))).metadata).toMatchObject({ $correlationId: 'request-1', $causationId: 'cause-1' });
 });
 
-test('the id on the wire is the same exactly where the bytes are', () => {
+test('the id that is sent to the server depends only on the event’s bytes', () => {
   const body = leafBody(event({ note: 'a' }));
   expect(toWire(body).id).toBe(toWire(body).id);
   const salted = event({ note: 'a' });

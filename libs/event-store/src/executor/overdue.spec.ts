@@ -77,7 +77,7 @@ describe('a deadline that passed while no server ran', () => {
     once(await events('SackSold'));
   });
 
-  it('is taken up by the next process where one dies in between', async () => {
+  it('is completed by the next process if the first one dies between appends', async () => {
     const { node, events } = await afterAnOutage();
     let appends = 0;
     const dying = node(() => {
@@ -102,7 +102,7 @@ describe('a deadline that passed while no server ran', () => {
     once(await events('SackSold'));
   });
 
-  it('goes first by itself where it and the command together are too large', async () => {
+  it('is appended separately if it does not fit into one append with the command', async () => {
     const { node, events } = await afterAnOutage(['sack0', 'sack1']);
     const executor = node(({ events: appended }) => {
       if (appended.length > 2) throw new AppendTooLarge('An append', 3, 2);

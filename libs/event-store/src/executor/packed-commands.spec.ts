@@ -23,7 +23,7 @@ const commands = (count: number, at: (index: number) => number): [CommandId, Dat
   ]);
 
 describe('packed commands', () => {
-  it('are those that were packed, in however many parts, and no others', () => {
+  it('are all found again after packing in several parts, and unknown ones are not', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 40 }), { maxLength: 5 }), (parts) => {
         const total = parts.reduce((sum, part) => sum + part, 0);
@@ -41,7 +41,7 @@ describe('packed commands', () => {
     );
   });
 
-  it('know the last event of each command', () => {
+  it('keep the latest revision of each command', () => {
     const once = PackedCommands.none.withLater(new Map(commands(3, () => 0)));
     const [[id, command]] = commands(1, () => 0) as [[CommandId, DatedCommand]];
     expect(once.withLater(new Map([[id, { ...command, revision: 9 }]])).get(id)?.revision).toBe(9);
@@ -76,7 +76,7 @@ describe('packed commands', () => {
   });
 });
 
-it('a memory remembers at least the last 10,000 commands and those of the last 90 days, and packs most of them', () => {
+it('CommandMemory keeps at least the last 10,000 commands and those of the last 90 days, in less than 1 MB', () => {
   const memory = new CommandMemory();
   const hourly = (index: number) => later(start, index * 3_600_000);
   for (let index = 0; index < 12_500; index++) {

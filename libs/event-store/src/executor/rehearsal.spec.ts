@@ -25,8 +25,8 @@ const request = (type: string, idempotencyKey: string, data: object) => ({
 });
 const coin = (key: string) => request('AddCoin', key, { jar: 'a', value: 1 });
 
-describe('A rehearsal', () => {
-  it('decides each command on what those before it would have done, and leaves nothing', async () => {
+describe('A rehearsal (dry run) of commands', () => {
+  it('decides each command on the results of the earlier ones, and writes nothing', async () => {
     const { executor, sealed, before, head } = await openVillage();
     const { execute } = executor.rehearsal();
     const answers = [await execute(coin('a')), await execute(coin('b')), await execute(coin('c'))];
@@ -35,13 +35,13 @@ describe('A rehearsal', () => {
     expect((await executor.load(jarStream('a'))).state).toMatchObject({ coins: 0 });
   });
 
-  it('sees what another stream would have become', async () => {
+  it('uses the rehearsed state of other streams in its lookups', async () => {
     const { execute } = (await openVillage()).executor.rehearsal();
     await execute(request('NameShelf', 'n', { keeper: 'baraka' }));
     expect((await execute(coin('a'))).refusal?.code).toBe('NOT_THE_KEEPER');
   });
 
-  it('gives the ids that the commands will have, and knows those that were done before', async () => {
+  it('gives the real command ids, and recognises commands that were already executed', async () => {
     const { executor } = await openVillage(1);
     const done = await executor.execute(coin('a'));
     const again = await executor.rehearsal().execute(coin('a'));

@@ -136,7 +136,7 @@ describe('a stream with a snapshot', () => {
     }).then((count) => expect(count).toBeLessThan(4));
   });
 
-  it('is what policies and timers load, and one is kept when they were the first to read so much', async () => {
+  it('gets one also when it is only loaded, and the next load uses it', async () => {
     const { open, foldedBy } = hill();
     await storeMany(open(), 10);
     const { snapshots, revision } = snapshotsInMemory();
@@ -147,7 +147,7 @@ describe('a stream with a snapshot', () => {
     expect(await foldedBy(() => open(snapshots).load(stream, 9))).toBe(0);
   });
 
-  it('gets one when enough has happened since the last, not for each command', async () => {
+  it('gets a new one after a set number of events, not after each command', async () => {
     const { open } = hill({ every: 4 });
     const { snapshots, revision } = snapshotsInMemory();
     const executor = open(snapshots);
@@ -160,7 +160,7 @@ describe('a stream with a snapshot', () => {
     expect(seen).toEqual([none, none, none, 3, 3, 3, 3, 7, 7]);
   });
 
-  it('keeps names as sealed as the log does', async () => {
+  it('keeps personal fields encrypted in the snapshot', async () => {
     const { open, store: log } = hill();
     const { snapshots, texts } = snapshotsInMemory();
     await storeMany(open(snapshots), 4);

@@ -20,7 +20,7 @@ describe('A cache of a million bytes', () => {
   }
   const keptOf = (all: readonly StreamId[]): StreamId[] => all.filter((stream) => cache.get(stream));
 
-  it('spends a tenth on streams that are used once, and keeps the latest of them', () => {
+  it('uses at most a tenth of its size for streams that are read once, and keeps the latest of them', () => {
     use(streams(5_000), 1_000);
     expect(keptOf(streams(5_000))).toEqual(streams(5_000).slice(-100));
   });

@@ -4,7 +4,7 @@ import { jarStream } from './jar.fixture';
 import { coin, flaky, openVillageLog } from './village.fixture';
 
 describe('when the store fails', () => {
-  it('a lost acknowledgement is asked for again, and the events are there once', async () => {
+  it('an append is repeated after a lost acknowledgement, and its events are stored once', async () => {
     const { store, node, events } = openVillageLog();
     let lost = 2;
     const executor = node(

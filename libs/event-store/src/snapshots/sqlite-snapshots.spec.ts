@@ -124,7 +124,7 @@ test('commands work without snapshots if the file can’t be created', () => {
   expect(existsSync(path)).toBe(true);
 });
 
-test('after it was closed nothing is kept and nothing fails', () => {
+test('a closed snapshot store ignores writes and reads without an error', () => {
   const snapshots = open();
   snapshots.close();
   snapshots.write(hill, snapshot(3));
@@ -156,7 +156,7 @@ describe('a reader beside the writer', () => {
     expect(faults).toHaveLength(1);
   });
 
-  test('does without where there is no file, and makes none', () => {
+  test('finds no snapshot if there is no file, and does not create one', () => {
     expect(reader().read(hill)).toBeUndefined();
     expect(existsSync(path)).toBe(false);
     expect(faults).toHaveLength(1);

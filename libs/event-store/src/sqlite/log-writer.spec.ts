@@ -79,7 +79,7 @@ test('when the disk is full the group is not written at all, and the next one is
   expect(kept).toEqual(anew);
 });
 
-test('when the commit itself fails, what follows counts on from what is on disk', () => {
+test('after a failed commit, the next append continues with the revision and position on disk', () => {
   // A constraint that SQLite looks at only when it commits.
   db.pragma('foreign_keys = ON');
   db.exec('CREATE TABLE broken (of INTEGER REFERENCES events (position) DEFERRABLE INITIALLY DEFERRED)');

@@ -42,7 +42,7 @@ it('The bill for the use of an asset names the booking', async () => {
 });
 
 describe('A member’s statement', () => {
-  it('says what happened in a treasurer’s words, with the balance after each line', async () => {
+  it('lists charges, payments and reversals, with the balance after each line', async () => {
     const story = charged();
     const paid = idIn(story.pay(first, 9_600_00), 'itemId');
     story.pay(first, 100_00, { direction: 'OUT' });
@@ -117,7 +117,7 @@ describe('A debt', () => {
     ]);
   });
 
-  it('is less once it was corrected, and what is owed to a party is in its favour', async () => {
+  it('is offset by a credit, and the rest of the credit is in the party’s favour', async () => {
     const story = charged();
     story.does(
       PostObligation,
@@ -157,8 +157,8 @@ it('A debt in another book is kept apart', async () => {
   expect(await inBooks({ book: null })).toEqual([[null, 9_500]]);
 });
 
-describe('An entered item', () => {
-  it('waits for a second person, and names both in the end', async () => {
+describe('An entered payment', () => {
+  it('waits for a second person, and then records who entered and who decided it', async () => {
     const story = charged();
     const [obligationId] = Object.keys(story.openOn(second));
     const entered = story.enter(second, 5_00, { obligationId: obligationId! });
@@ -199,7 +199,7 @@ describe('The books of an association', () => {
     lookAt(story, ({ accounts }) => question(accounts));
   const february = january(31, '21:00');
 
-  it('balance at any date, and say what it has and whose that is', async () => {
+  it('give a balanced balance sheet for any date', async () => {
     const sheet = async (until: Instant) =>
       balanceSheetOf(await read((accounts) => accounts.balances(testAssociation, { until })), 'ETB');
     const nothing = etb(0);
@@ -230,7 +230,7 @@ describe('The books of an association', () => {
     expect(await inPeriod(tomorrow(20), february)).toEqual([{ ...of, income: etb(0), costs: etb(300) }]);
   });
 
-  it('know what was open at a past date, by what was due first', async () => {
+  it('list the items that were open on a past date, in the order of their due dates', async () => {
     const openAt = async (asOf: Instant) =>
       (await read((accounts) => accounts.openItems(testAssociation, asOf, 10))).map((item) => [
         item.partyId,
@@ -252,7 +252,7 @@ describe('The books of an association', () => {
   });
 });
 
-it('Nothing is open of a write-off once what it gave up is not owed any more', async () => {
+it('A write-off leaves no open item if the debt is cancelled afterwards', async () => {
   const story = charged().wait(31);
   const charge = story.account(first).items.first()!;
   story.writeOff(first, charge.itemId);

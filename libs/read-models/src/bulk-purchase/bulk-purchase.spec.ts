@@ -24,8 +24,8 @@ function demanded(earlier?: PurchaseStory): PurchaseStory {
   return story;
 }
 
-describe('The action board', () => {
-  it('shows what is intended, and that it counts for nothing towards the threshold', async () => {
+describe('The list of purchases', () => {
+  it('shows demands, and does not count them towards the threshold', async () => {
     const story = demanded();
     expect(await lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(testAssociation, story.id))).toMatchObject({
       kind: 'bulkPurchase',
@@ -104,7 +104,7 @@ describe('A purchase in full', () => {
     expect(action!.phase).toBe('SETTLING');
   });
 
-  it('holds nothing of any one member', async () => {
+  it('contains no member’s id', async () => {
     const story = demanded().charge();
     const listed = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.actions(testAssociation, { first: 1 }));
     const seen = JSON.stringify([await inFull(story), listed]);

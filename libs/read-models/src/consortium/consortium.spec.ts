@@ -73,7 +73,7 @@ describe('A consortium', () => {
     expect(waiting.entries).toMatchObject([{ kind: 'VOTE_COUNT' }]);
   });
 
-  it('shows the vote on a candidate as over once its count is confirmed, and the result with that of the others', async () => {
+  it('closes the vote on a candidate when its count is confirmed, and shows results only when all are counted', async () => {
     const story = new ConsortiumStory().knows(treasurer).knows(secondTreasurer);
     story.grant(secondTreasurer, 'COORDINATOR');
     const stands = (personId: PersonId) => ({ subject: 'ELECT', personId, office: 'CHAIR' }) as const;
@@ -104,7 +104,7 @@ describe('A consortium', () => {
     expect(await isCalledAgain()).toBe(false);
   });
 
-  it('tells who votes for whom before a meeting begins, and no more once that is taken back', async () => {
+  it('lists the proxies of a meeting before it begins, and drops a withdrawn one', async () => {
     const story = new ConsortiumStory();
     const meetingId = idIn(story.calls([{ subject: 'DISSOLVE' }]), 'meetingId');
     const proxies = async () =>

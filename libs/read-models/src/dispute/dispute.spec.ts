@@ -64,7 +64,7 @@ describe('A dispute', () => {
     });
   });
 
-  it('leaves nothing to decide on once it is over', async () => {
+  it('has no open proposal once it is over', async () => {
     const { story, disputes, opened } = disputed();
     disputes.proposes(opened, { excused: true });
     const open = () =>

@@ -52,7 +52,7 @@ describe('The facts', () => {
 describe('The figures', () => {
   const story = settled();
 
-  it('show who took part, and how far', async () => {
+  it('give the participation funnel of the association and of one member', async () => {
     await lookAt(story, async ({ indicators }) => {
       const { figure, sequence, asOf } = await indicators.participation(testAssociation);
       expect(figure.funnel).toMatchObject({
@@ -121,7 +121,7 @@ describe('The figures', () => {
     });
   });
 
-  it('tell the rate among those who were members long enough', async () => {
+  it('give the participation rate among those who were members long enough', async () => {
     const period = { from: instant('2026-01-01'), until: later(instant('2026-01-01'), days(90)) };
     const { figure } = await lookAt(story, ({ indicators }) => indicators.participationRate(testAssociation, period));
     expect(figure).toMatchObject({ k: 2, n: 3 });
@@ -147,7 +147,7 @@ describe('The figures', () => {
 });
 
 describe('The figures of a shared asset', () => {
-  it('are what its facts give, every booking by itself', async () => {
+  it('equal a direct fold of its facts, with each booking as a part of its own', async () => {
     const story = assetLife(new Story({ rules }).world);
     await lookAt(story, async ({ indicators }) => {
       const entries = await factsIn(indicators, { action: story.id });

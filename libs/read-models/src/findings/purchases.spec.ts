@@ -167,7 +167,7 @@ describe('A limited permit', () => {
   });
 });
 
-it('A note stays with a finding that grows, and the finding waits for an answer again', async () => {
+it('A finding keeps its note when a further purchase joins it, and needs an answer again', async () => {
   const story = new Story(withLimit);
   for (const _ of [1, 2]) awarded(story);
   const { id } = (await foundBy('SPLIT_PURCHASES', story))[0]!;

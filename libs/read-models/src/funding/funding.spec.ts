@@ -19,7 +19,7 @@ const opened = () => new AssetStory().opensFunding(900, closesAt);
 const shownOf = (story: AssetStory) => lookAt(story, ({ fundings }) => fundings.of(testAssociation, story.id));
 
 describe('The funding of a joint action', () => {
-  it('says what a grant bore also where nothing of it goes back', async () => {
+  it('shows how much of a grant was used, also if nothing is refunded', async () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     story.spends(2_100);
     story.ends();
@@ -71,7 +71,7 @@ describe('The funding of a joint action', () => {
     ]);
   });
 
-  it('is given back where nothing comes of it, less what each bears', async () => {
+  it('shows each refund and each part of the loss when it is cancelled', async () => {
     const story = opened();
     for (const member of [1, 2]) story.pledges(member, 300);
     story.grants(300);

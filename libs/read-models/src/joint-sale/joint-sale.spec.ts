@@ -17,7 +17,7 @@ describe('A joint sale', () => {
     ]);
   });
 
-  it('tells what offers come to, and where each lot came from', async () => {
+  it('shows the value of each offer, and the deliveries and plots of each lot', async () => {
     const story = new SaleStory().contracts(500, 300);
     const deliveries = [story.delivers(1, 480, { plots: ['B7'] }), story.delivers(2, 300)];
     const dissolved = { lotId: story.sends(deliveries[0]!), reference: 'Waybill 18', deliveries: [] };
@@ -37,7 +37,7 @@ describe('A joint sale', () => {
     ]);
   });
 
-  it('explains each member’s part, and asks a verifier whether the gain is right', async () => {
+  it('shows each member’s part, and opens a proposal to verify the gain', async () => {
     const story = new SaleStory({ terms: { advance: '0.5' } }).contracts(500, 300);
     story.judges(story.sends(story.delivers(1, 480)), 480);
     story.buyerPays().ends().shares();

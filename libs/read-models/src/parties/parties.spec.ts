@@ -70,7 +70,7 @@ describe('The directory', () => {
     expect(association!.grants).toEqual(officers.map(([personId, role]) => ({ personId, role })));
   });
 
-  it('keeps names sealed, with the place they were sealed into', async () => {
+  it('stores names encrypted, with the event that they were encrypted for', async () => {
     const { story, hawi, adama } = registered();
     await lookAt(story, async ({ directory }) => {
       const [enterprise] = await directory.enterprisesById(testAssociation, [tolosa]);
@@ -163,7 +163,7 @@ describe('In the directory', () => {
     expect(supplier).toMatchObject({ name: null, id: adama });
   });
 
-  it('roles, stages, mandates and suppliers are as they stand now', async () => {
+  it('roles, stages, mandates and suppliers show their latest state', async () => {
     const { story, hawi, mandateId, adama } = registered();
     story.does(GrantRole, { personId: hawi, role: 'INSPECTOR' });
     story.does(ConfirmRole, { personId: hawi, role: 'INSPECTOR', identity }, treasurer);

@@ -42,7 +42,7 @@ import { lookAt } from '../testing/look-at';
 
 const page = { first: 10 };
 
-it('What waits in a purchase lapses when that is called off, and hides nothing that comes later', async () => {
+it('The open proposals of a purchase lapse when it is cancelled', async () => {
   const story = new PurchaseStory().close();
   const schedule = [{ from: '0', unitPrice: story.price('100') }];
   const baseline = { basis: 'STANDALONE' as const, schedule, source: 'Price list', quotedAt: morning, evidence: paper };
@@ -72,7 +72,7 @@ it('A changed proposal gets a new id, so that nobody approves a price that they 
   expect(await lookAt(story, ({ proposals }) => proposals.byIds(testAssociation, [now!.id]))).toEqual([now]);
 });
 
-it('A payment says which way the money goes: nobody confirms one for the other', async () => {
+it('The proposal of a payment shows if the money goes out', async () => {
   const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
   story.pay(memberId(1), 9_600_00);
   story.enter(memberId(1), 100_00, { direction: 'OUT' });
@@ -99,7 +99,7 @@ it('A transfer says between which accounts the money moves, and its reversal mov
   ]);
 });
 
-it('An account to pay to that is proposed again waits once, and is settled with that', async () => {
+it('A payment account that is proposed again replaces the earlier proposal', async () => {
   const story = new AssetStory();
   const proposes = (number: string) =>
     idIn(story.does(ProposePaymentAccount, { provider: 'Bank', number, holder: 'REOP' }), 'paymentAccountId');
@@ -111,7 +111,7 @@ it('An account to pay to that is proposed again waits once, and is settled with 
   expect(await waiting()).toEqual([]);
 });
 
-it('What a run cost waits for nobody any more once it is corrected to what was estimated', async () => {
+it('The proposal for a run’s cost is closed if the cost is corrected to the estimate', async () => {
   const story = new AssetStory();
   const when = { joiningEndsAt: monday('12:00'), start: monday('14:00'), end: monday('18:00') };
   const terms = { title: 'Pressing day', capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(300) } as const;

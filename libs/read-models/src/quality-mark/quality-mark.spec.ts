@@ -33,7 +33,7 @@ describe('A quality mark', () => {
     });
   });
 
-  it('has nobody decide any more on what was taken back or found mended', async () => {
+  it('has no open proposal after an application is withdrawn or a later audit is passed', async () => {
     const story = new MarkStory().licenses(1);
     story.audits(1, 'LICENCE', false);
     story.audits(1, 'LICENCE', true);

@@ -103,7 +103,7 @@ describe('A booking', () => {
     });
   });
 
-  it('that was displaced says by what, and what to take instead', async () => {
+  it('that was displaced shows the cause and alternative slots', async () => {
     const { story, id } = booked();
     const down = { expectedEndAt: january(7, '10:00'), cause: 'BREAKDOWN' } as const;
     const causeId = idIn(story.does(commands.ReportDowntime, down, custodian), 'downtimeId');
@@ -116,7 +116,7 @@ describe('A booking', () => {
     expect(await bookingIn(story, instead)).toMatchObject({ status: 'CONFIRMED', insteadOf: id, displacement: null });
   });
 
-  it('that was displaced is found by the very command that displaced it', async () => {
+  it('that was displaced can be found by the id of the command that displaced it', async () => {
     const { story, id } = booked();
     const day = (number: number, member: number) =>
       story.book(member, january(number, '07:00'), january(number, '09:00'));
@@ -171,7 +171,7 @@ describe('A booking', () => {
 
   const missedAt = january(7, '07:30');
 
-  it('that nobody came for took its time until it was missed, and costs a fee', async () => {
+  it('that was missed blocks its time until the no-show is recorded, and shows the fee', async () => {
     const { story, id } = booked();
     story.at(missedAt);
     const fee = { cause: 'NO_SHOW', amount: etb(100), waivedAt: null };
@@ -190,7 +190,7 @@ describe('A booking', () => {
     });
   });
 
-  it('that was handed over in time after all takes its time again, and nothing says that it was missed', async () => {
+  it('whose hand-over is recorded late is no longer a no-show, and its fee is waived', async () => {
     const { story, id } = booked();
     const recordedAt = january(7, '18:00');
     story.at(recordedAt).handsOver(id, morning.start, { reading: '100' });
@@ -238,7 +238,7 @@ describe('Bookings', () => {
     onConflict: 'SKIP',
   } as const;
 
-  it('of a series are found with what they were asked for by', async () => {
+  it('of a series are found by its id, with its recurrence and the skipped slots', async () => {
     const story = new AssetStory();
     const taken = slot(13, '06:00', '07:00');
     story.book(2, taken.start, taken.end);
@@ -271,7 +271,7 @@ describe('Bookings', () => {
 });
 
 describe('The waitlist', () => {
-  it('gives each a place among those who wait for the same time, and lets the first move up', async () => {
+  it('numbers those who wait for the same time, and moves the first up when the slot is released', async () => {
     const story = new AssetStory({ members: 4 });
     const [wednesday, thursday] = [7, 8].map((day) => story.book(4, january(day, '07:00'), january(day, '10:00')));
     const waiting = (member: number, day: number, from: string, until: string) =>

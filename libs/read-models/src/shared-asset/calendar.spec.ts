@@ -74,7 +74,7 @@ describe('A calendar', () => {
     ]);
   });
 
-  it('has a downtime until it is expected to end, longer where it lasts, and as it was once it is over', async () => {
+  it('shows a downtime until its expected end, longer if it overruns, and until its real end afterwards', async () => {
     const story = new AssetStory().at(wednesday('07:00'));
     const why = { cause: 'BREAKDOWN', note: 'No power' } as const;
     const down = { ...why, expectedEndAt: wednesday('10:00') };
@@ -107,7 +107,7 @@ describe('A calendar', () => {
 });
 
 describe('Maintenance', () => {
-  it('that was cancelled takes no time; done early, it gives the rest back', async () => {
+  it('blocks no time if it is cancelled, and frees the rest if it is done early', async () => {
     const story = new AssetStory({ meterUnit: 'kg' });
     const [cancelled, early, before] = [7, 8, 12].map((day) => {
       const planned = { title: 'Oil change', ...on(day, '07:00', '09:00') };

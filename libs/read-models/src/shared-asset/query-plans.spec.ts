@@ -103,7 +103,7 @@ describe('With a hundred thousand bookings', () => {
     ).toEqual([]);
   });
 
-  it('a week long ago is found as it was: with an entry for each hour', async () => {
+  it('the calendar of a week long ago is complete', async () => {
     const [from, until] = [instant('2016-06-06'), instant('2016-06-13')];
     const found = await assets.calendar(testAssociation, filterPressId, { from, until }, week.from);
     expect(found).toHaveLength(7 * 24);

@@ -27,7 +27,7 @@ const shownOf = (story: AssetStory) =>
   }));
 
 describe('An asset', () => {
-  it('is shown with its rules and with where it stands', async () => {
+  it('is shown with its rules, phase, acquisition and meter', async () => {
     const story = new AssetStory({ meterUnit: 'kg' });
     expect((await shownOf(story)).asset).toMatchObject({
       id: story.id,
@@ -81,7 +81,7 @@ describe('An asset', () => {
 });
 
 describe('The records of an asset', () => {
-  it('are its tariffs in the order in which they come into force, one for a moment', async () => {
+  it('list its tariffs by start date, and a replaced one is left out', async () => {
     const story = new AssetStory();
     const from = (day: number) => {
       const terms = { basis: 'HOUR', member: price('90'), nonMember: price('90') } as const;
@@ -104,7 +104,7 @@ describe('The records of an asset', () => {
     ]);
   });
 
-  it('are damages and readings, the wrong ones with what corrected them', async () => {
+  it('list damages and meter readings, with their corrections', async () => {
     const story = new AssetStory({ meterUnit: 'kg' });
     story.does(commands.ReportDamage, { summary: 'Screw is bent' }, custodian);
     const readingId = idIn(story.does(commands.RecordMeterReading, { reading: '1400' }, custodian), 'readingId');
@@ -124,8 +124,8 @@ describe('The records of an asset', () => {
   });
 });
 
-describe('Who holds an asset', () => {
-  it('follows shares from hand to hand', async () => {
+describe('The shareholders of an asset', () => {
+  it('follow each issue and transfer of shares', async () => {
     const story = new AssetStory({ shareCapital: { shares: 100, capPercent: 60 } });
     story.does(commands.IssueShare, { enterpriseId: first, shares: 30 });
     for (const shares of [10, 20])

@@ -65,7 +65,7 @@ function weekOfUse(story = press()) {
 }
 
 describe('The statement of an asset', () => {
-  it('says how its time was used and whether use carried it', async () => {
+  it('gives its utilisation and cost recovery', async () => {
     const { story } = weekOfUse();
     costs(story.at(week[1]), true, 70, week[1]);
     const statement = await stated(story, ...week);
@@ -106,7 +106,7 @@ describe('The statement of an asset', () => {
     expect(statement).toMatchObject({ bookings: 3, uses: 2, runs: 0 });
   });
 
-  it('counts for each of two periods what lies in it, and for both together what they add up to', async () => {
+  it('splits hours and costs between two periods, so that they add up to the whole', async () => {
     const { story } = weekOfUse();
     const [first, second, both] = [
       await stated(story, week[0], january(13, '08:00')),
@@ -150,7 +150,7 @@ describe('The statement of an asset', () => {
     expect(await used(january(20, '00:00'), january(21, '00:00'), january(20, '06:00'))).toEqual(['6.000000', 1]);
   });
 
-  it('counts a joint run that took place as booked and used, with what it brought in and what it cost', async () => {
+  it('counts a completed joint run as used time, with its income and cost', async () => {
     const story = press();
     const slot = { start: january(15, '05:00'), end: january(15, '09:00'), joiningEndsAt: january(14, '12:00') };
     const terms = { capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(90) } as const;
@@ -224,7 +224,7 @@ describe('The statement of an asset', () => {
   it.each([
     ['23 hours on the Sunday that summer time begins', '2026-03-26', '2026-04-01', '23.000000'],
     ['25 hours on the Sunday that it ends', '2026-10-22', '2026-10-28', '25.000000'],
-  ])('counts %s', async (_, from, until, openHours) => {
+  ])('counts the open hours of %s', async (_, from, until, openHours) => {
     const openingHours = [{ weekday: 'SU', start: '00:00', end: '24:00' } as const];
     const story = press({ timeZone: 'Europe/Berlin', rules: { openingHours } });
     expect((await stated(story, instant(from), instant(until))).utilisation.openHours).toBe(openHours);

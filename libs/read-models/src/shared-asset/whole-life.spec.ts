@@ -15,7 +15,7 @@ describe('A history of an asset with every event type', () => {
     expect([...new Set(eventTypes)].sort()).toEqual(sharedAssetEvents.map(({ type }) => type).sort());
   });
 
-  it('is shown at each stage as the aggregate’s state has it', async () => {
+  it('gives read models that match the aggregate’s state after each step', async () => {
     const story = newPress();
     let compared = { bookings: 0, blocks: 0 };
     for (const chapter of chapters) {

@@ -98,7 +98,7 @@ describe('reading a price list', () => {
     ]);
   });
 
-  it('asks what a list does not say, and reads it with the answers', async () => {
+  it('asks for a missing decimal mark, price basis or tax rate, and uses the answers', async () => {
     const list = ['Name;Unit;Price', 'Oil;6 x 1 l;1,200'];
     const answers = { taxRate: '0.16', decimalMark: '.', pricePer: 'CASE' } as const;
     expect(await problems(list)).toEqual([['2', 'DECIMAL_MARK', '1,200']]);

@@ -1,7 +1,7 @@
 import type { RequestContext } from '../graphql/context';
 import { Mutations, type MutationHandler } from './mutations';
 
-it('The consistency token of a mutation covers its last command, whichever outcome it answers with', async () => {
+it('The consistency token of a mutation covers all its commands, also if it returns the result of an earlier one', async () => {
   let position = 0n;
   const bus = { execute: async () => ({ position: ++position, stream: 'person-reop.person_1', state: {} }) };
   const mutations = new Mutations(

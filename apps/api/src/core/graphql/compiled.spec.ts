@@ -83,7 +83,7 @@ describe('A compiled query', () => {
     }
   });
 
-  it('still fills in defaults', async () => {
+  it('uses the default value of a field that is left out', async () => {
     for (let round = 0; round < 12; round++)
       expect((await ask({ input: { size: 2 } })).json()).toEqual({ data: { product: 28 } });
   });

@@ -29,7 +29,7 @@ describe('the input of a mutation', () => {
     expect(domainData(SetBasket.input, { lines })).toEqual({ lines: read.map((quantity) => ({ quantity })) });
   });
 
-  it('loses the sender and null fields, and gets the domain’s values, also in lists', () => {
+  it('drops the idempotency key and null fields, and converts amounts and quantities, also in lists', () => {
     expect(domainData(RecordInvoice.input, invoice(birr('1250.50'), birr('3')))).toEqual({
       purchaseId: 'purchase_1',
       supplierId: 'supplier_1',
@@ -44,7 +44,7 @@ describe('the input of a mutation', () => {
     expect(domainData(RecordOffer.input, { tiers })).toEqual({ tiers: [{ from: '100.5', unitPrice: birr('84.5') }] });
   });
 
-  it('is the same for every way of writing a quantity', () => {
+  it('ignores leading and trailing zeros in a quantity', () => {
     const decimal = fc.tuple(fc.integer({ min: 0, max: 999_999 }), fc.integer({ min: 0, max: 999 }));
     fc.assert(
       fc.property(decimal, fc.nat(3), fc.nat(3), ([whole, fraction], zerosBefore, zerosAfter) => {
@@ -110,7 +110,7 @@ describe('the validation of a command', () => {
   });
 });
 
-it('A part without a name fails the build with its location', () => {
+it('inputType throws if a nested schema has no title, and names the field', () => {
   const { title: _, ...nameless } = moneySchema;
   const input = Type.Object({ prices: Type.Array(nameless) });
   expect(() => inputType(class {}, 'PayInput', input)).toThrow('PayInput.prices has no name');

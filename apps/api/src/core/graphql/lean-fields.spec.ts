@@ -31,8 +31,8 @@ class LeanResolver {
   }
 }
 
-describe('fields without code of their own', () => {
-  it('lose the resolver that code-first gave them, and those of another name keep it', async () => {
+describe('leanFields', () => {
+  it('removes the resolver of a field that only reads its own property, and keeps that of a renamed field', async () => {
     const builder = await NestFactory.createApplicationContext(GraphQLSchemaBuilderModule, { logger: false });
     const schema = leanFields(await builder.get(GraphQLSchemaFactory).create([LeanResolver]));
     const { plain, renamed } = (schema.getType('Lean') as GraphQLObjectType).getFields();
@@ -41,7 +41,7 @@ describe('fields without code of their own', () => {
     await builder.close();
   });
 
-  it('keep a resolver that we wrote', () => {
+  it('keeps a hand-written resolver', () => {
     const ours = () => 'ours';
     const query = new GraphQLObjectType({ name: 'Query', fields: { field: { type: GraphQLString, resolve: ours } } });
     leanFields(new GraphQLSchema({ query }));

@@ -27,7 +27,7 @@ describe('a query', () => {
     expect(await Promise.all(answers)).toEqual([6n, 7n]);
   });
 
-  it('of a page includes what others recorded before the page was opened', async () => {
+  it('from a page waits until the read model has every event from before the page was opened', async () => {
     reach(7n);
     const page = asks(false, 8n);
     setTimeout(() => reach(8n), 20);

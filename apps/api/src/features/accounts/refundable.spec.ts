@@ -21,7 +21,7 @@ async function refundsAfter(...charged: readonly number[]): Promise<number> {
   return (await refundable(testAssociation, open, models as unknown as ReadModels)).length;
 }
 
-it('Money is not paid back between a wrong invoice and the right one', async () => {
+it('No refund is due after a paid invoice is voided, until the corrected invoice is recorded', async () => {
   expect([await refundsAfter(900_00), await refundsAfter(900_00, -900_00)]).toEqual([1, 0]);
   expect(await refundsAfter(900_00, -900_00, 800_00)).toBe(1);
 });

@@ -4,7 +4,7 @@ import type { RecordedEvent } from '@jointly/kernel';
 import { summaryOf } from './event-content';
 
 describe('The sentence of an event', () => {
-  it('has the figures of a commitment, and not the price alone as if it were the commitment’s', () => {
+  it('for a commitment names its quantity, maximum price and estimated cost', () => {
     const event = JSON.parse(readFileSync('test/golden-events/CommitmentMade.v1.json', 'utf8')) as RecordedEvent;
     const names = new Map([['enterprise_3', 'Abay']]);
     expect(summaryOf(event, { names, association: {} as ActiveAssociation, next: () => undefined })).toBe(

@@ -96,7 +96,7 @@ describe('an iCalendar feed', () => {
     expect(sequenceOf(later)).toBeGreaterThan(sequenceOf({}));
   });
 
-  it('has its name as the calendar’s, and asks to be read again in a quarter of an hour', () => {
+  it('states the calendar’s name and a refresh interval of 15 minutes', () => {
     expect(linesOf(text())).toEqual(
       expect.arrayContaining(['X-WR-CALNAME:Oil press', 'REFRESH-INTERVAL;VALUE=DURATION:PT15M']),
     );

@@ -25,7 +25,7 @@ it.each([
   ['abc', 'abcd'],
   ['ab', 'ab1x'],
   ['a1x', 'a1x2'],
-])('A reader of "%s" continues in the log "%s"', (read, log) => {
+])('A cursor after the events "%s" is found in the log "%s"', (read, log) => {
   expect(logOf(log).find(after(read))).toBe(read.length);
 });
 
@@ -49,7 +49,7 @@ it.each([
   ['abcd', 'ab'],
   ['a1xy', 'a1'],
   ['a1x', 'abcd'],
-])('A reader of "%s" is asked to wait by a server that has only "%s"', (read, log) => {
+])('A cursor after the events "%s" gives UNAVAILABLE on a server that has only "%s"', (read, log) => {
   expect(logOf(log).faultOf(after(read)).code).toBe('UNAVAILABLE');
 });
 

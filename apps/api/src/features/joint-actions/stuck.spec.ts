@@ -3,7 +3,7 @@ import type { Viewer } from '../../core/queries/viewer';
 import { stuck } from './stuck';
 import { toDo } from './to-do';
 
-it('What waits for others is worked out for the 50 people who have had their roles longest', async () => {
+it('The list of stuck tasks checks only the 50 officers who have had their roles longest', async () => {
   const officers = Array.from({ length: 60 }, (_, place) => `person_${place}`);
   const viewer = { seesTotals: true, person: officers[0], officers } as unknown as Viewer;
   const models = {

@@ -13,7 +13,7 @@ describe('Members that acted together', () => {
     expect(partnersOf(graph, 'f').size).toBe(0);
   });
 
-  it('fall apart without the member that took part most often', () => {
+  it('are counted again without the most active member, to show how much the network depends on it', () => {
     expect(linkedWithoutFirst(graph, members)).toBe(2);
     expect(linkedWithoutFirst(graphOf(members, []), members)).toBe(0);
   });

@@ -17,7 +17,7 @@ const models = {
 } as unknown as ReadModels;
 
 describe('The joint actions that link members', () => {
-  it.each([true, false])('tell who took part only to viewers who see members: %s', async (seesMembers) => {
+  it.each([true, false])('reveal who took part only if the viewer may see members: %s', async (seesMembers) => {
     const viewer = { seesTotals: true, seesMembers } as Viewer;
     const { enterpriseIds, actions } = (await ties.answer(viewer, { id: 'cluster' }, models))!;
     expect(actions[0]!.places).toHaveLength(parties.length);

@@ -42,12 +42,12 @@ const counts = async (
 };
 
 describe('The sex and age of those who came to a training', () => {
-  it.each([1, 2])('are counted for coordinators only, if %d came', async (came) => {
+  it.each([1, 2])('are shown to coordinators but not to agents, if only %d came', async (came) => {
     expect(await counts('CDA', came)).toEqual({ members: came, women: null, men: null, under35: null });
     expect(await counts('COORDINATOR', came)).toEqual({ members: came, women: came, men: 0, under35: came });
   });
 
-  it('are counted for agents, if three came', async () => {
+  it('are shown to agents if three came', async () => {
     expect(await counts('CDA', 3)).toEqual({ members: 3, women: 3, men: 0, under35: 3 });
   });
 

@@ -7,7 +7,7 @@ import { mayDecide } from './proposal.queries';
 
 const member = memberId(1);
 
-it('A refund waits for others also when the money for it bounced, since one of them has to reject it', async () => {
+it('A refund stays a task of the second treasurer after the payment behind it bounced, until it is rejected', async () => {
   const story = new PurchaseStory().charge();
   const paid = idIn(story.pay(member, 10_000_00), 'itemId');
   const refund = story.enter(member, 1_000_00, { direction: 'OUT' });

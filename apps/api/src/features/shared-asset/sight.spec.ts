@@ -77,7 +77,7 @@ describe('what viewers see of other users of a shared asset', () => {
     expect(await visibility(looks)).toEqual({ ...expected, own: [own] });
   });
 
-  it('includes all parts for some viewers, and only their own for the others', async () => {
+  it('includes everybody’s shares for a custodian, and only its own for a member', async () => {
     const parts = [{ enterpriseId: own }, { enterpriseId: other }];
     expect(visibleParts(parts, await visibility({}))).toEqual([{ enterpriseId: own }]);
     expect(visibleParts(parts, await visibility({ disclosure: 'OPEN' }))).toEqual([{ enterpriseId: own }]);

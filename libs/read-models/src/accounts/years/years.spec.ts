@@ -80,7 +80,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
       return { datedAt: item!.datedAt, belongsAt: item!.belongsAt, owed, bank };
     });
 
-  it('counts on 1 January, and says where it belongs', async () => {
+  it('counts on 1 January, and keeps the date that it belongs to', async () => {
     const { story, itemId } = paidLate();
     expect(await stateOf(story, itemId)).toEqual({ datedAt: startOf(2027), belongsAt: paidAt, owed: 9_500_00 });
   });
@@ -125,7 +125,7 @@ it('A statement shows contributions to a campaign as income, and capital in an a
   expect(rowsOf('EQUITY')).toMatchObject([{ group: 'CAPITAL', amount: { minor: 5 } }]);
 });
 
-it('A book keeps the numbers that a later change leaves out, and forgets a rejected closing', async () => {
+it('A book keeps account numbers that a later change does not name, and drops a rejected closing', async () => {
   const story = billed();
   story.does(SetAccountNumbers, { numbers: [{ group: 'BANK', number: '512' }] }, treasurer);
   story.does(SetAccountNumbers, { numbers: [{ group: 'CASH', number: '530' }] }, treasurer);
@@ -220,7 +220,7 @@ describe('Whatever is paid, reversed, closed and reopened, in whatever order', (
   );
 
   it(
-    'each year opens with the last one’s closing balances, and its journal leads to its own',
+    'each year opens with the previous closing balances, and its journal adds up to its own',
     () =>
       holds(53, async (accounts) => {
         const queries = accounts.yearsOf(testAssociation);
