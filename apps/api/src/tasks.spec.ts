@@ -20,8 +20,9 @@ import type { PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { consortiumKind } from './features/consortium/kind';
 import { unanswered } from './features/dispute/dispute.queries';
+import { collectTasks } from './features/joint-actions/to-do';
 import { proposalsOf } from './features/proposals/proposal.queries';
-import { markTasks } from './features/quality-mark/to-do';
+import { findMarkTasks } from './features/quality-mark/tasks';
 import { Viewer } from './core/queries/viewer';
 import { assetKind } from './features/shared-asset/kind';
 
@@ -49,7 +50,7 @@ it('A booking from the waitlist that needs approval waits for a custodian, and n
     proposals: { madeBy: () => Promise.resolve([proposal(events.at(-1)!.data)]) },
   };
   const { viewer, models } = await viewing(story, delegateOf(other), files);
-  expect(await assetKind.toDo!(viewer, [other], models)).toEqual([]);
+  expect(await collectTasks(assetKind.tasks, { viewer, own: [other], models })).toEqual([]);
   // Whoever frees the time does not learn who gets it, unless they keep the asset.
   const seenBy = async (person: PersonId) =>
     (await proposalsOf.answer((await viewing(story, person, files)).viewer, [], models)).length;
@@ -72,7 +73,7 @@ describe('The tasks of a delegate', () => {
     };
     const tasks = async (person: PersonId) => {
       const { viewer, models } = await viewing(story, person, { consortia });
-      return (await consortiumKind.toDo!(viewer, [own], models)).map(({ command }) => command);
+      return (await collectTasks(consortiumKind.tasks, { viewer, own: [own], models })).map(({ command }) => command);
     };
     expect([await tasks(delegateOf(own)), await tasks(hawi)]).toEqual([['castBallot'], []]);
   });
@@ -86,7 +87,7 @@ describe('The tasks of a delegate', () => {
     const qualityMarks = { marks: () => listed({ id: story.id }), holders: () => listed(holder) };
     const tasks = async () => {
       const { viewer, models } = await viewing(story, delegateOf(own), { qualityMarks });
-      return (await markTasks(viewer, [own], models)).map(({ command }) => command);
+      return (await collectTasks([findMarkTasks], { viewer, own: [own], models })).map(({ command }) => command);
     };
     expect(await tasks()).toEqual(['answerMarkNotice']);
     story.turnsDown(audit);

@@ -9,7 +9,8 @@ import { accountResolvers } from './account.resolver';
 import { bankComparisonResolver } from './bank-comparison.resolver';
 import { bankRowResolvers } from './bank-rows.resolver';
 import { cashBookResolvers } from './cash-book.resolver';
-import { tasksToCheck, tasksToEnter, tasksToPay } from './tasks';
+import { findBillsToPay, findPaymentsToCheck } from './tasks';
+import { findPaymentsToEnter } from './to-enter';
 
 /** Debts and payments, and the bank’s lists of them. */
 @Module({
@@ -23,5 +24,5 @@ import { tasksToCheck, tasksToEnter, tasksToPay } from './tasks';
   ],
 })
 @RegisterEntities({ type: 'AccountItem', idPrefix: 'item', query: byIds([accounts], itemsShownTo) })
-@RegisterTasks(tasksToPay, tasksToEnter, tasksToCheck)
+@RegisterTasks([accounts.name], findBillsToPay, findPaymentsToEnter, findPaymentsToCheck)
 export class AccountsModule {}

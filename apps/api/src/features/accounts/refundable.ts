@@ -4,7 +4,7 @@ import type { AssociationId, EnterpriseId } from '@jointly/kernel';
 import type { ItemDocument, ParticipantDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
-import { searchLimit } from '../joint-actions/waiting';
+import { searchLimit } from '../joint-actions/tasks';
 
 const isOfAssociation = (actionId: string): boolean => bookOf(actionId) === associationBook;
 

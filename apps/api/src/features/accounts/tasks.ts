@@ -1,30 +1,17 @@
-import { accounts } from '@jointly/read-models';
-import type { Tasks } from '../joint-actions/to-do';
+import type { FindTasks } from '../joint-actions/tasks';
 import { myObligations } from './account.queries';
-import { paymentsToEnter } from './to-enter';
 
 /** What the viewer's enterprises owe and do not dispute. */
-export const tasksToPay: Tasks = {
-  waitsFor: [accounts.name],
-  find: async (viewer, _own, models) =>
-    (await myObligations.answer(viewer, {}, models))
-      .filter(({ disputeId }) => disputeId === null)
-      .map(({ id: subjectId, dueAt, partyId: enterpriseId }) => ({ command: null, dueAt, subjectId, enterpriseId })),
-};
+export const findBillsToPay: FindTasks = async ({ viewer, models }) =>
+  (await myObligations.answer(viewer, {}, models))
+    .filter(({ disputeId }) => disputeId === null)
+    .map(({ id: subjectId, dueAt, partyId: enterpriseId }) => ({ command: null, dueAt, subjectId, enterpriseId }));
 
 /** The payments that members have reported. Nobody checks that of an enterprise for which they act. */
-export const tasksToCheck: Tasks = {
-  waitsFor: [accounts.name],
-  find: async (viewer, own, models) => {
-    if (!viewer.holds('COORDINATOR', 'TREASURER')) return [];
-    const filter = { book: null, open: true, isReportedPaid: true } as const;
-    return (await models.accounts.items(viewer.association, { first: 500 }, filter)).entries
-      .filter(({ partyId }) => !own.some((id) => id === partyId))
-      .map(({ id, paymentNotice }) => ({ command: 'enterPayments', dueAt: paymentNotice!.pauseEndsAt, subjectId: id }));
-  },
-};
-
-export const tasksToEnter: Tasks = {
-  waitsFor: [accounts.name],
-  find: (viewer, _own, models) => paymentsToEnter(viewer, models),
+export const findPaymentsToCheck: FindTasks = async ({ viewer, own, models }) => {
+  if (!viewer.holds('COORDINATOR', 'TREASURER')) return [];
+  const filter = { book: null, open: true, isReportedPaid: true } as const;
+  return (await models.accounts.items(viewer.association, { first: 500 }, filter)).entries
+    .filter(({ partyId }) => !own.some((id) => id === partyId))
+    .map(({ id, paymentNotice }) => ({ command: 'enterPayments', dueAt: paymentNotice!.pauseEndsAt, subjectId: id }));
 };

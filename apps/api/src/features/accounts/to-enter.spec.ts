@@ -1,7 +1,7 @@
 import { testAssociation } from '@jointly/domain/testing';
 import type { ReadModels } from '@jointly/installation';
 import type { Viewer } from '../../core/queries/viewer';
-import { paymentsToEnter } from './to-enter';
+import { findPaymentsToEnter } from './to-enter';
 
 const amount = { minor: 100_00, currency: 'ETB' };
 const bill = {
@@ -24,7 +24,7 @@ async function billsAfter(payment: object) {
   };
   const viewer = { association: testAssociation, holds: () => true } as unknown as Viewer;
   const models = { accounts: { items }, clock: { now: () => '2026-03-01T08:00:00Z' } } as unknown as ReadModels;
-  return (await paymentsToEnter(viewer, models)).map(({ subjectId }) => subjectId);
+  return (await findPaymentsToEnter({ viewer, own: [], models })).map(({ subjectId }) => subjectId);
 }
 
 it('Of two equal bills from one supplier, each is to be paid until its own payment was entered', async () => {

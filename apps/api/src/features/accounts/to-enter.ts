@@ -1,8 +1,6 @@
 import { days, later, type Instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
-import type { ReadModels } from '@jointly/installation';
-import type { ToDo } from '../joint-actions/waiting';
-import type { Viewer } from '../../core/queries/viewer';
+import type { TaskSearch, ToDo } from '../joint-actions/tasks';
 import { refundable } from './refundable';
 
 /** The most open items that are looked at. */
@@ -15,7 +13,7 @@ const ahead = days(7);
  * For people who enter payments: each bill of a supplier, the money that has to be paid back to members, and the joint
  * actions for which another payment is due, in or out.
  */
-export async function paymentsToEnter(viewer: Viewer, models: ReadModels): Promise<ToDo[]> {
+export async function findPaymentsToEnter({ viewer, models }: TaskSearch): Promise<ToDo[]> {
   if (!viewer.holds('COORDINATOR', 'TREASURER')) return [];
   const { association } = viewer;
   // Without a book, these are the items of the association itself. Each consortium has a book of its own.

@@ -1,6 +1,6 @@
 import { days, later } from '@jointly/kernel';
-import { accounts } from '@jointly/read-models';
-import type { Tasks } from '../joint-actions/to-do';
+import { flatMapAsync } from 'es-toolkit';
+import type { FindTasks } from '../joint-actions/tasks';
 
 const timeToCheck = days(14);
 
@@ -8,28 +8,14 @@ const timeToCheck = days(14);
  * A member is told of its opening balance, also if it owes nothing, and has it among its tasks for two weeks. The task
  * names its first opening item.
  */
-export const tasksToCheckOpening: Tasks = {
-  waitsFor: [accounts.name],
-  find: async ({ association }, own, models) => {
-    const tasks = own.map(async (enterpriseId) => {
-      const { entries } = await models.accounts.items(
-        association,
-        { first: 100 },
-        { party: enterpriseId, kinds: ['OPENING'] },
-      );
-      const recent = entries.filter(
-        ({ recordedAt, amount }) => amount.minor > 0 && later(recordedAt, timeToCheck) > models.clock.now(),
-      );
-      if (!recent[0] || recent.some(({ disputeId }) => disputeId !== null)) return [];
-      return [
-        {
-          command: 'openDispute',
-          subjectId: recent[0].id,
-          dueAt: later(recent[0].recordedAt, timeToCheck),
-          enterpriseId,
-        },
-      ];
-    });
-    return (await Promise.all(tasks)).flat();
-  },
-};
+export const findOpeningsToCheck: FindTasks = ({ viewer, own, models }) =>
+  flatMapAsync(own, async (enterpriseId) => {
+    const only = { party: enterpriseId, kinds: ['OPENING'] } as const;
+    const { entries } = await models.accounts.items(viewer.association, { first: 100 }, only);
+    const recent = entries.filter(
+      ({ recordedAt, amount }) => amount.minor > 0 && later(recordedAt, timeToCheck) > models.clock.now(),
+    );
+    const [first] = recent;
+    if (!first || recent.some(({ disputeId }) => disputeId !== null)) return [];
+    return [{ command: 'openDispute', subjectId: first.id, dueAt: later(first.recordedAt, timeToCheck), enterpriseId }];
+  });

@@ -9,7 +9,7 @@ import type { Viewer } from '../../core/queries/viewer';
 import type { Visibility } from '../../core/queries/visibility';
 import type { EntityType } from '../../core/graphql/entity-types';
 import type { Outcome } from './outcomes';
-import type { ToDo } from './waiting';
+import type { FindTasks } from './tasks';
 
 export const actionStageSchema = enumSchema(
   'ActionStage',
@@ -64,8 +64,8 @@ export interface Kind {
   readonly dueAt?: (action: never) => Instant | null;
   /** The id of the supplier that was chosen for it. */
   readonly supplierOf?: (action: never, association: AssociationId, models: ReadModels) => Promise<string | undefined>;
-  /** What the viewer has to do in joint actions of this kind. `own` are the viewer's enterprises. */
-  readonly toDo?: (viewer: Viewer, own: readonly EnterpriseId[], models: ReadModels) => Promise<readonly ToDo[]>;
+  /** What people have to do in joint actions of this kind. */
+  readonly tasks: readonly FindTasks[];
   /** What recently became of joint actions of this kind, for those of the `own` enterprises that took part. */
   readonly outcomes: (
     association: AssociationId,

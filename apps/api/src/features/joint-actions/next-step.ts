@@ -1,39 +1,27 @@
-// Finds the next step of joint actions for their officers.
-import type { ReadModels } from '@jointly/installation';
-import type { Viewer } from '../../core/queries/viewer';
+// Finds the next step of a joint action for its officers.
+import { compact } from 'es-toolkit';
 import { actionsOn } from './actions-on';
 import type { CommandTarget } from './kind';
-import type { ToDo } from './waiting';
+import { isNoObstacle, type TaskSearch, type ToDo } from './tasks';
 
-interface Underway {
-  readonly id: string;
-  /** The mutations that can be its next step, the most urgent first. */
-  readonly steps: readonly string[];
-}
+/** The mutations that can be the next step, the most urgent first. One that does not apply is `false`. */
+export type Steps = readonly (string | false)[];
 
-/** Asked in advance, a command has no input. A missing meter reading is one of the fields that its form asks for. */
-const isNoObstacle = (refusal?: { readonly code: string } | null): boolean =>
-  !refusal || refusal.code === 'READING_NEEDED';
+/** A kind's table of next steps. A phase without an entry has none. */
+export type StepsByPhase<Phase extends string, Action> = Readonly<Partial<Record<Phase, (action: Action) => Steps>>>;
 
-/** The next step of each joint action, where the viewer has a role and may take it now. */
-export async function nextSteps(
+/** The first of the steps that the viewer may take now, if the viewer has a role in this joint action. */
+export async function findNextStep(
   target: CommandTarget,
-  all: readonly Underway[],
-  viewer: Viewer,
-  models: ReadModels,
+  id: string,
+  steps: Steps | undefined,
+  { viewer, models }: TaskSearch,
 ): Promise<ToDo[]> {
-  if (!viewer.hasOfficeAnywhere) return [];
-  const found = await Promise.all(
-    all.map(async ({ id, steps }): Promise<ToDo[]> => {
-      // A role that is limited to other joint actions does not count here.
-      if (steps.length === 0 || !(await viewer.within(id)).hasOffice) return [];
-      // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
-      const commands = await actionsOn(target, { [target.id]: id }, viewer, models, steps);
-      const next = steps.find((step) =>
-        commands.some(({ command, refusal }) => command === step && isNoObstacle(refusal)),
-      );
-      return next ? [{ command: next, dueAt: null, subjectId: id }] : [];
-    }),
-  );
-  return found.flat();
+  const wanted = compact(steps ?? []);
+  // A role that is limited to other joint actions does not count here.
+  if (wanted.length === 0 || !viewer.hasOfficeAnywhere || !(await viewer.within(id)).hasOffice) return [];
+  // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
+  const actions = await actionsOn(target, { [target.id]: id }, viewer, models, wanted);
+  const next = wanted.find((step) => actions.some(({ command, refusal }) => command === step && isNoObstacle(refusal)));
+  return next ? [{ command: next, dueAt: null, subjectId: id }] : [];
 }

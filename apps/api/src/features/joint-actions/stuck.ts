@@ -7,7 +7,7 @@ import { defineQuery } from '../../core/queries/queries';
 import { Viewer } from '../../core/queries/viewer';
 import { eventAt } from '../../core/queries/event-at';
 import { toDo } from './to-do';
-import type { ToDo } from './waiting';
+import type { ToDo } from './tasks';
 
 interface Stuck extends ToDo {
   readonly beganAt: string;

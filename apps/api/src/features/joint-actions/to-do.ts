@@ -2,10 +2,12 @@ import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema } from '@jointly/domain';
 import { optional, nullable, described } from '@jointly/kernel';
 import { directory, fundings, defineDocument } from '@jointly/read-models';
+import { flatMapAsync, sortBy } from 'es-toolkit';
+import { fieldName } from '../../core/graphql/field-name';
 import { defineQuery, namesIn, type WaitsFor } from '../../core/queries/queries';
+import { refusalNow } from '../../core/queries/refusal';
 import { kinds, readModelsOfKinds } from './kinds';
-import type { ToDo } from './waiting';
-import type { Kind } from './kind';
+import { isNoObstacle, type FindTasks, type FoundTask, type TaskSearch, type ToDo } from './tasks';
 
 const shape = {
   command: nullable(Type.String(), 'The mutation that does it: "makeCommitment". Null for what has to be paid.'),
@@ -17,20 +19,32 @@ const shape = {
 };
 export const toDoShape = defineDocument('ToDo', 'A task of the viewer or of others.', shape);
 
-/** Tasks of a feature that is no kind of joint action. A kind has its own in `Kind.toDo`. */
-export interface Tasks {
-  readonly waitsFor: WaitsFor;
-  /** `own` are the viewer's enterprises. */
-  readonly find: NonNullable<Kind['toDo']>;
+const registered: { readonly waitsFor: WaitsFor; readonly finders: readonly FindTasks[] }[] = [];
+
+/**
+ * Puts the tasks of a feature's module on people's home pages and into their messages. A kind of joint action lists
+ * its own in `Kind.tasks`.
+ */
+export const RegisterTasks =
+  (waitsFor: WaitsFor, ...finders: readonly FindTasks[]): ClassDecorator =>
+  () =>
+    void registered.push({ waitsFor, finders });
+
+/** Empty for a possible task whose command would be refused. */
+async function keepIfAllowed(task: FoundTask, { viewer, models }: TaskSearch): Promise<ToDo[]> {
+  if ('command' in task) return [task];
+  const { definition, input, ...about } = task;
+  const refusal = await refusalNow(definition, input, viewer, models);
+  return isNoObstacle(refusal) ? [{ command: fieldName(definition.type), dueAt: null, ...about }] : [];
 }
 
-const registered: Tasks[] = [];
+/** The tasks that the finders give and that the viewer may do, in the order of the finders. */
+export async function collectTasks(finders: readonly FindTasks[], search: TaskSearch): Promise<ToDo[]> {
+  const found = await flatMapAsync(finders, (find) => find(search));
+  return flatMapAsync(found, (task) => keepIfAllowed(task, search));
+}
 
-/** Puts the tasks of a feature's module on people's home pages and into their messages. */
-export const RegisterTasks =
-  (...tasks: readonly Tasks[]): ClassDecorator =>
-  () =>
-    void registered.push(...tasks);
+const afterEveryDate = '~';
 
 /** Sorted by due date. Entries without one come last. */
 export const toDo = defineQuery({
@@ -44,11 +58,7 @@ export const toDo = defineQuery({
   isAboutViewer: () => true,
   answer: async (viewer, _args: object, models): Promise<ToDo[]> => {
     const own = await viewer.ownEnterprises(models.directory);
-    const found = await Promise.all([
-      ...registered.map(({ find }) => find(viewer, own, models)),
-      ...kinds().map(({ toDo }) => toDo?.(viewer, own, models) ?? []),
-    ]);
-    const afterEveryDate = '~';
-    return found.flat().sort(({ dueAt: a }, { dueAt: b }) => ((a ?? afterEveryDate) < (b ?? afterEveryDate) ? -1 : 1));
+    const finders = [...registered.flatMap((one) => one.finders), ...kinds().flatMap(({ tasks }) => tasks)];
+    return sortBy(await collectTasks(finders, { viewer, own, models }), [({ dueAt }) => dueAt ?? afterEveryDate]);
   },
 });

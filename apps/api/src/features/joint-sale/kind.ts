@@ -1,14 +1,13 @@
-// How joint sales appear in the list of joint actions, and what people have to do in them.
-import { PromiseToSell, type JointSalePhase } from '@jointly/domain';
+// How joint sales appear in the list of joint actions, and what members are told of them.
+import type { JointSalePhase } from '@jointly/domain';
 import type { JointSaleDocument } from '@jointly/read-models';
 import type { AssociationId, EnterpriseId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import type { Viewer } from '../../core/queries/viewer';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { isRecent, type Outcome } from '../joint-actions/outcomes';
-import { tasksToJoin, searchLimit, type ToDo } from '../joint-actions/waiting';
-import { saleCommands, nextSaleSteps } from './next-step';
+import { searchLimit } from '../joint-actions/tasks';
 import { saleList } from './sale.queries';
+import { findSaleTasks, saleCommands } from './tasks';
 
 const saleStages: Readonly<Record<JointSalePhase, ActionStage>> = {
   OPEN: 'GATHERING',
@@ -27,7 +26,7 @@ export const saleKind: Kind = {
   list: saleList,
   stages: saleStages,
   dueAt: ({ phase, contract }: JointSaleDocument) => (saleStages[phase] === 'RUNNING' ? contract!.deliveryDueAt : null),
-  toDo: salesToDo,
+  tasks: [findSaleTasks],
   outcomes,
 };
 
@@ -49,21 +48,4 @@ async function outcomes(association: AssociationId, own: readonly EnterpriseId[]
     }),
   );
   return found.flat();
-}
-
-/**
- * Sales to which one of the viewer's `own` enterprises can still promise a quantity and has not answered, and the next
- * steps of officers.
- */
-async function salesToDo(viewer: Viewer, own: readonly EnterpriseId[], models: ReadModels): Promise<ToDo[]> {
-  const { association } = viewer;
-  const { entries } = await models.jointSales.sales(association, { first: searchLimit });
-  const openSales = entries.filter(({ phase }) => phase === 'OPEN');
-  const found = await Promise.all(
-    openSales.map(async ({ id: saleId }) => {
-      const parts = await models.jointSales.partsOf(association, saleId, own);
-      return tasksToJoin(own, parts, { definition: PromiseToSell, data: { saleId }, dueAt: null }, viewer, models);
-    }),
-  );
-  return [...found.flat(), ...(await nextSaleSteps(entries, viewer, models))];
 }

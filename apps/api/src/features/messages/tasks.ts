@@ -7,7 +7,7 @@ import { Viewer } from '../../core/queries/viewer';
 import { creditWrittenOff } from '../accounts/credit-notices';
 import { kinds } from '../joint-actions/kinds';
 import { toDo } from '../joint-actions/to-do';
-import type { ToDo } from '../joint-actions/waiting';
+import type { ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide';
 import { reportsIn } from '../sign-in/lost-phone.queries';
 import { isReminderHeldBack } from './held-back';

@@ -1,25 +1,11 @@
-// The next step of a round, and whose task it is.
+// The next step of a round, whoever has to take it.
 import { Type } from '@sinclair/typebox';
-import { agreedInvoice, instantSchema, isBusy, isCalledOff, orderDueAt, orderRound } from '@jointly/domain';
-import type { ReadModels } from '@jointly/installation';
+import { agreedInvoice, instantSchema, isBusy, isCalledOff, orderDueAt } from '@jointly/domain';
 import { described, nullable, type Instant } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import type { IdArgs } from '../../core/queries/arguments.graphql';
 import { defineQuery } from '../../core/queries/queries';
-import type { Viewer } from '../../core/queries/viewer';
-import { actionsOn } from '../joint-actions/actions-on';
-import type { CommandTarget } from '../joint-actions/kind';
-import { searchLimit, type ToDo } from '../joint-actions/waiting';
 import { loadRound, type Loaded } from './reading';
-
-export const roundCommands: CommandTarget = {
-  aggregate: orderRound,
-  id: 'roundId',
-  parts: async (viewer, id, models) => {
-    const { invoices } = (await loadRound(viewer, id, models)).round;
-    return { invoiceId: invoices.slice(-1).map(({ owed }) => owed.invoiceId) };
-  },
-};
 
 export const nextStepShape = defineDocument('RoundStep', 'What has to happen next in a round, whoever does it.', {
   command: nullable(
@@ -53,17 +39,3 @@ export const nextStep = defineQuery({
     return command === undefined ? null : { command, dueAt, isCorrection: loaded.round.billing !== undefined };
   },
 });
-
-/** The next steps that are the viewer's. A step is theirs also if they have to correct something before it. */
-export async function stepsToRun(viewer: Viewer, models: ReadModels): Promise<ToDo[]> {
-  if (!viewer.hasOfficeAnywhere) return [];
-  const { entries } = await models.orderRounds.rounds(viewer.association, { first: searchLimit }, { work: 'WAITS' });
-  const found = entries.map(async ({ id }): Promise<ToDo[]> => {
-    const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
-    const [action] = command ? await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]) : [];
-    return action && action.refusal?.remedy !== 'ASK_SOMEBODY'
-      ? [{ command: action.command, dueAt, subjectId: id }]
-      : [];
-  });
-  return (await Promise.all(found)).flat();
-}

@@ -7,14 +7,11 @@ import {
   ReportFirmFigures,
   type ClusterIndicator,
 } from '@jointly/domain';
-import type { ReadModels } from '@jointly/installation';
-import { days, earliest, later, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { directory, type ClusterDocument } from '@jointly/read-models';
-import { filterAsync } from '../../core/queries/filter-async';
-import { refusalNow } from '../../core/queries/refusal';
+import { days, earliest, later, type Instant } from '@jointly/kernel';
+import type { ClusterDocument } from '@jointly/read-models';
+import { flatMapAsync } from 'es-toolkit';
 import type { Viewer } from '../../core/queries/viewer';
-import type { Tasks } from '../joint-actions/to-do';
-import type { ToDo } from '../joint-actions/waiting';
+import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
 import { programmeOf } from './selection.resolver';
 
 const monthsIn = { MONTH: 1, QUARTER: 3, HALF_YEAR: 6, YEAR: 12 } as const;
@@ -43,7 +40,7 @@ function lastPeriod({ startsAt, endsAt }: ClusterDocument['plans'][number], mont
 }
 
 /** A figure that was counted after the last finished period began is its report. */
-function reportsDue(viewer: Viewer, { id: subjectId, plans, figures }: ClusterDocument, now: Now): ToDo[] {
+function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: ClusterDocument, now: Now): ToDo[] {
   const plan = plans.at(-1);
   const due = (plan?.targets ?? []).flatMap(({ name, indicator, reporterId, every }) => {
     const isTheirs = reporterId ? reporterId === viewer.person : viewer.holds('COORDINATOR', 'CDA');
@@ -55,64 +52,43 @@ function reportsDue(viewer: Viewer, { id: subjectId, plans, figures }: ClusterDo
 }
 
 /** Members are asked for last year's figures if the plan has a target that needs them. */
-async function firmReportsDue(
-  viewer: Viewer,
-  own: readonly EnterpriseId[],
+async function findFirmReportsDue(
   cluster: ClusterDocument,
   now: Now,
-  models: ReadModels,
-): Promise<ToDo[]> {
+  { viewer, own, models }: TaskSearch,
+): Promise<PossibleTask[]> {
   const [plan, year] = [cluster.plans.at(-1), localTime(now.at, now.timeZone).year - 1];
   const isAsked =
     plan?.targets.some(({ indicator }) => reportedByFirms.includes(indicator)) &&
     localTime(later(plan.endsAt, -1), now.timeZone).year >= year;
   if (!isAsked || own.length === 0 || cluster.publishedYears.includes(year)) return [];
-  const reported = new Set(
-    (await models.directory.firmReports(viewer.association, cluster.id, year)).map(({ enterpriseId }) => enterpriseId),
-  );
-  const mayReport = async (enterpriseId: EnterpriseId) =>
-    !reported.has(enterpriseId) &&
-    !(await refusalNow(ReportFirmFigures, { clusterId: cluster.id, enterpriseId, year }, viewer, models));
-  return (await filterAsync(own, mayReport)).map((enterpriseId) => ({
-    command: 'reportFirmFigures',
-    dueAt: null,
-    subjectId: cluster.id,
-    enterpriseId,
-  }));
+  const reports = await models.directory.firmReports(viewer.association, cluster.id, year);
+  const input = { clusterId: cluster.id, year };
+  return askToAnswer(own, reports, { definition: ReportFirmFigures, input, subjectId: cluster.id });
 }
 
-async function diagnosticsDue(
-  viewer: Viewer,
+async function findDiagnosticsDue(
   clusters: readonly ClusterDocument[],
-  models: ReadModels,
-): Promise<ToDo[]> {
+  { viewer, models }: TaskSearch,
+): Promise<PossibleTask[]> {
   const chosen = viewer.hasOfficeAnywhere ? ((await programmeOf(viewer, models)).decision?.data.clusterIds ?? []) : [];
-  const unstudied = clusters.filter(({ id, study }) => !study && chosen.includes(id));
-  const theirs = await filterAsync(
-    unstudied,
-    async ({ id: clusterId }) => !(await refusalNow(RecordClusterStudy, { clusterId }, viewer, models)),
-  );
-  return theirs.map(({ id: subjectId }) => ({ command: 'recordClusterStudy', dueAt: null, subjectId }));
+  return clusters
+    .filter(({ id, study }) => !study && chosen.includes(id))
+    .map(({ id }) => ({ definition: RecordClusterStudy, input: { clusterId: id }, subjectId: id }));
 }
 
-export const programmeTasks: Tasks = {
-  waitsFor: [directory.name],
-  async find(viewer, own, models) {
-    const { entries } = await models.directory.clusters(viewer.association, { first: maxClusters });
-    const found = await diagnosticsDue(viewer, entries, models);
-    const planned = entries.filter(({ plans }) =>
-      plans.at(-1)?.targets.some(({ every, indicator }) => every ?? reportedByFirms.includes(indicator)),
-    );
-    if (planned.length === 0) return found;
-    const now = {
-      at: models.clock.now(),
-      timeZone: (await models.directory.association(viewer.association))!.timeZone,
-    };
-    for (const cluster of planned)
-      found.push(
-        ...reportsDue(await viewer.within(cluster.id), cluster, now),
-        ...(await firmReportsDue(viewer, own, cluster, now, models)),
-      );
-    return found;
-  },
+export const findProgrammeTasks: FindTasks = async (search) => {
+  const { viewer, models } = search;
+  const { entries } = await models.directory.clusters(viewer.association, { first: maxClusters });
+  const diagnostics = await findDiagnosticsDue(entries, search);
+  const planned = entries.filter(({ plans }) =>
+    plans.at(-1)?.targets.some(({ every, indicator }) => every ?? reportedByFirms.includes(indicator)),
+  );
+  if (planned.length === 0) return diagnostics;
+  const now = { at: models.clock.now(), timeZone: (await models.directory.association(viewer.association))!.timeZone };
+  const reports = await flatMapAsync(planned, async (cluster) => [
+    ...findReportsDue(await viewer.within(cluster.id), cluster, now),
+    ...(await findFirmReportsDue(cluster, now, search)),
+  ]);
+  return [...diagnostics, ...reports];
 };

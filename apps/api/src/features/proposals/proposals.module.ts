@@ -6,7 +6,7 @@ import { RegisterTasks } from '../joint-actions/to-do';
 import { proposalList } from './proposal-list';
 import { proposalsShownTo } from './proposal.queries';
 import { proposalResolvers } from './proposal.resolver';
-import { tasksToDecide } from './tasks';
+import { findProposalsToDecide } from './tasks';
 
 /** What waits for a second person’s decision. */
 @Module({ providers: [...proposalResolvers, proposalList] })
@@ -15,5 +15,5 @@ import { tasksToDecide } from './tasks';
   idPrefix: 'proposal',
   query: byIds([proposals, sharedAssets, ...involvementModels], proposalsShownTo),
 })
-@RegisterTasks(tasksToDecide)
+@RegisterTasks([proposals.name], findProposalsToDecide)
 export class ProposalsModule {}

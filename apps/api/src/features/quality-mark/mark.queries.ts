@@ -12,7 +12,7 @@ import { fieldName } from '../../core/graphql/field-name';
 import { actionsOn, type ViewerAction } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
 import type { ActionsArgs } from '../joint-actions/viewer-actions';
-import { searchLimit } from '../joint-actions/waiting';
+import { searchLimit } from '../joint-actions/tasks';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
 import { connectionOf, pageRequest } from '../../core/queries/paging';
 import { defineQuery } from '../../core/queries/queries';

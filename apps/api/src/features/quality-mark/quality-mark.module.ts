@@ -6,7 +6,7 @@ import { MarkCheckController } from './check.controller';
 import { MarkChecks } from './checks';
 import { markMutations } from './mark.mutations';
 import { markResolvers } from './mark.resolver';
-import { markTasks } from './to-do';
+import { findMarkTasks } from './tasks';
 
 /** Members use a common mark, whose licences anybody can check. */
 @Module({ controllers: [MarkCheckController], providers: [...markMutations, ...markResolvers, MarkChecks] })
@@ -15,5 +15,5 @@ import { markTasks } from './to-do';
   idPrefix: 'mark',
   query: byIds([qualityMarks], ({ association }, ids, models) => models.qualityMarks.marksById(association, ids)),
 })
-@RegisterTasks({ waitsFor: [qualityMarks.name], find: markTasks })
+@RegisterTasks([qualityMarks.name], findMarkTasks)
 export class QualityMarkModule {}

@@ -3,7 +3,7 @@ import { Decimal } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { ActionDocument, ParticipantDocument } from '@jointly/read-models';
 import { isRecent } from '../../joint-actions/outcomes';
-import { searchLimit } from '../../joint-actions/waiting';
+import { searchLimit } from '../../joint-actions/tasks';
 import type { FindNews, FoundNews } from './news';
 
 const delivered = { phases: ['DELIVERING', 'SETTLING', 'CLOSED'] } as const;

@@ -1,0 +1,70 @@
+// What features use to say which tasks a person has.
+import { CloseFunding, Pledge } from '@jointly/domain';
+import type { AnyCommandDefinition, EnterpriseId } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { flatMapAsync } from 'es-toolkit';
+import type { Viewer } from '../../core/queries/viewer';
+
+/** Something that the viewer has to do. */
+export interface ToDo {
+  /** The mutation that does it; null for what has to be paid. */
+  readonly command: string | null;
+  readonly dueAt: string | null;
+  readonly subjectId: string;
+  readonly enterpriseId?: string;
+}
+
+/** It becomes a task if the viewer may send the command with this input now. */
+export interface PossibleTask extends Partial<Pick<ToDo, 'dueAt' | 'enterpriseId'>> {
+  readonly definition: AnyCommandDefinition;
+  readonly input: object;
+  readonly subjectId: string;
+}
+
+export type FoundTask = ToDo | PossibleTask;
+
+/** The person whose tasks are wanted. */
+export interface TaskSearch {
+  readonly viewer: Viewer;
+  /** The enterprises that the viewer acts for. */
+  readonly own: readonly EnterpriseId[];
+  readonly models: ReadModels;
+}
+
+export type FindTasks = (search: TaskSearch) => Promise<FoundTask[]>;
+
+/** The largest number of things of one kind that are searched for tasks, the newest first. */
+export const searchLimit = 50;
+
+/** A command that is checked in advance has no meter reading yet. Its form asks for one. */
+export const isNoObstacle = (refusal?: { readonly code: string } | null): boolean =>
+  !refusal || refusal.code === 'READING_NEEDED';
+
+/** The task for each of the `invited` enterprises that has not answered. */
+export const askToAnswer = (
+  invited: readonly EnterpriseId[],
+  answers: readonly { readonly enterpriseId: EnterpriseId }[],
+  task: PossibleTask,
+): PossibleTask[] =>
+  invited
+    .filter((id) => !answers.some(({ enterpriseId }) => enterpriseId === id))
+    .map((enterpriseId) => ({ ...task, input: { ...task.input, enterpriseId }, enterpriseId }));
+
+/**
+ * The tasks in joint actions that ask for money: an enterprise that has not answered can pledge, and a coordinator can
+ * close a funding that has reached its target.
+ */
+export async function findFundingTasks(
+  actions: readonly { readonly id: string }[],
+  { viewer, own, models }: TaskSearch,
+): Promise<PossibleTask[]> {
+  if (own.length === 0 && !viewer.hasOfficeAnywhere) return [];
+  return flatMapAsync(actions, async ({ id }) => {
+    // The read model of fundings may be behind the one that the joint actions come from.
+    const funding = (await models.fundings.of(viewer.association, id)).at(-1);
+    if (!funding || funding.outcome) return [];
+    const about = { subjectId: id, input: { actionId: id } };
+    const toPledge = askToAnswer(own, funding.pledges, { ...about, definition: Pledge, dueAt: funding.closesAt });
+    return viewer.hasOfficeAnywhere ? [...toPledge, { ...about, definition: CloseFunding }] : toPledge;
+  });
+}

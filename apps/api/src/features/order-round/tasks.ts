@@ -1,0 +1,41 @@
+// What officers and members have to do in order rounds.
+import { orderRound, SetBasket } from '@jointly/domain';
+import { flatMapAsync } from 'es-toolkit';
+import { actionsOn } from '../joint-actions/actions-on';
+import type { CommandTarget } from '../joint-actions/kind';
+import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks';
+import { nextStep } from './next-step';
+import { loadRound } from './reading';
+
+export const roundCommands: CommandTarget = {
+  aggregate: orderRound,
+  id: 'roundId',
+  parts: async (viewer, id, models) => {
+    const { invoices } = (await loadRound(viewer, id, models)).round;
+    return { invoiceId: invoices.slice(-1).map(({ owed }) => owed.invoiceId) };
+  },
+};
+
+/** The next steps that are the viewer's. A step is theirs also if they have to correct something before it. */
+export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
+  if (!viewer.hasOfficeAnywhere) return [];
+  const { entries } = await models.orderRounds.rounds(viewer.association, { first: searchLimit }, { work: 'WAITS' });
+  return flatMapAsync(entries, async ({ id }) => {
+    const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
+    if (!command) return [];
+    const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);
+    return action && action.refusal?.remedy !== 'ASK_SOMEBODY' ? [{ command, dueAt, subjectId: id }] : [];
+  });
+};
+
+/** Any member may order. Only those of the round's cluster are asked to. */
+export const findBasketsToFill: FindTasks = async ({ viewer, own, models }) => {
+  if (own.length === 0) return [];
+  const { entries } = await models.orderRounds.rounds(viewer.association, { first: searchLimit }, { phase: 'OPEN' });
+  const enterprises = entries.length > 0 ? await models.directory.enterprisesById(viewer.association, own) : [];
+  return flatMapAsync(entries, async ({ id, clusterId, closesAt: dueAt }) => {
+    const asked = enterprises.filter((one) => one.clusterId === clusterId).map((one) => one.id);
+    const answers = await models.orderRounds.answersIn(viewer.association, id, asked);
+    return askToAnswer(asked, answers, { definition: SetBasket, input: { roundId: id }, subjectId: id, dueAt });
+  });
+};

@@ -1,0 +1,46 @@
+import { AnswerMarkNotice, RecordMarkAudit } from '@jointly/domain';
+import type { Instant } from '@jointly/kernel';
+import type { MarkHolderDocument } from '@jointly/read-models';
+import { flatMapAsync } from 'es-toolkit';
+import { refusalNow } from '../../core/queries/refusal';
+import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
+
+/** Findings that an own enterprise can still answer, and applications for a quality mark that the viewer can audit. */
+export const findMarkTasks: FindTasks = async (search) => {
+  const { viewer, own, models } = search;
+  const { entries } = await models.qualityMarks.marks(viewer.association, { first: searchLimit });
+  return flatMapAsync(entries, async ({ id }) => {
+    const holders = (await models.qualityMarks.holders(viewer.association, id, { first: 1_000 })).entries;
+    const ownHolders = holders.filter(({ enterpriseId }) => own.includes(enterpriseId));
+    const toAnswer = ownHolders.flatMap((holder) => findNoticeToAnswer(holder, models.clock.now()));
+    return [...toAnswer, ...(await findMarkToAudit(holders, search))];
+  });
+};
+
+/**
+ * A member can answer a finding until the consequence can be decided (`decidableAt`). It has nothing to answer any more
+ * once somebody has decided that there is no consequence.
+ */
+function findNoticeToAnswer({ markId, enterpriseId, audits }: MarkHolderDocument, now: Instant): PossibleTask | [] {
+  const notice = audits?.find(
+    ({ passed, decidableAt, reply }) => !passed && !reply && decidableAt && decidableAt > now,
+  );
+  if (!notice) return [];
+  const input = { markId, enterpriseId };
+  return { definition: AnswerMarkNotice, input, subjectId: markId, dueAt: notice.decidableAt!, enterpriseId };
+}
+
+/** One task for a mark, however many members applied. */
+async function findMarkToAudit(
+  holders: readonly MarkHolderDocument[],
+  { viewer, models }: TaskSearch,
+): Promise<ToDo[]> {
+  if (!viewer.hasOffice) return [];
+  for (const { markId, enterpriseId, application } of holders) {
+    // Whoever found the fault that cost a member its licence can't pass its application, and so gets no task.
+    const audit = { markId, enterpriseId, subject: 'APPLICATION', passed: true };
+    if (application && !(await refusalNow(RecordMarkAudit, audit, viewer, models)))
+      return [{ command: 'recordMarkAudit', dueAt: null, subjectId: markId }];
+  }
+  return [];
+}

@@ -1,0 +1,70 @@
+// What officers, custodians and members have to do with shared assets.
+import { ConfirmBooking, RecordHandOver, RecordReturn, sharedAsset } from '@jointly/domain';
+import type { AssetDocument } from '@jointly/read-models';
+import { flatMapAsync } from 'es-toolkit';
+import type { CommandTarget } from '../joint-actions/kind';
+import { findNextStep, type Steps } from '../joint-actions/next-step';
+import {
+  findFundingTasks,
+  searchLimit,
+  type FindTasks,
+  type PossibleTask,
+  type TaskSearch,
+} from '../joint-actions/tasks';
+
+export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'assetId' };
+
+export const findAssetTasks: FindTasks = async (search) => {
+  const { viewer, models } = search;
+  const { entries } = await models.sharedAssets.assets(viewer.association, { first: searchLimit });
+  const raising = entries.filter(({ phase }) => phase === 'FUNDING');
+  return [
+    ...(await findFundingTasks(raising, search)),
+    ...(await flatMapAsync(viewer.hasOfficeAnywhere ? entries : [], async (asset) =>
+      findNextStep(assetCommands, asset.id, await listSteps(asset, search), search),
+    )),
+    ...(await flatMapAsync(entries, (asset) => findHandOversAndReturns(asset, search))),
+  ];
+};
+
+/** The steps of a coordinator before members can book an asset. They depend on its funding and on its proposals. */
+async function listSteps({ id, phase }: AssetDocument, { viewer, models }: TaskSearch): Promise<Steps> {
+  if (phase === 'ACQUIRED') return ['commissionAsset'];
+  const isFunded =
+    phase === 'FUNDING' && (await models.fundings.of(viewer.association, id)).at(-1)?.outcome === 'REACHED';
+  if (phase !== 'PROPOSED' && !isFunded) return [];
+  // A cost that waits for a second person does not have to be entered again.
+  const { entries } = await models.proposals.open(viewer.association, { first: searchLimit }, id);
+  return [entries.every(({ kind }) => kind !== 'INVOICE') && 'recordAcquisition'];
+}
+
+/** The bookings for which the viewer hands the asset over to a member, or takes it back. */
+async function findHandOversAndReturns(
+  { id: assetId, custodianIds }: AssetDocument,
+  { viewer, models }: TaskSearch,
+): Promise<PossibleTask[]> {
+  if (!custodianIds.includes(viewer.person) && !viewer.holds('COORDINATOR')) return [];
+  const only = { asset: assetId, statuses: ['CONFIRMED', 'IN_USE'] } as const;
+  const { entries } = await models.bookings.bookings(viewer.association, { first: searchLimit }, only);
+  return entries.map(({ id, enterpriseId, status, end, noShowAt }) => ({
+    ...(status === 'IN_USE'
+      ? { definition: RecordReturn, dueAt: end }
+      : { definition: RecordHandOver, dueAt: noShowAt }),
+    input: { assetId, bookingId: id, enterpriseId },
+    subjectId: id,
+  }));
+}
+
+/** Bookings that are held until the enterprise confirms them. Some of them wait for an approval instead. */
+export const findBookingsToConfirm: FindTasks = ({ viewer, own, models }) =>
+  flatMapAsync(own, async (enterpriseId) => {
+    const only = { enterprise: enterpriseId, statuses: ['HELD'] } as const;
+    const { entries } = await models.bookings.bookings(viewer.association, { first: searchLimit }, only);
+    return entries.map(({ id, assetId, expiresAt }) => ({
+      definition: ConfirmBooking,
+      input: { assetId, bookingId: id, enterpriseId },
+      subjectId: id,
+      dueAt: expiresAt,
+      enterpriseId,
+    }));
+  });
