@@ -82,14 +82,38 @@ const floors = ['events/', 'state/', 'rules/', 'commands/', '(facts|deadlines|se
 const floorRules = floors.slice(0, -1).map((floor, index) => ({
   name: `no-higher-floor-than-${floor.slice(0, -1)}`,
   severity: 'error',
-  from: { path: `^libs/domain/src/(kinds/[^/]+|accounts)/${floor}` },
+  from: { path: `^libs/domain/src/(kinds/[^/]+|accounts)/${floor}`, pathNot: spec },
   to: { path: floors.slice(index + 1).map((higher) => `^libs/domain/src/$1/${higher}`) },
 }));
+
+/** The floors of the domain, lowest first: the framework, what kinds share, the kinds, the catalogue of them all. */
+const domainRules = [
+  {
+    name: 'framework-knows-itself',
+    severity: 'error',
+    from: { path: '^libs/domain/src/framework/', pathNot: tests },
+    to: { path: '^libs/domain/src/', pathNot: '^libs/domain/src/framework/' },
+  },
+  {
+    name: 'nothing-below-knows-a-kind',
+    comment: 'What the shared code needs of a kind moves down, as the owner of a book did.',
+    severity: 'error',
+    from: { path: '^libs/domain/src/(?!kinds/|catalogue/)[^/]+/', pathNot: tests },
+    to: { path: '^libs/domain/src/(kinds|catalogue)/' },
+  },
+  {
+    name: 'no-kind-knows-a-kind',
+    severity: 'error',
+    from: { path: '^libs/domain/src/kinds/([^/]+)/', pathNot: tests },
+    to: { path: '^libs/domain/src/(kinds|catalogue)/', pathNot: '^libs/domain/src/kinds/$1/' },
+  },
+];
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
     ...libraryRules,
+    ...domainRules,
     ...floorRules,
     {
       name: 'library-by-its-index',

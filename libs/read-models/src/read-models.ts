@@ -14,7 +14,7 @@ import { consortia, ConsortiumQueries } from './consortium';
 import { directory, DirectoryQueries } from './parties';
 import { DisputeQueries, disputes } from './dispute';
 import { DistributionQueries, distributions } from './sharing-out';
-import { facts, IndicatorQueries, RecordQueries, KeptWordQueries, PeriodQueries, TieQueries } from './facts';
+import { facts, IndicatorQueries, RecordQueries, AssociationRecordQueries, PeriodQueries, TieQueries } from './facts';
 import { FindingQueries, findings } from './findings';
 import { FundingQueries, fundings } from './funding';
 import { InvoiceQueries, memberInvoices } from './invoices';
@@ -46,7 +46,7 @@ const queries = {
   periods: [facts, PeriodQueries],
   ties: [facts, TieQueries],
   records: [facts, RecordQueries],
-  keptWord: [facts, KeptWordQueries],
+  associationRecord: [facts, AssociationRecordQueries],
   promptness: [accounts, PromptnessQueries],
   history: [history, HistoryQueries],
   // Later read models come last, so that the order in health checks stays the same.

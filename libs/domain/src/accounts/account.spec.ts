@@ -15,7 +15,7 @@ import {
   treasurer,
 } from '../testing';
 import { ConfirmItem, EnterPayment, PostObligation, RejectItem } from '.';
-import { creditOf } from './balances';
+import { creditOf } from './state/balances';
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };

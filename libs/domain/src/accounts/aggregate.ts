@@ -12,11 +12,11 @@ import { PostObligation, PostTransfer } from './commands/posting';
 import { EnterTransfer } from './commands/transfer';
 import { NotePrepaidBill, NoteWaiver } from './commands/waiver';
 import type { AccountEvent } from './events';
-import { openItems } from './balances';
-import { evolveAccount } from './evolve';
+import { openItems } from './state/balances';
+import { evolveAccount } from './state/evolve';
 import { DismissPaymentNotice, ReportPayment, WithdrawPaymentNotice } from './notices/commands';
-import { packOldItems } from './packing';
-import { dueOf, noAccount, type AccountState } from './state';
+import { packOldItems } from './state/packing';
+import { dueOf, noAccount, type AccountState } from './state/account';
 
 export const account: Aggregate<AccountState, AccountEvent> = {
   category: 'account',

@@ -6,7 +6,7 @@ import { campaignOpened, idIn, memberId, testAssociation, Story, treasurer } fro
 import type { Answer, PlainAccount, World } from '../testing';
 import { checkEvent, EnterPayment, FreeAdvances, PostObligation, emptyCheck, type AccountEvent } from '.';
 import { SlowLedger } from './slow-ledger.fixture';
-import { dueOf } from './state';
+import { dueOf } from './state/account';
 
 const actions = ['seed', 'press'].map((id) => ({ kind: 'campaign', id }));
 

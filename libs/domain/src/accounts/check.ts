@@ -2,8 +2,8 @@
 import { Map } from 'immutable';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent } from './events';
-import { evolveAccount } from './evolve';
-import { noAccount, type AccountState, type Posting } from './state';
+import { evolveAccount } from './state/evolve';
+import { noAccount, type AccountState, type Posting } from './state/account';
 
 /** An account as its events describe it, with sums that are counted separately to check it. */
 export interface CheckedAccount {

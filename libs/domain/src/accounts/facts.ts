@@ -13,9 +13,9 @@ import {
 import { getOrThrow } from '../framework/get-or-throw';
 import { noFacts, type FactTable } from '../framework/fact-table';
 import type { AccountEvent, RecordedAccountEvent } from './events';
-import { matchesOf } from './balances';
-import { differenceIdOf, paymentOfDifference } from './differences';
-import { dueOf, type AccountState, type Item, type OpenAccount } from './state';
+import { matchesOf } from './state/balances';
+import { differenceIdOf, paymentOfDifference } from './state/differences';
+import { dueOf, type AccountState, type Item, type OpenAccount } from './state/account';
 
 /**
  * The facts of an account, from which the indicators are computed: what a member had to pay, and how it paid. Every

@@ -6,7 +6,7 @@ import { AdmitMember, EndMembership, RegisterEnterprise } from '../parties/enter
 import { CorrectEntry } from '../parties/entry/commands';
 import { associationStream } from '../framework/streams';
 import { CreateCluster } from '../programme/commands';
-import { RecordClusterStudy } from '../programme/planning';
+import { RecordClusterStudy } from '../programme/plan/commands';
 import {
   clusterCreated,
   coordinator,

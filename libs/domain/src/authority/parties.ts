@@ -1,7 +1,7 @@
 // Rules that the people and firms of a command exist and are active, and the streams that such rules look up.
 import { described, type StreamState, type Policy, type Refusal } from '@jointly/kernel';
-import type { AccountState } from '../accounts/state';
-import type { ConsortiumState } from '../kinds/consortium/state/consortium';
+import type { AccountState } from '../accounts/state/account';
+import type { BookOwnerState } from '../book-owner/state';
 import type { AssociationState } from '../parties/association/state';
 import type { ClusterState } from '../programme/state';
 import { isMember, type EnterpriseState } from '../parties/enterprise/state';
@@ -15,7 +15,7 @@ export type AccountLookups = { readonly account: StreamState<AccountState> };
 /** `owner` is the consortium that owns the book. It is absent for the association's own book. */
 export type AssociationLookups = {
   readonly association: StreamState<AssociationState>;
-  readonly owner?: StreamState<ConsortiumState>;
+  readonly owner?: StreamState<BookOwnerState>;
 };
 export type ClusterLookups = { readonly cluster: StreamState<ClusterState> };
 export type EnterpriseLookups = { readonly enterprise: StreamState<EnterpriseState> };

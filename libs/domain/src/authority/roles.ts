@@ -1,10 +1,10 @@
 // Rules about the roles of the association's officers, and about the offices of consortia that replace them.
 import { systemActor, type Command, type StreamState, type PersonId, type Refusal } from '@jointly/kernel';
-import type { Office } from '../kinds/consortium/events/enums';
 import { doesWorkOf, holdsRole, type Place, type Role } from '../parties/association/roles';
 import type { AssociationState } from '../parties/association/state';
 import type { PlatformState } from '../parties/platform/state';
 import { refusal, noSuch } from '../framework/refusals';
+import type { Office } from '../book-owner/schemas';
 import type { AssociationLookups, PolicyOn } from './parties';
 
 export type PlatformLookups = { readonly platform: StreamState<PlatformState> };

@@ -5,7 +5,7 @@ import { AddPaymentEvidence } from '../accounts/commands/evidence';
 import { InviteSuppliers, ApproveInvitation, MakeCommitment, RecordHandOut, RecordOffer } from '../kinds/bulk-purchase';
 import { ReportVotes } from '../kinds/consortium';
 import * as assets from '../kinds/shared-asset';
-import { ProposeDistribution } from '../kinds/sharing-out';
+import { ProposeDistribution } from '../sharing-out';
 import { GrantRole } from '../parties/association/officers';
 import { ProposePaymentAccount } from '../parties/association/payment-account';
 import { ChangeRules } from '../parties/association/rule-changes';

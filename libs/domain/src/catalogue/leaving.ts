@@ -1,5 +1,5 @@
 import { parseStreamId, type RecordedEvent } from '@jointly/kernel';
-import type { Consequence } from '../accounts/settlement/process-manager';
+import type { Consequence } from '../framework/process-manager';
 import { allAggregates } from './catalogue';
 
 /** The commands that `leavingCommand` made, by the category of their streams. */

@@ -1,7 +1,7 @@
 import type { AnyAggregate, DomainEvent, EventDefinition, NewFact, RefusalTable } from '@jointly/kernel';
 import type { FactTable } from './fact-table';
 import type { AnyProposals, ProposalsOf } from './proposals';
-import type { defineProcessManager } from '../accounts/settlement/process-manager';
+import type { defineProcessManager } from './process-manager';
 
 /**
  * Everything that the catalogue needs to know about a kind of joint action, or about something that several kinds

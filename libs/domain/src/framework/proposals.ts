@@ -16,7 +16,7 @@ import {
   type PersonId,
   type Quantity,
 } from '@jointly/kernel';
-import type { UnitPrice } from '../parts/price';
+import type { UnitPrice } from './price';
 import type { ChangesByEvent, ChangesOf } from './changes';
 
 export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {

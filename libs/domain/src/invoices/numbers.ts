@@ -17,7 +17,7 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { wholeActionSchema } from '../accounts/events';
-import { defineProcessManager } from '../accounts/settlement/process-manager';
+import { defineProcessManager } from '../framework/process-manager';
 import { idSchema, objectSchema } from '../framework/schemas';
 import { bookOf } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';

@@ -1,8 +1,8 @@
 // Checks amounts: their currency, and that they are not too large to be added up exactly.
 import { currencyDigits, Decimal, type Currency, type Money, type Refusal } from '@jointly/kernel';
-import type { ActionRule } from '../framework/commands-on';
+import type { ActionRule } from '../joint-action/commands-on';
 import { firstRefusalIn } from '../framework/first-refusal';
-import { priceTimes, type UnitPrice } from './price';
+import { priceTimes, type UnitPrice } from '../framework/price';
 import { refusal } from '../framework/refusals';
 
 /** Something with accounts in one currency, such as a shared asset. */

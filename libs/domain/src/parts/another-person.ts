@@ -2,7 +2,7 @@
 import type { EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
 import type { MemberLookups } from '../authority';
 import { isDelegate, actForSameEnterprise, type Delegates } from '../authority/delegates';
-import type { ActionRule } from '../framework/commands-on';
+import type { ActionRule } from '../joint-action/commands-on';
 import { actsFor } from '../parties/enterprise/state';
 import { refusal } from '../framework/refusals';
 

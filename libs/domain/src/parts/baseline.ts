@@ -3,7 +3,7 @@ import type { Static } from '@sinclair/typebox';
 import type { Map } from 'immutable';
 import { enumSchema, newIdOf, type Instant, type PersonId } from '@jointly/kernel';
 import type { Delegates } from '../authority/delegates';
-import type { ActionRule } from '../framework/commands-on';
+import type { ActionRule } from '../joint-action/commands-on';
 import { refusal, noSuch } from '../framework/refusals';
 import { decisionRefusal } from './another-person';
 

@@ -1,7 +1,7 @@
 // Officers with an interest in a supplier take no part in choosing it.
 import type { PersonId } from '@jointly/kernel';
 import { requiresRole } from '../authority';
-import type { ActionRule } from '../framework/commands-on';
+import type { ActionRule } from '../joint-action/commands-on';
 import { noSuch, refusal } from '../framework/refusals';
 import { decisionRefusal } from './another-person';
 

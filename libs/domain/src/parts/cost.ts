@@ -1,6 +1,6 @@
 // What the costs of shared assets and campaigns have in common.
 import { described, type PersonId } from '@jointly/kernel';
-import type { ActionRule } from '../framework/commands-on';
+import type { ActionRule } from '../joint-action/commands-on';
 import { refusal, noSuch } from '../framework/refusals';
 import { idSchema } from '../framework/schemas';
 import { decisionRefusal } from './another-person';

@@ -1,7 +1,7 @@
 // Amounts in another currency than the association's, and the rates by which they count in its books.
 import { Type, type Static } from '@sinclair/typebox';
 import { named, optional, described, type Decimal } from '@jointly/kernel';
-import { unitPriceSchema } from './price';
+import { unitPriceSchema } from '../framework/price';
 import { currencySchema, instantSchema, nameSchema, objectSchema } from '../framework/schemas';
 
 const rateSchema = Type.String({

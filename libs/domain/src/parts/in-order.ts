@@ -1,5 +1,5 @@
 import type { Instant } from '@jointly/kernel';
-import type { ActionRule } from '../framework/commands-on';
+import type { ActionRule } from '../joint-action/commands-on';
 import { refusal } from '../framework/refusals';
 
 /**

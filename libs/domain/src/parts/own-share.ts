@@ -2,7 +2,7 @@
 import { subtractMoney, type Money } from '@jointly/kernel';
 import type { Action } from '../accounts/events';
 import { postTransfer } from '../accounts/settlement/postings';
-import type { Reaction } from '../accounts/settlement/process-manager';
+import type { Reaction } from '../framework/process-manager';
 
 interface OwnShare {
   readonly borne: Money;

@@ -1,6 +1,6 @@
 // What holds for a supplier's invoice in every kind of purchase.
 import { days, later, type Instant, type Refusal } from '@jointly/kernel';
-import { hasDocument } from '../accounts/balances';
+import { hasDocument } from '../accounts/state/balances';
 import type { AccountLookups } from '../authority';
 import { refusal } from '../framework/refusals';
 import type { PaymentTime } from './tiers';

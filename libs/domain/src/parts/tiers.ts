@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { described, enumSchema, named, quantityValueSchema, type Decimal } from '@jointly/kernel';
 import { objectSchema } from '../framework/schemas';
-import { unitPriceSchema, type UnitPrice } from './price';
+import { unitPriceSchema, type UnitPrice } from '../framework/price';
 
 /** From `from` units on, every unit of the order costs `unitPrice`, not only those above `from`. */
 export const tierSchema = named(

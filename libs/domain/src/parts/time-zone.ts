@@ -13,9 +13,13 @@ export function timeZoneRefusal(timeZone: string): Refusal | undefined {
   }
 }
 
+/** The local date and time in a time zone. */
+export const localTime = (at: Instant, timeZone: string): Temporal.ZonedDateTime =>
+  Temporal.Instant.from(at).toZonedDateTimeISO(timeZone);
+
 /** The same time of day so many calendar days or months later, also if the clocks change in between. */
 export const calendarLater = (
   at: Instant,
   time: { readonly days: number } | { readonly months: number },
   timeZone: string,
-): Instant => instant(Temporal.Instant.from(at).toZonedDateTimeISO(timeZone).add(time).epochMilliseconds);
+): Instant => instant(localTime(at, timeZone).add(time).epochMilliseconds);

@@ -2,7 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, newIdOf, described } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../authority';
-import { commandsOn } from '../framework/commands-on';
+import { commandsOn } from '../joint-action/commands-on';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { nameSchema, objectSchema } from '../framework/schemas';

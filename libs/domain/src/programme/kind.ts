@@ -1,11 +1,11 @@
 // What the catalogue needs to know about a programme over many clusters, and about the reports of firms.
 import { noFacts } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
-import { firmReportEvents } from './firm-report';
-import { firmReports } from './firm-reports';
+import { firmReportEvents } from './firm-reports/events';
+import { firmReports } from './firm-reports/commands';
 import { programmeRefusals } from './refusals';
-import { programme } from './selecting';
-import { programmeEvents } from './selection';
+import { programme } from './selection/commands';
+import { programmeEvents } from './selection/events';
 
 const events = [...programmeEvents, ...firmReportEvents];
 

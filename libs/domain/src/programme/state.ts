@@ -6,12 +6,12 @@ import { evidenceAbout } from '../parts/evidence';
 import { evolveByType, unchanged } from '../framework/fold-table';
 import { idSchema, nameSchema } from '../framework/schemas';
 import type { TitleEvent } from '../parties/entry/events';
-import { bodyEvents } from './body';
-import { dutyEvents } from './duty';
-import { FirmTotalsPublished } from './firm-report';
-import { planEvents } from './plan';
-import { trainingEvents } from './training';
-import { twinningEvents } from './twinning';
+import { bodyEvents } from './bodies/events';
+import { dutyEvents } from './partners/duty-events';
+import { FirmTotalsPublished } from './firm-reports/events';
+import { planEvents } from './plan/events';
+import { trainingEvents } from './trainings/events';
+import { twinningEvents } from './partners/twinning-events';
 
 export const clusterStageSchema = enumSchema('ClusterStage', 'How far a cluster has developed.', {
   PRE_CLUSTER: 'A group of firms that do not act together yet.',

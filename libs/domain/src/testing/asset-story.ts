@@ -11,7 +11,7 @@ import {
   type StreamId,
 } from '@jointly/kernel';
 import type { RuleSettings } from '../parties/association/rules';
-import { CloseFunding, OpenFunding, Pledge, RecordGrant, type FundingHistory, type Funding } from '../kinds/funding';
+import { CloseFunding, OpenFunding, Pledge, RecordGrant, type FundingHistory, type Funding } from '../funding';
 import * as assets from '../kinds/shared-asset';
 import type { AccessRules, Asset, Booking, Opening, Owner, TariffTerms } from '../kinds/shared-asset';
 import { fundingStream, personStream, sharedAssetStream, sharingOutStream, supplierStream } from '../framework/streams';
@@ -19,7 +19,7 @@ import { delegateOf, etb, memberId, price, treasurer } from './cast';
 import { oilCluster, paper, personRegistered, supplierRegistered } from './parties';
 import { Story } from './story';
 import type { PersonState } from '../parties/person/state';
-import type { Pool } from '../kinds/sharing-out/state';
+import type { Pool } from '../sharing-out/state';
 import { coordinator, idIn, testAssociation, unkeyedHash, type Answer, type World } from './world';
 
 /** The id of a story's first asset. It follows from the first command, whose idempotency key is "0". */

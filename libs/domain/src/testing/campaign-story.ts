@@ -9,7 +9,7 @@ import {
   RecordGrant,
   WithdrawGrant,
   type FundingHistory,
-} from '../kinds/funding';
+} from '../funding';
 import { campaignStream, fundingStream, supplierStream } from '../framework/streams';
 import { delegateOf, etb, memberId, secondTreasurer, supplierId, treasurer } from './cast';
 import { oilCluster, paper, supplierRegistered } from './parties';

@@ -10,8 +10,9 @@ import {
 } from '@jointly/kernel';
 import { netOf, PostObligation, type AccountState } from '../accounts';
 import * as consortia from '../kinds/consortium';
-import type { Choice, Consortium, Motion, Outcome, Rule, RuleName } from '../kinds/consortium';
+import type { Choice, Consortium, Motion, Outcome } from '../kinds/consortium';
 import { accountStream, consortiumStream, enterpriseStream, fundingStream, personStream } from '../framework/streams';
+import type { Rule, RuleName } from '../book-owner/schemas';
 import { committee, delegateOf, memberId, secondTreasurer, treasurer } from './cast';
 import { enterpriseRegistered, oilCluster, paper, personRegistered } from './parties';
 import { Story } from './story';

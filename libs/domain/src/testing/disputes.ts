@@ -1,6 +1,6 @@
 import { days, later, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { Action } from '../accounts/events';
-import * as disputes from '../kinds/dispute';
+import * as disputes from '../dispute';
 import { disputeStream } from '../framework/streams';
 import { delegateOf, treasurer } from './cast';
 import type { Story } from './story';

@@ -1,6 +1,6 @@
 // Stories for tests: they play a joint action through its commands. Other libraries import them from this index.
 export * from './asset-story';
-export * from './batches';
+export * from './dues-and-opening-lists';
 export * from './campaign-story';
 export * from './cast';
 export * from './consortium-story';

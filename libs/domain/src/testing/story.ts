@@ -24,8 +24,8 @@ import {
   type EntryLine,
   type OpenAccount,
 } from '../accounts';
-import { openItems } from '../accounts/balances';
-import type { Item, Match } from '../accounts/state';
+import { openItems } from '../accounts/state/balances';
+import type { Item, Match } from '../accounts/state/account';
 import type { RuleSettings } from '../parties/association/rules';
 import type { Role } from '../parties/association/roles';
 import {

@@ -1,6 +1,6 @@
 // Facts tell in the same words what happened in joint actions of every kind. Indicators are computed from them.
 export * from './documents';
-export { KeptWordQueries } from './kept-word';
+export { AssociationRecordQueries } from './association-record';
 export { facts } from './projection';
 export { RecordQueries } from './records';
 export { PastFigures, type LogTime, type RecordedFact } from './past';

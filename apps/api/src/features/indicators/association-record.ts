@@ -39,10 +39,10 @@ function monthsOf(timeZone: string, year: number, month: number, months: number)
 }
 
 async function casesIn(id: AssociationId, period: Period, models: ReadModels): Promise<Observed[]> {
-  const { keptWord, promptness } = models;
+  const { associationRecord, promptness } = models;
   const items = await promptness.cases(id, period);
   const invoices = items.filter(({ of }) => of === 'suppliersPaid');
-  const membersOf = await keptWord.membersIn(
+  const membersOf = await associationRecord.membersIn(
     id,
     invoices.flatMap(({ actionId }) => actionId ?? []),
   );
@@ -51,9 +51,9 @@ async function casesIn(id: AssociationId, period: Period, models: ReadModels): P
   return [
     ...invoices.map((one) => ({ ...one, members: membersOf(one.actionId ?? '') })),
     ...items.filter(({ partyId }) => members.has(partyId)).map((one) => ({ ...one, members: [one.partyId] })),
-    ...(await keptWord.orders(id, period)),
-    ...(await keptWord.betweenMembers(id, period)),
-    ...(await keptWord.answers(id, period)),
+    ...(await associationRecord.orders(id, period)),
+    ...(await associationRecord.betweenMembers(id, period)),
+    ...(await associationRecord.answers(id, period)),
   ];
 }
 
@@ -61,7 +61,7 @@ async function loyaltyIn(id: AssociationId, timeZone: string, year: number, mode
   const years = [monthsOf(timeZone, year, -12, 12), monthsOf(timeZone, year, 0, 12)] as const;
   return yearRecord(
     await models.indicators.participants(id, years[0]),
-    await models.keptWord.stakes(id, years[0]),
+    await models.associationRecord.stakes(id, years[0]),
     years,
   );
 }

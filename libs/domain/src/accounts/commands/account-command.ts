@@ -20,7 +20,7 @@ import { everMandated, type EnterpriseState } from '../../parties/enterprise/sta
 import type { SupplierState } from '../../parties/supplier/state';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
-import type { SharingOutState } from '../../kinds/sharing-out/state';
+import type { SharingOutState } from '../../sharing-out/state';
 import {
   accountStream,
   associationStream,
@@ -30,7 +30,7 @@ import {
   supplierStream,
 } from '../../framework/streams';
 import type { AccountEvent, Action, Party } from '../events';
-import type { AccountState, Whose } from '../state';
+import type { AccountState, Whose } from '../state/account';
 
 /** The party that pays or is paid. */
 export type PartyLookups = AssociationLookups & {

@@ -6,10 +6,10 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { isJointAction } from '../chart';
-import { dateField, dateRefusal } from '../dates';
-import { paymentOfDifference } from '../differences';
-import { reversalOf } from '../matching';
-import { dueOf, reversibleAmount, type AccountState } from '../state';
+import { dateField, dateRefusal } from '../state/dates';
+import { paymentOfDifference } from '../state/differences';
+import { reversalOf } from '../rules/matching';
+import { dueOf, reversibleAmount, type AccountState } from '../state/account';
 import { accountCommand, type AccountRule } from './account-command';
 import { itemIn, newItemId } from './entering';
 

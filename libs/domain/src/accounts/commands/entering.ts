@@ -16,15 +16,15 @@ import {
 import { evidenceSchema } from '../../parts/evidence';
 import { requireExisting } from '../../framework/existing';
 import { bookOfCommand } from '../../framework/lookups';
-import { spendingRefusal } from '../../parts/spending';
+import { spendingRefusal } from '../../book-owner/spending';
 import type { AssociationState } from '../../parties/association/state';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, nameSchema, objectSchema } from '../../framework/schemas';
 import { bookOf } from '../../framework/streams';
 import { takingUp } from '../notices/taking-up';
 import type { Action, Party } from '../events';
-import { advancedFor, freeCredit } from '../balances';
-import type { AccountState, Item } from '../state';
+import { advancedFor, freeCredit } from '../state/balances';
+import type { AccountState, Item } from '../state/account';
 import { fitsForeignBill, foreignFields, settledAmountOf } from './foreign-payment';
 import { hasTermsOfLoan, loanFields } from './loan';
 import { accountCommand, paidPartySchema, whoseIn, type AccountRule, type PartyLookups } from './account-command';

@@ -6,8 +6,8 @@ import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { decisionRefusal } from '../../parts/another-person';
 import { evidenceSchema } from '../../parts/evidence';
-import { paymentOfDifference } from '../differences';
-import type { AccountState, Item } from '../state';
+import { paymentOfDifference } from '../state/differences';
+import type { AccountState, Item } from '../state/account';
 import { accountCommand, whoseIn, type AccountRule } from './account-command';
 
 const itemId = described(idSchema, 'The payment, as `accountItems` lists it.');

@@ -13,7 +13,7 @@ import { idSchema, objectSchema } from '../../framework/schemas';
 import { accountStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { actionSchema, partySchema, type AccountEvent } from '../events';
-import type { AccountState } from '../state';
+import type { AccountState } from '../state/account';
 
 /**
  * The association has a book, and so has each consortium. `book` names one of them. If it is absent, it is the book

@@ -1,9 +1,9 @@
 // The rules for a payment whose bank paper names an amount in another currency.
 import { inputRefusal, money, moneySchema, optional, type Money, type Refusal } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
-import { spendingRefusal } from '../../parts/spending';
-import { settledBy } from '../exchange-difference';
-import type { AccountState, Item } from '../state';
+import { spendingRefusal } from '../../book-owner/spending';
+import { settledBy } from '../rules/exchange-difference';
+import type { AccountState, Item } from '../state/account';
 import type { AccountRule } from './account-command';
 
 export const foreignFields = {

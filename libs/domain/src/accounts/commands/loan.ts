@@ -7,8 +7,8 @@ import { refusal } from '../../framework/refusals';
 import { instantSchema } from '../../framework/schemas';
 import { calendarLater } from '../../parts/time-zone';
 import type { Action } from '../events';
-import { loanSettlementId } from '../matching';
-import type { Entered, NewItem, Whose } from '../state';
+import { loanSettlementId } from '../rules/matching';
+import type { Entered, NewItem, Whose } from '../state/account';
 import type { AccountRule } from './account-command';
 import { newDebt } from './posting';
 

@@ -5,10 +5,10 @@ import { requireExisting } from '../../framework/existing';
 import { idSchema, instantSchema } from '../../framework/schemas';
 import { disputeIdOf, disputeStream, sharingOutStream } from '../../framework/streams';
 import type { AccountEvent, Action } from '../events';
-import { itemsOfAction } from '../items';
-import { disputeEffectsOf, settlementEffectsOf } from '../matching';
-import type { Item, OpenAccount } from '../state';
-import { netReceived } from '../takings';
+import { itemsOfAction } from '../state/items';
+import { disputeEffectsOf, settlementEffectsOf } from '../rules/matching';
+import type { Item, OpenAccount } from '../state/account';
+import { netReceived } from '../state/takings';
 import { systemCommand } from './following';
 import { isOver, waiverEvents, type PoolLookups } from './waiver';
 

@@ -18,10 +18,10 @@ import { refusal } from '../../framework/refusals';
 import { instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
 import { ownAccountStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
-import { spendingRefusal } from '../../parts/spending';
+import { spendingRefusal } from '../../book-owner/spending';
 import { expenseAccount, expenseCategorySchema, incomeAccount, incomeCategorySchema } from '../chart';
 import type { AccountEvent } from '../events';
-import type { AccountState } from '../state';
+import type { AccountState } from '../state/account';
 import { mayKeepBooks } from './account-command';
 import { amountRefusal, newItemId } from './entering';
 

@@ -20,10 +20,10 @@ import { amountSchema, idSchema, instantSchema, nameSchema } from '../../framewo
 import { systemCommand, type SystemCommandData } from './following';
 import { whoseIn } from './account-command';
 import { isJointAction } from '../chart';
-import { dateField, dateOfPosting } from '../dates';
+import { dateField, dateOfPosting } from '../state/dates';
 import { ledgerAccountSchema, type AccountEvent, type Action } from '../events';
-import { itemsOfAction } from '../items';
-import { reversalOf, postingOf } from '../matching';
+import { itemsOfAction } from '../state/items';
+import { reversalOf, postingOf } from '../rules/matching';
 import {
   canBeRepeated,
   creditsOfNote,
@@ -45,7 +45,7 @@ import {
   type Items,
   type NewItem,
   type OpenAccount,
-} from '../state';
+} from '../state/account';
 
 const obligation = {
   itemId: idSchema,

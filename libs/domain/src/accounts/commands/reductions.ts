@@ -1,6 +1,6 @@
 // What disputes took off members' bills, also after the supplier's invoice behind a bill was corrected.
 import { getOrThrow } from '../../framework/get-or-throw';
-import { allItems, itemsOfDecisions, type Item, type Items } from '../items';
+import { allItems, itemsOfDecisions, type Item, type Items } from '../state/items';
 
 /** The most earlier documents that one document corrects. */
 export const mostFormerDocuments = 10;

@@ -5,10 +5,10 @@ import { bookField, withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { reasonSchema, objectSchema } from '../../framework/schemas';
 import { ownAccountStream, associationBook } from '../../framework/streams';
-import { spendingRefusal } from '../../parts/spending';
-import { dateField, dateRefusal } from '../dates';
+import { spendingRefusal } from '../../book-owner/spending';
+import { dateField, dateRefusal } from '../state/dates';
 import type { AccountEvent } from '../events';
-import type { AccountState } from '../state';
+import type { AccountState } from '../state/account';
 import { amountRefusal, newItemId } from './entering';
 import { mayKeepBooks } from './account-command';
 

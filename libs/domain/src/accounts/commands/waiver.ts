@@ -1,10 +1,10 @@
 // The system tells an account what a member's allowance depends on, and what no posting shows.
 import { accept, money, streamId, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { sharingOutStream } from '../../framework/streams';
-import type { SharingOutState } from '../../kinds/sharing-out/state';
+import type { SharingOutState } from '../../sharing-out/state';
 import type { AccountEvent, Action } from '../events';
-import type { OpenAccount } from '../state';
-import type { Waivers } from '../waiver';
+import type { OpenAccount } from '../state/account';
+import type { Waivers } from '../rules/waiver';
 import { systemCommand } from './following';
 
 /** The pool is the surplus of the joint action. Its state also says whether the joint action is over. */

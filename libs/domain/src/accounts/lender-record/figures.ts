@@ -1,11 +1,11 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
 import { days, Decimal, formatMoney, later, latest, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { isPrepayment } from '../waiver';
-import { matchesOf } from '../balances';
-import { paymentOfDifference } from '../differences';
-import { allItems } from '../items';
-import { dueOf, type AccountState, type Item, type OpenAccount } from '../state';
+import { isPrepayment } from '../rules/waiver';
+import { matchesOf } from '../state/balances';
+import { paymentOfDifference } from '../state/differences';
+import { allItems } from '../state/items';
+import { dueOf, type AccountState, type Item, type OpenAccount } from '../state/account';
 import type { PaymentFigures, RecordedBill } from './schema';
 
 /** A part of a bill, with the item that settled it. The open part has none. */

@@ -24,8 +24,8 @@ import { enterpriseIdSchema, keyedHashSchema, objectSchema } from '../../framewo
 import { accountStream, consortiumStream, legalIdentityStream } from '../../framework/streams';
 import { actsFor } from '../../parties/enterprise/state';
 import type { LegalIdentityState } from '../../parties/legal-identity/state';
-import { paymentReliabilityOf } from '../payment-record';
-import type { AccountState } from '../state';
+import { paymentReliabilityOf } from '../member-record/payment-record';
+import type { AccountState } from '../state/account';
 import { accountFiguresOf } from './figures';
 import { maxBills } from './schema';
 import {

@@ -23,7 +23,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { accountCommand, paidPartySchema, whoseIn } from '../commands/account-command';
 import { amountRefusal, itemIn } from '../commands/entering';
 import type { AccountEvent } from '../events';
-import type { AccountState } from '../state';
+import type { AccountState } from '../state/account';
 import { paymentMethodSchema } from './events';
 import { refusal } from './refusals';
 import { openNotice } from './taking-up';

@@ -3,7 +3,7 @@ import type { Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, optional, personal } from '@jointly/kernel';
 import { amountSchema, idSchema, instantSchema, nameSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
-import { ofAccount } from '../schemas';
+import { ofAccount } from '../events/schemas';
 
 export const paymentMethodSchema = enumSchema('PaymentMethod', 'How a member paid.', {
   BANK: 'By a transfer or a deposit at a bank.',

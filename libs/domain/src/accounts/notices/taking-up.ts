@@ -1,7 +1,7 @@
 // Which notices an officer's entry of a payment answers.
 import type { Instant, Money } from '@jointly/kernel';
-import { countsFromOf } from '../counts-from';
-import type { AccountState, Notice } from '../state';
+import { countsFromOf } from '../rules/counts-from';
+import type { AccountState, Notice } from '../state/account';
 
 type Payment = Parameters<typeof countsFromOf>[0] & {
   readonly amount: Money;

@@ -5,7 +5,7 @@ import * as purchases from '../../kinds/bulk-purchase';
 import { ChangeRules } from '../../parties/association/rule-changes';
 import * as cast from '../../testing';
 import { Disputes, etb, paper, PurchaseStory, supplierId, type Answer, type World } from '../../testing';
-import { allItems } from '../items';
+import { allItems } from '../state/items';
 
 /** One of the values, by a random number. */
 const pick = <Value>(values: Iterable<Value>, n: number): Value | undefined => {

@@ -3,7 +3,7 @@
 import { money, type RecordedEvent, type Instant, type Money } from '@jointly/kernel';
 import type { RecordedAccountEvent, Action, Party, Standing } from '../events';
 import { bookOf, associationBook } from '../../framework/streams';
-import type { Reaction } from './process-manager';
+import type { Reaction } from '../../framework/process-manager';
 
 export const memberParty = (id: string): Party => ({ kind: 'MEMBER', id });
 export const supplierParty = (id: string): Party => ({ kind: 'SUPPLIER', id });

@@ -1,6 +1,6 @@
 // Joins the state, the commands and the deadlines of a bulk purchase.
 import type { Aggregate } from '@jointly/kernel';
-import { confirmationCommands } from '../../framework/confirmation-commands';
+import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import * as commands from './commands';
 import { purchaseCommand } from './commands/purchase-command';
 import { passPurchaseDeadline, purchaseDeadlines } from './deadlines';

@@ -2,7 +2,7 @@ import { days, later, type Deadline, type EnterpriseId } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { progressDeadline, progressDeadlines, progressPublished } from '../../parts/progress';
 import { purchaseFailedEvent } from './commands/confirmation';
-import { demandClosedEvent } from './commands/demand';
+import { demandClosedEvent } from './commands/pooling/demand';
 import type { BulkPurchaseEvent } from './events';
 import { outlookOf } from './rules/outlook';
 import { expectedPool } from './rules/pool';

@@ -2,7 +2,7 @@ import { money, type EnterpriseId, type Money, type NewFact, type Quantity, type
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
-import { amountAt } from '../../parts/price';
+import { amountAt } from '../../framework/price';
 import { baselineClass } from '../../parts/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { memberCostWith } from './state/evolve/settlement';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { quantityToDecimal } from '@jointly/kernel';
-import { amountRoundedDown } from '../../parts/price';
+import { amountRoundedDown } from '../../framework/price';
 import { delegateOf, PurchaseStory } from '../../testing';
 import { ConfirmPurchase, WithdrawFromPurchase } from './commands';
 import { orderPrices } from './rules/order-prices';

@@ -3,7 +3,7 @@ import { associationBook } from '../../framework/streams';
 import type { AccountEvent, Action } from '../../accounts/events';
 import { postOwnShare } from '../../parts/own-share';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
-import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
   postCredit,
   memberParty,

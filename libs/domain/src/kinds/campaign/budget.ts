@@ -19,7 +19,7 @@ import {
   type AssociationLookups,
   type ClusterLookups,
 } from '../../authority';
-import { commandsOn, type ActionRule } from '../../framework/commands-on';
+import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { evidenceSchema } from '../../parts/evidence';
 import { requireExisting } from '../../framework/existing';
 import { firstRefusalIn } from '../../framework/first-refusal';

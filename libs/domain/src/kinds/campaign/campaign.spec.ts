@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { days, later } from '@jointly/kernel';
-import { OpenFunding } from '../funding';
+import { OpenFunding } from '../../funding';
 import {
   AssetStory,
   CampaignStory,

@@ -1,4 +1,4 @@
-import { defineProcessManager } from '../../accounts/settlement/process-manager';
+import { defineProcessManager } from '../../framework/process-manager';
 import { creditor, postCredit, postCancellation } from '../../accounts/settlement/postings';
 import type { CampaignEvent, RecordedCampaignEvent } from './events';
 

@@ -1,5 +1,5 @@
 import type { Aggregate } from '@jointly/kernel';
-import { confirmationCommands } from '../../framework/confirmation-commands';
+import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import * as commands from './commands';
 import { consortiumCommand } from './commands/consortium-command';
 import { consortiumDeadlines, passConsortiumDeadline } from './deadlines';

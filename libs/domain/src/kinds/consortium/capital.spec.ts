@@ -1,5 +1,5 @@
 import { days, later } from '@jointly/kernel';
-import { CancelFunding, OpenFunding, Pledge, RecordGrant } from '../funding';
+import { CancelFunding, OpenFunding, Pledge, RecordGrant } from '../../funding';
 import { ConsortiumStory, coordinator, delegateOf, etb, memberId, paper, secondTreasurer } from '../../testing';
 
 const [first, second] = [memberId(1), memberId(2)];

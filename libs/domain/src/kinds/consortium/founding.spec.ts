@@ -19,8 +19,8 @@ import {
   RegisterConsortium,
   SignStatutes,
   WriteRulePack,
-  type Rule,
 } from '.';
+import type { Rule } from '../../book-owner/schemas';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
 const proposed = (rules?: readonly Rule[], rulePackId?: string, members?: number) =>

@@ -7,9 +7,9 @@ import {
   OpenBulkPurchase,
   RecordInvoice,
 } from '../bulk-purchase';
-import { OpenFunding } from '../funding';
+import { OpenFunding } from '../../funding';
 import { ApproveAssetCost, ApproveAssetPrice, RecordAcquisition, RecordAssetCost } from '../shared-asset';
-import { AgreeOnSharing } from '../sharing-out';
+import { AgreeOnSharing } from '../../sharing-out';
 import {
   AssetStory,
   committee,

@@ -1,7 +1,7 @@
 import { money, partId, type RecordedEvent, type JsonObject, type Money } from '@jointly/kernel';
 import type { AccountEvent, Action } from '../../accounts/events';
-import type { FundingEvent } from '../funding/events';
-import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import type { FundingEvent } from '../../funding/events';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
   creditor,
   postCredit,

@@ -1,5 +1,5 @@
 import type { Aggregate } from '@jointly/kernel';
-import { confirmationCommands } from '../../framework/confirmation-commands';
+import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import * as commands from './commands';
 import { saleCommand } from './commands/sale-command';
 import { passSaleDeadline, saleDeadlines } from './deadlines';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { amountAt } from '../../parts/price';
+import { amountAt } from '../../framework/price';
 import { committee, etb, exporter, idIn, kg, memberId, SaleStory } from '../../testing';
 import { ApproveSaleContract } from './commands';
 

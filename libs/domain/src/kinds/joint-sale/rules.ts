@@ -10,7 +10,7 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
-import type { ActionRule } from '../../framework/commands-on';
+import type { ActionRule } from '../../joint-action/commands-on';
 import { firstRefusalIn } from '../../framework/first-refusal';
 import { moneyRefusal } from '../../parts/amounts';
 import { toBookCurrency } from '../../parts/exchange';

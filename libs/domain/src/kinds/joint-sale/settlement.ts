@@ -1,6 +1,6 @@
 import type { Instant } from '@jointly/kernel';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
-import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
   postCredit,
   memberParty,

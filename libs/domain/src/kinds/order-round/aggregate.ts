@@ -1,6 +1,6 @@
 // Joins the state, the commands and the deadlines of an order round.
 import { days, Decimal, later, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
-import { confirmationCommands } from '../../framework/confirmation-commands';
+import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import { requireExisting } from '../../framework/existing';
 import { plainSnapshot } from '../../framework/snapshot';
 import { progressDeadline, progressDeadlines, stepOf } from '../../parts/progress';

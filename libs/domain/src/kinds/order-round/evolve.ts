@@ -2,7 +2,7 @@
 import { Map } from 'immutable';
 import type { EnterpriseId, EventId } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
-import { withWaiver } from '../../accounts/waiver';
+import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { noProgress, withChangedPart } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';

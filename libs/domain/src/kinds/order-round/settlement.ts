@@ -9,7 +9,7 @@ import {
   postTransfer,
   supplierParty,
 } from '../../accounts/settlement/postings';
-import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { postOwnShare } from '../../parts/own-share';
 import type { RoundEvent } from './events';
 import type { Owed } from './events/billing';

@@ -1,5 +1,5 @@
 // The state of an order round. Quantities are decimal text, and amounts without a currency are in minor units.
-import { withWaiver, type Waivers } from '../../accounts/waiver';
+import { withWaiver, type Waivers } from '../../accounts/rules/waiver';
 import type { Map } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { UnconfirmedCommands } from '../../authority';

@@ -3,7 +3,7 @@ import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, newIdOf, described, type EnterpriseId } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { requiresMembership, requiresRole, type AssociationLookups, type MemberLookups } from '../../authority';
-import { commandsOn, type ActionRule } from '../../framework/commands-on';
+import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { evidenceSchema } from '../../parts/evidence';
 import { withAssociation } from '../../framework/lookups';
 import { nameSchema, objectSchema } from '../../framework/schemas';

@@ -18,8 +18,8 @@ import {
   treasurer,
   verifier,
 } from '../../testing';
-import { CancelFunding, CloseFunding, OpenFunding, RecordGrant } from '../funding';
-import { AgreeOnSharing, ApproveDistribution, ProposeDistribution, RejectDistribution } from '../sharing-out';
+import { CancelFunding, CloseFunding, OpenFunding, RecordGrant } from '../../funding';
+import { AgreeOnSharing, ApproveDistribution, ProposeDistribution, RejectDistribution } from '../../sharing-out';
 import * as commands from './commands';
 
 const etb = { minor: 100, currency: 'ETB' };

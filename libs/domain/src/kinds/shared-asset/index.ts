@@ -3,7 +3,7 @@ export { sharedAsset } from './aggregate';
 export * from './state/calendar';
 export * from './commands';
 export * from './events';
-export { localTime, weekText } from './rules/local-time';
+export { weekText } from './rules/local-time';
 export { openings } from './rules/opening-hours';
 export * from './state/phase';
 export * from './events/schemas';

@@ -1,6 +1,6 @@
 import type { SharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
-import { useToCorrect } from './commands/use-correction';
+import { useToCorrect } from './commands/use/use-correction';
 import { priceOf } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 

@@ -1,9 +1,9 @@
 import { days, later, systemActor } from '@jointly/kernel';
 import type { EntryLine } from '../../accounts';
 import { allCommands } from '../../catalogue/catalogue';
-import { fundingSettlementProcess } from '../funding';
+import { fundingSettlementProcess } from '../../funding';
 import { settlementProcess } from '../bulk-purchase/settlement';
-import { AgreeOnSharing, ApproveDistribution, ProposeDistribution, sharingOutProcess } from '../sharing-out';
+import { AgreeOnSharing, ApproveDistribution, ProposeDistribution, sharingOutProcess } from '../../sharing-out';
 import {
   incomeAndCostAccounts,
   committee,

@@ -1,6 +1,6 @@
 import { partId, subtractMoney } from '@jointly/kernel';
 import type { Action } from '../../accounts/events';
-import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
   creditor,
   postCredit,

@@ -1,7 +1,7 @@
 // Moves the mandates of a duplicate to the original, and ends them if the two are separated again.
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
-import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { enterpriseIdSchema, idSchema, instantSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';

@@ -14,9 +14,9 @@ import {
   type StreamId,
 } from '@jointly/kernel';
 import { administersPeople, requiresRole, type AssociationLookups, type PlatformLookups } from '../../authority';
-import { isSettled } from '../../accounts/balances';
-import type { AccountState } from '../../accounts/state';
-import type { ConsortiumState } from '../../kinds/consortium/state/consortium';
+import { isSettled } from '../../accounts/state/balances';
+import type { AccountState } from '../../accounts/state/account';
+import type { BookOwnerState } from '../../book-owner/state';
 import { withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import { emailSchema, idSchema, keyedHashSchema, nameSchema, phoneSchema, objectSchema } from '../../framework/schemas';
@@ -194,7 +194,7 @@ const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
   if (status === 'ERASED') return undefined;
   const accounts = booksIn(data).map((book) => known[`account ${book}`]!.state as AccountState);
   if (!accounts.every(isSettled)) return refusal('ACCOUNT_OPEN');
-  const consortia = (data.books ?? []).map((book) => known[book]!.state as ConsortiumState);
+  const consortia = (data.books ?? []).map((book) => known[book]!.state as BookOwnerState);
   const holdsShares = consortia.some((one) => one.status !== 'ABSENT' && one.shares.has(data.id as EnterpriseId));
   return holdsShares ? refusal('HOLDS_SHARES') : undefined;
 };

@@ -15,7 +15,7 @@ import { lookUpPerson } from '../../framework/lookups';
 import { personIsKnown, type PersonLookups } from '../../authority';
 import { refusal } from '../../framework/refusals';
 import { idSchema, keyedHashSchema, personIdSchema, objectSchema } from '../../framework/schemas';
-import { defineProcessManager } from '../../accounts/settlement/process-manager';
+import { defineProcessManager } from '../../framework/process-manager';
 import { identityStream, personStream, signInStream } from '../../framework/streams';
 import type { LoginConfirmed } from '../person/state';
 import { hasValidCodes, isStillTheirs, sheetAfterLoss, type SignInSheet, type SignInState } from '../sign-in/state';

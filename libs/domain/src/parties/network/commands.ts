@@ -24,7 +24,7 @@ import {
   type AssociationLookups,
   type PersonLookups,
 } from '../../authority';
-import { commandsOn, type ActionRule } from '../../framework/commands-on';
+import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { evidenceSchema } from '../../parts/evidence';
 import { requireExisting } from '../../framework/existing';
 import { withAssociation, withPerson } from '../../framework/lookups';

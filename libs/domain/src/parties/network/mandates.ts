@@ -1,6 +1,6 @@
 // Gives and ends the mandates of network leaders.
 import { partId, type EnterpriseId } from '@jointly/kernel';
-import { defineProcessManager, type Reaction } from '../../accounts/settlement/process-manager';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import type { Leadership, NetworkEvent } from './state';
 
 /**

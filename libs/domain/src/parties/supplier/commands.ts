@@ -13,7 +13,7 @@ import {
   supplierIdSchema,
 } from '../../framework/schemas';
 import { supplierStream } from '../../framework/streams';
-import { stakeholderSchema } from '../../programme/body';
+import { stakeholderSchema } from '../../programme/bodies/events';
 import { evolveSupplier, noSupplier, type SupplierEvent, type SupplierState } from './state';
 
 const registerSupplierInput = objectSchema({

@@ -2,7 +2,7 @@
 import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { recordedEmailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } from '../../framework/schemas';
-import { stakeholderSchema } from '../../programme/body';
+import { stakeholderSchema } from '../../programme/bodies/events';
 import { correctionFolds, type CorrectionEvent, type HasCorrections } from '../entry/corrections';
 import type { EntryEvent } from '../entry/events';
 

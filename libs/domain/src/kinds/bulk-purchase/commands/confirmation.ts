@@ -17,7 +17,7 @@ import { unitPriceAt } from '../../../parts/tiers';
 import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
 import { landedTotal } from '../rules/pricing';
 import { refusal } from '../refusals';
-import { spendingRefusal } from '../../../parts/spending';
+import { spendingRefusal } from '../../../book-owner/spending';
 import { nameSchema } from '../../../framework/schemas';
 import type { PurchaseRule } from '../rules/purchase';
 import { contractEvents } from '../rules/sharing';

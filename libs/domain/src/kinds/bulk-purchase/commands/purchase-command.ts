@@ -1,6 +1,6 @@
 // Defines commands on a purchase, for officers (`purchaseCommand`) and for members.
 import { noSuch } from '../../../framework/refusals';
-import { commandsOn } from '../../../framework/commands-on';
+import { commandsOn } from '../../../joint-action/commands-on';
 import { bulkPurchaseStream } from '../../../framework/streams';
 import type { BulkPurchaseEvent } from '../events';
 import { isUnderway } from '../rules/purchase';

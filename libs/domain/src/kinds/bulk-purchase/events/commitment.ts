@@ -1,8 +1,8 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
-import { waiverField } from '../../../accounts/waiver';
+import { waiverField } from '../../../accounts/rules/waiver';
 import { consentSchema } from '../../../parts/evidence';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import {
   enterpriseIdSchema,
   idSchema,

@@ -1,9 +1,10 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, personal, quantitySchema, described } from '@jointly/kernel';
 import { consentSchema } from '../../../parts/evidence';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import { enterpriseIdSchema, idSchema, oneOfSchema, reasonSchema } from '../../../framework/schemas';
-import { declineReasonSchema, termsVersionSchema } from './schemas';
+import { declineReasonSchema } from '../../../parts/decline-reason';
+import { termsVersionSchema } from './schemas';
 
 export const EnterpriseInvited = defineEvent(
   'EnterpriseInvited',

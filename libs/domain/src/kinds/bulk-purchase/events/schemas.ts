@@ -10,7 +10,7 @@ import {
   described,
   enumSchema,
 } from '@jointly/kernel';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import { enterpriseIdSchema, idSchema, instantSchema, nameSchema, objectSchema } from '../../../framework/schemas';
 
 /** Every invoice line has one. */
@@ -163,15 +163,6 @@ export const frozenBaselineSchema = objectSchema({
   atDemand: unitPriceSchema,
 });
 export type FrozenBaseline = Static<typeof frozenBaselineSchema>;
-
-export const declineReasonSchema = enumSchema('DeclineReason', 'Why an invitation was declined.', {
-  COST: 'It costs too much.',
-  COORDINATION: 'It takes too much coordination.',
-  TRUST: 'The others, or the association, are not trusted enough.',
-  CULTURE: 'It is not how the enterprise works.',
-  ENFORCEMENT: 'Nobody would enforce the agreement.',
-  OTHER: 'Another reason.',
-});
 
 export const rejectionReasonSchema = enumSchema('RejectionReason', 'Why goods were rejected.', {
   DAMAGED: 'They were damaged.',

@@ -14,7 +14,7 @@ import {
   type Quantity,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { amountRoundedDown } from '../../../parts/price';
+import { amountRoundedDown } from '../../../framework/price';
 import { toMoney } from './bounds';
 import { sortedById } from './pricing';
 import { taxOn } from '../../../parts/tax';

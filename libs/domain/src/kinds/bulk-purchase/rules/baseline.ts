@@ -1,7 +1,7 @@
 // What a member would pay alone, by each verified baseline.
 import { quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { baselineClass, type BaselineBasis } from '../../../parts/baseline';
-import type { UnitPrice } from '../../../parts/price';
+import type { UnitPrice } from '../../../framework/price';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { unitPriceAt } from '../../../parts/tiers';
 import type { FrozenBaseline } from '../events/schemas';

@@ -1,6 +1,6 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { Decimal, moneySchema, named, optional, quantityOf, quantitySchema, described } from '@jointly/kernel';
-import { amountAt, pricePerUnit, unitPriceSchema, type UnitPrice } from '../../../parts/price';
+import { amountAt, pricePerUnit, unitPriceSchema, type UnitPrice } from '../../../framework/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
 import { knownPriceAlone } from './baseline';
 import { toMoney } from './bounds';

@@ -1,6 +1,6 @@
 // Compares a supplier's invoices with what was agreed.
 import { Decimal, money, quantityToDecimal } from '@jointly/kernel';
-import { exactAmount } from '../../../parts/price';
+import { exactAmount } from '../../../framework/price';
 import { atRate } from '../state/exchange';
 import type { Purchase } from '../state/purchase';
 import { awardedOffer } from './pool';

@@ -1,7 +1,7 @@
 // The maximum prices that members have to agree to, so that their orders count once the threshold is reached.
 import { Type, type Static } from '@sinclair/typebox';
 import { Decimal, described, named, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
-import { pricePerUnit, unitPriceSchema } from '../../../parts/price';
+import { pricePerUnit, unitPriceSchema } from '../../../framework/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
 import { aboveMaximum, outlookOf } from './outlook';
 import { awardedOffer, committedPool, isBanded, quotedPool, smallestPool } from './pool';

@@ -1,6 +1,6 @@
 // Calculates which members would stay committed at the price that the commitments reach.
 import { quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
-import { amountRoundedDown } from '../../../parts/price';
+import { amountRoundedDown } from '../../../framework/price';
 import { canBeOrdered, highestShare, landedTotal, poolCost, sumQuantities, type Pool } from './pricing';
 import { awardedOffer } from './pool';
 import type { Commitment, Offer, Purchase } from '../state/purchase';

@@ -1,6 +1,6 @@
 // Money that members pay before the goods are ordered, and what they get back of it.
 import { days, Decimal, later, money, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { prepaymentPrefix, type Waiver } from '../../../accounts/waiver';
+import { prepaymentPrefix, type Waiver } from '../../../accounts/rules/waiver';
 import type { BulkPurchaseEvent } from '../events';
 import type { Commitment, Purchase } from '../state/purchase';
 import { unallocatedInvoices } from './allocation';

@@ -1,7 +1,7 @@
 import { Decimal, moneyToDecimal, quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
 import { roundedPart } from '../../../parts/tax';
-import { pricePerUnit, priceTimes, type UnitPrice } from '../../../parts/price';
+import { pricePerUnit, priceTimes, type UnitPrice } from '../../../framework/price';
 import { unitPriceAt, type Tier } from '../../../parts/tiers';
 import type { Offer, Purchase } from '../state/purchase';
 

@@ -2,9 +2,9 @@
 import { quantityToDecimal, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
 import { demandPool } from './pool';
 import { isAskedAgain } from './prepayment';
-import type { ActionRule } from '../../../framework/commands-on';
+import type { ActionRule } from '../../../joint-action/commands-on';
 import { quantityRefusal } from '../../../parts/item';
-import type { UnitPrice } from '../../../parts/price';
+import type { UnitPrice } from '../../../framework/price';
 import { refusal } from '../refusals';
 import type { Tier } from '../../../parts/tiers';
 import type { Purchase } from '../state/purchase';

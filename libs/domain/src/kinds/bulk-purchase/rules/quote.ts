@@ -17,7 +17,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { amountAt, amountRoundedDown, pricePerUnit, unitPriceSchema } from '../../../parts/price';
+import { amountAt, amountRoundedDown, pricePerUnit, unitPriceSchema } from '../../../framework/price';
 import { idSchema, instantSchema, objectSchema } from '../../../framework/schemas';
 import { knownPriceAlone } from './baseline';
 import { amountRefusal, highestCostAlone, highestTotal, toMoney } from './bounds';

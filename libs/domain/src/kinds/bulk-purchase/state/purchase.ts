@@ -1,12 +1,12 @@
 import type { Map } from 'immutable';
-import type { Waivers } from '../../../accounts/waiver';
+import type { Waivers } from '../../../accounts/rules/waiver';
 import type { Currency, EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
 import type { Delegates } from '../../../authority/delegates';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
 import type { Disclosure } from '../../../parties/association/rules';
 import type { Item } from '../../../parts/item';
 import type { Progress } from '../../../parts/progress';
-import type { UnitPrice } from '../../../parts/price';
+import type { UnitPrice } from '../../../framework/price';
 import type { Tender } from '../tender/tender';
 import type { BaselineBasis } from '../../../parts/baseline';
 import type { PaymentTime, Tier } from '../../../parts/tiers';

@@ -1,6 +1,6 @@
 // Checks a bid when its supplier sends it. It is recorded only when all bids are opened.
 import { inputRefusals, type Command, type Instant, type JsonObject, type Refusal } from '@jointly/kernel';
-import { isAnOffer } from '../commands/award';
+import { isAnOffer } from '../commands/awarding/award';
 import { refusal } from '../refusals';
 import type { Purchase } from '../state/purchase';
 import { bidSchema, takesBids, type Bid } from './commands';

@@ -22,7 +22,7 @@ import { noSuch } from '../../../framework/refusals';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { idSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
 import { supplierStream } from '../../../framework/streams';
-import { baselineIsVerified, demandIsClosed, nothingAwarded } from '../commands/award';
+import { baselineIsVerified, demandIsClosed, nothingAwarded } from '../commands/awarding/award';
 import { purchaseCommand } from '../commands/purchase-command';
 import { bidTimes, offerFields, type BulkPurchaseEvent } from '../events';
 import { refusal } from '../refusals';

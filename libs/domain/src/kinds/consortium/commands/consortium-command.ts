@@ -1,7 +1,7 @@
 // Defines commands on a consortium, for officers (`consortiumCommand`) and for members.
 import { noSuch } from '../../../framework/refusals';
 import { placeOf, roleRefusal, type AssociationLookups } from '../../../authority';
-import { commandsOn, type ActionRule } from '../../../framework/commands-on';
+import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
 import { consortiumStream } from '../../../framework/streams';
 import type { ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';

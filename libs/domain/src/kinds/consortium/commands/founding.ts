@@ -35,17 +35,9 @@ import { packIn, type PackLookups } from '../packs/packs';
 import { refusal } from '../refusals';
 import { sharesIssuedEvent, officersReelectedEvents } from '../rules/decisions';
 import { founders, fullRefusal, holdingRefusal, sum } from '../rules/members';
-import {
-  amendedRules,
-  amountIn,
-  incompleteRefusal,
-  lawRefusal,
-  neededRule,
-  numberIn,
-  ruleOn,
-  sharePrice,
-} from '../state/statutes';
+import { amendedRules, incompleteRefusal, lawRefusal, neededRule, numberIn, sharePrice } from '../state/statutes';
 import type { ConsortiumState } from '../state/consortium';
+import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { memberConsortiumCommand, isNotFounded, consortiumCommand, type ConsortiumRule } from './consortium-command';
 
 const proposal = objectSchema({

@@ -2,7 +2,11 @@
 import { Type } from '@sinclair/typebox';
 import { accept, money, described, type Money, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
-import { isStillTrue, withCausingAccount, type CausingAccountLookups } from '../../../accounts/causing-account';
+import {
+  isStillTrue,
+  withCausingAccount,
+  type CausingAccountLookups,
+} from '../../../accounts/commands/causing-account';
 import { isNotClusterAgent } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
 import { moneyRefusal } from '../../../parts/amounts';

@@ -11,7 +11,11 @@ import {
   type EnterpriseId,
   recordAs,
 } from '@jointly/kernel';
-import { isStillTrue, withCausingAccount, type CausingAccountLookups } from '../../../accounts/causing-account';
+import {
+  isStillTrue,
+  withCausingAccount,
+  type CausingAccountLookups,
+} from '../../../accounts/commands/causing-account';
 import { withAssociation } from '../../../framework/lookups';
 import { amountSchema, enterpriseIdSchema, idSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';

@@ -2,7 +2,7 @@
 import { defineEvent, moneySchema, optional, described } from '@jointly/kernel';
 import { evidenceAbout } from '../../../parts/evidence';
 import { amountSchema, enterpriseIdSchema, idSchema, instantSchema } from '../../../framework/schemas';
-import { fractionSchema } from './enums';
+import { fractionSchema } from '../../../book-owner/schemas';
 
 const ofGuarantee = { consortiumId: idSchema, guaranteeId: idSchema };
 

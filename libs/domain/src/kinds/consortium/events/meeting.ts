@@ -10,8 +10,9 @@ import {
   personIdSchema,
   objectSchema,
 } from '../../../framework/schemas';
+import { fractionSchema, officeSchema, subjectSchema } from '../../../book-owner/schemas';
 import { statutesRulesSchema } from './statutes';
-import { choiceSchema, fractionSchema, officeSchema, outcomeSchema, subjectSchema } from './enums';
+import { choiceSchema, outcomeSchema } from './enums';
 
 /** Each subject needs other fields. `rules/motions.ts` lists them. */
 export const motionSchema = named(

@@ -10,8 +10,9 @@ import {
   personIdSchema,
   objectSchema,
 } from '../../../framework/schemas';
+import { officeSchema } from '../../../book-owner/schemas';
 import { motionSchema } from './meeting';
-import { officeSchema, outsidersSchema } from './enums';
+import { outsidersSchema } from './enums';
 
 const ofMember = { consortiumId: idSchema, enterpriseId: enterpriseIdSchema };
 

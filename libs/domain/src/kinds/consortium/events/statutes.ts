@@ -1,6 +1,6 @@
 // Events from the first statutes of a consortium to its registration.
-import { Type, type Static } from '@sinclair/typebox';
-import { defineEvent, named, optional, described, enumSchema } from '@jointly/kernel';
+import { Type } from '@sinclair/typebox';
+import { defineEvent, optional, described } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
   amountSchema,
@@ -12,48 +12,7 @@ import {
   objectSchema,
 } from '../../../framework/schemas';
 import { foreignCurrencySchema } from '../../../parts/exchange';
-import { fractionSchema, subjectSchema } from './enums';
-
-export const ruleNameSchema = enumSchema('StatutesRuleName', 'The subject of a rule of the statutes.', {
-  FEWEST_MEMBERS: 'The minimum number of members at the founding.',
-  MOST_MEMBERS: 'The maximum number of members.',
-  SHARE_PRICE: 'The price of a share, in the currency of the statutes.',
-  LEAST_CAPITAL: 'The minimum price of all shares together at the founding.',
-  LARGEST_HOLDING: 'The maximum part of all shares that one member can hold, together with related enterprises.',
-  OUTSIDERS_HOLDING: 'The maximum part of all shares that outsiders of one kind can hold together.',
-  VOTES_BY_SHARES: '1 if a member has one vote for each paid share, 0 if each member has one vote.',
-  NOTICE_DAYS: 'The minimum number of days between calling a meeting and its beginning.',
-  QUORUM: 'The part of all votes that has to be present or represented.',
-  SECOND_QUORUM:
-    'The part of all votes that has to be present or represented at a second call, for items that had no quorum before.',
-  MAJORITY: 'The part of the votes cast that has to be in favour. It is always more than half.',
-  PROXIES: 'For how many others a member can vote.',
-  BOARD_SEATS: 'The maximum number of people on the board. Absent for no limit.',
-  OFFICERS_UP_TO:
-    'The amount up to which officers decide alone. If it is above 0, they also take decisions that have no amount. Without such a rule, a decision is reserved to a meeting.',
-  EXIT_NOTICE_DAYS: 'The notice period for leaving, in days.',
-  EXIT_PAID_DAYS: 'The number of days after leaving until shares are paid back.',
-  RESERVED_SURPLUS: 'The part of each surplus that goes into reserves that nobody can withdraw.',
-  GUARANTEES_UP_TO:
-    'The maximum of all guarantees, as a multiple of the fund. The fund is the paid contributions that stay, plus reserves.',
-  RESERVES_UP_TO: 'The size at which the reserves that nobody can withdraw are full, as a multiple of the capital.',
-});
-export type RuleName = Static<typeof ruleNameSchema>;
-
-export const statutesRuleSchema = named(
-  'StatutesRule',
-  'A rule of a consortium’s statutes, or of the law that they follow.',
-  objectSchema({
-    rule: described(ruleNameSchema, 'The subject of the rule.'),
-    subject: optional(
-      subjectSchema,
-      'The kind of decision that it applies to. Absent for all kinds without a rule of their own.',
-    ),
-    value: described(fractionSchema, 'A number or a fraction, such as 50 or 2/3.'),
-    clause: described(nameSchema, 'The clause, such as art. 12.'),
-  }),
-);
-export type Rule = Static<typeof statutesRuleSchema>;
+import { statutesRuleSchema } from '../../../book-owner/schemas';
 export const statutesRulesSchema = Type.Array(statutesRuleSchema, { minItems: 1, maxItems: 100 });
 
 const version = Type.Integer({ minimum: 1 });

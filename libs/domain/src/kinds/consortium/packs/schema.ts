@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { named, optional, described } from '@jointly/kernel';
 import { nameSchema, objectSchema } from '../../../framework/schemas';
-import { statutesRuleSchema } from '../events/statutes';
+import { statutesRuleSchema } from '../../../book-owner/schemas';
 
 const year = Type.Integer({ minimum: 1000, maximum: 9999, must: 'be a year' });
 

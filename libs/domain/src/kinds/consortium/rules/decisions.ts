@@ -10,10 +10,12 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import type { ConsortiumEvent, RecordedConsortiumEvent } from '../events';
-import type { Subject } from '../events/enums';
-import { sharesWithValue, unpaidFounderCharges, type Consortium, type Officer } from '../state/consortium';
+import { sharesWithValue, unpaidFounderCharges, type Consortium } from '../state/consortium';
+import type { Subject } from '../../../book-owner/schemas';
+import type { Officer } from '../../../book-owner/state';
+import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { accountsOf, sharedByShares, worthOf } from './members';
-import { amendedRules, amountIn, neededRule, numberIn, ruleOn, sharePrice, multiplyMoney } from '../state/statutes';
+import { amendedRules, neededRule, numberIn, sharePrice, multiplyMoney } from '../state/statutes';
 
 type Decision = Omit<RecordedConsortiumEvent<'DecisionTaken'>['data'], 'consortiumId'>;
 type Effect = (consortium: Consortium, decision: Decision, now: Instant) => ConsortiumEvent[];

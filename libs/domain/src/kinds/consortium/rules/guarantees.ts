@@ -1,10 +1,11 @@
 // How much a consortium may guarantee, and who bears the loss if it has to pay.
 import { money, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
-import type { Rule } from '../events/statutes';
 import { refusal } from '../refusals';
 import { sharesWithValue, type Consortium, type Guarantee } from '../state/consortium';
+import type { Rule } from '../../../book-owner/schemas';
+import { ruleOn } from '../../../book-owner/statutes';
 import { amountPerShare, paidShares, sum, surplusOf, worthOf } from './members';
-import { partOf, ruleOn } from '../state/statutes';
+import { partOf } from '../state/statutes';
 
 export const guaranteedAmount = ({ debt, part }: Pick<Guarantee, 'debt' | 'part'>): Money =>
   partOf(debt, { value: part });

@@ -4,7 +4,8 @@ import { allocate, Decimal, money, type EnterpriseId, type Money } from '@jointl
 import type { Refusal } from '@jointly/kernel';
 import { refusal } from '../refusals';
 import { sharesWithValue, type Accounts, type Consortium, type Signature } from '../state/consortium';
-import { compareWithRule, numberIn, partOf, ruleOn, sharePrice, multiplyMoney } from '../state/statutes';
+import { compareWithRule, numberIn, partOf, sharePrice, multiplyMoney } from '../state/statutes';
+import { ruleOn } from '../../../book-owner/statutes';
 
 export const sum = (numbers: Iterable<number>): number => [...numbers].reduce((all, one) => all + one, 0);
 

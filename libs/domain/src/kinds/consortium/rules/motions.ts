@@ -2,12 +2,13 @@
 import type { Instant, Refusal } from '@jointly/kernel';
 import { moneyRefusal } from '../../../parts/amounts';
 import type { Motion } from '../events/meeting';
-import type { Subject } from '../events/enums';
 import { refusal } from '../refusals';
 import type { Consortium } from '../state/consortium';
+import type { Subject } from '../../../book-owner/schemas';
+import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { guaranteedAmount, leverageRefusal } from './guarantees';
 import { fullRefusal, hasPaid, holdingRefusal, surplusOf } from './members';
-import { amendedRules, amountIn, incompleteRefusal, lawRefusal, neededRule, ruleOn } from '../state/statutes';
+import { amendedRules, incompleteRefusal, lawRefusal, neededRule } from '../state/statutes';
 
 type Field = Exclude<keyof Motion, 'subject'>;
 /**

@@ -1,13 +1,15 @@
 // Counts votes by the rules that applied when the meeting began, and decides elections.
 import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
-import type { ConsortiumEvent, RecordedConsortiumEvent, Result, Rule } from '../events';
-import type { Choice, Office, Outcome } from '../events/enums';
+import type { ConsortiumEvent, RecordedConsortiumEvent, Result } from '../events';
+import type { Choice, Outcome } from '../events/enums';
 import type { Consortium, Item, Meeting } from '../state/consortium';
+import type { Office, Rule } from '../../../book-owner/schemas';
+import { ruleOn } from '../../../book-owner/statutes';
 import { decisionEvents, officerDismissedEvent } from './decisions';
 import { sum } from './members';
 import { motionRefusal } from './motions';
 import { evolveConsortium } from '../state/evolve';
-import { fewestIn, neededRule, numberIn, ruleOn } from '../state/statutes';
+import { fewestIn, neededRule, numberIn } from '../state/statutes';
 
 type Count = Pick<Result, 'votesFor' | 'votesAgainst' | 'abstained'>;
 

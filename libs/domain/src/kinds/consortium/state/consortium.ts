@@ -1,10 +1,9 @@
 import type { Map, OrderedMap } from 'immutable';
-import type { Currency, EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
+import type { EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
-import type { Choice, ConsortiumPhase, Office, Outsiders } from '../events/enums';
+import type { Choice, ConsortiumPhase, Outsiders } from '../events/enums';
 import type { Motion, Result } from '../events/meeting';
-import type { ForeignCurrency } from '../../../parts/exchange';
-import type { Rule } from '../events/statutes';
+import type { BookOwner, Statutes } from '../../../book-owner/state';
 
 /** An enterprise has signed the statutes, for a number of shares. */
 export interface Signature {
@@ -15,11 +14,6 @@ export interface Signature {
   readonly sellerId?: EnterpriseId;
   /** Whether the seller has agreed. */
   readonly agreed?: true;
-}
-
-export interface Officer {
-  readonly office: Office;
-  readonly electionId: string;
 }
 
 /** The votes on an item, as the tellers counted them. */
@@ -39,12 +33,6 @@ export interface Item {
   readonly report?: Report | undefined;
   /** The result of its vote, with the rules that were applied. */
   readonly result?: Result;
-}
-
-/** The rules of the consortium, and the legal limits for them. */
-export interface Statutes {
-  readonly law: readonly Rule[];
-  readonly rules: readonly Rule[];
 }
 
 export interface Meeting {
@@ -120,25 +108,17 @@ export interface Accounts {
   readonly shares: number;
 }
 
-export interface Consortium extends Statutes {
-  readonly status: 'PROPOSED' | 'FOUNDED' | 'DISSOLVING' | 'DISSOLVED' | 'ABANDONED';
+export interface Consortium extends BookOwner {
   readonly consortiumId: string;
   readonly clusterId: string;
   readonly title: string;
-  readonly currency: Currency;
-  /** The currency of the amounts in its statutes, with its rate. */
-  readonly exchange?: ForeignCurrency;
   readonly paymentDueDays: number;
   readonly registrationDueAt: Instant;
   /** The version of its statutes. */
   readonly version: number;
-  /** Its own record among the enterprises, after the registration. */
-  readonly enterpriseId?: EnterpriseId;
   readonly registrationNumber?: string;
   /** The signatures of enterprises that are no members yet. */
   readonly signatures: OrderedMap<EnterpriseId, Signature>;
-  /** The members, each with its number of shares. */
-  readonly shares: OrderedMap<EnterpriseId, number>;
   readonly charges: Map<string, Charge>;
   /** The members that gave notice, each with the end of its notice period. */
   readonly leaving: Map<EnterpriseId, Instant>;
@@ -146,15 +126,9 @@ export interface Consortium extends Statutes {
   readonly accounts?: Accounts;
   readonly guarantees: Map<string, Guarantee>;
   readonly loans: Map<string, Loan>;
-  /**
-   * The amounts that members approved for assets or purchases, by their ids. The consortium's own id has the total of
-   * the loans that it received and can lend to members.
-   */
-  readonly approved: Map<string, Money>;
   readonly relations: Map<EnterpriseId, Relation>;
   /** The end of the time in which members may pledge towards the last call for capital. */
   readonly calledUntil?: Instant;
-  readonly officers: Map<PersonId, Officer>;
   readonly meetings: OrderedMap<string, Meeting>;
   /** Commands from signed papers that another person still has to confirm. */
   readonly words: UnconfirmedCommands;

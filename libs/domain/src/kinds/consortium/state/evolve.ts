@@ -5,6 +5,7 @@ import { withUnconfirmedCommands, type UnconfirmedCommand } from '../../../autho
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, Motion } from '../events';
+import type { Officer } from '../../../book-owner/state';
 import { sharePrice, multiplyMoney } from './statutes';
 import { sharesWithValue } from './consortium';
 import type {
@@ -16,7 +17,6 @@ import type {
   Item,
   Loan,
   Meeting,
-  Officer,
   Redemption,
   Relation,
   Signature,

@@ -1,34 +1,17 @@
-// Reads the rules in statutes, and compares them with the law.
-import { Decimal, money, roundMoney, type Money, type Refusal } from '@jointly/kernel';
-import { toBookCurrency } from '../../../parts/exchange';
-import type { Rule, RuleName } from '../events/statutes';
-import type { Subject } from '../events/enums';
+// Applies the rules of statutes, and compares them with the law.
+import { money, type Money, type Refusal } from '@jointly/kernel';
 import { refusal } from '../refusals';
-import type { Consortium, Statutes } from './consortium';
-
-const isOn =
-  (rule: RuleName, subject?: Subject) =>
-  (other: Rule): boolean =>
-    other.rule === rule && other.subject === subject;
-
-/**
- * The rule for a subject: first the statutes' rule for this subject, then their rule for all subjects, then the law.
- */
-export const ruleOn = ({ rules, law }: Statutes, rule: RuleName, subject?: Subject): Rule | undefined =>
-  [rules, law].flatMap((all) => [all.find(isOn(rule, subject)), all.find(isOn(rule))]).find((found) => found);
+import type { Subject, Rule, RuleName } from '../../../book-owner/schemas';
+import type { Statutes } from '../../../book-owner/state';
+import { amountIn, inMajor, isOn, ruleOn, toFraction, type Priced } from '../../../book-owner/statutes';
+import type { Consortium } from './consortium';
 
 /** A rule that statutes must contain before anybody signs them. */
 export const neededRule = (statutes: Statutes, rule: RuleName, subject?: Subject): Rule =>
   ruleOn(statutes, rule, subject)!;
 
-/** The value of a rule is a number or a fraction: "20000" or "2/3". */
-const parts = ({ value }: Pick<Rule, 'value'>): readonly [numerator: Decimal, denominator: Decimal] => {
-  const [numerator, denominator = '1'] = value.split('/');
-  return [new Decimal(numerator!), new Decimal(denominator)];
-};
-
 export function numberIn(rule: Pick<Rule, 'value'>): number {
-  const [numerator, denominator] = parts(rule);
+  const [numerator, denominator] = toFraction(rule);
   return numerator.div(denominator).toNumber();
 }
 
@@ -37,38 +20,21 @@ export function numberIn(rule: Pick<Rule, 'value'>): number {
  * `part` is smaller.
  */
 export function compareWithRule(part: number, whole: number, rule: Pick<Rule, 'value'>): number {
-  const [numerator, denominator] = parts(rule);
+  const [numerator, denominator] = toFraction(rule);
   return denominator.times(part).cmp(numerator.times(whole));
 }
 
 /** The smallest number that reaches the rule's fraction of `whole`: two thirds of 30 are 20, and of 31 they are 21. */
 export function fewestIn(whole: number, rule: Pick<Rule, 'value'>): number {
-  const [numerator, denominator] = parts(rule);
+  const [numerator, denominator] = toFraction(rule);
   return numerator.times(whole).div(denominator).ceil().toNumber();
 }
 
 /** The rule's fraction of an amount, rounded down. */
 export const partOf = ({ minor, currency }: Money, rule: Pick<Rule, 'value'>): Money => {
-  const [numerator, denominator] = parts(rule);
+  const [numerator, denominator] = toFraction(rule);
   return money(numerator.times(minor).div(denominator).floor().toNumber(), currency);
 };
-
-/** In major units. A larger amount in a rule counts as this one, so that it can be computed exactly. */
-const largestAmount = 1e12;
-
-/** Statutes, and what is needed to convert the amounts in them. */
-type Priced = Statutes & Pick<Consortium, 'currency'> & { readonly exchange?: Consortium['exchange'] | undefined };
-
-/** The amount in a rule, in major units of the books' currency. Amounts in the law are in that currency already. */
-const inMajor = (rule: Rule, { law, currency, exchange }: Priced): Decimal => {
-  const isInBookCurrency = law.includes(rule) || exchange?.currency === currency;
-  const [numerator, denominator] = parts(rule);
-  return toBookCurrency(numerator.div(denominator), isInBookCurrency ? undefined : exchange);
-};
-
-/** The amount in a rule, in the books' currency. */
-export const amountIn = (rule: Rule, statutes: Priced): Money =>
-  roundMoney(Decimal.min(inMajor(rule, statutes), largestAmount), statutes.currency);
 
 /** `shares` can be a fraction, since a founder's shares count only as far as they are paid. */
 export const multiplyMoney = ({ minor, currency }: Money, shares: number): Money =>
@@ -100,7 +66,7 @@ const limitedByMaximum: readonly RuleName[] = [
 const amounts: readonly RuleName[] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_UP_TO'];
 
 function isLooser(rule: Rule, than: Rule, statutes: Priced): boolean {
-  const [[numerator, denominator], [lawNumerator, lawDenominator]] = [parts(rule), parts(than)];
+  const [[numerator, denominator], [lawNumerator, lawDenominator]] = [toFraction(rule), toFraction(than)];
   const [inStatutes, bound] = amounts.includes(rule.rule)
     ? [inMajor(rule, statutes), inMajor(than, statutes)]
     : [numerator.times(lawDenominator), lawNumerator.times(denominator)];

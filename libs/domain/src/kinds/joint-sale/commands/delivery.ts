@@ -36,7 +36,7 @@ import { isNoDelegate, decisionRefusal, notInOwnMatter } from '../../../parts/an
 import { isPast } from '../../../parts/baseline';
 import { toBookCurrency } from '../../../parts/exchange';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
-import { amountAt } from '../../../parts/price';
+import { amountAt } from '../../../framework/price';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { idSchema, nameSchema, objectSchema } from '../../../framework/schemas';
 import { lotResultFields, saleDeliveryFields, SalePromiseExcused, type LotResult } from '../events';

@@ -15,8 +15,12 @@ import {
   recordAs,
 } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
-import { isStillTrue, withCausingAccount, type CausingAccountLookups } from '../../../accounts/causing-account';
-import { freeReserve } from '../../../accounts/balances';
+import {
+  isStillTrue,
+  withCausingAccount,
+  type CausingAccountLookups,
+} from '../../../accounts/commands/causing-account';
+import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, type AccountLookups, type AssociationLookups } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
 import { requireExisting } from '../../../framework/existing';

@@ -1,6 +1,6 @@
 // Defines the commands on a joint sale: `saleCommand` for officers and the system, `memberSaleCommand` for members.
 import { noSuch } from '../../../framework/refusals';
-import { commandsOn } from '../../../framework/commands-on';
+import { commandsOn } from '../../../joint-action/commands-on';
 import { jointSaleStream } from '../../../framework/streams';
 import type { JointSaleEvent } from '../events';
 import { refusal } from '../refusals';

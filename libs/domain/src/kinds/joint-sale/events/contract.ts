@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, moneySchema, named, optional, personal, quantitySchema, described } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import { itemSchema } from '../../../parts/item';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import {
   currencySchema,
   idSchema,

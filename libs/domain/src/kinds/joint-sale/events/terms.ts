@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { named, optional, quantitySchema, described, enumSchema } from '@jointly/kernel';
 import { exchangeSchema, type Exchange } from '../../../parts/exchange';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import { enterpriseIdSchema, idSchema, reasonSchema, objectSchema, shareSchema } from '../../../framework/schemas';
 
 export const saleIdField = { saleId: idSchema };

@@ -1,7 +1,7 @@
 // Others decide on a proposed version. An agreement can be ended, and counts the orders of its rounds.
 import { accept, described, money, recordAs, type Aggregate, type StreamState } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
-import { commandsOn, type ActionRule } from '../../../framework/commands-on';
+import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, personIdSchema, reasonSchema } from '../../../framework/schemas';
 import { orderRoundStream, supplyAgreementStream } from '../../../framework/streams';

@@ -1,6 +1,6 @@
 // A member fills its basket. It binds from the deadline on.
 import { accept, Decimal, described, money, type EnterpriseId, type Refusal } from '@jointly/kernel';
-import { waiverFor, withAccount } from '../../../accounts/allowance';
+import { waiverFor, withAccount } from '../../../accounts/member-record/allowance';
 import { isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
 import { largeQuantityRefusal } from '../../../parts/item';
 import { basketLinesSchema, type BasketLine } from '../events/ordering';

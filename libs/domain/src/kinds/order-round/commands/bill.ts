@@ -1,6 +1,6 @@
 // A treasurer bills the members, and bills them again after a correction.
 import { accept, days, Decimal, later, newIdOf, type Refusal } from '@jointly/kernel';
-import { freeReserve } from '../../../accounts/balances';
+import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, type AccountLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';

@@ -17,7 +17,7 @@ import { accountStream } from '../../../framework/streams';
 import { amountRefusal, moneyRefusal } from '../../../parts/amounts';
 import { decisionRefusal } from '../../../parts/another-person';
 import { evidenceSchema } from '../../../parts/evidence';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import { dueByTerms, usedNumberRefusal } from '../../../parts/supplier-invoice';
 import { articleCodeSchema } from '../price-list/article';
 import { articleLimits, articlesOf } from '../price-list/price-list';

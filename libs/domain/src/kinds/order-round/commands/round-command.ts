@@ -1,7 +1,7 @@
 // Defines commands on a round, with the rules that several of them share.
 import { Decimal, type Refusal, type StreamId } from '@jointly/kernel';
 import type { AssociationLookups, MemberLookups } from '../../../authority';
-import { commandsOn, type ActionRule } from '../../../framework/commands-on';
+import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { withAssociation, withEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';

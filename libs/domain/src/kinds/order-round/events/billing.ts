@@ -22,7 +22,7 @@ import {
 } from '../../../framework/schemas';
 import { memberInvoiceSchema } from '../../../invoices/content';
 import { evidenceAbout } from '../../../parts/evidence';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import { articleCodeSchema } from '../price-list/article';
 import { goesOn, ofMember, ofRound } from './ordering';
 

@@ -13,11 +13,11 @@ import {
   reasonSchema,
   shareSchema,
 } from '../../../framework/schemas';
-import { waiverField } from '../../../accounts/waiver';
+import { waiverField } from '../../../accounts/rules/waiver';
 import { frozenDisclosure } from '../../../parties/association/rules';
 import { baselineBasisSchema } from '../../../parts/baseline';
 import { consentSchema } from '../../../parts/evidence';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import { supplyTermsSchema, versionNumberSchema } from '../agreement/events';
 import { articleCodeSchema } from '../price-list/article';
 

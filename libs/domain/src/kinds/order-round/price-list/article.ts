@@ -14,7 +14,7 @@ import { firstRefusalIn } from '../../../framework/first-refusal';
 import { objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../parts/amounts';
 import { itemSchema, largeQuantityRefusal } from '../../../parts/item';
-import { unitPriceSchema, type UnitPrice } from '../../../parts/price';
+import { unitPriceSchema, type UnitPrice } from '../../../framework/price';
 import { tierSchema } from '../../../parts/tiers';
 import { refusal } from '../refusals';
 import { fitsMillionths, millionths } from './millionths';

@@ -1,6 +1,6 @@
 // The supplier's invoice beside what was received and agreed.
 import { Decimal, type PersonId } from '@jointly/kernel';
-import type { UnitPrice } from '../../../parts/price';
+import type { UnitPrice } from '../../../framework/price';
 import type { ApprovalGround, InvoicedLine } from '../events/billing';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';

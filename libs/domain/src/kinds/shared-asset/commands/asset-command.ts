@@ -1,6 +1,6 @@
 // Defines commands on a shared asset, for its custodians (`assetCommand`) and for enterprises.
 import { noSuch } from '../../../framework/refusals';
-import { commandsOn } from '../../../framework/commands-on';
+import { commandsOn } from '../../../joint-action/commands-on';
 import { sharedAssetStream } from '../../../framework/streams';
 import type { SharedAssetEvent } from '../events';
 import { isShared } from '../rules/asset';

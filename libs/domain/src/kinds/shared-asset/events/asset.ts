@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, partId, personal, described } from '@jointly/kernel';
 import { evidenceAbout } from '../../../parts/evidence';
 import { frozenDisclosure } from '../../../parties/association/rules';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import {
   amountSchema,
   currencySchema,

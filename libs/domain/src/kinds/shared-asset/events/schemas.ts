@@ -1,7 +1,7 @@
 // Schemas that the commands and events of shared assets have in common.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
 import { named, optional, quantityValueSchema, described } from '@jointly/kernel';
-import { unitPriceSchema } from '../../../parts/price';
+import { unitPriceSchema } from '../../../framework/price';
 import {
   amountSchema,
   enterpriseIdSchema,

@@ -2,7 +2,7 @@
 import type { Command, EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { hasRoleOrOffice, placeOf, type AssociationLookups } from '../../../authority';
-import type { ActionRule } from '../../../framework/commands-on';
+import type { ActionRule } from '../../../joint-action/commands-on';
 import { notInOwnMatter } from '../../../parts/another-person';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { refusal } from '../refusals';

@@ -13,7 +13,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { amountAt, exactAmount } from '../../../parts/price';
+import { amountAt, exactAmount } from '../../../framework/price';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 
 import type { Asset, Booking, HireBaseline } from '../state/asset';

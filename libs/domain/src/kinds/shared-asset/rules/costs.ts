@@ -1,6 +1,6 @@
 import { sumMoney, type Money } from '@jointly/kernel';
 import type { AssociationLookups } from '../../../authority';
-import { spendingRefusal } from '../../../parts/spending';
+import { spendingRefusal } from '../../../book-owner/spending';
 import type { Asset } from '../state/asset';
 import { priceOf } from './depreciation';
 

@@ -4,10 +4,7 @@ import { earliest, instant, type Instant } from '@jointly/kernel';
 import type { AccessRules, Slot } from '../events/schemas';
 import type { Weekday } from '../events/enums';
 import { minutesOf } from '../state/bookings';
-
-/** The local date and time at the asset. */
-export const localTime = (at: Instant, timeZone: string): Temporal.ZonedDateTime =>
-  Temporal.Instant.from(at).toZonedDateTimeISO(timeZone);
+import { localTime } from '../../../parts/time-zone';
 
 export const instantOf = ({ epochMilliseconds }: { readonly epochMilliseconds: number }): Instant =>
   instant(epochMilliseconds);

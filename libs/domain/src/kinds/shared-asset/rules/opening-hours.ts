@@ -1,7 +1,8 @@
 // When an asset is open, by its opening hours and its time zone.
 import { Temporal } from 'temporal-polyfill';
 import { earliest, latest } from '@jointly/kernel';
-import { instantOf, localTime, weekdayOf } from './local-time';
+import { localTime } from '../../../parts/time-zone';
+import { instantOf, weekdayOf } from './local-time';
 import type { Opening, Slot } from '../events/schemas';
 import type { Asset } from '../state/asset';
 

@@ -1,7 +1,8 @@
 // The times of a series of bookings, such as every second Monday.
 import type { Temporal } from 'temporal-polyfill';
 import { later, type Instant, type Refusal } from '@jointly/kernel';
-import { instantOf, localTime } from './local-time';
+import { localTime } from '../../../parts/time-zone';
+import { instantOf } from './local-time';
 import { refusal } from '../refusals';
 import type { Recurrence, Slot } from '../events/schemas';
 

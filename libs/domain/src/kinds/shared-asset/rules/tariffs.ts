@@ -10,7 +10,7 @@ import {
   type Money,
   type Quantity,
 } from '@jointly/kernel';
-import { priceTimes, type UnitPrice } from '../../../parts/price';
+import { priceTimes, type UnitPrice } from '../../../framework/price';
 import { isUpcoming } from '../state/bookings';
 import type { Slot, TariffTerms } from '../events/schemas';
 import type { Asset, Tariff } from '../state/asset';

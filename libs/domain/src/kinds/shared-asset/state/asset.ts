@@ -3,7 +3,7 @@ import type { List, Map, Set } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
 import type { Delegates } from '../../../authority/delegates';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
-import type { UnitPrice } from '../../../parts/price';
+import type { UnitPrice } from '../../../framework/price';
 import type { Calendar } from './calendar';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Slot, TariffTerms } from '../events/schemas';

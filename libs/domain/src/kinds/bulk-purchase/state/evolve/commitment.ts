@@ -2,7 +2,7 @@
 import { Map } from 'immutable';
 import { quantityOf, quantityToDecimal, type EnterpriseId, type EventOf, type Quantity } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
-import { withWaiver } from '../../../../accounts/waiver';
+import { withWaiver } from '../../../../accounts/rules/waiver';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { commitmentEvents } from '../../events';
 import type { BulkPurchaseState, Purchase, Share } from '../purchase';

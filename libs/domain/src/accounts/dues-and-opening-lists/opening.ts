@@ -1,0 +1,106 @@
+// The opening list of a book that existed before: its money, its open items, its capital and its loans.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  accept,
+  canonicalJson,
+  described,
+  groupBy,
+  inputRefusal,
+  moneySchema,
+  named,
+  optional,
+  type Refusal,
+} from '@jointly/kernel';
+import { bookOfCommand } from '../../framework/lookups';
+import { absoluteAmount } from '../../framework/proposals';
+import { instantSchema, objectSchema } from '../../framework/schemas';
+import type { AssociationState } from '../../parties/association/state';
+import { evidenceSchema } from '../../parts/evidence';
+import { spendingRefusal } from '../../book-owner/spending';
+import { isMoneyAccount } from '../chart';
+import { paidPartySchema } from '../commands/account-command';
+import { amountRefusal } from '../commands/entering';
+import { dateRefusal } from '../state/dates';
+import { batchCommand, newBatch, type BatchRule } from './batch-command';
+import { documentNumberSchema, mostBatchLines, openingLineKindSchema, type BatchLine } from './events';
+import { refusal } from './refusals';
+import { linesIn } from './state';
+import { totalOfLines } from './totals';
+
+const lineSchema = named(
+  'OpeningLine',
+  'A line of an opening list.',
+  objectSchema({
+    kind: described(openingLineKindSchema, 'Its kind. Each value of the enum says what it means.'),
+    party: optional(
+      paidPartySchema,
+      'The member or supplier. Required for RECEIVABLE and PAYABLE. For CAPITAL and LOAN it only says who gave it.',
+    ),
+    amount: described(moneySchema, 'What was there, or still open. Only money in the bank can be below zero.'),
+    dueAt: optional(instantSchema, 'When it is or was due. Absent if it is due on the day of the approval.'),
+    document: optional(documentNumberSchema, 'The number of the invoice or the contract.'),
+  }),
+);
+type Line = Static<typeof lineSchema>;
+type List = { readonly lines: readonly Line[] };
+
+const isMoney = ({ kind }: Pick<BatchLine, 'kind'>): boolean => isMoneyAccount(kind.toLowerCase());
+
+function lineRefusal(line: Line, path: string, association: AssociationState): Refusal | undefined {
+  const { kind, party, amount } = line;
+  const needsParty = kind === 'RECEIVABLE' || kind === 'PAYABLE';
+  if (party ? party.kind === 'BOOK' : needsParty)
+    return inputRefusal(`${path}.party`, 'must be a member or a supplier');
+  if (party && isMoney(line)) return inputRefusal(`${path}.party`, 'must be left out for money');
+  if (amount.minor === 0 || (amount.minor < 0 && kind !== 'BANK'))
+    return inputRefusal(`${path}.amount`, 'must be above zero');
+  return amountRefusal(association, { ...amount, minor: Math.abs(amount.minor) });
+}
+
+const hasValidLines: BatchRule<List> = ({ data: { lines } }, _state, { association }) =>
+  lines.map((line, place) => lineRefusal(line, `lines.${place}`, association.state)).find(Boolean);
+
+/** Lines with the same key are the same thing. A book has one opening balance for each place of money. */
+const keyOf = (line: Omit<BatchLine, 'itemId'>): string => {
+  const { kind, party, amount, document } = line;
+  return isMoney(line) ? kind : canonicalJson([kind, party?.id ?? null, document ?? amount.minor]);
+};
+
+/** A further list may add what the first one lacked. It can't enter the same thing again. */
+const repeatsNothing: BatchRule<List> = ({ data: { lines } }, state) => {
+  const known = new Set(linesIn(state, ({ period }) => !period).map(keyOf));
+  const place = lines.findIndex((line) => known.has(keyOf(line)));
+  return place < 0 ? undefined : refusal('OPENED_ALREADY', { line: place + 1 });
+};
+
+const isDebtToPay = ({ kind, amount }: Pick<BatchLine, 'kind' | 'amount'>): boolean =>
+  kind === 'PAYABLE' || amount.minor < 0;
+
+/**
+ * What a party is owed can be paid out without further limit, and an overdraft lowers the money in the books. So both
+ * are spending, for which the officers of a consortium have a limit.
+ */
+const mayOwe: BatchRule<List> = ({ data: { lines } }, state, known) => {
+  const debts = [...linesIn(state, ({ period }) => !period), ...lines].filter(isDebtToPay);
+  const byParty = groupBy(debts, ({ party }) => party?.id ?? 'bank');
+  return [...byParty.values()]
+    .map((owed) => spendingRefusal(known, { total: absoluteAmount(totalOfLines(owed)) }))
+    .find(Boolean);
+};
+
+export const ProposeOpeningList = batchCommand({
+  type: 'ProposeOpeningList',
+  description:
+    'A treasurer or coordinator enters what the association had, was owed and owed before its books began here. It counts once another person approves it, and is no income, cost or saving. What is left after debts, loans and capital goes to the free reserve. Members are told of their lines and can dispute them.',
+  fields: {
+    datedAt: described(instantSchema, 'The accounting date: the day of the last balance sheet, such as 31 December.'),
+    lines: described(Type.Array(lineSchema, { minItems: 1, maxItems: mostBatchLines }), 'The lines, 3,000 at most.'),
+    evidence: optional(evidenceSchema, 'The last balance sheet, or the list as the assembly accepted it.'),
+  },
+  rules: [({ data, now }) => dateRefusal(data.datedAt, now), hasValidLines, repeatsNothing, mayOwe],
+  decide: ({ id, data }) => {
+    const { book, lines, ...list } = data;
+    const ownerId = bookOfCommand(data);
+    return accept({ type: 'OpeningListProposed', data: { ...list, ...newBatch(id, book, lines), ownerId } });
+  },
+});

@@ -1,0 +1,78 @@
+// Posts the lines of an approved batch to the accounts, and reverses those that were taken back.
+import { money, partId } from '@jointly/kernel';
+import { duesKind, incomeAccount, openingKind } from '../chart';
+import type { AccountEvent, Action } from '../events';
+import { postCancellation, postDebt, postTransfer } from '../settlement/postings';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import type { BatchEvent, BatchLine, BatchPostings } from './events';
+import { debitOf, isOfDues, totalOfLines } from './totals';
+
+/** For a line on a party's account, the opposite account. For the others, the account that they open. */
+const accounts: Readonly<Record<BatchLine['kind'], string>> = {
+  DUES: incomeAccount('DUES'),
+  JOINING_FEE: incomeAccount('JOINING_FEES'),
+  RECEIVABLE: 'opening',
+  PAYABLE: 'opening',
+  BANK: 'bank',
+  CASH: 'cash',
+  MOBILE: 'mobile',
+  CAPITAL: 'equity',
+  LOAN: 'loan',
+};
+
+export const isOnPartyAccount = (line: BatchLine): boolean => isOfDues(line) || accounts[line.kind] === 'opening';
+
+const actionOf = ({ batchId: id, lines }: BatchPostings): Action => ({
+  kind: isOfDues(lines[0]!) ? duesKind : openingKind,
+  id,
+});
+
+function posting(batch: BatchPostings, line: BatchLine): Reaction[] {
+  const { itemId, kind, party, amount, dueAt = batch.dueAt, document } = line;
+  const item = {
+    itemId,
+    action: actionOf(batch),
+    datedAt: batch.datedAt,
+    amount: money(debitOf(line), amount.currency),
+  };
+  if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
+  const names = { ...(batch.title && { purpose: batch.title }), ...(document && { document }) };
+  return postDebt(party!, { ...item, ...names, against: accounts[kind], dueAt });
+}
+
+function reversal(batch: BatchPostings, line: BatchLine): Reaction[] {
+  const { itemId: undoes, kind, party, amount } = line;
+  const item = { itemId: `${undoes}_back`, undoes, action: actionOf(batch), datedAt: batch.datedAt };
+  if (isOnPartyAccount(line))
+    return postCancellation(party!, { ...item, ...(batch.title && { purpose: batch.title }) });
+  return postTransfer({
+    ...item,
+    amount: money(-debitOf(line), amount.currency),
+    against: 'opening',
+    to: accounts[kind],
+  });
+}
+
+const intoReserve = { against: 'reserve', to: 'opening' };
+
+/** What an opening list leaves goes to the free reserve, so that the account `opening` ends at zero. */
+function rest(batch: BatchPostings, cause: string, sign: 1 | -1): Reaction[] {
+  const [action, { minor, currency }] = [actionOf(batch), totalOfLines(batch.lines)];
+  if (action.kind !== openingKind) return [];
+  const item = { itemId: partId('entry', cause, 'reserve'), action, datedAt: batch.datedAt };
+  return postTransfer({ ...item, amount: money(sign * minor, currency), ...intoReserve });
+}
+
+export const batchSettlementProcess = defineProcessManager<BatchEvent | AccountEvent>('batch-settlement', {
+  BatchApproved: ({ data }) => [...data.lines.flatMap((line) => posting(data, line)), ...rest(data, data.batchId, 1)],
+  BatchReversed: ({ data }) => [
+    ...data.lines.flatMap((line) => reversal(data, line)),
+    ...rest(data, data.reversalId, -1),
+  ],
+  // A dispute that changes an opening item changes what the list left.
+  ItemPosted: ({ data: { itemId, undoes = '', kind, action, amount, datedAt } }) => {
+    const isOutcome = kind === 'OBLIGATION' && [itemId, undoes].some((id) => id.startsWith('outcome_'));
+    if (!isOutcome || action?.kind !== openingKind) return [];
+    return postTransfer({ itemId: partId('entry', itemId, 'reserve'), action, amount, datedAt, ...intoReserve });
+  },
+});

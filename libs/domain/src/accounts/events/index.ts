@@ -1,0 +1,187 @@
+// The events of an account. Amounts have the view of the book: above zero, the party owes it.
+import { Type } from '@sinclair/typebox';
+import {
+  defineEvent,
+  moneySchema,
+  optional,
+  personal,
+  described,
+  type EventOf,
+  type RecordedEvent,
+} from '@jointly/kernel';
+import { evidenceAbout } from '../../parts/evidence';
+import { idSchema, instantSchema, nameSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import { noticeEvents } from '../notices/events';
+import { recordEvents } from './record';
+import {
+  actionSchema,
+  entryLineSchema,
+  itemKindSchema,
+  ledgerAccountSchema,
+  matchChangeSchema,
+  ofAccount,
+  partySchema,
+  standingSchema,
+  takingSchema,
+} from './schemas';
+
+export * from '../notices/events';
+export * from './record';
+export * from './schemas';
+
+/** The fields that every item has from the moment when somebody enters it. */
+const item = {
+  ...ofAccount,
+  itemId: idSchema,
+  kind: itemKindSchema,
+  undoes: optional(idSchema, 'The item that this one reverses.'),
+  amount: described(
+    moneySchema,
+    'Above zero if the party owes or received it, below zero if it is in the party’s favour.',
+  ),
+  against: optional(
+    ledgerAccountSchema,
+    'The opposite account. Absent for payments through the bank, and for what a joint action costs its members.',
+  ),
+  to: optional(
+    ledgerAccountSchema,
+    'For a transfer within the book: the account that receives the amount, in place of a party.',
+  ),
+  action: optional(actionSchema),
+  guaranteed: optional(
+    Type.Literal(true),
+    'A guarantor settled it for the party. The party’s commitment counts as broken.',
+  ),
+  purpose: optional(nameSchema, 'What it is for, if that is no joint action: the title of a run of dues.'),
+  document: optional(nameSchema, 'The invoice’s number, which a supplier uses only once.'),
+  bound: optional(
+    Type.Literal(true),
+    'The item is a deposit or an advance. Until the party’s part of the joint action is settled, it is matched only with items of that joint action.',
+  ),
+  payer: optional(partySchema, 'Who paid for the party, such as a guarantor. The payer keeps what is not needed.'),
+  foreignAmount: optional(moneySchema, 'For a bill or a payment in another currency: its amount in that currency.'),
+  paidAt: optional(instantSchema, 'When the payment was made.'),
+  countsFrom: optional(
+    instantSchema,
+    'When a member’s payment counts as made for its reliability, if that is later than `paidAt`: it was entered late, without evidence.',
+  ),
+  datedAt: optional(instantSchema, 'The accounting date. If absent, it is `paidAt`, or else the time of the event.'),
+  dueAt: optional(instantSchema, 'When a debt is due. For a reversal: the new due date of what is open again.'),
+};
+
+/** Changes on the account beside the item itself. */
+const effects = {
+  matches: described(
+    Type.Array(matchChangeSchema, { maxItems: 1000 }),
+    'How much of each debit a credit now settles; negative if less than before. An item and its reversal settle each other and are not listed.',
+  ),
+  standing: described(Type.Array(standingSchema, { maxItems: 1000 }), 'The items whose open amounts may have changed.'),
+  takings: optional(Type.Array(takingSchema, { maxItems: 1000 }), 'The joint actions whose money changed.'),
+};
+
+export const ItemEntered = defineEvent(
+  'ItemEntered',
+  'Somebody entered a payment, a write-off, a transfer or a reversal. It has no effect until another person confirms it.',
+  {
+    ...item,
+    partyId: described(idSchema, 'The party’s id again, as the subject of the encrypted fields below.'),
+    meantFor: optional(idSchema, 'The item that it pays first.'),
+    alsoFor: optional(Type.Array(idSchema, { maxItems: 50 }), 'The items that it pays next.'),
+    takesUp: optional(Type.Array(idSchema, { maxItems: 51 }), 'The bills whose notices of payment it answers.'),
+    settledAmount: optional(moneySchema, 'What `foreignAmount` settles of the bill, at the rate of the bill.'),
+    instalments: optional(Type.Integer({ minimum: 1 }), 'The number of monthly parts in which a loan is paid back.'),
+    reference: optional(
+      personal(nameSchema, 'partyId'),
+      'The reference on the bank statement, which often names the payer.',
+    ),
+    reason: optional(personal(reasonSchema, 'partyId')),
+    evidence: optional(evidenceAbout('partyId')),
+  },
+);
+
+export const ItemPosted = defineEvent(
+  'ItemPosted',
+  'A debt, a payment, a write-off, a transfer or a reversal was posted to an account, with everything that it changed there.',
+  {
+    ...item,
+    /**
+     * For an amount that a member owes: the values with which it counts for the member's reliability, fixed at this
+     * time.
+     */
+    observed: optional(
+      objectSchema({
+        graceDays: Type.Integer({ minimum: 0 }),
+        /** Earlier formulas weighed the amount against this one. */
+        reference: moneySchema,
+      }),
+    ),
+    ...effects,
+    /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */
+    lines: described(
+      Type.Array(entryLineSchema, { maxItems: 4 }),
+      'A double entry: debits are above zero, and the sum is zero. An account’s balance is the sum of its lines. Empty if nothing of the item is left.',
+    ),
+  },
+);
+
+export const ItemRejected = defineEvent(
+  'ItemRejected',
+  'An entry was rejected by a second person or by the person who had made it. Credit that it had reserved is free again.',
+  {
+    ...ofAccount,
+    partyId: idSchema,
+    itemId: idSchema,
+    reason: personal(reasonSchema, 'partyId'),
+    ...effects,
+  },
+);
+
+/** A party then owes the rest of what it received in advance, and can use the rest of what it paid for any debt. */
+export const AdvancesFreed = defineEvent(
+  'AdvancesFreed',
+  'A party’s part of a joint action was settled. What is left of its advances and deposits is now a debt, or free credit.',
+  { ...ofAccount, action: actionSchema, ...effects },
+);
+
+export const ObligationLapsed = defineEvent(
+  'ObligationLapsed',
+  'The grace period of a member’s debt ended before it was fully paid. The rest is still owed.',
+  { ...ofAccount, itemId: idSchema, action: actionSchema, outstanding: moneySchema },
+);
+
+export const ItemDisputed = defineEvent(
+  'ItemDisputed',
+  'An item on an account was disputed. It is then never overdue, and only a payment that names it settles it. Without `disputeId`, the dispute ended.',
+  {
+    ...ofAccount,
+    itemId: idSchema,
+    disputeId: optional(idSchema),
+    excused: optional(Type.Literal(true), 'The dispute ended with an excuse. The item is still owed.'),
+    ...effects,
+  },
+);
+
+export const ReductionReplaced = defineEvent(
+  'ReductionReplaced',
+  'A later decision on a dispute replaced a reduction that was not in force, because its bill was voided or credited. The reduction is not repeated on a later bill.',
+  { ...ofAccount, itemId: idSchema },
+);
+
+export const accountEvents = [
+  ItemEntered,
+  ItemPosted,
+  ItemRejected,
+  AdvancesFreed,
+  ObligationLapsed,
+  ItemDisputed,
+  ReductionReplaced,
+  ...recordEvents,
+  ...noticeEvents,
+] as const;
+
+export type AccountEvent = EventOf<typeof accountEvents>;
+
+/** An account's event as the log stores it. */
+export type RecordedAccountEvent<Type extends AccountEvent['type']> = RecordedEvent<
+  Extract<AccountEvent, { type: Type }>
+>;

@@ -1,0 +1,119 @@
+import { days, later, type PersonId } from '@jointly/kernel';
+import { accountStream, associationStream } from '../../framework/streams';
+import type { ActiveAssociation } from '../../parties/association/state';
+import {
+  bills,
+  delegateOf,
+  Disputes,
+  idIn,
+  memberId,
+  PurchaseStory,
+  receipt,
+  secondTreasurer,
+  testAssociation,
+  treasurer,
+} from '../../testing';
+import { AddPaymentEvidence, ConfirmPaymentEvidence, RejectPaymentEvidence } from '../commands/evidence';
+import { obligationsIn, paymentReliabilityOf } from './payment-record';
+
+const member = memberId(1);
+const party = { kind: 'MEMBER' as const, id: member };
+
+/** The member has a bill of 100.00 that was due so many days ago. */
+function dueSince(dayCount: number) {
+  const story = new PurchaseStory();
+  bills(story, member, 100_00, 0, 'bill');
+  const dueAt = story.world.now;
+  return { story: after(story, dayCount), dueAt };
+}
+
+function after(story: PurchaseStory, dayCount: number): PurchaseStory {
+  story.wait(dayCount).world.tick(accountStream(testAssociation, member));
+  return story;
+}
+
+const outcomes = (story: PurchaseStory) =>
+  obligationsIn(story.account(member))['bill']!.discharges.map(({ outcome }) => outcome);
+
+describe('A payment that is entered late', () => {
+  it.each([
+    [7, '1'],
+    [22, '0.5'],
+    [47, '0'],
+  ])('after %d days without evidence counts %s, and keeps its date in the books', (dayCount, outcome) => {
+    const { story, dueAt: paidAt } = dueSince(dayCount);
+    const [posted] = story.pay(member, 100_00, { paidAt }).events;
+    expect([outcomes(story), posted!.data['paidAt']]).toEqual([[outcome], paidAt]);
+    expect(posted!.data['countsFrom']).toBe(dayCount > 7 ? later(story.world.now, days(-7)) : undefined);
+  });
+
+  it('with evidence counts from its own date', () => {
+    const { story, dueAt: paidAt } = dueSince(47);
+    story.pay(member, 100_00, { paidAt, evidence: receipt });
+    expect(outcomes(story)).toEqual(['1']);
+  });
+
+  it('counts the same however long the second person takes', () => {
+    const { story, dueAt: paidAt } = dueSince(7);
+    const entered = story.enter(member, 100_00, { paidAt });
+    after(story, 40).confirm(entered);
+    expect(outcomes(story)).toEqual(['1']);
+  });
+
+  it('gets its date back when two people add evidence', () => {
+    const { story, dueAt: paidAt } = dueSince(47);
+    const payment = { party, itemId: idIn(story.pay(member, 100_00, { paidAt }), 'itemId') };
+    const adds = () => story.tries(AddPaymentEvidence, { ...payment, evidence: receipt }, treasurer);
+    const confirms = (evidenceId: string, by: PersonId) =>
+      story.tries(ConfirmPaymentEvidence, { ...payment, evidenceId }, by).refusal?.code;
+    const rejected = idIn(adds(), 'evidenceId');
+    expect(adds().refusal?.code).toBe('HAS_EVIDENCE');
+    story.does(
+      RejectPaymentEvidence,
+      { ...payment, evidenceId: rejected, reason: 'It shows no date.' },
+      secondTreasurer,
+    );
+    const added = idIn(adds(), 'evidenceId');
+    expect([confirms(rejected, secondTreasurer), confirms(added, treasurer), outcomes(story)]).toEqual([
+      'NOT_FOUND',
+      'SAME_PERSON',
+      ['0'],
+    ]);
+    confirms(added, secondTreasurer);
+    expect(story.world.facts().at(-1)).toMatchObject({ obligation: 'bill', outcome: '1', paidAt });
+    expect([outcomes(story), adds().refusal?.code]).toEqual([['1'], 'HAS_EVIDENCE']);
+  });
+});
+
+describe('A disputed bill', () => {
+  function disputed() {
+    const { story } = dueSince(20);
+    const disputes = new Disputes(story);
+    const opens = () =>
+      disputes.opens({ enterpriseId: member, lineId: 'bill', action: { kind: 'orderRound', id: 'round_bill' } });
+    return { story, disputes, opens };
+  }
+
+  it('lapses later during its first dispute, but not during another one', () => {
+    const once = disputed();
+    once.opens();
+    expect(outcomes(after(once.story, 15))).toEqual([]);
+    const twice = disputed();
+    twice.disputes.withdraws(twice.opens(), delegateOf(member));
+    twice.opens();
+    expect(outcomes(after(twice.story, 15))).toEqual(['0']);
+  });
+
+  it('counts by the account alone until mediators excuse it, and stays overdue', () => {
+    const { story, disputes, opens } = disputed();
+    const { rules } = story.world.state<ActiveAssociation>(associationStream(testAssociation));
+    const figure = () => paymentReliabilityOf(story.account(member), member, story.world.now, rules);
+    after(story, 15);
+    const opened = opens();
+    expect(figure()).toMatchObject({ n: 1, disputed: 1, overdue: 1 });
+    disputes.decides(opened, { excused: true });
+    expect(figure()).toMatchObject({ n: 0, disputed: 0, overdue: 1 });
+    disputes.decides(opened, {});
+    expect(figure().n).toBe(1);
+  });
+});

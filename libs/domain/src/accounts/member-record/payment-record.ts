@@ -1,0 +1,28 @@
+// A member's reliability by its account alone. A command can decide on it, since it needs no read model.
+import { noteObligation, reliabilityOf, reliabilityRules } from '@jointly/indicators';
+import type { Obligation, Obligations, Reliability } from '@jointly/indicators';
+import type { EnterpriseId, Instant } from '@jointly/kernel';
+import { associationBook } from '../../framework/streams';
+import type { AssociationRules } from '../../parties/association/rules';
+import { factsAbout } from '../facts';
+import { allItems } from '../state/items';
+import type { AccountState } from '../state/account';
+
+/** The debts on a member's account as the indicators see them, by the ids of their items. */
+export function obligationsIn(account: AccountState): Obligations {
+  if (account.status === 'ABSENT') return {};
+  const obligations: Record<string, Obligation> = {};
+  for (const item of allItems(account.items)) {
+    const noted = factsAbout(account, item, associationBook).reduce(noteObligation, {})[item.itemId];
+    if (noted) obligations[item.itemId] = { ...noted, aside: item.excused === true, disputed: Boolean(item.disputed) };
+  }
+  return obligations;
+}
+
+/** The same formula as for the member's reliability, without bookings, promises and the books of other owners. */
+export const paymentReliabilityOf = (
+  account: AccountState,
+  member: EnterpriseId,
+  asOf: Instant,
+  rules: AssociationRules,
+): Reliability => reliabilityOf({ [member]: obligationsIn(account) }, member, asOf, reliabilityRules(rules));

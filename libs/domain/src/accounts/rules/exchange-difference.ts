@@ -1,0 +1,34 @@
+// Pays a supplier's bill in another currency. The bill keeps the rate at which it was recorded, so members' bills stay.
+// What the bank took more or less than that is an expense or income of the book.
+import { Decimal, money, type Money } from '@jointly/kernel';
+import { expenseAccount, incomeAccount } from '../chart';
+import { differenceIdOf } from '../state/differences';
+import type { Entered, Item, NewItem } from '../state/account';
+
+/**
+ * What an amount in the bill's currency settles of it, in minor units of the book's currency. It is all that is open if
+ * the bill has no foreign amount, or if only rounding lies between the two.
+ */
+export function settledBy(paid: Money, { minor, open, foreignAmount: billed }: Item): number {
+  if (!billed) return open;
+  const rate = new Decimal(minor).div(billed.minor).abs();
+  const worth = rate.times(paid.minor);
+  return worth.minus(open).abs().lt(Decimal.max(rate, 1)) ? open : worth.toDecimalPlaces(0).toNumber();
+}
+
+/**
+ * The item that makes up for the difference between what was paid and what it settles. It is a payment from or into
+ * the account of exchange differences, so that a later credit note or a voided bill leaves it as it is.
+ */
+export function exchangeDifferenceOf({ itemId, amount, settledAmount, paidAt }: Entered): NewItem | undefined {
+  const gain = (settledAmount ?? amount).minor - amount.minor;
+  if (gain === 0) return undefined;
+  const against = gain > 0 ? incomeAccount('EXCHANGE') : expenseAccount('EXCHANGE');
+  return {
+    itemId: differenceIdOf(itemId),
+    kind: 'PAYMENT',
+    amount: money(gain, amount.currency),
+    against,
+    paidAt: paidAt!,
+  };
+}

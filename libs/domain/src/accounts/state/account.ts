@@ -1,0 +1,190 @@
+// The state of an account: its items, and which of them settle each other. A member who owes 300 and pays 500 has two
+// items, which are matched for 300. The other 200 stay open as the member's credit.
+import { Map, OrderedMap, Set } from 'immutable';
+import type { Currency, Instant, Money, PersonId } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import type { PackableMap } from '../../framework/packed-map';
+import { isSmallDifference } from './differences';
+import type { RecordedAccountEvent, Action, MatchChange } from '../events';
+import { isOfAction, itemsOfAction, type Item, type Items } from './items';
+
+export { isOfAction, type Item, type Items };
+
+/** The amount for which two items of opposite directions are matched. */
+export type Match = MatchChange;
+
+export type Posting = RecordedAccountEvent<'ItemPosted'>['data'];
+
+/** What a posting changed beside the item: matches, the status of items (`standing`), and totals (`takings`). */
+export type Effects = Pick<Posting, 'matches' | 'standing' | 'takings'>;
+
+/** An item without the changes that follow from posting it. */
+export type NewItem = Omit<Posting, 'party' | 'book' | 'lines' | keyof Effects>;
+
+/** An item that somebody entered and nobody has decided on yet. */
+export type Entered = NewItem & {
+  /** The item that it settles first. */
+  readonly meantFor?: string;
+  readonly alsoFor?: readonly string[];
+  /** What a payment in another currency settles of that item. */
+  readonly settledAmount?: Money;
+  readonly instalments?: number;
+  readonly enteredBy: PersonId;
+  readonly hasEvidence?: true;
+};
+
+/** The party of the account, and the consortium whose book it is in. Without `book`, it is in the association's. */
+export type Whose = Pick<Posting, 'party' | 'book'>;
+
+/** A member's latest notice that it has paid a bill. */
+export interface Notice {
+  readonly billId: string;
+  readonly minor: number;
+  readonly reportedAt: Instant;
+  /** The latest entry of a payment that answered it. */
+  readonly takenUpBy?: string;
+  /** Set once it is withdrawn or dismissed. */
+  readonly hasEnded?: true;
+}
+
+export interface OpenAccount {
+  readonly status: 'OPEN';
+  readonly whose: Whose;
+  readonly currency: Currency;
+  /** Including settled items. */
+  readonly items: Items;
+  /** The ids of items with an open part. */
+  readonly open: Set<string>;
+  readonly matches: PackableMap<Match>;
+  /** Entries that wait for a second person. */
+  readonly entered: Map<string, Entered>;
+  /** Entries that were rejected. */
+  readonly rejected: Map<string, true>;
+  /** What the member need not pay ahead, in minor units, by the id of the joint action. */
+  readonly waivers?: Map<string, number>;
+  /** The purchases whose bill a prepayment covered in full. */
+  readonly prepaidBills?: Set<string>;
+  /** By the id of the bill, in the order of their first notices. */
+  readonly notices?: OrderedMap<string, Notice>;
+}
+
+export type AccountState = { readonly status: 'ABSENT' } | OpenAccount;
+
+export const noAccount: AccountState = { status: 'ABSENT' };
+
+/** The first entry or posting opens the account. */
+export const openAccount = (
+  state: AccountState,
+  { party, book, amount }: Whose & { readonly amount: Money },
+): OpenAccount =>
+  state.status === 'OPEN'
+    ? state
+    : {
+        status: 'OPEN',
+        whose: { party, ...(book !== undefined && { book }) },
+        currency: amount.currency,
+        items: OrderedMap<string, Item>(),
+        open: Set<string>(),
+        matches: Map<string, Match>(),
+        entered: Map<string, Entered>(),
+        rejected: Map<string, true>(),
+      };
+
+/** Adds an item with all changes of its posting. */
+export function withPosting(before: OpenAccount, { matches, standing, ...posting }: Posting): OpenAccount {
+  const { party: _, book: __, lines: ___, takings: ____, ...item } = posting;
+  const changed = matches.filter(({ by }) => by !== item.itemId);
+  return affected(withPostedItem(before, item, changed), { matches, standing }, item.itemId);
+}
+
+/** Applies changed matches and due dates. Once the item `by` is reversed, the dates that it set no longer count. */
+export function affected(before: OpenAccount, { matches, standing }: Effects, by?: string): OpenAccount {
+  const account = matches.reduce(withMatchChange, before);
+  let { items } = account;
+  for (const { itemId, dueAt } of standing) {
+    const item = getOrThrow(items, itemId);
+    const isNew = dueAt !== undefined && dueOf(items, item) !== dueAt;
+    if (isNew) items = items.set(itemId, { ...item, dues: [...item.dues, { by: by ?? itemId, dueAt }] });
+  }
+  return { ...account, items };
+}
+
+/** Adds an item, which reduces the item that it reverses. */
+export function withPostedItem(
+  before: OpenAccount,
+  { amount, undoes, dueAt, ...details }: NewItem,
+  changed: Item['changed'] = [],
+): OpenAccount {
+  const size = Math.abs(amount.minor);
+  const isRoot = undoes === undefined;
+  const openAmount = isRoot && details.kind !== 'TRANSFER' ? size : 0;
+  const item: Item = {
+    ...details,
+    nth: before.items.size,
+    minor: amount.minor,
+    left: size,
+    open: openAmount,
+    lost: 0,
+    changed,
+    matchedBy: [],
+    ...(isRoot ? {} : { undoes }),
+    dues: isRoot && dueAt ? [{ by: details.itemId, dueAt }] : [],
+  };
+  const account = withItem(isRoot ? before : lessened(before, undoes, size), item);
+  return { ...account, entered: account.entered.delete(details.itemId) };
+}
+
+const withItem = (account: OpenAccount, item: Item): OpenAccount => ({
+  ...account,
+  items: account.items.set(item.itemId, item),
+  open: item.open > 0 ? account.open.add(item.itemId) : account.open.delete(item.itemId),
+});
+
+/** Reduces an item. If it is a reversal, the item that it reversed grows again. */
+function lessened(account: OpenAccount, id: string, size: number): OpenAccount {
+  const item = getOrThrow(account.items, id);
+  const { kind, undoes, left } = item;
+  const openAmount = undoes !== undefined || kind === 'TRANSFER' ? 0 : item.open - size;
+  const less = withItem(account, { ...item, left: left - size, open: openAmount });
+  return undoes === undefined ? less : lessened(less, undoes, -size);
+}
+
+/**
+ * The part of an item that can be reversed. An item that cancels a reversal has restored an earlier item. Reversing it
+ * reduces the earlier item again, so no more can be reversed than of that one.
+ */
+export function reversibleAmount(items: Items, id: string): number {
+  const { undoes, left } = getOrThrow(items, id);
+  const restored = undoes === undefined ? undefined : getOrThrow(items, undoes).undoes;
+  return restored === undefined ? left : Math.min(left, reversibleAmount(items, restored));
+}
+
+/** Makes advances and deposits for a joint action available for any item. */
+export function withoutBinding(account: OpenAccount, action: Action): OpenAccount {
+  let { items } = account;
+  for (const { bound, boundAt: _, ...free } of itemsOfAction(items, action))
+    if (bound) items = items.set(free.itemId, free);
+  return { ...account, items };
+}
+
+/** Adds, changes or removes a match. */
+export function withMatchChange(account: OpenAccount, change: MatchChange): OpenAccount {
+  const { debit, credit, by } = change;
+  const key = `${debit} ${credit} ${by}`;
+  const known = account.matches.get(key);
+  const withLessOpen = (all: OpenAccount, id: string, other: string): OpenAccount => {
+    const item = getOrThrow(all.items, id);
+    const otherItem = getOrThrow(all.items, other);
+    const isLoss = otherItem.kind === 'WRITE_OFF' && !isSmallDifference(otherItem);
+    const lost = isLoss ? item.lost + change.minor : item.lost;
+    // A spread would reserve room for 16 more keys in each item.
+    const matchedBy = known ? item.matchedBy : item.matchedBy.concat(key);
+    return withItem(all, { ...item, open: item.open - change.minor, lost, matchedBy });
+  };
+  const matches = account.matches.set(key, { ...change, minor: (known?.minor ?? 0) + change.minor });
+  return { ...withLessOpen(withLessOpen(account, debit, credit), credit, debit), matches };
+}
+
+/** The due date of an item. Dates that were set by reversed items do not count. */
+export const dueOf = (items: Items, { itemId, dues }: Item): Instant | undefined =>
+  dues.findLast(({ by }) => by === itemId || getOrThrow(items, by).left > 0)?.dueAt;

@@ -1,0 +1,33 @@
+// An item has two times: when it was recorded, and its accounting date, on which it counts in the books.
+import { optional, type Command, type Instant, type Refusal } from '@jointly/kernel';
+import { refusal } from '../../framework/refusals';
+import { instantSchema } from '../../framework/schemas';
+
+interface Dated {
+  readonly datedAt?: Instant;
+  readonly paidAt?: Instant;
+}
+
+/** The accounting date of an item, by the event that entered or posted it. */
+export const accountingDateOf = ({ data, occurredAt }: { data: Dated; occurredAt: Instant }): Instant =>
+  data.datedAt ?? data.paidAt ?? occurredAt;
+
+/** The field of a command by which a person gives the accounting date. */
+export const dateField = {
+  datedAt: optional(instantSchema, 'The accounting date: when it counts in the books. Absent for now.'),
+};
+
+/** What follows from a joint action has the date that it names, or else that of the event that caused it. */
+export function dateOfPosting({ data, cause, now }: Pick<Command<Dated>, 'data' | 'cause' | 'now'>): Dated {
+  const datedAt = data.datedAt ?? cause?.occurredAt ?? now;
+  return datedAt === now ? {} : { datedAt };
+}
+
+/** @param earliest the accounting date of the item that this one reverses or writes off */
+export function dateRefusal(datedAt: Instant | undefined, now: Instant, earliest?: Instant): Refusal | undefined {
+  if (datedAt === undefined) return undefined;
+  if (datedAt > now) return refusal('OCCURRED_IN_THE_FUTURE', { field: 'datedAt' });
+  return earliest !== undefined && datedAt < earliest
+    ? refusal('TOLD_OUT_OF_ORDER', { since: earliest, field: 'datedAt' })
+    : undefined;
+}

@@ -1,0 +1,92 @@
+// How each event changes an account.
+import { Map, OrderedMap, Set } from 'immutable';
+import { evolveByType } from '../../framework/fold-table';
+import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
+import { accountingDateOf } from './dates';
+import type { AccountEvent } from '../events';
+import {
+  affected,
+  dueOf,
+  openAccount,
+  withoutBinding,
+  withPosting,
+  type AccountState,
+  type Item,
+  type Notice,
+  type OpenAccount,
+} from './account';
+
+export const evolveAccount = evolveByType<AccountState, AccountEvent>({
+  ItemEntered: {
+    creates: ({ data, metadata, occurredAt }, state) => {
+      const { party: _, book: __, partyId: ___, reference: ____, reason: _____, evidence, ...entered } = data;
+      const { takesUp = [], ...item } = entered;
+      const account = withNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
+      // An entry keeps its date, however late it is confirmed.
+      const dated = !item.paidAt && { datedAt: accountingDateOf({ data, occurredAt }) };
+      const entry = { ...item, ...dated, ...(evidence && { hasEvidence: true as const }), enteredBy: metadata.actor };
+      return { ...account, entered: account.entered.set(data.itemId, entry) };
+    },
+  },
+  ItemPosted: {
+    creates: ({ data, occurredAt, recordedAt }, state) => {
+      const before = openAccount(state, data);
+      const account = withPosting(before, { ...data, datedAt: accountingDateOf({ data, occurredAt }) });
+      if (!data.bound && data.kind !== 'PAYMENT') return account;
+      const { hasEvidence } = before.entered.get(data.itemId) ?? {};
+      const payment = data.kind === 'PAYMENT' && { postedAt: recordedAt, ...(hasEvidence && { hasEvidence }) };
+      return changed(account, data.itemId, { ...payment, ...(data.bound && { boundAt: recordedAt }) });
+    },
+  },
+  // An entry can reserve credit, which is free again once the entry is rejected.
+  ItemRejected: ({ entered, rejected, ...account }, { data: { itemId, ...effects } }) =>
+    affected({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
+  AdvancesFreed: (account, { data: { action, ...effects } }) => affected(withoutBinding(account, action), effects),
+  ItemDisputed: (account, { data: { itemId, disputeId: disputed, excused, ...effects }, metadata }) => {
+    // An event without a `disputeId` records that the dispute has ended.
+    const { decidedBy: before = [] } = getOrThrow(account.items, itemId);
+    const decidedBy = disputed === undefined ? [...before, metadata.causationId] : before;
+    return affected(
+      { ...account, items: updateOrThrow(account.items, itemId, { disputed, excused, decidedBy }) },
+      effects,
+    );
+  },
+  ReductionReplaced: (account, { data: { itemId } }) => ({
+    ...account,
+    items: updateOrThrow(account.items, itemId, { replaced: true }),
+  }),
+  ObligationLapsed: (account, { data: { itemId } }) => ({
+    ...account,
+    items: updateOrThrow(account.items, itemId, { lapsed: dueOf(account.items, getOrThrow(account.items, itemId))! }),
+  }),
+  PaymentEvidenceAdded: (account, { data: { itemId, evidenceId }, metadata: { actor: by } }) =>
+    changed(account, itemId, { addedEvidence: { evidenceId, by } }),
+  PaymentEvidenceConfirmed: (account, { data: { itemId } }) =>
+    changed(account, itemId, { addedEvidence: undefined, hasEvidence: true, countsFrom: undefined }),
+  PaymentEvidenceRejected: (account, { data: { itemId } }) => changed(account, itemId, { addedEvidence: undefined }),
+  WaiverChanged: ({ waivers = Map<string, number>(), ...account }, { data: { action, amount } }) => ({
+    ...account,
+    waivers: amount.minor > 0 ? waivers.set(action.id, amount.minor) : waivers.delete(action.id),
+  }),
+  PrepaymentBilled: ({ prepaidBills = Set<string>(), ...account }, { data: { action } }) => ({
+    ...account,
+    prepaidBills: prepaidBills.add(action.id),
+  }),
+  PaymentReported: ({ notices = OrderedMap<string, Notice>(), ...account }, { data, recordedAt: reportedAt }) => ({
+    ...account,
+    notices: notices.set(data.itemId, { billId: data.itemId, minor: data.amount.minor, reportedAt }),
+  }),
+  PaymentNoticeWithdrawn: (account, { data }) => withNotices(account, [data.itemId], { hasEnded: true }),
+  PaymentNoticeDismissed: (account, { data }) => withNotices(account, [data.itemId], { hasEnded: true }),
+});
+
+const withNotices = (account: OpenAccount, bills: readonly string[], change: Partial<Notice>): OpenAccount =>
+  bills.reduce(
+    (all, bill) => ({ ...all, notices: all.notices!.set(bill, { ...getOrThrow(all.notices!, bill), ...change }) }),
+    account,
+  );
+
+const changed = (account: OpenAccount, itemId: string, change: Partial<Item>): OpenAccount => ({
+  ...account,
+  items: updateOrThrow(account.items, itemId, change),
+});

@@ -1,0 +1,104 @@
+// The items of an account, and the ways to find them. Old ones may be packed; see `packing.ts`.
+import type { Instant, Money, PersonId } from '@jointly/kernel';
+import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
+import type { Action, ItemKind, MatchChange, Party } from '../events';
+
+/** An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. */
+export interface Item {
+  readonly itemId: string;
+  /** Its number in the order of posting. */
+  readonly nth: number;
+  readonly kind: ItemKind;
+  /** In minor units: above zero if the party owes or received it, below zero if it is in the party's favour. */
+  readonly minor: number;
+  /** The joint action that it comes from, or that an advance is for. */
+  readonly action?: Action;
+  /** The opposite account of the double entry; see `ledgerAccountSchema`. */
+  readonly against?: string;
+  /** For a transfer within the book: the account that receives the amount. */
+  readonly to?: string;
+  /** The number of the invoice behind it. */
+  readonly document?: string;
+  /** The item that this one reverses. */
+  readonly undoes?: string;
+  /** Set for an advance or a deposit. Until its joint action is settled, it is matched only with items of that one. */
+  readonly bound?: true;
+  /** Since when it is bound. */
+  readonly boundAt?: Instant;
+  /** Who paid for the party, such as its guarantor. */
+  readonly payer?: Party;
+  /** Set if a guarantor settled it for the party. */
+  readonly guaranteed?: true;
+  /** For a bill or a payment in another currency: its whole amount in that currency. */
+  readonly foreignAmount?: Money;
+  readonly paidAt?: Instant;
+  /** When a payment counts as made for the member's reliability, if that is later than `paidAt`. */
+  readonly countsFrom?: Instant | undefined;
+  /** For a payment: when it was posted. */
+  readonly postedAt?: Instant;
+  /** Set for a payment that was entered with evidence, or got it later from two people. */
+  readonly hasEvidence?: true;
+  /** Evidence that was added to a payment and waits for a second person. */
+  readonly addedEvidence?: { readonly evidenceId: string; readonly by: PersonId } | undefined;
+  /** The accounting date. It is absent only while the item is being posted. */
+  readonly datedAt?: Instant;
+  /** Present if a member owes it, so that it counts for the member's reliability. */
+  readonly observed?: { readonly graceDays: number; readonly reference: Money };
+  /** The part of its amount that was not reversed. */
+  readonly left: number;
+  /** The part of that which is not matched. A transfer has no open part. */
+  readonly open: number;
+  /** The part that was written off. */
+  readonly lost: number;
+  /** Its due dates, each with the item that set it. Dates that were set by reversed items do not count. */
+  readonly dues: readonly { readonly by: string; readonly dueAt: Instant }[];
+  /** The due date whose grace period ended while a part of the item was open. */
+  readonly lapsed?: Instant;
+  /** The open dispute about it. */
+  readonly disputed?: string | undefined;
+  /** Set if a dispute excused it. */
+  readonly excused?: true | undefined;
+  /** The events that ended disputes about it. */
+  readonly decidedBy?: readonly string[];
+  /** Set for a reduction that a later decision on the dispute replaced while it was not in force. */
+  readonly replaced?: true;
+  /** The changes that its posting made to earlier matches. */
+  readonly changed: readonly MatchChange[];
+  /** The keys of its matches, in the order in which they were made. */
+  readonly matchedBy: readonly string[];
+}
+
+/** By their ids. */
+export type Items = PackableMap<Item>;
+
+export const isOfAction = ({ action }: Pick<Item, 'action'>, { kind, id }: Action): boolean =>
+  action?.kind === kind && action.id === id;
+
+const ofDecisions = 'outcome_';
+const ofReserve = 'reserve';
+
+/** What everyday decisions search by, so that they open few packs or none. */
+export const itemIndexes = {
+  action: ({ action }) => action?.id,
+  document: ({ document }) => document,
+  decisions: ({ itemId }) => (itemId.startsWith(ofDecisions) ? ofDecisions : undefined),
+  reserve: ({ against, to }) => (against === ofReserve || to === ofReserve ? ofReserve : undefined),
+} satisfies Record<string, Index<Item>>;
+
+/** All lists of items are in the order of posting. */
+export const inOrder = (items: Item[]): Item[] => items.sort((one, other) => one.nth - other.nth);
+
+/** This takes as long as the account is, so use one of the searches below where it will do. */
+export const allItems = (items: Items): Item[] => inOrder(allValues(items));
+
+export const itemsOfAction = (items: Items, action: Action): Item[] =>
+  inOrder(valuesBy(items, itemIndexes.action, action.id)).filter((item) => isOfAction(item, action));
+
+export const itemsOfDocument = (items: Items, number: string): Item[] =>
+  inOrder(valuesBy(items, itemIndexes.document, number));
+
+/** The items that decisions on disputes posted. */
+export const itemsOfDecisions = (items: Items): Item[] => inOrder(valuesBy(items, itemIndexes.decisions, ofDecisions));
+
+/** The items that changed the book's free reserve. */
+export const itemsOfReserve = (items: Items): Item[] => inOrder(valuesBy(items, itemIndexes.reserve, ofReserve));

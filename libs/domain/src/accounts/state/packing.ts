@@ -1,0 +1,30 @@
+// Keeps a long account small in memory: items that are settled and old are packed, with their matches. Nothing is
+// dropped, since a member's reliability counts all its months, and every item can be taken back.
+import { days, later, type Instant } from '@jointly/kernel';
+import { unpackedOf, withPacked } from '../../framework/packed-map';
+import { itemIndexes, type Item } from './items';
+import type { AccountState, OpenAccount } from './account';
+
+/** Younger items are often looked at or corrected. No answer depends on this age. */
+const packedAfter = days(365);
+
+/** The items in one pack. Fewer would compress badly, and more would take long to unpack for one of them. */
+const packSize = 64;
+
+export function packOldItems(state: AccountState, now: Instant): AccountState {
+  if (state.status === 'ABSENT') return state;
+  const before = later(now, -packedAfter);
+  const old = [...unpackedOf(state.items).values()].filter(({ open, datedAt }) => open === 0 && datedAt! < before);
+  let account = state;
+  while (old.length >= packSize) account = withPackedItems(account, old.splice(0, packSize));
+  return account;
+}
+
+export function withPackedItems(account: OpenAccount, items: readonly Item[]): OpenAccount {
+  const [ids, matchKeys] = [items.map(({ itemId }) => itemId), items.flatMap(({ matchedBy }) => matchedBy)];
+  return {
+    ...account,
+    items: withPacked(account.items, ids, Object.values(itemIndexes)),
+    matches: withPacked(account.matches, matchKeys),
+  };
+}

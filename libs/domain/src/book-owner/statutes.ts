@@ -1,0 +1,39 @@
+// Finds a rule in statutes, and reads its value.
+import { Decimal, roundMoney, type Money } from '@jointly/kernel';
+import { toBookCurrency } from '../parts/exchange';
+import type { Rule, RuleName, Subject } from './schemas';
+import type { BookOwner, Statutes } from './state';
+
+export const isOn =
+  (rule: RuleName, subject?: Subject) =>
+  (other: Rule): boolean =>
+    other.rule === rule && other.subject === subject;
+
+/**
+ * The rule for a subject: first the statutes' rule for this subject, then their rule for all subjects, then the law.
+ */
+export const ruleOn = ({ rules, law }: Statutes, rule: RuleName, subject?: Subject): Rule | undefined =>
+  [rules, law].flatMap((all) => [all.find(isOn(rule, subject)), all.find(isOn(rule))]).find((found) => found);
+
+/** The value of a rule is a number or a fraction: "20000" or "2/3". */
+export const toFraction = ({ value }: Pick<Rule, 'value'>): readonly [numerator: Decimal, denominator: Decimal] => {
+  const [numerator, denominator = '1'] = value.split('/');
+  return [new Decimal(numerator!), new Decimal(denominator)];
+};
+
+/** In major units. A larger amount in a rule counts as this one, so that it can be computed exactly. */
+const largestAmount = 1e12;
+
+/** Statutes, and what is needed to convert the amounts in them. */
+export type Priced = Statutes & Pick<BookOwner, 'currency'> & { readonly exchange?: BookOwner['exchange'] | undefined };
+
+/** The amount in a rule, in major units of the books' currency. Amounts in the law are in that currency already. */
+export const inMajor = (rule: Rule, { law, currency, exchange }: Priced): Decimal => {
+  const isInBookCurrency = law.includes(rule) || exchange?.currency === currency;
+  const [numerator, denominator] = toFraction(rule);
+  return toBookCurrency(numerator.div(denominator), isInBookCurrency ? undefined : exchange);
+};
+
+/** The amount in a rule, in the books' currency. */
+export const amountIn = (rule: Rule, statutes: Priced): Money =>
+  roundMoney(Decimal.min(inMajor(rule, statutes), largestAmount), statutes.currency);

@@ -1,0 +1,160 @@
+// How a dispute is decided: a mediator proposes an outcome, and another person agrees or not.
+import { Type, type Static, type TObject } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  later,
+  newId,
+  optional,
+  described,
+  streamId,
+  type AssociationId,
+  type StreamState,
+} from '@jointly/kernel';
+import { noSuch } from '../framework/refusals';
+import { batchStream } from '../accounts/dues-and-opening-lists/state';
+import { isJointAction } from '../accounts/chart';
+import { isTakenBack } from '../accounts/commands/reductions';
+import { officeIn, requiresRole, type AccountLookups, type MemberLookups } from '../authority';
+import { isDelegate, type Delegates } from '../authority/delegates';
+import { requireExisting } from '../framework/existing';
+import { bookOfCommand, withEnterprise } from '../framework/lookups';
+import { moneyRefusal } from '../parts/amounts';
+import { decisionRefusal } from '../parts/another-person';
+import { everMandated } from '../parties/enterprise/state';
+import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
+import { accountStream } from '../framework/streams';
+import { DisputeOpened, outcomeFields } from './events';
+import { isSameDispute, memberField, disputeCommand, type DisputeRule } from './opening';
+import { refusal } from './refusals';
+
+/** The matter, and what the person who decides had to do with it. The API finds out the latter from the log. */
+const matterFields = {
+  ...memberField,
+  action: described(DisputeOpened.schema.properties.action, 'The joint action.'),
+  memberId: optional(
+    enterpriseIdSchema,
+    'A member that the person acts or acted for, and that competes with the member in the dispute. The person can’t decide on it.',
+  ),
+  recorded: optional(Type.Literal(true), 'Set if the person recorded something of the disputed matter.'),
+};
+type Matter = Static<TObject<typeof matterFields>>;
+
+/** Joint actions that bind members keep the people who acted for them in `delegates`. */
+type MatterLookups = MemberLookups & {
+  readonly action: StreamState<{ readonly delegates?: Delegates; readonly shared?: { readonly isFinal: boolean } }>;
+};
+
+const withMatter = ({ association, data }: { readonly association: AssociationId; readonly data: Matter }) => ({
+  ...withEnterprise({ association, data }),
+  action: isJointAction(data.action)
+    ? streamId(data.action.kind, association, data.action.id)
+    : batchStream(association, bookOfCommand(data)),
+});
+
+/**
+ * A person can't decide if they made a statement in the dispute, recorded what it is about, or ever acted for a member.
+ * If the disputed item is on the accounts of a consortium, the `owner`, its officers can't decide either.
+ */
+const hasNoPart: DisputeRule<Matter, MatterLookups> = ({ parties }, { actor, data }, { enterprise, action, owner }) => {
+  const { delegates } = action.state;
+  const isInvolved = data.memberId !== undefined || data.recorded === true || officeIn(owner, actor) !== undefined;
+  const hasPart = isInvolved || parties.has(actor) || everMandated(enterprise.state, actor);
+  return hasPart || (delegates && isDelegate({ delegates }, actor)) ? refusal('TAKES_PART') : undefined;
+};
+
+/** An outcome may return money, which can't be paid to an erased enterprise. */
+const isNotErased: DisputeRule<unknown, MemberLookups> = (_dispute, _command, { enterprise }) =>
+  enterprise.state.status === 'ERASED' ? refusal('ENTERPRISE_ERASED') : undefined;
+
+/** A proposal can't be replaced while it waits, so that a person who agrees to it agrees to what they read. */
+const noOutcomeWaits: DisputeRule<unknown> = ({ proposed }) => (proposed ? refusal('OUTCOME_WAITS') : undefined);
+
+const isPossibleAmount: DisputeRule<Static<TObject<typeof outcomeFields>>, MatterLookups> = (
+  { amount: disputed, side, of: disputeIds },
+  { data: { amount } },
+  { action },
+) => {
+  if (!amount) return undefined;
+  if (!disputed) return refusal('NO_AMOUNT_HERE');
+  // The final payment of a sale deducts the advances that the sale recorded. It would not deduct what a dispute added,
+  // so the member would get that twice.
+  if (disputeIds.action.kind === 'jointSale' && !action.state.shared?.isFinal) return refusal('STILL_AN_ADVANCE');
+  const most = { ...disputed, minor: Math.abs(disputed.minor) };
+  // An amount below zero is owed to the member. It can rise only if the member disputes it.
+  const isCapped = disputed.minor > 0 || side === 'ASSOCIATION';
+  return (
+    moneyRefusal(disputed, amount, 'amount') ??
+    (isCapped && amount.minor > most.minor ? refusal('ABOVE_DISPUTED', { most }) : undefined)
+  );
+};
+
+export const ProposeDisputeOutcome = disputeCommand({
+  type: 'ProposeDisputeOutcome',
+  description:
+    'A mediator who has no part in the matter proposes the outcome of a dispute, or a new outcome after a decision. It takes effect once another such person agrees. With neither `amount` nor `excused`, the disputed item stays as it was.',
+  fields: {
+    ...matterFields,
+    ...outcomeFields,
+    grounds: described(reasonSchema, 'The reasons, which both sides can read.'),
+  },
+  lookups: withMatter,
+  allowed: [requiresRole('MEDIATOR')],
+  allowedWhenClosed: true,
+  rules: [isSameDispute, hasNoPart, isNotErased, noOutcomeWaits, isPossibleAmount],
+  decide: ({ id, data: { grounds, amount, excused } }, { of: disputeIds }) => {
+    const outcome = { ...(amount && { amount }), ...(excused && { excused }) };
+    return accept({
+      type: 'DisputeOutcomeProposed',
+      data: { ...disputeIds, outcomeId: newId('outcome', id), ...outcome, grounds },
+    });
+  },
+});
+
+const onOutcome = { ...matterFields, outcomeId: described(idSchema, 'The proposal.') };
+
+const deciderIsNotProposer: DisputeRule<{ readonly outcomeId: string }> = ({ proposed }, { actor, data }) =>
+  decisionRefusal(
+    actor,
+    proposed?.outcomeId === data.outcomeId ? proposed : undefined,
+    noSuch('proposal', 'outcomeId'),
+  );
+
+const judging = {
+  lookups: withMatter,
+  allowed: [requiresRole('MEDIATOR', 'COMMISSION')],
+  allowedWhenClosed: true as const,
+  rules: [isSameDispute, hasNoPart, deciderIsNotProposer],
+};
+
+/** An amount that is decided while nothing is owed would have no effect on the corrected bill. */
+const isOwed: DisputeRule<unknown, AccountLookups> = ({ of: { lineId }, proposed }, _command, { account: { state } }) =>
+  proposed?.amount && state.status === 'OPEN' && isTakenBack(state.items, lineId) ? refusal('BILL_VOIDED') : undefined;
+
+export const ApproveDisputeOutcome = disputeCommand<MatterLookups & AccountLookups, typeof onOutcome>({
+  ...judging,
+  lookups: ({ association, data }) => ({
+    ...withMatter({ association, data }),
+    account: accountStream(association, data.enterpriseId, bookOfCommand(data)),
+  }),
+  rules: [...judging.rules, isNotErased, isOwed],
+  type: 'ApproveDisputeOutcome',
+  description: 'Another person who has no part in the matter agrees with the mediator. This decides the dispute.',
+  fields: onOutcome,
+  decide: ({ now }, { of: disputeIds, proposed, outcomeId: earlierOutcomeId }, { association }) => {
+    const { by: _, ...outcome } = proposed!;
+    const dueAt = later(now, days(requireExisting(association.state).rules.paymentDueDays));
+    const replaces = earlierOutcomeId !== undefined && { replaces: earlierOutcomeId };
+    return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...replaces, dueAt } });
+  },
+});
+
+export const TurnDownDisputeOutcome = disputeCommand({
+  ...judging,
+  type: 'TurnDownDisputeOutcome',
+  description:
+    'Another person who has no part in the matter disagrees with the mediator. A mediator can then propose another outcome.',
+  fields: { ...onOutcome, reason: described(reasonSchema, 'Why not.') },
+  decide: ({ data: { outcomeId, reason } }, { of: disputeIds }) =>
+    accept({ type: 'DisputeOutcomeTurnedDown', data: { ...disputeIds, outcomeId, reason } }),
+});

@@ -1,0 +1,17 @@
+// All that the rest of the system needs to know about disputes.
+import { defineKind } from '../framework/kind';
+import { dispute } from '.';
+import { disputeEvents } from './events';
+import { disputeFacts } from './facts';
+import { disputeProposals } from './proposals';
+import { disputeRefusals } from './refusals';
+import { disputeSettlementProcess } from './settlement';
+
+export const disputeKind = defineKind({
+  refusals: ['Disputes', disputeRefusals],
+  aggregates: [dispute],
+  events: disputeEvents,
+  facts: disputeFacts,
+  proposals: disputeProposals,
+  process: disputeSettlementProcess,
+});

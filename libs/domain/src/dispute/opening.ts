@@ -1,0 +1,197 @@
+// How a dispute begins, and what both sides can add to it.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  accept,
+  canonicalJson,
+  days,
+  defineCommand,
+  later,
+  money,
+  optional,
+  described,
+  type StreamState,
+  type Policy,
+} from '@jointly/kernel';
+import { noSuch } from '../framework/refusals';
+import type { AccountState } from '../accounts/state/account';
+import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf } from '../authority';
+import { commandsOn, type ActionRule } from '../joint-action/commands-on';
+import { evidenceSchema } from '../parts/evidence';
+import { requireExisting } from '../framework/existing';
+import { mandateScopeSchema, type MandateScope } from '../parties/enterprise/state';
+import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  personIdSchema,
+  reasonSchema,
+  objectSchema,
+} from '../framework/schemas';
+import { accountStream, bookOf, disputeIdOf, disputeStream } from '../framework/streams';
+import { disputeReasonSchema, disputeSideSchema, DisputeOpened, type DisputeEvent } from './events';
+import { refusal } from './refusals';
+import type { Dispute, DisputeState } from './state';
+
+/**
+ * A line can be disputed for 90 days after its due date, so that nobody clears an old record before asking for a loan.
+ */
+const timeToDispute = days(90);
+/** The time that mediators have to decide. */
+const timeToDecide = days(30);
+
+const statement = described(reasonSchema, 'What happened, in your own words. Stored encrypted.');
+const evidence = optional(
+  evidenceSchema,
+  'A document that shows it. Required if a coordinator records this for a member, with the member’s signature.',
+);
+
+const { action } = DisputeOpened.schema.properties;
+
+/** What the log contains about the disputed item. The API looks it up and adds it to the command. */
+const foundLine = objectSchema({
+  action: described(action, 'The joint action that it belongs to.'),
+  dueAt: described(instantSchema, 'The deadline of the commitment, before any days of grace.'),
+  handledBy: described(Type.Array(personIdSchema, { maxItems: 20 }), 'The officer who entered it.'),
+});
+
+const opening = objectSchema({
+  enterpriseId: described(enterpriseIdSchema, 'The member whose account, booking, run or promise is disputed.'),
+  lineId: described(
+    idSchema,
+    'The disputed item: an item of the account, a booking, a run, or a sale for what was promised.',
+  ),
+  side: optional(disputeSideSchema, 'Who opens the dispute. Absent for the member.'),
+  reason: described(disputeReasonSchema, 'The kind of objection, chosen from a fixed list.'),
+  statement,
+  evidence,
+  line: optional(foundLine, 'What the log has about it.'),
+});
+type Opening = Static<typeof opening>;
+type Lookups = MemberLookups & { readonly account: StreamState<AccountState> };
+type Rule = Policy<Opening, DisputeState, Lookups>;
+
+const scopes = Object.keys(mandateScopeSchema.words) as MandateScope[];
+
+/** A mandate of any scope is enough: a person who may book for a member may also dispute its bookings. */
+const speaksForMember: Policy<OnBehalf, unknown, MemberLookups> = (...asked) => {
+  const refusals = scopes.map((scope) => requiresMandate(scope)(...asked));
+  return refusals.includes(undefined) ? undefined : refusals[0];
+};
+
+const speaksFor = (side: Dispute['side'] = 'MEMBER'): Policy<OnBehalf, unknown, MemberLookups> =>
+  side === 'MEMBER' ? speaksForMember : requiresRole('COORDINATOR', 'TREASURER');
+
+/** Refuses only people who speak for neither side. */
+const speaksInIt: Policy<OnBehalf, unknown, MemberLookups> = (...asked) =>
+  speaksForMember(...asked) && speaksFor('ASSOCIATION')(...asked);
+
+/** The disputed item of the account; undefined if there is none, or if all of it was reversed. */
+const itemOn = ({ account }: Lookups, id: string) => {
+  const item = account.state.status === 'OPEN' ? account.state.items.get(id) : undefined;
+  return item?.kind === 'OBLIGATION' && item.undoes === undefined && item.left > 0 ? item : undefined;
+};
+
+/**
+ * The association can only dispute what it owes, which is below zero on the member's account. It can correct by itself
+ * what it is owed.
+ */
+const isThere: Rule = ({ data: { line, lineId, side } }, _state, known) => {
+  const maySideDispute = side !== 'ASSOCIATION' || (itemOn(known, lineId)?.minor ?? 0) < 0;
+  return line && maySideDispute ? undefined : noSuch('item or promise', 'lineId');
+};
+
+const isRecent: Rule = ({ data: { line }, now }) => {
+  const until = later(line!.dueAt, timeToDispute);
+  return now <= until ? undefined : refusal('DISPUTE_TOO_LATE', { until: until.slice(0, 10) });
+};
+
+const isNotDisputed: Rule = (_command, { status }) => {
+  if (status === 'OPEN') return refusal('DISPUTED_ALREADY');
+  return status === 'DECIDED' ? refusal('DISPUTED_ONCE') : undefined;
+};
+
+/** Without a `line`, the item does not exist. `isThere` then refuses the command, so a wrong id does no harm. */
+const disputeOn = ({ enterpriseId, lineId, line }: Pick<Opening, 'enterpriseId' | 'lineId' | 'line'>): string =>
+  disputeIdOf(enterpriseId, lineId, line?.action.id ?? '');
+
+export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, DisputeEvent>({
+  type: 'OpenDispute',
+  description:
+    'A member disputes what it owes, is owed, or is said not to have kept, or the association disputes what it owes a member. Until the dispute is decided, for 30 days at most, the disputed item is not overdue. It still counts for reliability, unless it is excused. A member that pays it in the meantime gets back what it paid too much.',
+  stream: ({ association, data }) => disputeStream(association, disputeOn(data)),
+  onBehalfOf: enterpriseOfCommand,
+  lookups: ({ association, data }) => ({
+    ...withEnterprise({ association, data }),
+    account: accountStream(association, data.enterpriseId, bookOf(data.line?.action.id ?? '')),
+  }),
+  input: opening,
+  policies: [
+    (command, state, known) => speaksFor(command.data.side)(command, state, known),
+    isThere,
+    isRecent,
+    isNotDisputed,
+  ],
+  decide: ({ now, data }, _state, known) => {
+    const { line, side = 'MEMBER', ...statedFields } = data;
+    const item = itemOn(known, statedFields.lineId);
+    const { action, handledBy } = line!;
+    // The price of a share can't be disputed, since a reduction would count as paid capital.
+    const hasAmount = item && item.against !== 'capital';
+    const amount = hasAmount && money(Math.sign(item.minor) * item.left, requireExisting(known.account.state).currency);
+    const disputeFields = { disputeId: disputeOn(data), action, side, handledBy, endsAt: later(now, timeToDecide) };
+    return accept({ type: 'DisputeOpened', data: { ...statedFields, ...disputeFields, ...(amount && { amount }) } });
+  },
+});
+
+const notFound = noSuch('dispute', 'disputeId');
+
+export const { command: disputeCommand } = commandsOn<Dispute, DisputeEvent, 'disputeId'>({
+  id: 'disputeId',
+  idDescription: 'The dispute, as `disputes` lists it.',
+  stream: disputeStream,
+  notFound,
+  isUnderway: ({ status }) =>
+    status === 'OPEN' ? undefined : refusal('DISPUTE_OVER', { status: status.toLowerCase() }),
+});
+
+export type DisputeRule<Data, Lookups = unknown> = ActionRule<Dispute, Data, Lookups>;
+
+/** The field by which `withEnterprise` finds the member, whose mandates the rules check. */
+export const memberField = { enterpriseId: described(enterpriseIdSchema, 'The member in the dispute.') };
+
+/**
+ * The command must name the member and the joint action of the dispute. Otherwise the other rules, which look these up,
+ * would check the wrong ones.
+ */
+export const isSameDispute: DisputeRule<
+  Pick<Dispute['of'], 'enterpriseId'> & Partial<Pick<Dispute['of'], 'action'>>
+> = ({ of: ids }, { data: { enterpriseId, action = ids.action } }) =>
+  canonicalJson([enterpriseId, action]) === canonicalJson([ids.enterpriseId, ids.action]) ? undefined : notFound;
+
+const mostStatements = 50;
+
+const hasRoom: DisputeRule<unknown> = ({ statements }) =>
+  statements < mostStatements ? undefined : refusal('DISPUTE_FULL');
+
+export const AddDisputeStatement = disputeCommand({
+  type: 'AddDisputeStatement',
+  description:
+    'The member, or a coordinator or treasurer for the association, adds a statement to a dispute. A person who does so can’t decide on it.',
+  fields: { ...memberField, statement, evidence },
+  lookups: withEnterprise,
+  allowed: [speaksInIt],
+  rules: [isSameDispute, hasRoom],
+  decide: ({ data: { statement, evidence } }, { of: disputeIds }) =>
+    accept({ type: 'DisputeStatementAdded', data: { ...disputeIds, statement, ...(evidence && { evidence }) } }),
+});
+
+export const WithdrawDispute = disputeCommand({
+  type: 'WithdrawDispute',
+  description: 'The side that opened a dispute withdraws it. The disputed item stays as it was.',
+  fields: { ...memberField, evidence },
+  lookups: withEnterprise,
+  rules: [isSameDispute, (dispute, command, known: MemberLookups) => speaksFor(dispute.side)(command, dispute, known)],
+  decide: ({ data: { evidence } }, { of: disputeIds }) =>
+    accept({ type: 'DisputeWithdrawn', data: { ...disputeIds, ...(evidence && { evidence }) } }),
+});

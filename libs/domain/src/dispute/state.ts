@@ -1,0 +1,67 @@
+// The state of a dispute, made from its events.
+import { Set } from 'immutable';
+import type { Instant, Money, PersonId } from '@jointly/kernel';
+import { evolveByType } from '../framework/fold-table';
+import type { DisputeEvent, RecordedDisputeEvent } from './events';
+
+type Opened = RecordedDisputeEvent<'DisputeOpened'>['data'];
+type Proposed = RecordedDisputeEvent<'DisputeOutcomeProposed'>['data'];
+
+/** Everything about one disputed line of one member. All attempts to dispute it are in one stream. */
+export interface Dispute {
+  readonly status: 'OPEN' | 'DECIDED' | 'WITHDRAWN' | 'LAPSED';
+  /** The fields that every event of the dispute contains. */
+  readonly of: Pick<Opened, 'disputeId' | 'enterpriseId' | 'action' | 'lineId'>;
+  /** Who opened the dispute: the member or the association. */
+  readonly side: Opened['side'];
+  readonly amount?: Money;
+  readonly endsAt: Instant;
+  /** Everybody who recorded the disputed line or made a statement. They can't decide the dispute. */
+  readonly parties: Set<PersonId>;
+  readonly statements: number;
+  readonly proposed?: (Pick<Proposed, 'outcomeId' | 'amount' | 'excused'> & { readonly by: PersonId }) | undefined;
+  /** The outcome in effect. */
+  readonly outcomeId?: string;
+  /** Set if the outcome in effect excuses the line. */
+  readonly excused?: true | undefined;
+}
+
+export type DisputeState = { readonly status: 'ABSENT' } | Dispute;
+
+export const evolveDispute = evolveByType<DisputeState, DisputeEvent>({
+  DisputeOpened: {
+    creates: ({ data, metadata }, before) => {
+      const { disputeId, enterpriseId, action, lineId, side, amount, endsAt, handledBy } = data;
+      // People who made a statement in an earlier dispute about the line can't decide now either.
+      const earlierParties = before.status === 'ABSENT' ? Set<PersonId>() : before.parties;
+      return {
+        status: 'OPEN',
+        of: { disputeId, enterpriseId, action, lineId },
+        side,
+        endsAt,
+        statements: 1,
+        ...(amount && { amount }),
+        parties: earlierParties.union(handledBy).add(metadata.actor),
+      };
+    },
+  },
+  DisputeStatementAdded: (dispute, { metadata }) => ({
+    ...dispute,
+    statements: dispute.statements + 1,
+    parties: dispute.parties.add(metadata.actor),
+  }),
+  DisputeWithdrawn: (dispute) => ({ ...dispute, status: 'WITHDRAWN', proposed: undefined }),
+  DisputeOutcomeProposed: (dispute, { data: { outcomeId, amount, excused }, metadata: { actor: by } }) => ({
+    ...dispute,
+    proposed: { outcomeId, by, ...(amount && { amount }), ...(excused && { excused }) },
+  }),
+  DisputeOutcomeTurnedDown: (dispute) => ({ ...dispute, proposed: undefined }),
+  DisputeDecided: (dispute, { data: { outcomeId, excused } }) => ({
+    ...dispute,
+    status: 'DECIDED',
+    proposed: undefined,
+    outcomeId,
+    excused: excused === true || undefined,
+  }),
+  DisputeLapsed: (dispute) => ({ ...dispute, status: 'LAPSED', proposed: undefined }),
+});

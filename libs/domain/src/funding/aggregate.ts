@@ -1,0 +1,47 @@
+import type { Aggregate, Deadline, Instant } from '@jointly/kernel';
+import { requireExisting } from '../framework/existing';
+import { CancelFunding, RecordContributionStanding, ReturnUnspent } from './cancelling';
+import type { FundingEvent } from './events';
+import { BridgeGrant, EndPledgeOfLeaver, Pledge, RecordGrant, WithdrawGrant, WithdrawPledge } from './giving';
+import { CloseFunding, OpenFunding } from './opening';
+import { fundingCommand } from './funding-command';
+import type { PaperEvent } from '../authority/unconfirmed-commands';
+import { confirmationCommands } from '../joint-action/confirmation-commands';
+import { currentFunding, closingEvents } from './rules';
+import { evolveFund, noFund, type FundingHistory, type FundingState } from './state';
+
+/** The funding of a joint action of any kind: target, grants, pledges, calls, and money that is returned. */
+export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
+  category: 'funding',
+  initial: noFund,
+  evolve: evolveFund,
+  commands: [
+    OpenFunding,
+    Pledge,
+    WithdrawPledge,
+    RecordGrant,
+    BridgeGrant,
+    WithdrawGrant,
+    CloseFunding,
+    CancelFunding,
+    ReturnUnspent,
+    RecordContributionStanding,
+    // A pledge, or its withdrawal, can be recorded from a signed paper. Another person then confirms or rejects the
+    // record.
+    ...confirmationCommands<FundingHistory, FundingEvent, 'actionId'>('Funding', fundingCommand, [
+      Pledge,
+      WithdrawPledge,
+    ]),
+    EndPledgeOfLeaver,
+  ],
+  deadlines,
+  /** `now` can be later than the deadline. The time to pay begins now, when members are asked to pay. */
+  passDeadline: (state: FundingState, _deadline: Deadline, now: Instant) =>
+    closingEvents(requireExisting(state), 'DEADLINE', now),
+};
+
+function deadlines(state: FundingState): readonly Deadline[] {
+  if (state.status === 'ABSENT') return [];
+  const { fundingId, outcome, closesAt } = currentFunding(state);
+  return outcome ? [] : [{ name: fundingId, due: closesAt }];
+}

@@ -1,0 +1,184 @@
+// Money of a funding goes back because its plan was given up, or because the joint action is over.
+import { Type } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  later,
+  money,
+  newId,
+  optional,
+  described,
+  sumMoney,
+  type Command,
+  type Instant,
+  type StreamState,
+  type Money,
+} from '@jointly/kernel';
+import { noSuch } from '../framework/refusals';
+import { isStillTrue, withCausingAccount, type CausingAccountLookups } from '../accounts/commands/causing-account';
+import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../authority';
+import { rejectLapsedPapers, type PaperEvent } from '../authority/unconfirmed-commands';
+import { withAssociation } from '../framework/lookups';
+import { getOrThrow } from '../framework/get-or-throw';
+import { amountSchema, enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
+import { surplusOf } from '../sharing-out/rules';
+import type { SharingOutState } from '../sharing-out/state';
+import { sharedAssetStream, sharingOutStream } from '../framework/streams';
+import { systemOnly } from '../framework/system-only';
+import type { FundingEvent, RecordedFundingEvent } from './events';
+import { fundingCommand, type FundRule } from './funding-command';
+import { refusal } from './refusals';
+import { borneBy, lossesAlreadyCovered, currentFunding, returnEvents, fundingIds } from './rules';
+import type { FundingHistory, Funding } from './state';
+
+interface NamesFunding {
+  readonly fundingId?: string;
+}
+
+/** The funding that the command names, or the latest. A `fund` has all fundings of one joint action. */
+const namedFunding = (fund: FundingHistory, { fundingId }: NamesFunding): Funding | undefined =>
+  fundingId === undefined ? currentFunding(fund) : fund.fundings.get(fundingId);
+
+/**
+ * Money that was raised for a consortium is its members' capital, which they get back only when they leave. What was
+ * raised for a campaign is returned when the campaign ends.
+ */
+const canBeCancelled: FundRule<NamesFunding> = (fund, { data }) => {
+  const funding = namedFunding(fund, data);
+  if (!funding || funding.outcome === 'FAILED') return noSuch('funding', 'fundingId');
+  const { kind } = fund.action;
+  if (!funding.isRaised || (kind !== 'consortium' && kind !== 'campaign')) return undefined;
+  return refusal(kind === 'campaign' ? 'END_CAMPAIGN' : 'CAPITAL_STAYS');
+};
+
+/** The funded asset. Its status is ABSENT if something else is funded. */
+type FundedAsset = { readonly status: string; readonly acquisition?: { readonly acquiredAt: Instant } };
+
+/** `pool` has all income and costs of the joint action. */
+type PoolLookups = AssociationLookups & {
+  readonly pool: StreamState<SharingOutState>;
+  readonly asset: StreamState<FundedAsset>;
+};
+
+/** Money that bought an asset can't go back while the asset is shared. Its value is a loss once it is retired. */
+const isNotInAsset: FundRule<NamesFunding, PoolLookups> = (fund, { data }, { asset: { state } }) => {
+  const { isRaised, openedAt } = namedFunding(fund, data)!;
+  const isSpent = state.acquisition !== undefined && state.acquisition.acquiredAt > openedAt;
+  return isRaised && isSpent && state.status === 'SHARED' ? refusal('MONEY_IN_ASSET') : undefined;
+};
+
+/**
+ * The money that was spent or written off and that nobody has borne yet, according to the accounts. Two people were
+ * needed for each of these entries.
+ */
+function lostFor(fund: FundingHistory, { fundingId, isRaised }: Funding, { pool }: PoolLookups): Money {
+  if (!isRaised || pool.state.status === 'ABSENT') return money(0, fund.currency);
+  // What the givers of other cancelled fundings bear.
+  const borneAlready = lossesAlreadyCovered(fund, fundingId);
+  // A loss is a surplus below zero. With `spent`, a cost counts only once it is paid or written off.
+  const loss = -surplusOf(pool.state, borneAlready, 'spent');
+  return money(Math.max(0, loss), fund.currency);
+}
+
+type Ending = Omit<RecordedFundingEvent<'FundingCancelled'>['data'], 'action' | 'fundingId'>;
+
+/** If a funding is cancelled again, each party's part of the loss is calculated again and corrected. */
+function endingEvents(
+  { id, now }: Pick<Command, 'id' | 'now'>,
+  fund: FundingHistory,
+  funding: Funding,
+  ending: Ending,
+  borne: Borne,
+) {
+  const posting = { borne, returnId: newId('return', id), dueAt: later(now, days(funding.paymentDueDays)) };
+  const event: FundingEvent = { type: 'FundingCancelled', data: { ...ending, ...fundingIds(fund, funding) } };
+  return [event, ...returnEvents(fund, funding, posting)];
+}
+type Borne = ReturnType<typeof borneBy>;
+
+const anyFunding = optional(idSchema, 'The attempt to fund it. Absent for the latest.');
+const reason = described(reasonSchema, 'What happened.');
+
+/**
+ * A funding can be cancelled before or after money came in. Members who have paid get a credit, which is paid out like
+ * any other. Members who have not paid owe less.
+ */
+export const CancelFunding = fundingCommand<PoolLookups, { fundingId: typeof anyFunding; reason: typeof reason }>({
+  type: 'CancelFunding',
+  description:
+    'A coordinator or treasurer records that the funded plan is given up. Grants and members’ contributions go back in the grants’ order of repayment, each less its part of the loss. The loss follows from the books: costs that were paid, and advances that were written off. Recording this again corrects the loss.',
+  fields: { fundingId: anyFunding, reason },
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    pool: sharingOutStream(association, data.actionId),
+    asset: sharedAssetStream(association, data.actionId),
+  }),
+  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  rules: [canBeCancelled, isNotInAsset],
+  allowedWhenClosed: true,
+  decide: (command, fund, known) => {
+    const { reason, ...data } = command.data;
+    const funding = namedFunding(fund, data)!;
+    const lost = lostFor(fund, funding, known);
+    return accept<FundingEvent | PaperEvent>(
+      ...endingEvents(command, fund, funding, { lost, reason }, borneBy([funding], lost)),
+      ...(funding.outcome ? [] : rejectLapsedPapers(fund)),
+    );
+  },
+});
+
+/** For money that was raised to be spent. The caller says how much of it was spent. */
+export const ReturnUnspent = fundingCommand({
+  type: 'ReturnUnspent',
+  description: 'The system returns what is left of a funding when the funded joint action is over.',
+  fields: { fundingId: idSchema, spent: amountSchema },
+  lookups: () => ({}),
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: (command, fund) => {
+    const funding = getOrThrow(fund.fundings, command.data.fundingId);
+    // The givers of all fundings bear what was spent. The event has the part of this funding's givers. `true` means
+    // that the money was spent for its purpose, so that grants that are repaid first bear a part too.
+    const borne = borneBy([...fund.fundings.values()], command.data.spent, true);
+    const pledges = [...funding.contributions.values()].map(({ pledgeId }) => pledgeId);
+    const parts = [...funding.grants.keys(), ...pledges].flatMap((id) => borne.get(id) ?? []);
+    const lost = sumMoney(parts, fund.currency);
+    return accept(...endingEvents(command, fund, funding, { lost, isSpent: true }, borne));
+  },
+});
+
+/** Ignores items of the account that are neither contributions nor grants. Repeating it changes nothing. */
+export const RecordContributionStanding = fundingCommand({
+  type: 'RecordContributionStanding',
+  description: 'The system records that a contribution or a grant is paid in full, or is open again.',
+  fields: { fundingId: idSchema, enterpriseId: enterpriseIdSchema, chargeId: idSchema, settled: Type.Boolean() },
+  lookups: withCausingAccount,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: ({ id, data }, fund, known: CausingAccountLookups) => {
+    const { fundingId, enterpriseId, chargeId, settled } = data;
+    // The account that caused this command may have changed since. Another command then reports its new status.
+    const isOutdated = !isStillTrue(known, chargeId, data);
+    if (isOutdated) return accept();
+    const funding = fund.fundings.get(fundingId);
+    // A grant and its item on the account have the same id.
+    const grant = funding?.grants.get(chargeId);
+    if (funding && grant?.party && grant.settled !== settled) {
+      // The party that advances the grant until its grantor pays, if there is one.
+      const { bridge: advancer } = grant;
+      const bridge = advancer && {
+        bridge: { party: advancer.party, undoes: advancer.itemId, itemId: newId('return', id) },
+      };
+      const settlement = { ...fundingIds(fund, funding), grantId: chargeId, settled, ...bridge };
+      return accept({ type: 'GrantSettlementRecorded', data: settlement });
+    }
+    const contribution = funding?.contributions.get(enterpriseId);
+    const isNew = contribution?.chargeId === chargeId && contribution.settled !== settled;
+    if (funding?.outcome !== 'REACHED' || !contribution || !isNew) return accept();
+    const { pledgeId } = contribution;
+    return accept({
+      type: 'ContributionSettlementRecorded',
+      data: { ...fundingIds(fund, funding), pledgeId, enterpriseId, settled },
+    });
+  },
+});

@@ -1,0 +1,213 @@
+// The events of fundings. A funding collects members' pledges and grants from outside until a target is reached.
+import { Type } from '@sinclair/typebox';
+import {
+  defineEvent,
+  moneySchema,
+  optional,
+  personal,
+  described,
+  enumSchema,
+  type EventOf,
+  type RecordedEvent,
+} from '@jointly/kernel';
+import { partySchema, wholeActionSchema } from '../accounts/events';
+import { consentSchema, evidenceAbout } from '../parts/evidence';
+import {
+  amountSchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  oneOfSchema,
+  reasonSchema,
+  objectSchema,
+} from '../framework/schemas';
+
+/** A joint action can be funded several times. Each attempt has an id of its own. */
+const ofFunding = {
+  /** The joint action; `kind` is the category of its stream. */
+  action: wholeActionSchema,
+  fundingId: described(idSchema, 'The funding that it counts towards.'),
+};
+
+const ofMember = { ...ofFunding, pledgeId: idSchema, enterpriseId: enterpriseIdSchema };
+
+export const FundingOpened = defineEvent(
+  'FundingOpened',
+  'A coordinator opened the funding of a joint action. Members can pledge until the deadline. Below the target, nobody owes anything.',
+  {
+    ...ofFunding,
+    target: described(amountSchema, 'The amount that pledges and grants have to reach together.'),
+    closesAt: described(instantSchema, 'The deadline for pledges.'),
+    /** The days from the close of the funding to the due date, by the association's rules at this time. */
+    paymentDueDays: Type.Integer({ minimum: 0, maximum: 3650 }),
+  },
+);
+
+export const ContributionPledged = defineEvent(
+  'ContributionPledged',
+  'A member pledged a contribution, which it owes if the target is reached. A later pledge replaces it.',
+  { ...ofMember, amount: amountSchema, consent: consentSchema },
+);
+
+export const PledgeWithdrawn = defineEvent('PledgeWithdrawn', 'A member withdrew its pledge before the deadline.', {
+  ...ofFunding,
+  enterpriseId: enterpriseIdSchema,
+  consent: consentSchema,
+});
+
+export const PledgeLapsed = defineEvent(
+  'PledgeLapsed',
+  'A member left the association before the funding closed. Its pledge no longer counts.',
+  { ...ofFunding, enterpriseId: enterpriseIdSchema },
+);
+
+const grantReturn = enumSchema('GrantReturn', 'The order in which a grant is repaid from what is left in the end.', {
+  FIRST: 'Before any member gets money back.',
+  ALIKE: 'Together with members, in proportion to what each gave.',
+  NEVER: 'Not at all. The grant covers what is spent or lost before anybody else does.',
+});
+
+/** Money from outside. It is recorded and shown as such. */
+export const grantFields = {
+  /** The grantor may be a person, so the name is personal data. */
+  grantor: described(personal(nameSchema, 'fundingId'), 'The grantor. Null if it was erased.'),
+  amount: described(amountSchema, 'The sum of money, with the decimals of its currency.'),
+  goesBack: { ...described(grantReturn, 'The order of repayment, by the grant’s conditions.'), default: 'FIRST' },
+};
+
+export const GrantRecorded = defineEvent(
+  'GrantRecorded',
+  'A grant towards a joint action was recorded, from a donor, a ministry or another outside party.',
+  {
+    ...ofFunding,
+    grantId: idSchema,
+    ...grantFields,
+    /** The account on which the grant is owed, if the grantor has one. */
+    party: optional(partySchema),
+    dueAt: optional(instantSchema),
+    evidence: evidenceAbout('fundingId'),
+  },
+);
+
+/** The party that advances a grant until its grantor pays, and the item on that party's account. */
+const bridge = objectSchema({ party: partySchema, itemId: idSchema });
+
+export const GrantBridged = defineEvent(
+  'GrantBridged',
+  'A party that advances a grant until it is paid was recorded, replaced or removed.',
+  {
+    ...ofFunding,
+    grantId: idSchema,
+    bridge: optional(bridge),
+    replaces: optional(bridge),
+    amount: amountSchema,
+    dueAt: instantSchema,
+    evidence: evidenceAbout('fundingId'),
+  },
+);
+
+export const GrantSettlementRecorded = defineEvent(
+  'GrantSettlementRecorded',
+  'A grant was paid, written off or is no longer owed. If somebody advanced it, they are owed the advance. Or the grant is open again.',
+  {
+    ...ofFunding,
+    grantId: idSchema,
+    settled: Type.Boolean(),
+    /** The party that advanced the grant, and the last item that was posted there. */
+    bridge: optional(objectSchema({ ...bridge.properties, undoes: idSchema })),
+  },
+);
+
+export const GrantWithdrawn = defineEvent(
+  'GrantWithdrawn',
+  'A grant was withdrawn, because it does not come. If somebody advanced it, they are owed the advance.',
+  {
+    ...ofFunding,
+    grantId: idSchema,
+    bridge: optional(bridge),
+    reason: personal(reasonSchema, 'fundingId'),
+  },
+);
+
+/** The fields of the events by which a member or a grantor gets back what was not spent or lost. */
+const returnFields = {
+  itemId: described(idSchema, 'The item on its account.'),
+  borne: described(amountSchema, 'Its part of what was spent or lost.'),
+  /** The change of what the party owes. If negative, it owes less. */
+  difference: moneySchema,
+  dueAt: instantSchema,
+};
+
+export const GrantReturned = defineEvent('GrantReturned', 'What is left of a grant is repaid, or no longer owed.', {
+  ...ofFunding,
+  grantId: idSchema,
+  party: optional(partySchema),
+  ...returnFields,
+});
+
+export const FundingClosed = defineEvent(
+  'FundingClosed',
+  'Funding ended. If the target was reached, a ContributionCalled follows for each pledge that is needed.',
+  {
+    ...ofFunding,
+    by: oneOfSchema(['COORDINATOR', 'DEADLINE']),
+    reached: Type.Boolean(),
+    pledged: amountSchema,
+    granted: amountSchema,
+  },
+);
+
+export const ContributionCalled = defineEvent(
+  'ContributionCalled',
+  'A member’s contribution was called: its part of the target less grants, in proportion to its pledge. It is charged to its account.',
+  { ...ofMember, chargeId: idSchema, amount: amountSchema, dueAt: instantSchema },
+);
+
+export const ContributionSettlementRecorded = defineEvent(
+  'ContributionSettlementRecorded',
+  'A member’s contribution was paid in full, or is open again because a payment bounced.',
+  { ...ofMember, settled: Type.Boolean() },
+);
+
+export const FundingCancelled = defineEvent(
+  'FundingCancelled',
+  'The funded plan was given up or is over, and what is left of the money goes back. GrantReturned and ContributionReturned follow. A later event of this type corrects the loss.',
+  {
+    ...ofFunding,
+    lost: described(amountSchema, 'The part of the raised money that was spent or lost.'),
+    /** Set if the money was spent for its purpose, and not lost. */
+    isSpent: optional(Type.Literal(true)),
+    reason: optional(personal(reasonSchema, 'fundingId')),
+  },
+);
+
+export const ContributionReturned = defineEvent(
+  'ContributionReturned',
+  'A member bears only its part of what was spent or lost. The rest of its contribution is repaid, or no longer owed.',
+  { ...ofMember, ...returnFields },
+);
+
+export const fundingEvents = [
+  FundingOpened,
+  ContributionPledged,
+  PledgeWithdrawn,
+  PledgeLapsed,
+  GrantRecorded,
+  GrantBridged,
+  GrantSettlementRecorded,
+  GrantWithdrawn,
+  GrantReturned,
+  FundingClosed,
+  ContributionCalled,
+  ContributionSettlementRecorded,
+  FundingCancelled,
+  ContributionReturned,
+] as const;
+
+export type FundingEvent = EventOf<typeof fundingEvents>;
+
+/** A funding event as the log stores it. */
+export type RecordedFundingEvent<Type extends FundingEvent['type']> = RecordedEvent<
+  Extract<FundingEvent, { type: Type }>
+>;

@@ -1,0 +1,69 @@
+import type { NewFact } from '@jointly/kernel';
+import { AssetStory, delegateOf, etb, memberId, monday, supplierId } from '../testing';
+import { RecordAssetCost } from '../kinds/shared-asset';
+import { CancelFunding, CloseFunding, WithdrawPledge } from '.';
+
+const [first, second] = [memberId(1), memberId(2)];
+
+const facts = <Name extends NewFact['fact']>(story: AssetStory, name: Name) => {
+  const isOfThatName = (fact: NewFact): fact is Extract<NewFact, { fact: Name }> => fact.fact === name;
+  return story.world.facts(story.of(/^funding-/)).filter(isOfThatName);
+};
+
+describe('the facts of a funding record', () => {
+  const opened = () => {
+    return new AssetStory({ until: 'REGISTERED' }).opensFunding(1000, monday('18:00'));
+  };
+  it('a member’s pledge, where a later one replaces the earlier', () => {
+    const story = opened();
+    for (const birr of [400, 600]) story.pledges(1, birr);
+    const [made, replaced] = facts(story, 'committed');
+    expect(replaced).toMatchObject({ value: etb(600), binding: true, supersedes: made!.id });
+    expect(facts(story, 'responded')).toHaveLength(1);
+    expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(600) });
+  });
+
+  it('that a withdrawn pledge binds nobody', () => {
+    const story = opened();
+    story.pledges(1, 400);
+    story.does(WithdrawPledge, { enterpriseId: first }, delegateOf(first));
+    const [made, takenBack] = facts(story, 'committed');
+    expect(takenBack).toMatchObject({ binding: false, supersedes: made!.id });
+    expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(0) });
+  });
+
+  it('a tie between the owners once the target is reached', () => {
+    const story = opened();
+    story.pledges(1, 400);
+    story.pledges(2, 600);
+    story.at(monday('18:00'));
+    const action = { kind: 'sharedAsset', id: story.id, part: story.funding.fundingId };
+    expect(facts(story, 'tie')).toMatchObject([{ parties: [first, second], action }]);
+    expect(facts(story, 'committed').every(({ binding }) => binding)).toBe(true);
+  });
+
+  it('no obligation and no tie below the target', () => {
+    const story = opened();
+    story.pledges(1, 100);
+    story.pledges(2, 200);
+    story.at(monday('18:00'));
+    expect(facts(story, 'committed').slice(2)).toMatchObject([
+      { enterprise: first, binding: false },
+      { enterprise: second, binding: false },
+    ]);
+    expect(new Set(facts(story, 'committed').map(({ id }) => id)).size).toBe(4);
+    expect(facts(story, 'tie')).toEqual([]);
+  });
+
+  it('a lower call, and each member’s part of the loss if the asset never comes', () => {
+    const story = opened();
+    for (const member of [1, 2]) story.pledges(member, 1000);
+    story.does(CloseFunding, {});
+    story.does(RecordAssetCost, { category: 'OTHER', variable: false, amount: etb(100), supplierId });
+    story.pay(supplierId, 100_00);
+    story.does(CancelFunding, { reason: 'The dealer is bankrupt.' });
+    const own = facts(story, 'committed').filter(({ enterprise }) => enterprise === first);
+    expect(own.map(({ value }) => value)).toEqual([etb(1000), etb(500), etb(50)]);
+    expect(own.map(({ supersedes }) => supersedes)).toEqual([undefined, own[0]!.id, own[1]!.id]);
+  });
+});

@@ -1,0 +1,78 @@
+// Members commit themselves by pledges. Each event about money replaces the earlier commitment.
+import { money, type ActionRef, type EnterpriseId, type EventId, type Money, type NewFact } from '@jointly/kernel';
+import { getOrThrow } from '../framework/get-or-throw';
+import { requireExisting } from '../framework/existing';
+import { noFacts, type FactTable } from '../framework/fact-table';
+import type { FundingEvent, RecordedFundingEvent } from './events';
+import { amountsToCall } from './rules';
+import type { Funding, FundingState } from './state';
+
+/** The facts of a funding: who commits to how much, and who raises money together. */
+export const fundingFacts: FactTable<FundingState, FundingEvent> = {
+  FundingOpened: noFacts,
+  ContributionPledged: (before, { data, eventId }) => {
+    const { enterpriseId, amount } = data;
+    const earlier = fundingIn(before, data).contributions.get(enterpriseId)?.boundBy;
+    const responded = { fact: 'responded', enterprise: enterpriseId, response: 'JOINED' } as const;
+    const first = earlier === undefined ? [{ ...responded, action: partOfAction(data) }] : [];
+    return [...first, ...committed(data, enterpriseId, amount, eventId, earlier)];
+  },
+  PledgeWithdrawn: unpledged,
+  PledgeLapsed: unpledged,
+  GrantRecorded: noFacts,
+  GrantBridged: noFacts,
+  GrantSettlementRecorded: noFacts,
+  GrantWithdrawn: noFacts,
+  GrantReturned: noFacts,
+  /** Each member is committed to the amount that it is asked to pay. If the target was missed, this is nothing. */
+  FundingClosed: (before, { data, eventId }) => {
+    const funding = fundingIn(before, data);
+    const parties = [...funding.contributions.keys()];
+    // Owning a consortium together is not counted as acting together.
+    const isActingTogether = data.reached && parties.length > 1 && data.action.kind !== 'consortium';
+    const tie = { fact: 'tie', parties, action: partOfAction(data) } as const;
+    return [...recommitted(data, funding, amountsToCall(funding), eventId), ...(isActingTogether ? [tie] : [])];
+  },
+  ContributionCalled: noFacts,
+  ContributionSettlementRecorded: noFacts,
+  /** Changes to amounts that were already called follow from the events that return money. */
+  FundingCancelled: (before, { data, eventId }) => {
+    const funding = fundingIn(before, data);
+    return funding.outcome ? [] : recommitted(data, funding, new Map(), eventId);
+  },
+  ContributionReturned: (before, { data, eventId }) => {
+    const { boundBy } = getOrThrow(fundingIn(before, data).contributions, data.enterpriseId);
+    return committed(data, data.enterpriseId, data.borne, eventId, boundBy);
+  },
+};
+
+type OfFunding = Pick<FundingEvent['data'], 'action' | 'fundingId'>;
+
+const fundingIn = (state: FundingState, { fundingId }: OfFunding): Funding =>
+  getOrThrow(requireExisting(state).fundings, fundingId);
+
+const partOfAction = ({ action, fundingId: part }: OfFunding): ActionRef => ({ ...action, part });
+
+/** A commitment by the event `by`. It replaces the one by the event `earlier`. Nothing secures the amount. */
+function committed(of: OfFunding, enterprise: EnterpriseId, value: Money, by: EventId, earlier?: EventId): NewFact[] {
+  const idOf = (event: EventId): string => `${event}/committed/${enterprise}`;
+  const factIds = { id: idOf(by), ...(earlier !== undefined && { supersedes: idOf(earlier) }) };
+  const [action, secured] = [partOfAction(of), money(0, value.currency)];
+  return [
+    { fact: 'committed', enterprise, value, binding: value.minor > 0, action, ...factIds },
+    { fact: 'exposure', enterprise, value, secured, action },
+  ];
+}
+
+const recommitted = (of: OfFunding, funding: Funding, to: ReadonlyMap<EnterpriseId, Money>, by: EventId): NewFact[] =>
+  [...funding.contributions].flatMap(([enterprise, { boundBy }]) =>
+    committed(of, enterprise, to.get(enterprise) ?? money(0, funding.target.currency), by, boundBy),
+  );
+
+function unpledged(
+  before: FundingState,
+  { data, eventId }: RecordedFundingEvent<'PledgeWithdrawn' | 'PledgeLapsed'>,
+): NewFact[] {
+  const { pledged, boundBy } = getOrThrow(fundingIn(before, data).contributions, data.enterpriseId);
+  return committed(data, data.enterpriseId, money(0, pledged.currency), eventId, boundBy);
+}

@@ -1,0 +1,32 @@
+// Defines the commands on a funding: `fundingCommand` for officers and the system, `memberFundingCommand` for members.
+import type { Money } from '@jointly/kernel';
+import { commandsOn, type ActionRule } from '../joint-action/commands-on';
+import { moneyRefusal } from '../parts/amounts';
+import { fundingStream } from '../framework/streams';
+import type { FundingEvent } from './events';
+import { refusal } from './refusals';
+import { currentFunding } from './rules';
+import type { FundingHistory } from './state';
+
+export type FundRule<Data, Lookups = unknown> = ActionRule<FundingHistory, Data, Lookups>;
+
+/** The description of the field that names the funded joint action. */
+export const whatIsFunded = 'The id of what is funded: a shared asset, a consortium or a campaign.';
+
+export const {
+  command: fundingCommand,
+  memberCommand: memberFundingCommand,
+  leavingCommand: leaverFundingCommand,
+} = commandsOn<FundingHistory, FundingEvent, 'actionId'>({
+  id: 'actionId',
+  idDescription: whatIsFunded,
+  stream: fundingStream,
+  notFound: refusal('FUNDING_CLOSED'),
+  isUnderway: (fund) => (currentFunding(fund).outcome ? refusal('FUNDING_CLOSED') : undefined),
+});
+
+/** The field with this name must be an amount above zero and not too large. */
+export const isAnAmount =
+  <Name extends string>(name: Name): ActionRule<Pick<FundingHistory, 'currency'>, Readonly<Record<Name, Money>>> =>
+  (funding, { data }) =>
+    data[name].minor <= 0 ? refusal('AMOUNT_NOT_POSITIVE', { field: name }) : moneyRefusal(funding, data[name], name);

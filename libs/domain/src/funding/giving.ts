@@ -1,0 +1,265 @@
+// Members pledge contributions, and officers record grants from outside and who advances them.
+import {
+  accept,
+  days,
+  Decimal,
+  later,
+  money,
+  newId,
+  newIdOf,
+  optional,
+  described,
+  subtractMoney,
+  type Command,
+  type EnterpriseId,
+  type StreamState,
+} from '@jointly/kernel';
+import { getOrThrow } from '../framework/get-or-throw';
+import { matchesOf } from '../accounts/state/balances';
+import type { AccountState, Match, OpenAccount } from '../accounts/state/account';
+import { noSuch } from '../framework/refusals';
+import type { Party } from '../accounts/events';
+import {
+  isWithinMandate,
+  isNotClusterAgent,
+  requiresMembership,
+  requiresRole,
+  type AssociationLookups,
+  type PolicyOn,
+} from '../authority';
+import { evidenceSchema } from '../parts/evidence';
+import { withAssociation } from '../framework/lookups';
+import { mandateFor, type EnterpriseState } from '../parties/enterprise/state';
+import { amountSchema, idSchema, nameSchema, reasonSchema } from '../framework/schemas';
+import { memberParty, supplierParty } from '../accounts/settlement/postings';
+import { bookOf, enterpriseStream, ownAccountStream, supplierStream } from '../framework/streams';
+import { grantFields, type FundingEvent } from './events';
+import {
+  leaverFundingCommand,
+  memberFundingCommand,
+  isAnAmount,
+  fundingCommand,
+  type FundRule,
+} from './funding-command';
+import { refusal } from './refusals';
+import { currentFunding, maxContributions, fundingIds } from './rules';
+import type { FundingHistory } from './state';
+
+/** The id of the pledge that this command makes. */
+export const newPledgeId = newIdOf('pledge');
+export const newGrantId = newIdOf('grant');
+
+interface ByEnterprise {
+  readonly enterpriseId: EnterpriseId;
+}
+
+const hasRoomForPledge: FundRule<ByEnterprise> = (fund, { data }) => {
+  const { contributions } = currentFunding(fund);
+  const fits = contributions.has(data.enterpriseId) || contributions.size < maxContributions;
+  return fits ? undefined : refusal('TOO_MANY_PLEDGES', { most: maxContributions });
+};
+
+export const Pledge = memberFundingCommand({
+  type: 'Pledge',
+  description: 'A member pledges a contribution, which it owes if the target is reached.',
+  fields: { amount: described(amountSchema, 'The maximum of its contribution. It replaces an earlier pledge.') },
+  mandate: 'PLEDGE',
+  // If a pledge is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  replacesUnconfirmed: true,
+  worth: ({ amount }) => new Decimal(amount.minor),
+  allowed: [requiresMembership],
+  rules: [isAnAmount('amount'), hasRoomForPledge],
+  decide: ({ id, data: { actionId: _, ...pledge } }, fund) =>
+    accept({
+      type: 'ContributionPledged',
+      data: { ...pledge, ...fundingIds(fund, currentFunding(fund)), pledgeId: newPledgeId(id) },
+    }),
+});
+
+const hasPledged: FundRule<ByEnterprise> = (fund, { data }) =>
+  currentFunding(fund).contributions.has(data.enterpriseId) ? undefined : noSuch('pledge', 'enterpriseId');
+
+export const WithdrawPledge = memberFundingCommand({
+  type: 'WithdrawPledge',
+  description: 'A member withdraws its pledge before the deadline.',
+  mandate: 'PLEDGE',
+  // Others rely on the pledge. If its withdrawal is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  replacesUnconfirmed: true,
+  rules: [hasPledged],
+  decide: ({ data: { actionId: _, ...withdrawn } }, fund) =>
+    accept({ type: 'PledgeWithdrawn', data: { ...withdrawn, ...fundingIds(fund, currentFunding(fund)) } }),
+});
+
+export const EndPledgeOfLeaver = leaverFundingCommand({
+  type: 'EndPledgeOfLeaver',
+  description: 'The system ends a former member’s pledge, unless the funding is closed.',
+  ends: (fund, { enterpriseId }) => {
+    const funding = currentFunding(fund);
+    const isOpen = !funding.outcome && funding.contributions.has(enterpriseId);
+    return isOpen ? [{ type: 'PledgeLapsed', data: { ...fundingIds(fund, funding), enterpriseId } }] : [];
+  },
+  rejects: () => true,
+});
+
+/** The status of `supplier` is ABSENT if the command names none. */
+type GrantorLookups = AssociationLookups & { readonly supplier: StreamState<{ readonly status: string }> };
+
+/** A lookup needs an id. Nothing has the id "none". */
+const withGrantor = ({ association, data }: Pick<Command, 'association' | 'data'>, id = 'none') => ({
+  ...withAssociation({ association, data }),
+  supplier: supplierStream(association, id),
+});
+
+const isKnownGrantor: FundRule<{ readonly grantorId?: string }, GrantorLookups> = (_fund, { data }, { supplier }) =>
+  data.grantorId === undefined || supplier.state.status === 'ACTIVE' ? undefined : noSuch('supplier', 'grantorId');
+
+const hasRoomForGrant: FundRule<unknown> = (fund) =>
+  currentFunding(fund).grants.size < maxContributions
+    ? undefined
+    : refusal('TOO_MANY_PLEDGES', { most: maxContributions });
+
+export const RecordGrant = fundingCommand({
+  type: 'RecordGrant',
+  description: 'A coordinator or treasurer records a grant from an outside party.',
+  fields: {
+    grantor: described(nameSchema, 'The grantor, such as a donor or a ministry.'),
+    grantorId: optional(
+      idSchema,
+      'The grantor, if it is entered as a supplier. It then owes the grant on its account. Members pledge instead.',
+    ),
+    amount: described(amountSchema, 'The sum of money, with the decimals of its currency.'),
+    goesBack: grantFields.goesBack,
+    evidence: described(evidenceSchema, 'The letter or contract.'),
+  },
+  lookups: (command) => withGrantor(command, command.data.grantorId),
+  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  rules: [isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
+  decide: ({ id, data: { actionId: _, grantorId, ...grant } }, fund) => {
+    const funding = currentFunding(fund);
+    const dueAt = later(funding.closesAt, days(funding.paymentDueDays));
+    const debt = grantorId !== undefined && { party: supplierParty(grantorId), dueAt };
+    return accept({
+      type: 'GrantRecorded',
+      data: { ...grant, ...fundingIds(fund, funding), grantId: newGrantId(id), ...debt },
+    });
+  },
+});
+
+/** Finds a grant in any attempt to fund the joint action. */
+const grantIn = ({ fundings }: FundingHistory, grantId: string) =>
+  [...fundings.values()].flatMap((funding) => {
+    const grant = funding.grants.get(grantId);
+    return grant ? [{ funding, grant }] : [];
+  })[0];
+
+const isStillOwed: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
+  const { party, settled } = grantIn(fund, data.grantId)?.grant ?? {};
+  return party && !settled ? undefined : noSuch('grant that somebody owes', 'grantId');
+};
+
+/** A grant that has been paid can't simply fail; money that came in is returned by other commands. */
+const mayStillFail: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
+  const { grant } = grantIn(fund, data.grantId) ?? {};
+  if (!grant || grant.owed.minor === 0) return noSuch('grant that is still to come', 'grantId');
+  return grant.settled ? refusal('GRANT_SETTLED') : undefined;
+};
+
+type OwnLookups = AssociationLookups & { readonly own: StreamState<AccountState> };
+
+/** If the grantor has no account, the book's own account shows whether money came in. */
+const nothingCameIn: FundRule<{ readonly grantId: string }, OwnLookups> = (_fund, { data: { grantId } }, { own }) => {
+  const { state } = own;
+  // A match says which credit settled a debt. That can also be a write-off.
+  const isPaid = ({ credit }: Match): boolean => getOrThrow((state as OpenAccount).items, credit).kind === 'PAYMENT';
+  const hasPayment = state.status !== 'ABSENT' && state.items.has(grantId) && matchesOf(state, grantId).some(isPaid);
+  return hasPayment ? refusal('GRANT_SETTLED') : undefined;
+};
+
+export const WithdrawGrant = fundingCommand({
+  type: 'WithdrawGrant',
+  description:
+    'A coordinator or treasurer records that a grant does not come. Its grantor owes nothing. If somebody advanced it, they are owed the advance. While funding is open, pledges have to reach the target without it. After that, members owe no more than was called, and what is missing can be raised again.',
+  fields: {
+    grantId: described(idSchema, 'The grant, by the id that it got when it was recorded.'),
+    reason: described(reasonSchema, 'Why it does not come.'),
+  },
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    own: ownAccountStream(association, bookOf(data.actionId)),
+  }),
+  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  rules: [mayStillFail, nothingCameIn],
+  allowedWhenClosed: true,
+  decide: ({ id, now: dueAt, data: { grantId, reason } }, fund, _known: OwnLookups) => {
+    const { funding, grant } = grantIn(fund, grantId)!;
+    // `party` is the grantor, if it has an account. `bridge` names who advances the grant, if anybody does.
+    const { party, bridge, owed } = grant;
+    const ids = { ...fundingIds(fund, funding), grantId };
+    // The grantor no longer owes anything. `GrantReturned` corrects its account by the difference.
+    const borne = money(0, fund.currency);
+    const correction = { itemId: newId('return', id), borne, difference: subtractMoney(borne, owed), dueAt };
+    return accept<FundingEvent>(
+      { type: 'GrantReturned', data: { ...ids, ...(party && { party }), ...correction } },
+      { type: 'GrantWithdrawn', data: { ...ids, ...(bridge && { bridge }), reason } },
+    );
+  },
+});
+
+/** Both `supplier` and `member` are looked up by `partyId`, and at most one of them exists. */
+type BridgeLookups = GrantorLookups & { readonly member: StreamState<EnterpriseState> };
+
+const partyIn = (id: string | undefined, known: BridgeLookups): Party | undefined => {
+  if (id === undefined) return undefined;
+  if (known.member.state.status === 'REGISTERED') return memberParty(id);
+  return known.supplier.state.status === 'ACTIVE' ? supplierParty(id) : undefined;
+};
+
+const isKnown: FundRule<{ readonly partyId?: string }, BridgeLookups> = (_fund, { data: { partyId } }, known) =>
+  partyId === undefined || partyIn(partyId, known) ? undefined : noSuch('member or supplier', 'partyId');
+
+/** Only a member's own delegate may make it owe money. */
+const speaksForParty: PolicyOn<BridgeLookups> = (command, state, known) => {
+  const { state: enterprise } = known.member;
+  if (enterprise.status !== 'REGISTERED') return requiresRole('COORDINATOR', 'TREASURER')(command, state, known);
+  return mandateFor(enterprise, command.actor, 'PLEDGE', command.now)
+    ? undefined
+    : refusal('NO_MANDATE', { scope: 'pledge' });
+};
+
+const isWithinItsMandate: FundRule<{ readonly grantId: string }, BridgeLookups> = (fund, command, known) => {
+  const worth = () => new Decimal(grantIn(fund, command.data.grantId)!.grant.owed.minor);
+  const { association, member: enterprise } = known;
+  if (enterprise.state.status !== 'REGISTERED') return undefined;
+  return isWithinMandate('PLEDGE', worth)(fund, command, { association, enterprise });
+};
+
+export const BridgeGrant = fundingCommand({
+  type: 'BridgeGrant',
+  description:
+    'Records who advances a grant until its grantor pays. A member’s delegate records it for the member, a coordinator or treasurer for others. The party owes the amount now, and is owed it back once the grant is paid or written off. Recording it again replaces the earlier record.',
+  fields: {
+    grantId: described(idSchema, 'The grant. Its grantor must have an account.'),
+    partyId: optional(idSchema, 'The enterprise or supplier that advances it. Absent to remove it.'),
+    evidence: described(evidenceSchema, 'Its letter or contract.'),
+  },
+  lookups: (command) => ({
+    ...withGrantor(command, command.data.partyId),
+    member: enterpriseStream(command.association, command.data.partyId ?? 'none'),
+  }),
+  allowed: [speaksForParty, isNotClusterAgent],
+  rules: [isStillOwed, isKnown, isWithinItsMandate],
+  allowedWhenClosed: true,
+  decide: ({ id, now, data: { grantId, partyId, evidence } }, fund, known: BridgeLookups) => {
+    const { funding, grant } = grantIn(fund, grantId)!;
+    const party = partyIn(partyId, known);
+    const bridge = party && { bridge: { party, itemId: newId('charge', id) } };
+    const replaces = grant.bridge && { replaces: grant.bridge };
+    const due = { amount: grant.owed, dueAt: later(now, days(funding.paymentDueDays)) };
+    return accept({
+      type: 'GrantBridged',
+      data: { ...fundingIds(fund, funding), grantId, ...bridge, ...replaces, ...due, evidence },
+    });
+  },
+});

@@ -1,0 +1,15 @@
+// All that the rest of the system needs to know about fundings.
+import { defineKind } from '../framework/kind';
+import { funding } from './aggregate';
+import { fundingEvents } from './events';
+import { fundingFacts } from './facts';
+import { fundingRefusals } from './refusals';
+import { fundingSettlementProcess } from './settlement';
+
+export const fundingKind = defineKind({
+  refusals: ['Raising money', fundingRefusals],
+  aggregates: [funding],
+  events: fundingEvents,
+  facts: fundingFacts,
+  process: fundingSettlementProcess,
+});

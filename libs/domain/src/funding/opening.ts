@@ -1,0 +1,82 @@
+// Opens a funding, and closes it once the target is reached.
+import { accept, defineCommand, newIdOf, described, systemActor, type Policy } from '@jointly/kernel';
+import { isNotClusterAgent, noWithdrawalWaits, requiresRole, type AssociationLookups } from '../authority';
+import { requireExisting } from '../framework/existing';
+import { bookOfCommand, withAssociation } from '../framework/lookups';
+import { actionIn, actionOf, canBeFunded, withActions, type ActionsLookups } from '../parts/kinds';
+import { idSchema, objectSchema } from '../framework/schemas';
+import { fundingStream, associationBook } from '../framework/streams';
+import { FundingOpened, type FundingEvent } from './events';
+import { isAnAmount, fundingCommand, whatIsFunded, type FundRule } from './funding-command';
+import { refusal } from './refusals';
+import { currentFunding, closingEvents, isReached } from './rules';
+import type { FundingState } from './state';
+
+export const newFundingId = newIdOf('funding');
+
+const { target, closesAt } = FundingOpened.schema.properties;
+const input = objectSchema({ actionId: described(idSchema, whatIsFunded), target, closesAt });
+type Lookups = AssociationLookups & ActionsLookups;
+type Rule = Policy<(typeof input)['static'], FundingState, Lookups>;
+
+const isToBeFunded: Rule = (_command, _state, known) => (canBeFunded(known) ? undefined : refusal('NOTHING_TO_FUND'));
+
+/**
+ * The members or officers of a consortium decide on its funding by a motion. The system then opens it, so nobody else
+ * may.
+ */
+const mayOpen: Rule = (command, state, known) => {
+  if (bookOfCommand(command.data) === associationBook) return requiresRole('COORDINATOR')(command, state, known);
+  return command.actor === systemActor ? undefined : refusal('DECIDED_BY_CONSORTIUM');
+};
+
+/**
+ * Only one funding can be open at a time, and the next begins when the amounts of the last one are paid. A consortium
+ * does not have to wait for members that do not pay.
+ */
+const isNotUnderWay: Rule = (_command, state, known) => {
+  if (state.status === 'ABSENT') return undefined;
+  const { outcome, contributions } = currentFunding(state);
+  if (!outcome) return refusal('FUNDING_OPEN');
+  const isPaid =
+    actionIn(known)?.kind === 'consortium' ||
+    outcome !== 'REACHED' ||
+    contributions.every(({ called, settled }) => !called || settled);
+  return isPaid ? undefined : refusal('CONTRIBUTIONS_OUTSTANDING');
+};
+
+const endsInTheFuture: Rule = ({ data, now }) =>
+  data.closesAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'closesAt' });
+
+const targetIsAnAmount: Rule = (command, _state, { association }) =>
+  isAnAmount('target')(requireExisting(association.state), command, {});
+
+export const OpenFunding = defineCommand<(typeof input)['static'], FundingState, Lookups, FundingEvent>({
+  type: 'OpenFunding',
+  description:
+    'A coordinator opens the funding of a joint action. Members can then pledge. Below the target, nobody owes anything.',
+  stream: ({ association, data }) => fundingStream(association, data.actionId),
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    ...withActions(association, data.actionId),
+  }),
+  input,
+  policies: [mayOpen, isNotClusterAgent, isToBeFunded, isNotUnderWay, endsInTheFuture, targetIsAnAmount],
+  decide: ({ id: commandId, data: { actionId, ...terms } }, _state, known) => {
+    const { paymentDueDays } = requireExisting(known.association.state).rules;
+    const ids = { action: actionOf(known, actionId), fundingId: newFundingId(commandId) };
+    return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays } });
+  },
+});
+
+const targetIsReached: FundRule<unknown> = (fund) =>
+  isReached(currentFunding(fund)) ? undefined : refusal('TARGET_NOT_REACHED');
+
+export const CloseFunding = fundingCommand({
+  type: 'CloseFunding',
+  description:
+    'A coordinator closes a funding that has reached its target. Members then owe what is needed of their pledges.',
+  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  rules: [noWithdrawalWaits, targetIsReached],
+  decide: ({ now }, fund) => accept(...closingEvents(fund, 'COORDINATOR', now)),
+});

@@ -1,0 +1,29 @@
+import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
+import { commonRefusals } from '../framework/refusals';
+
+/** Refusals about funding. Each has a sentence and, where needed, the input field that it is about and what to do. */
+export const fundingRefusals = {
+  NOTHING_TO_FUND: ['This joint action does not exist, is over, or can’t be funded. Check the id.', 'actionId'],
+  CAPITAL_STAYS: 'Members hold shares for this money. A member that wants it back has to leave the consortium.',
+  END_CAMPAIGN: 'This money was raised for a campaign. End the campaign to return what is left.',
+  FUNDING_OPEN: ['Funding of this is open. Close it, cancel it, or wait for its deadline.', 'WAIT'],
+  FUNDING_CLOSED: ['Funding of this is not open. Ask a coordinator to open it.', 'actionId', 'ASK_SOMEBODY'],
+  FUNDING_HELD: 'Money was raised for this and is not used yet. Cancel the funding first, which returns what is left.',
+  MONEY_IN_ASSET:
+    'This money bought the asset, which is still shared. Retire the asset first. After that, cancelling returns what is left.',
+  TARGET_NOT_REACHED: ['Pledges and grants are still below the target. Wait for more, or for the deadline.', 'WAIT'],
+  TOO_MANY_PLEDGES: [
+    'A funding can have {most} pledges and grants at most. Wait until one is withdrawn, or for the next funding.',
+    'WAIT',
+  ],
+  GRANT_SETTLED: [
+    'This grant was paid or written off. Reverse the payment or write-off first, then withdraw the grant.',
+    'grantId',
+    'ASK_SOMEBODY',
+  ],
+  CONTRIBUTIONS_OUTSTANDING: ['Contributions of the last funding are not paid yet. Wait for them.', 'WAIT'],
+  CONTRIBUTION_UNPAID: ['The enterprise’s contribution is not paid in full yet. Wait for it.', 'WAIT'],
+  PLEDGE_OPEN: ['The enterprise’s pledge is not called yet. Wait until funding is closed and paid.', 'WAIT'],
+} as const satisfies RefusalTable;
+
+export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...fundingRefusals });

@@ -1,0 +1,160 @@
+// All fundings of one joint action, with the pledges, grants and payments of each.
+import { Map, OrderedMap } from 'immutable';
+import {
+  money,
+  type Currency,
+  type EnterpriseId,
+  type EventId,
+  type Instant,
+  type StreamState,
+  type Money,
+} from '@jointly/kernel';
+import type { Party } from '../accounts/events';
+import { withUnconfirmedCommands, type UnconfirmedCommands } from '../authority/unconfirmed-commands';
+import { updateOrThrow, getOrThrow } from '../framework/get-or-throw';
+import { evolveByType } from '../framework/fold-table';
+import type { FundingEvent, RecordedFundingEvent } from './events';
+
+export interface Contribution {
+  readonly pledgeId: string;
+  readonly pledged: Money;
+  /** The amount that the member was asked to pay, if any. */
+  readonly called?: Money;
+  readonly chargeId?: string;
+  /** What the member owes in total: the called amount or, after a cancellation, its part of the loss. */
+  readonly owed?: Money;
+  readonly settled: boolean;
+  /** The event that set the member's current commitment. Indicators use its fact until a later one supersedes it. */
+  readonly boundBy: EventId;
+}
+
+export interface Grant {
+  readonly amount: Money;
+  /** Whether money goes back to the grantor before it goes back to members, together with it, or never. */
+  readonly goesBack: RecordedFundingEvent<'GrantRecorded'>['data']['goesBack'];
+  /** The account on which the grant is owed, if the grantor has one. */
+  readonly party?: Party;
+  /** What the grantor owes in total: the grant or, after the rest was returned, the part that it bears. */
+  readonly owed: Money;
+  readonly settled: boolean;
+  /** The party that advances the grant until its grantor pays, and the last item on that party's account. */
+  readonly bridge?: { readonly party: Party; readonly itemId: string } | undefined;
+}
+
+export interface Funding {
+  readonly fundingId: string;
+  readonly target: Money;
+  readonly openedAt: Instant;
+  readonly closesAt: Instant;
+  /** The days from the close of the funding to the due date. */
+  readonly paymentDueDays: number;
+  readonly contributions: Map<EnterpriseId, Contribution>;
+  readonly grants: OrderedMap<string, Grant>;
+  /** Absent while the funding is open. `SPENT`: the plan is over, and the money was spent for its purpose. */
+  readonly outcome?: 'REACHED' | 'FAILED' | 'CANCELLED' | 'SPENT';
+  /** Whether the target was reached, even if the funding was cancelled afterwards. */
+  readonly isRaised: boolean;
+  /** After money was returned: the part that the givers bear. */
+  readonly lost?: Money;
+}
+
+/** All attempts to fund one joint action, in their order. */
+export interface FundingHistory {
+  readonly status: 'OPENED';
+  readonly action: RecordedFundingEvent<'FundingOpened'>['data']['action'];
+  readonly currency: Currency;
+  readonly fundings: OrderedMap<string, Funding>;
+  /** Pledges and withdrawals from signed papers that another person still has to confirm. */
+  readonly words: UnconfirmedCommands;
+}
+
+export type FundingState = { readonly status: 'ABSENT' } | FundingHistory;
+
+export const noFund: FundingState = { status: 'ABSENT' };
+
+const folded = evolveByType<FundingState, FundingEvent>({
+  FundingOpened: {
+    creates: ({ data: { action, ...terms }, occurredAt: openedAt }, state) => {
+      const funding = {
+        ...terms,
+        openedAt,
+        isRaised: false,
+        contributions: Map<EnterpriseId, Contribution>(),
+        grants: OrderedMap<string, Grant>(),
+      };
+      const fundings = state.status === 'ABSENT' ? OrderedMap<string, Funding>() : state.fundings;
+      const words: UnconfirmedCommands = state.status === 'ABSENT' ? Map() : state.words;
+      const { currency } = terms.target;
+      return { status: 'OPENED', action, currency, words, fundings: fundings.set(terms.fundingId, funding) };
+    },
+  },
+  ContributionPledged: (fund, { data: { fundingId, enterpriseId, pledgeId, amount: pledged }, eventId: boundBy }) =>
+    withFunding(fund, fundingId, ({ contributions }) => ({
+      contributions: contributions.set(enterpriseId, { pledgeId, pledged, settled: false, boundBy }),
+    })),
+  PledgeWithdrawn: withoutPledge,
+  PledgeLapsed: withoutPledge,
+  GrantRecorded: (fund, { data: { fundingId, grantId, amount, goesBack, party } }) =>
+    withFunding(fund, fundingId, ({ grants }) => ({
+      grants: grants.set(grantId, { amount, goesBack, owed: amount, settled: false, ...(party && { party }) }),
+    })),
+  GrantBridged: (fund, { data: { bridge, ...ids } }) => withGrant(fund, ids, { bridge }),
+  GrantSettlementRecorded: (fund, { data: { settled, bridge, ...ids } }) =>
+    withGrant(fund, ids, { settled, ...(bridge && { bridge: { party: bridge.party, itemId: bridge.itemId } }) }),
+  GrantWithdrawn: (fund, { data: { fundingId, grantId } }) =>
+    // Nobody bears this grant's part of a loss any more. So the loss counts as not shared, until it is shared again.
+    withFunding(fund, fundingId, ({ grants, lost }) => ({
+      grants: grants.delete(grantId),
+      ...(lost && { lost: money(0, lost.currency) }),
+    })),
+  GrantReturned: (fund, { data: { borne, ...ids } }) => withGrant(fund, ids, { owed: borne }),
+  FundingClosed: (fund, { data: { fundingId, reached }, eventId: boundBy }) =>
+    withFunding(fund, fundingId, ({ contributions }) => ({
+      outcome: reached ? 'REACHED' : 'FAILED',
+      isRaised: reached,
+      contributions: contributions.map((contribution) => ({ ...contribution, boundBy })),
+    })),
+  ContributionCalled: (fund, { data: { amount, chargeId, ...ids } }) =>
+    withContribution(fund, ids, { called: amount, owed: amount, chargeId }),
+  ContributionSettlementRecorded: (fund, { data: { settled, ...ids } }) => withContribution(fund, ids, { settled }),
+  FundingCancelled: (fund, { data: { fundingId, lost, isSpent } }) =>
+    withFunding(fund, fundingId, () => ({ outcome: isSpent ? 'SPENT' : 'CANCELLED', lost })),
+  ContributionReturned: (fund, { data: { borne, ...ids }, eventId }) =>
+    withContribution(fund, ids, { owed: borne, boundBy: eventId }),
+});
+
+/** Also keeps, as `words`, the pledges from signed papers that another person still has to confirm. */
+export const evolveFund = withUnconfirmedCommands(folded);
+
+const withFunding = (
+  fund: FundingHistory,
+  id: string,
+  change: (funding: Funding) => Partial<Funding>,
+): FundingHistory => ({
+  ...fund,
+  fundings: updateOrThrow(fund.fundings, id, change(getOrThrow(fund.fundings, id))),
+});
+
+const withGrant = (
+  fund: FundingHistory,
+  { fundingId, grantId }: { readonly fundingId: string; readonly grantId: string },
+  change: Partial<Grant>,
+): FundingHistory => withFunding(fund, fundingId, ({ grants }) => ({ grants: updateOrThrow(grants, grantId, change) }));
+
+const withContribution = (
+  fund: FundingHistory,
+  { fundingId, enterpriseId }: { readonly fundingId: string; readonly enterpriseId: EnterpriseId },
+  change: Partial<Contribution>,
+): FundingHistory =>
+  withFunding(fund, fundingId, ({ contributions }) => ({
+    contributions: updateOrThrow(contributions, enterpriseId, change),
+  }));
+
+/** What commands on a joint action look up about its funding. */
+export type FundingLookups = { readonly funding: StreamState<FundingState> };
+
+function withoutPledge(fund: FundingHistory, { data }: RecordedFundingEvent<'PledgeWithdrawn' | 'PledgeLapsed'>) {
+  return withFunding(fund, data.fundingId, ({ contributions }) => ({
+    contributions: contributions.delete(data.enterpriseId),
+  }));
+}

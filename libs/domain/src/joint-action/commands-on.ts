@@ -1,0 +1,265 @@
+// Defines the commands on a joint action, so that each one states only what is special about it.
+import type { Static, TObject, TProperties } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  optional,
+  described,
+  type AssociationId,
+  type Command,
+  type CommandDefinition,
+  type Decimal,
+  type Decision,
+  type DomainEvent,
+  type EnterpriseId,
+  type JsonObject,
+  type JsonValue,
+  type StreamState,
+  type Policy,
+  type Refusal,
+  type StreamId,
+} from '@jointly/kernel';
+import {
+  consentOf,
+  isWithinMandate,
+  requiresMandate,
+  witnessedBy,
+  rejectReplacedPapers,
+  paperRecordedEvent,
+  type AssociationLookups,
+  type MemberLookups,
+  type OnBehalf,
+  type PaperEvent,
+} from '../authority';
+import type { Role } from '../parties/association/roles';
+import type { MandateScope } from '../parties/enterprise/state';
+import { evidenceSchema, type Consent } from '../parts/evidence';
+import { requireExisting } from '../framework/existing';
+import { leavingEvents, type Leaving } from './leaving';
+import { enterpriseOfCommand, withAssociation, withEnterprise } from '../framework/lookups';
+import { enterpriseIdSchema, idSchema, objectSchema } from '../framework/schemas';
+import { systemOnly } from '../framework/system-only';
+
+/** A rule about the joint action itself. */
+export type ActionRule<Action, Data, Lookups = unknown> = (
+  action: Action,
+  command: Command<Data>,
+  known: Lookups,
+) => Refusal | undefined;
+
+/** What all commands on one kind of joint action have in common. */
+interface Kind<Action, Id extends string> {
+  /** The field that names the joint action of a command, with its description. */
+  readonly id: Id;
+  readonly idDescription: string;
+  readonly stream: (association: AssociationId, id: string) => StreamId;
+  readonly notFound: Refusal;
+  /** Refuses commands on a joint action that has ended. */
+  readonly isUnderway: ActionRule<Action, unknown>;
+  /** The streams that the joint action names, and that all its commands look up. */
+  readonly lookupsOf?: NamedStreams<Action>;
+}
+
+type NamedStreams<Action> = (
+  action: Action,
+  association: AssociationId,
+  data?: JsonObject,
+) => Readonly<Record<string, StreamId>>;
+
+/** `Data` is the command's input, and `Decided` is the data that its decision gets. */
+interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> {
+  readonly type: string;
+  /** One sentence for people. The API shows it as the description of the mutation. */
+  readonly description: string;
+  readonly lookups?: (command: Command<Data>) => { readonly [Name in keyof Lookups]: StreamId };
+  /** More streams that the joint action names. */
+  readonly lookupsOf?: NamedStreams<Action>;
+  /** Who may send the command, such as `requiresRole('COORDINATOR')`. All of these must pass. */
+  readonly allowed?: readonly Policy<Data, unknown, Lookups>[];
+  readonly rules?: readonly ActionRule<Action, Data, Lookups>[];
+  readonly mayBeRecordedLater?: true;
+  /** For commands that are still possible after the joint action has ended, such as bills and payments. */
+  readonly allowedWhenClosed?: true;
+  readonly decide: (command: Command<Decided>, action: Action, known: Lookups) => Decision<E | PaperEvent>;
+}
+
+/** The command's input beside the id of the joint action. */
+interface WithFields<Fields extends TProperties> {
+  readonly fields?: Fields;
+}
+type NoFields = Record<never, never>;
+
+interface ByMandate<Action, Data> {
+  readonly mandate: MandateScope;
+  /** The amount that the member commits itself to, in minor units. A mandate may be limited to an amount. */
+  readonly worth?: (data: Data, action: Action) => Decimal;
+  /**
+   * Whether the command binds the member or releases it from a commitment, always or at this stage of the joint action.
+   * If it is recorded from a signed paper, it then waits for another person.
+   */
+  readonly binds?: true | ((action: Action) => boolean);
+  /**
+   * Set if the command takes the place of what the member said before. What was recorded from its signed papers and
+   * still waits for confirmation is then rejected, so that nobody confirms an answer that is out of date.
+   */
+  readonly replacesUnconfirmed?: true;
+  /**
+   * For statements about a member that the member can't make itself. They are made by a person who has one of these
+   * roles and does not act for the member.
+   */
+  readonly witnesses?: readonly Role[];
+}
+
+/** `lookups` is required if a rule or the decision needs more than what is always looked up. */
+type WithLookups<Lookups, Always> = Always extends Lookups ? unknown : { readonly lookups: unknown };
+
+/**
+ * The input that all commands of a member have, whether its delegate sends them or somebody records them on its behalf.
+ */
+const byMember = {
+  enterpriseId: described(
+    enterpriseIdSchema,
+    'The enterprise on whose behalf this is done. A delegate needs its mandate.',
+  ),
+  evidence: optional(evidenceSchema, 'The enterprise’s signed paper, if a coordinator records this on its behalf.'),
+};
+type ByMember = Static<TObject<typeof byMember>>;
+
+/**
+ * Defines the commands of one kind of joint action. Refusals come in this order: the input is malformed; the person may
+ * not do it; the joint action does not exist or has ended; then the command's own rules.
+ */
+export function commandsOn<Action extends { readonly status: string }, E extends DomainEvent, Id extends string>(
+  kind: Kind<Action, Id>,
+) {
+  type State = Action | { readonly status: 'ABSENT' };
+  type ItsId = Readonly<Record<Id, string>>;
+  type DataOf<Fields extends TProperties> = Static<TObject<Fields>> & ItsId;
+
+  const asPolicy =
+    <Data, Lookups>(rule: ActionRule<Action, Data, Lookups>): Policy<Data, State, Lookups> =>
+    (command, state, known) =>
+      state.status === 'ABSENT' ? kind.notFound : rule(state as Action, command, known);
+
+  const define = <Data extends ItsId, Lookups extends Record<string, StreamState>>(
+    { type, description, mayBeRecordedLater, lookups, allowed = [], ...options }: Options<Action, E, Lookups, Data>,
+    fields: TProperties | undefined,
+  ): CommandDefinition<Data, State, Lookups, E | PaperEvent> =>
+    defineCommand({
+      type,
+      description,
+      mayBeRecordedLater,
+      stream: ({ association, data }) => kind.stream(association, data[kind.id]),
+      lookups: lookups ?? (withAssociation as NonNullable<typeof lookups>),
+      lookupsOf:
+        (kind.lookupsOf ?? options.lookupsOf) &&
+        ((state, association, data) =>
+          state.status === 'ABSENT'
+            ? {}
+            : {
+                ...kind.lookupsOf?.(state as Action, association),
+                ...options.lookupsOf?.(state as Action, association, data),
+              }),
+      input: objectSchema({ ...fields, [kind.id]: described(idSchema, kind.idDescription) }),
+      policies: [
+        ...allowed,
+        ...[options.allowedWhenClosed ? exists : kind.isUnderway, ...(options.rules ?? [])].map(asPolicy),
+      ],
+      decide: (command, state, known) => options.decide(command, requireExisting(state) as Action, known),
+    });
+
+  return {
+    /** A command of a person who has a role. */
+    command: <Lookups extends Record<string, StreamState>, Fields extends TProperties = NoFields>(
+      options: Options<Action, E, Lookups, DataOf<Fields>> &
+        WithFields<Fields> &
+        WithLookups<Lookups, AssociationLookups>,
+    ) => define(options, options.fields),
+
+    /**
+     * A command of a member, sent by a delegate with that mandate, or recorded by a coordinator from a signed paper. If
+     * it `binds` the member, a command from paper waits for another person. The decision gets `consent`, which says how
+     * the member agreed, in place of the evidence.
+     */
+    memberCommand: <Lookups extends MemberLookups, Fields extends TProperties = NoFields>(
+      options: ByMandate<Action, DataOf<Fields>> &
+        WithFields<Fields> &
+        Options<Action, E, Lookups, DataOf<Fields> & ByMember, DataOf<Fields> & MemberData> &
+        WithLookups<Lookups, MemberLookups>,
+    ) => ({
+      ...define<DataOf<Fields> & ByMember, Lookups>(
+        {
+          ...options,
+          lookups: options.lookups ?? withEnterprise,
+          allowed: [
+            ...(options.allowed ?? []),
+            options.witnesses ? witnessedBy(...options.witnesses) : requiresMandate(options.mandate),
+          ],
+          rules: [
+            ...(options.worth ? [isWithinMandate(options.mandate, options.worth)] : []),
+            ...(options.rules ?? []),
+          ],
+          decide: withConsent(options),
+        },
+        { ...options.fields, ...byMember },
+      ),
+      onBehalfOf: enterpriseOfCommand,
+    }),
+
+    /**
+     * The command that ends a former member's open part. Listed in the aggregate, it is sent for every stream whose
+     * events name the member as `enterpriseId`.
+     */
+    leavingCommand: (leaving: Leaving<Action, E>) => ({
+      ...define<ItsId & { readonly enterpriseId: EnterpriseId }, MemberLookups>(
+        {
+          ...leaving,
+          lookups: withEnterprise,
+          allowed: [systemOnly],
+          allowedWhenClosed: true,
+          decide: (command, action, known) => accept(...leavingEvents(leaving, action, command, known)),
+        },
+        { enterpriseId: enterpriseIdSchema },
+      ),
+      leavingIdField: kind.id,
+    }),
+  };
+}
+
+/**
+ * Decides a member's command with the member's consent in place of the evidence. A command that binds the member and
+ * was recorded from a signed paper is not decided yet: it waits for another person. Events call it a `word`.
+ */
+const withConsent =
+  <Action, E extends DomainEvent, Lookups extends MemberLookups, Data>({
+    binds,
+    replacesUnconfirmed,
+    mandate,
+    fields,
+    decide,
+  }: Pick<ByMandate<Action, Data>, 'binds' | 'replacesUnconfirmed' | 'mandate'> &
+    WithFields<TProperties> &
+    Pick<Options<Action, E, Lookups, Data, Data & MemberData>, 'decide'>) =>
+  (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | PaperEvent> => {
+    const { evidence: _, confirmed, ...input } = command.data as ByMember & OnBehalf;
+    const consent = consentOf(command, known, mandate);
+    const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, confirmed?.wordId) : [];
+    const needsConfirmation = typeof binds === 'function' ? binds(action) : binds;
+    if (needsConfirmation && consent.how === 'RECORDED_ON_BEHALF')
+      return accept(...replaced, paperRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));
+    const decision = decide({ ...command, data: { ...input, consent } as Data & MemberData }, action, known);
+    return decision.refusal ? decision : { ...decision, events: [...replaced, ...decision.events] };
+  };
+
+/** What the decision of a member's command gets beside its input. */
+type MemberData = { readonly enterpriseId: EnterpriseId; readonly consent: Consent };
+
+/**
+ * Free text may name a person. It is left out, because what waits for confirmation is stored unencrypted. All schemas
+ * of free text have the format `visible`.
+ */
+const withoutFreeText = (input: object, fields: TProperties = {}): JsonObject =>
+  Object.fromEntries<JsonValue>(Object.entries(input).filter(([name]) => fields[name]?.format !== 'visible'));
+
+/** A rule that is always met. `asPolicy` refuses the command before if the joint action does not exist. */
+const exists = (): undefined => undefined;

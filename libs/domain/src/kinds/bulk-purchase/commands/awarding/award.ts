@@ -1,0 +1,231 @@
+// Suppliers' offers, and the award of one of them, which other people approve.
+import { accept, newIdOf, optional, described, type Money, type Quantity, type Refusal } from '@jointly/kernel';
+import { quantityRefusal } from '../../../../parts/item';
+import { noSuch } from '../../../../framework/refusals';
+import {
+  isNotClusterAgent,
+  requiresRole,
+  supplierIsActive,
+  type AssociationLookups,
+  type SupplierLookups,
+  type PolicyOn,
+} from '../../../../authority';
+import { evidenceSchema } from '../../../../parts/evidence';
+import { requireExisting } from '../../../../framework/existing';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { withSupplier } from '../../../../framework/lookups';
+import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { amountRefusal, highestTotal, toMoney } from '../../rules/bounds';
+import { offerFields } from '../../events';
+import { isBestOffer } from '../../rules/compare-offers';
+import { inPurchaseCurrency, quotedIn } from '../../state/exchange';
+import { demandPool } from '../../rules/pool';
+import { landedTotal } from '../../rules/pricing';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { refusal } from '../../refusals';
+import { hasNoConflict } from '../../../../parts/conflict';
+import type { Tier } from '../../../../parts/tiers';
+import { positiveAmountRefusal, scheduleRefusal, hasDemand, type PurchaseRule } from '../../rules/purchase';
+import { areBidsSealed, needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
+import type { OfferCharge } from '../../events/schemas';
+import type { Offer, Purchase } from '../../state/purchase';
+import { purchaseCommand } from '../purchase-command';
+import { decisionRefusal } from '../../../../parts/another-person';
+import { spendingRefusal } from '../../../../book-owner/spending';
+
+const offer = {
+  ...offerFields,
+  evidence: described(evidenceSchema, 'The offer as it was received.'),
+};
+interface OfferInput {
+  readonly tiers: readonly Tier[];
+  readonly charges: readonly OfferCharge[];
+  readonly minimumOrder?: Quantity;
+  readonly pack?: Quantity;
+  readonly expiresAt: string;
+  readonly exchange?: { readonly rate: string };
+}
+
+/** The id of the offer that this command records. */
+export const newOfferId = newIdOf('offer');
+
+export const demandIsClosed: PurchaseRule<unknown> = ({ demandClosed }) =>
+  demandClosed ? undefined : refusal('DEMAND_STILL_OPEN');
+
+export const baselineIsVerified: PurchaseRule<unknown> = ({ baselines }) =>
+  baselines.some(({ status }) => status === 'VERIFIED') ? undefined : refusal('NO_BASELINE');
+
+/** An award does not count if its offer expired before everybody needed had approved it. */
+export const nothingAwarded: PurchaseRule<unknown> = ({ award, offers }) =>
+  !award || (award.approvalsOutstanding > 0 && getOrThrow(offers, award.offerId).expired)
+    ? undefined
+    : refusal('ALREADY_AWARDED');
+
+/**
+ * Prices are checked in the supplier's currency. Their total is checked in the purchase's currency: it has an upper
+ * limit, so that all sums stay exact.
+ */
+export const isAnOffer: PurchaseRule<OfferInput> = (purchase, { data, now }) => {
+  const inSupplierCurrency = { ...purchase, currency: quotedIn(data, purchase) };
+  return (
+    scheduleRefusal(inSupplierCurrency, data.tiers, 'tiers') ??
+    quantityRefusal(purchase, data.minimumOrder, 'minimumOrder') ??
+    quantityRefusal(purchase, data.pack, 'pack') ??
+    firstRefusalIn(data.charges, (charge, index) => chargeRefusal(inSupplierCurrency, charge, `charges.${index}`)) ??
+    (data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined) ??
+    amountRefusal(highestTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity), 'tiers')
+  );
+};
+
+const chargeRefusal = (purchase: Purchase, { kind, amount }: OfferCharge, field: string): Refusal | undefined =>
+  kind === 'GOODS'
+    ? refusal('GOODS_ARE_NO_CHARGE', { field: `${field}.kind` })
+    : positiveAmountRefusal(purchase, amount, `${field}.amount`);
+
+/**
+ * A cluster development agent (CDA) may record offers. It has to be impartial, so it neither proposes nor approves
+ * awards.
+ */
+const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[] = [
+  requiresRole('COORDINATOR', 'CDA'),
+  supplierIsActive,
+];
+
+export const RecordOffer = purchaseCommand({
+  type: 'RecordOffer',
+  description:
+    'A coordinator records a supplier’s offer on the pooled quantity. When sealed bids are opened, it is a bid on paper, which another person has to confirm.',
+  fields: offer,
+  lookups: withSupplier,
+  allowed: mayRecordOffers,
+  rules: [
+    hasNoConflict,
+    demandIsClosed,
+    hasDemand,
+    baselineIsVerified,
+    nothingAwarded,
+    undercutsNoKnownBid,
+    isAnOffer,
+    // Above the association's limit, an offer has to be a sealed bid.
+    needsNoSealedBid,
+  ],
+  decide: ({ id, data, now }, { termsVersion, tender }) => {
+    const offer = { offerId: newOfferId(id), ...data, termsVersion };
+    return areBidsSealed(tender)
+      ? accept({ type: 'PaperBidEntered', data: { ...offer, receivedAt: now } })
+      : accept({ type: 'OfferRecorded', data: offer });
+  },
+});
+
+const isValidOffer: PurchaseRule<{ readonly offerId: string }> = (purchase, { data }) =>
+  offerRefusal(purchase, purchase.offers.get(data.offerId));
+
+function offerRefusal({ termsVersion }: Purchase, found: Offer | undefined): Refusal | undefined {
+  if (!found) return noSuch('offer', 'offerId');
+  if (found.termsVersion !== termsVersion) return refusal('OFFER_VOID');
+  if (!found.expired) return undefined;
+  return refusal('OFFER_EXPIRED');
+}
+
+export const awardValue = (purchase: Purchase, offerId: string): Money =>
+  toMoney(landedTotal(getOrThrow(purchase.offers, offerId), purchase, demandPool(purchase).quantity), purchase);
+
+/** In the book of a consortium, its members limit what may be spent. An association has no such limit. */
+const isApprovedByOwner: PurchaseRule<{ readonly offerId: string }, AssociationLookups> = (purchase, { data }, known) =>
+  spendingRefusal(known, { on: purchase.purchaseId, total: awardValue(purchase, data.offerId) });
+
+/** A reason is required if another offer costs less. */
+const isExplained: PurchaseRule<{ readonly offerId: string; readonly reason?: string }> = (purchase, { data }) =>
+  data.reason !== undefined || isBestOffer(purchase, data.offerId) ? undefined : refusal('NOT_THE_BEST_OFFER');
+
+export const AwardDirectly = purchaseCommand({
+  type: 'AwardDirectly',
+  description:
+    'A coordinator proposes which offer to award. The award takes effect when other people have approved it: one up to the association’s limit, and above it as many as the rules require.',
+  fields: {
+    offerId: described(idSchema, 'The offer, by the id that it got when it was recorded.'),
+    reason: optional(reasonSchema, 'Why this offer is chosen. Required if another one costs less in total.'),
+  },
+  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  rules: [
+    hasNoConflict,
+    demandIsClosed,
+    hasDemand,
+    nothingAwarded,
+    // Bids that are still sealed have to be opened first.
+    bidsAreNotSealed,
+    isValidOffer,
+    isApprovedByOwner,
+    isExplained,
+  ],
+  decide: ({ data: { offerId, reason } }, purchase, known) =>
+    accept(awardProposedEvent(purchase, offerId, known, reason)),
+});
+
+/** The event that proposes an award to the people who approve it. */
+export function awardProposedEvent(
+  purchase: Purchase,
+  offerId: string,
+  { association, owner }: AssociationLookups,
+  reason = 'It costs the least, with freight and all charges.',
+) {
+  const { directAwardLimit, awardApprovals } = requireExisting(association.state).rules;
+  const { purchaseId } = purchase;
+  const { supplierId } = getOrThrow(purchase.offers, offerId);
+  const estimatedValue = awardValue(purchase, offerId);
+  const isSmall = !owner && awardApprovals > 1 && estimatedValue.minor <= directAwardLimit.minor;
+  // If a consortium buys, it is the `owner`. Its members decided on the purchase already, so two people are enough for
+  // the award: one proposes it, and another approves it.
+  const approvalsNeeded = owner || isSmall ? 1 : awardApprovals;
+  const approval = { approvalsNeeded, ...(isSmall && { limit: directAwardLimit }) };
+  const data = { purchaseId, offerId, reason, ...approval, supplierId, estimatedValue };
+  return { type: 'AwardProposed' as const, data };
+}
+
+const isProposedByAnother: PurchaseRule<unknown> = (purchase, { actor }) => {
+  const { award } = purchase;
+  const decided = award?.approvalsOutstanding === 0 ? refusal('ALREADY_APPROVED') : undefined;
+  return decisionRefusal(actor, award && { by: award.proposedBy, decided, in: purchase }, refusal('NOT_AWARDED'));
+};
+
+const awardFields = {
+  offerId: optional(idSchema, 'The offer whose award this is about. Absent for the award that waits for a decision.'),
+};
+
+/** The approval names the offer, so that a person who looked at one award does not approve the next by mistake. */
+const isTheNamedAward: PurchaseRule<{ readonly offerId?: string }> = ({ award }, { data }) =>
+  data.offerId === undefined || data.offerId === award!.offerId ? undefined : refusal('NOT_AWARDED');
+
+const isNotApprovedByActor: PurchaseRule<unknown> = ({ award }, { actor }) =>
+  award!.approvedBy.some((person) => person === actor) ? refusal('ALREADY_APPROVED') : undefined;
+
+/** The offer may have expired, or the terms may have changed, since the award was proposed. */
+const isOfferStillValid: PurchaseRule<unknown> = (purchase) =>
+  offerRefusal(purchase, purchase.offers.get(purchase.award!.offerId));
+
+/** The last approval accepts the offer, which then no longer expires. */
+export const ApproveAward = purchaseCommand({
+  type: 'ApproveAward',
+  description: 'A person other than the proposer approves the award. After the last approval, members can commit.',
+  fields: awardFields,
+  allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
+  rules: [hasNoConflict, isProposedByAnother, isTheNamedAward, isNotApprovedByActor, isOfferStillValid],
+  decide: ({ data: { purchaseId } }, { award }) => {
+    const { offerId, approvalsOutstanding } = award!;
+    const approvalsLeft = approvalsOutstanding - 1;
+    return accept({ type: 'AwardApproved', data: { purchaseId, offerId, approvalsOutstanding: approvalsLeft } });
+  },
+});
+
+export const RejectAward = purchaseCommand({
+  type: 'RejectAward',
+  description:
+    'A person other than the proposer rejects the award. Another offer can then be awarded, or the terms changed.',
+  fields: { ...awardFields, reason: described(reasonSchema, 'Why the award is rejected.') },
+  allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
+  rules: [hasNoConflict, isProposedByAnother, isTheNamedAward],
+  decide: ({ data }, { award, offers }) => {
+    const { offerId, supplierId } = getOrThrow(offers, award!.offerId);
+    return accept({ type: 'AwardRejected', data: { ...data, offerId, supplierId } });
+  },
+});

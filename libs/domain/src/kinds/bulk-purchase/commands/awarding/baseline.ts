@@ -1,0 +1,128 @@
+// Baselines say what members would pay alone. Savings are measured against them.
+import { Type } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  later,
+  optional,
+  described,
+  type EnterpriseId,
+  type Instant,
+  type Refusal,
+  recordAs,
+} from '@jointly/kernel';
+import { requiresRole } from '../../../../authority';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { evidenceSchema } from '../../../../parts/evidence';
+import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import type { Tier } from '../../../../parts/tiers';
+import { isMemberBasis } from '../../rules/baseline';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { baselineFields } from '../../events';
+import { refusal } from '../../refusals';
+import { currencyRefusal, scheduleRefusal, type PurchaseRule } from '../../rules/purchase';
+import { memberPriceSchema, type MemberPrice } from '../../events/schemas';
+import type { Baseline, Purchase } from '../../state/purchase';
+import { purchaseCommand } from '../purchase-command';
+import {
+  isForAnotherToVerify,
+  isQuotedAlready,
+  newBaselineId,
+  oldestDays,
+  type BaselineBasis,
+} from '../../../../parts/baseline';
+
+const declaration = {
+  ...baselineFields,
+  memberPrices: optional(
+    Type.Array(memberPriceSchema, { minItems: 1, maxItems: 1000 }),
+    'The price that each member paid, if the basis is what members paid.',
+  ),
+  evidence: described(evidenceSchema, 'The quote or list.'),
+};
+interface Declaration {
+  readonly basis: BaselineBasis;
+  readonly schedule?: readonly Tier[];
+  readonly memberPrices?: readonly MemberPrice[];
+}
+
+/** A person who has seen an offer could choose a baseline that makes it look good. */
+const noOfferYet: PurchaseRule<unknown> = ({ offers }) =>
+  offers.isEmpty() ? undefined : refusal('BASELINES_ARE_FIXED');
+
+/** Prices change, so a reliable comparison needs a price from the time of the purchase. */
+const isRecentEnough: PurchaseRule<{ readonly basis: BaselineBasis; readonly quotedAt: Instant }> = (
+  { openedAt },
+  { data: { basis, quotedAt } },
+) => {
+  const oldest = oldestDays[basis];
+  return oldest === undefined || quotedAt >= later(openedAt, -days(oldest))
+    ? undefined
+    : refusal('BASELINE_TOO_OLD', { basis, days: oldest });
+};
+
+const hasThePricesOfItsBasis: PurchaseRule<Declaration> = (purchase, { data }) =>
+  isMemberBasis(data.basis) ? memberPricesRefusal(purchase, data) : priceListRefusal(purchase, data);
+
+function priceListRefusal(purchase: Purchase, { basis, schedule, memberPrices }: Declaration): Refusal | undefined {
+  if (!schedule || memberPrices)
+    return refusal('WRONG_BASELINE', { basis, figures: 'one schedule of prices by quantity', field: 'schedule' });
+  return scheduleRefusal(purchase, schedule, 'schedule');
+}
+
+function memberPricesRefusal(purchase: Purchase, { basis, schedule, memberPrices }: Declaration): Refusal | undefined {
+  if (!memberPrices || schedule)
+    return refusal('WRONG_BASELINE', { basis, figures: 'the price that each member paid', field: 'memberPrices' });
+  const namedEnterprises = new Set<EnterpriseId>();
+  return firstRefusalIn(memberPrices, ({ enterpriseId, unitPrice }, index) => {
+    if (namedEnterprises.has(enterpriseId)) return refusal('NAMED_TWICE', { field: `memberPrices.${index}` });
+    namedEnterprises.add(enterpriseId);
+    return currencyRefusal(purchase, unitPrice, `memberPrices.${index}.unitPrice`);
+  });
+}
+
+export const DeclareBaseline = purchaseCommand({
+  type: 'DeclareBaseline',
+  description:
+    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded.',
+  fields: declaration,
+  allowed: [requiresRole('COORDINATOR', 'CDA')],
+  rules: [noOfferYet, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
+  decide: ({ id, data }) => accept({ type: 'BaselineDeclared', data: { baselineId: newBaselineId(id), ...data } }),
+});
+
+const oneBaseline = { baselineId: described(idSchema, 'The baseline.') };
+
+/** Savings are stored by basis. Two baselines with the same basis would give two different savings. */
+const isTheOnlyOneOfItsBasis: PurchaseRule<{ readonly baselineId: string }> = ({ baselines }, { data }) => {
+  const { basis } = getOrThrow(baselines, data.baselineId);
+  return baselines.some((other) => other.status === 'VERIFIED' && other.basis === basis)
+    ? refusal('BASIS_TAKEN', { basis })
+    : undefined;
+};
+
+const isDeclaredByAnother = isForAnotherToVerify(({ status }: Baseline) => status === 'VERIFIED');
+
+export const VerifyBaseline = purchaseCommand({
+  type: 'VerifyBaseline',
+  description:
+    'A verifier who did not declare the baseline confirms that the evidence supports it. This fixes the baseline, and offers can be recorded.',
+  fields: oneBaseline,
+  allowed: [requiresRole('VERIFIER')],
+  rules: [noOfferYet, isDeclaredByAnother, isTheOnlyOneOfItsBasis],
+  decide: ({ data }, { baselines }) =>
+    accept({ type: 'BaselineVerified', data: { ...data, basis: getOrThrow(baselines, data.baselineId).basis } }),
+});
+
+/** Unlike a verification, a rejection is still possible when the baseline is verified. */
+const canBeRejected = isForAnotherToVerify(() => false);
+
+export const RejectBaseline = purchaseCommand({
+  type: 'RejectBaseline',
+  description:
+    'A verifier rejects a baseline that the evidence does not support, or withdraws its verification, before the first offer is recorded. Another one can then be declared.',
+  fields: { ...oneBaseline, reason: described(reasonSchema, 'What is wrong with it.') },
+  allowed: [requiresRole('VERIFIER')],
+  rules: [noOfferYet, canBeRejected],
+  decide: recordAs('BaselineRejected'),
+});

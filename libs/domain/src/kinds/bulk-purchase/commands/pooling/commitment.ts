@@ -1,0 +1,135 @@
+// Members commit to a quantity after the award.
+import { accept, quantityToDecimal, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import { waiverFor, withAccount } from '../../../../accounts/member-record/allowance';
+import { requiresMembership } from '../../../../authority';
+import { amountRoundedDown, exactAmount, type UnitPrice } from '../../../../framework/price';
+import { frozenBaselines } from '../../rules/baseline';
+import { amountRefusal, highestCostAlone, highestTotal, toMoney } from '../../rules/bounds';
+import { commitmentFields, type BulkPurchaseEvent, type RecordedBulkPurchaseEvent } from '../../events';
+import { memberQuantityRefusal } from '../../rules/packs';
+import { prepaymentRequestEvents } from '../../rules/prepayment';
+import { awardedOffer, isBanded, quotedPool } from '../../rules/pool';
+import { highestShare, landedTotal, poolCost } from '../../rules/pricing';
+import { refusal } from '../../refusals';
+import {
+  commitmentsAreOpen,
+  isAboutTermsInForce,
+  currencyRefusal,
+  isInvited,
+  type PurchaseRule,
+} from '../../rules/purchase';
+import type { Purchase } from '../../state/purchase';
+import { memberPurchaseCommand } from '../purchase-command';
+
+const hasRightUnits: PurchaseRule<{ readonly quantity: Quantity; readonly maximumLandedUnitPrice: UnitPrice }> = (
+  purchase,
+  { data },
+) =>
+  memberQuantityRefusal(purchase, data.quantity, 'quantity') ??
+  currencyRefusal(purchase, data.maximumLandedUnitPrice, 'maximumLandedUnitPrice');
+
+/**
+ * After commitments are closed, others rely on the quantity. A member can then only agree to a higher price.
+ * `thresholdMet` is present once they are closed.
+ */
+const keepsItsQuantity: PurchaseRule<CommitmentInput> = ({ thresholdMet, commitments }, { data }) =>
+  thresholdMet === undefined || commitments.get(data.enterpriseId)?.quantity.value === data.quantity.value
+    ? undefined
+    : refusal('COMMITMENTS_CLOSED');
+
+type Withdrawal = RecordedBulkPurchaseEvent<'CommitmentWithdrawn'>['data'];
+
+interface CommitmentInput {
+  readonly enterpriseId: EnterpriseId;
+  readonly quantity: Quantity;
+  readonly maximumLandedUnitPrice: UnitPrice;
+}
+
+/**
+ * All later amounts and indicators of this commitment must stay exact, even if every invited member committed to the
+ * same quantity. The limit does not depend on what others take, so that a refusal reveals nothing about them.
+ */
+const isWithinBounds: PurchaseRule<CommitmentInput> = (purchase, { data }) => {
+  const wanted = quantityToDecimal(data.quantity);
+  const pool = wanted.times(purchase.invitations.size);
+  return (
+    amountRefusal(exactAmount(data.maximumLandedUnitPrice, data.quantity), 'maximumLandedUnitPrice') ??
+    amountRefusal(highestTotal(awardedOffer(purchase)!, purchase, pool), 'quantity') ??
+    amountRefusal(highestCostAlone(purchase, wanted), 'quantity')
+  );
+};
+
+/**
+ * One approval is enough for a small purchase only, so its total is limited. Here only the member's own quantity is
+ * compared with the limit, since a refusal based on the total would reveal what others take. The total is checked when
+ * the purchase is confirmed.
+ */
+const isWithinAwardLimit: PurchaseRule<CommitmentInput> = (purchase, { data }) => {
+  const { limit } = purchase.award!;
+  const ownQuantity = quantityToDecimal(data.quantity);
+  if (!limit || landedTotal(awardedOffer(purchase)!, purchase, ownQuantity).lte(limit.minor)) return undefined;
+  return refusal('DIRECT_AWARD_LIMIT_EXCEEDED', { limit, field: 'quantity' });
+};
+
+/** What a member pays ahead is set while commitments are open. */
+const isWaivedByRecord = ({ terms, thresholdMet }: Purchase): boolean =>
+  terms.prepayment?.waivedForGoodRecord === true && thresholdMet === undefined;
+
+/**
+ * A commitment binds the member until the purchase is confirmed or fails. A member whose price would exceed its maximum
+ * is released.
+ */
+export const MakeCommitment = memberPurchaseCommand({
+  type: 'MakeCommitment',
+  description: 'A member commits to a quantity, up to a maximum price. A new commitment replaces the previous one.',
+  fields: commitmentFields,
+  mandate: 'COMMIT',
+  // If this is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  replacesUnconfirmed: true,
+  // A delegate may commit the member only up to the amount in its mandate.
+  worth: ({ maximumLandedUnitPrice, quantity }) => amountRoundedDown(maximumLandedUnitPrice, quantity),
+  lookupsOf: (purchase, association, data) =>
+    isWaivedByRecord(purchase) ? withAccount(association, purchase.purchaseId, data) : {},
+  allowed: [requiresMembership],
+  rules: [
+    isInvited,
+    commitmentsAreOpen,
+    keepsItsQuantity,
+    isAboutTermsInForce,
+    hasRightUnits,
+    isWithinBounds,
+    isWithinAwardLimit,
+  ],
+  decide: ({ id, now, data }, purchase, known) => {
+    const { purchaseId, enterpriseId, quantity } = data;
+    const cost = estimatedCost(purchase, enterpriseId, quantity);
+    const commitment = {
+      ...data,
+      baselines: frozenBaselines(purchase, enterpriseId, quantity),
+      estimatedCost: cost,
+      ...(isWaivedByRecord(purchase) && waiverFor(cost, purchaseId, now, known)),
+    };
+    return accept<BulkPurchaseEvent>(
+      ...(purchase.commitments.has(enterpriseId) ? [replacedEvent(data)] : []),
+      { type: 'CommitmentMade', data: commitment },
+      // Later, a member that agrees to a higher price pays the difference with its bill.
+      ...(purchase.thresholdMet === undefined ? prepaymentRequestEvents(purchase, id, enterpriseId, commitment) : []),
+    );
+  },
+});
+
+const replacedEvent = ({ purchaseId, enterpriseId, consent }: Omit<Withdrawal, 'reason'>): BulkPurchaseEvent => {
+  const reason = 'Replaced by another commitment.';
+  return { type: 'CommitmentWithdrawn', data: { purchaseId, enterpriseId, consent, reason } };
+};
+
+/**
+ * The most that the member would pay for this quantity. If members may not see each other's quantities, it is
+ * calculated for the last published step of the pool (see `quotedPool`) and not for the exact quantity.
+ */
+function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): Money {
+  const wanted = quantityToDecimal(quantity);
+  const pool = quotedPool(purchase, enterprise, wanted, isBanded(purchase));
+  return toMoney(highestShare(poolCost(awardedOffer(purchase)!, purchase, pool.quantity), pool, wanted), purchase);
+}

@@ -1,0 +1,98 @@
+// Coordinators invite members to a purchase, and members may decline.
+import { Type } from '@sinclair/typebox';
+import { accept, described, type EnterpriseId, type StreamState } from '@jointly/kernel';
+import { requiresRole, type AssociationLookups } from '../../../../authority';
+import { isMember, type EnterpriseState } from '../../../../parties/enterprise/state';
+import { withAssociation } from '../../../../framework/lookups';
+import { enterpriseIdSchema } from '../../../../framework/schemas';
+import { mostMembers } from '../../rules/bounds';
+import { enterpriseStream } from '../../../../framework/streams';
+import { refusal } from '../../refusals';
+import { isInvited, type PurchaseRule } from '../../rules/purchase';
+import type { BulkPurchaseEvent } from '../../events';
+import { awardedOffer } from '../../rules/pool';
+import { memberPurchaseCommand, purchaseCommand } from '../purchase-command';
+import { declineReasonSchema } from '../../../../parts/decline-reason';
+
+/** Limits the invitations in one command, since each enterprise is looked up before the decision. */
+export const mostInvitedAtOnce = 50;
+
+const invitation = {
+  enterpriseIds: described(
+    Type.Array(enterpriseIdSchema, { minItems: 1, maxItems: mostInvitedAtOnce, uniqueItems: true }),
+    `The members, ${mostInvitedAtOnce} at most at once.`,
+  ),
+};
+
+interface Enterprises {
+  readonly enterpriseIds: readonly EnterpriseId[];
+}
+type EnterprisesLookups = AssociationLookups & Readonly<Record<`enterprise:${string}`, StreamState<EnterpriseState>>>;
+
+const areMembers: PurchaseRule<Enterprises, EnterprisesLookups> = (_purchase, { data }, known) => {
+  const nonMember = data.enterpriseIds.findIndex((id) => !isMember(known[`enterprise:${id}`]!.state));
+  return nonMember < 0 ? undefined : refusal('NOT_A_MEMBER', { field: `enterpriseIds.${nonMember}` });
+};
+
+const areNotTooMany: PurchaseRule<Enterprises> = ({ invitations }, { data }) =>
+  invitations.size + data.enterpriseIds.filter((id) => !invitations.has(id)).length <= mostMembers
+    ? undefined
+    : refusal('TOO_MANY_INVITED', { most: mostMembers });
+
+/** `thresholdMet` is present once commitments are closed. */
+const canStillJoin: PurchaseRule<unknown> = ({ thresholdMet }) =>
+  thresholdMet === undefined ? undefined : refusal('COMMITMENTS_CLOSED');
+
+export const InviteEnterprises = purchaseCommand({
+  type: 'InviteEnterprises',
+  description:
+    'A coordinator or a cluster development agent invites members. Members that are invited already are skipped.',
+  fields: invitation,
+  lookups: ({
+    association,
+    data,
+  }): { readonly [Name in keyof EnterprisesLookups]: ReturnType<typeof enterpriseStream> } => ({
+    ...withAssociation({ association, data }),
+    ...Object.fromEntries(data.enterpriseIds.map((id) => [`enterprise:${id}`, enterpriseStream(association, id)])),
+  }),
+  allowed: [requiresRole('COORDINATOR', 'CDA')],
+  rules: [canStillJoin, areMembers, areNotTooMany],
+  decide: ({ data: { purchaseId, enterpriseIds } }, { invitations }) =>
+    accept(
+      ...enterpriseIds
+        .filter((id) => !invitations.has(id))
+        .map((enterpriseId) => ({
+          type: 'EnterpriseInvited' as const,
+          data: { purchaseId, enterpriseId },
+          // The lookups that this event relies on. Without this field, each event would rely on all enterprises.
+          reliesOn: ['association', `enterprise:${enterpriseId}`],
+        })),
+    ),
+});
+
+/** Once an offer is awarded, demands bind nobody, and a member can decline that offer. */
+const takesNoPart: PurchaseRule<{ readonly enterpriseId: EnterpriseId }> = (purchase, { data }) => {
+  const { demands, commitments } = purchase;
+  const hasOpenDemand = demands.has(data.enterpriseId) && !awardedOffer(purchase);
+  return hasOpenDemand || commitments.has(data.enterpriseId) ? refusal('DEMAND_STANDS') : undefined;
+};
+
+export const DeclineInvitation = memberPurchaseCommand({
+  type: 'DeclineInvitation',
+  description:
+    'An invited member declines, with a reason. After the award, a member that is not committed can decline too, and its demand no longer counts.',
+  fields: { reason: described(declineReasonSchema, 'Why the member does not take part, chosen from a fixed list.') },
+  mandate: 'COMMIT',
+  replacesUnconfirmed: true,
+  rules: [isInvited, canStillJoin, takesNoPart],
+  decide: ({ data }, { demands }) => {
+    const { purchaseId, enterpriseId, consent } = data;
+    const reason = 'The member declined the offer.';
+    return accept<BulkPurchaseEvent>(
+      ...(demands.has(enterpriseId)
+        ? [{ type: 'DemandWithdrawn' as const, data: { purchaseId, enterpriseId, consent, reason } }]
+        : []),
+      { type: 'InvitationDeclined', data },
+    );
+  },
+});

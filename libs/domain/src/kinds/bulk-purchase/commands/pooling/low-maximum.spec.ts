@@ -1,0 +1,28 @@
+import { memberId, PurchaseStory } from '../../../../testing';
+import { commitmentCounts } from '../../rules/quote';
+
+const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+
+describe('a commitment with a maximum below the present price', () => {
+  const counts = ({ purchase }: PurchaseStory, banded = false) => commitmentCounts(purchase, first, { banded });
+
+  it('does not count until the pool reaches a tier that is cheap enough', () => {
+    const story = new PurchaseStory().award();
+    story.commitmentOf(first, '100', '85');
+    expect(counts(story)).toBe(false);
+    story.commitmentOf(second, '700');
+    expect(counts(story)).toBe(true);
+  });
+
+  it('tells a member nothing of the others’ quantities that the published step does not', () => {
+    const story = new PurchaseStory().award();
+    story.commitmentOf(first, '100', '85');
+    story.commitmentOf(second, '700');
+    expect(counts(story, true)).toBe(false);
+  });
+
+  it('does not count after the order either, while those of the others do', () => {
+    const story = new PurchaseStory().order(['100', '200', '300'], ['1']);
+    expect([counts(story), commitmentCounts(story.purchase, third, { banded: true })]).toEqual([false, true]);
+  });
+});

@@ -1,0 +1,90 @@
+// Opens a purchase like an earlier one.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  described,
+  inputRefusal,
+  isInstant,
+  later,
+  optional,
+  type Instant,
+  type Policy,
+  type StreamState,
+} from '@jointly/kernel';
+import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
+import { requireExisting } from '../../../../framework/existing';
+import { withAssociation } from '../../../../framework/lookups';
+import { noSuch } from '../../../../framework/refusals';
+import { idSchema, instantSchema, nameSchema, objectSchema } from '../../../../framework/schemas';
+import { associationBook, bookOf, bulkPurchaseStream } from '../../../../framework/streams';
+import type { BulkPurchaseEvent } from '../../events';
+import type { Terms } from '../../events/schemas';
+import { awardedOffer } from '../../rules/pool';
+import type { BulkPurchaseState, Purchase } from '../../state/purchase';
+import { newPurchaseId, openedEvent, termsRefusal } from './open';
+
+const again = objectSchema({
+  previousPurchaseId: described(idSchema, 'The purchase to repeat.'),
+  title: optional(nameSchema, 'The new title. Absent for the same one.'),
+  demandClosesAt: optional(
+    instantSchema,
+    'When the demand closes. Absent for as long as members had last time. The later deadlines follow at the same intervals as last time.',
+  ),
+});
+type Again = Static<typeof again>;
+type Lookups = AssociationLookups & { readonly previous: StreamState<BulkPurchaseState> };
+
+const between = (from: Instant, to: Instant): number => Date.parse(to) - Date.parse(from);
+
+/** The last terms of the earlier purchase, with all deadlines moved by the same time. */
+function termsAgain({ terms, openedAt }: Purchase, given: Again, now: Instant): Terms {
+  const { demandClosesAt = later(now, between(openedAt, terms.demandClosesAt)) } = given;
+  const moved = (deadline: Instant): Instant => later(demandClosesAt, between(terms.demandClosesAt, deadline));
+  const prepayment = terms.prepayment && { prepayment: { ...terms.prepayment, dueAt: moved(terms.prepayment.dueAt) } };
+  return { ...terms, demandClosesAt, commitmentsCloseAt: moved(terms.commitmentsCloseAt), ...prepayment };
+}
+
+/** The purchase belongs where the earlier one did, so roles that are limited to its cluster apply. */
+const coordinatesThere: Policy<Again, unknown, Lookups> = (command, state, known) => {
+  const { clusterId } = known.previous.state as Partial<Purchase>;
+  return requiresRole('COORDINATOR')({ ...command, data: { clusterId } }, state, known);
+};
+
+const hasValidTerms: Policy<Again, unknown, Lookups> = ({ data, now }, _state, { previous: { state } }) => {
+  if (state.status === 'ABSENT') return noSuch('purchase', 'previousPurchaseId');
+  const terms = termsAgain(state, data, now);
+  const refused = termsRefusal(state.item, terms, now);
+  if (refused) return { ...refused, field: 'demandClosesAt' };
+  const isInRange = [terms.commitmentsCloseAt, terms.prepayment?.dueAt ?? now].every(isInstant);
+  return isInRange ? undefined : inputRefusal('demandClosesAt', 'must leave time for the later deadlines before 2201');
+};
+
+export const OpenBulkPurchaseAgain = defineCommand<Again, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
+  type: 'OpenBulkPurchaseAgain',
+  description:
+    'A coordinator opens a purchase with the item, the terms and the members of an earlier one. It names last time’s supplier, whose new offer is recorded and approved as usual.',
+  input: again,
+  stream: ({ association, id, data }) =>
+    bulkPurchaseStream(association, newPurchaseId(id, bookOf(data.previousPurchaseId))),
+  lookups: ({ association, data: { previousPurchaseId: purchaseId } }) => ({
+    ...withAssociation({ association, data: { purchaseId } }),
+    previous: bulkPurchaseStream(association, purchaseId),
+  }),
+  policies: [coordinatesThere, bookOwnerCanAct, hasValidTerms],
+  decide: ({ id, now, data }, { status }, known) => {
+    if (status !== 'ABSENT') return accept();
+    const previous = requireExisting(known.previous.state);
+    const { previousPurchaseId, title = previous.title } = data;
+    const [book, supplierId] = [bookOf(previousPurchaseId), awardedOffer(previous)?.supplierId];
+    const opening = {
+      clusterId: previous.clusterId,
+      title,
+      item: previous.item,
+      terms: termsAgain(previous, data, now),
+    };
+    const event = openedEvent(id, { ...opening, ...(book !== associationBook && { book }) }, known);
+    const repeated = { previousPurchaseId, ...(supplierId !== undefined && { previousSupplierId: supplierId }) };
+    return accept({ ...event, data: { ...event.data, ...repeated } });
+  },
+});

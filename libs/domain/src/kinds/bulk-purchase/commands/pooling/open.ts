@@ -1,0 +1,124 @@
+// Opens a purchase and changes its terms.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  defineCommand,
+  later,
+  newId,
+  described,
+  type CommandId,
+  type Instant,
+  type Refusal,
+} from '@jointly/kernel';
+import {
+  clusterExists,
+  bookOwnerCanAct,
+  requiresRole,
+  type AssociationLookups,
+  type ClusterLookups,
+} from '../../../../authority';
+import { requireExisting } from '../../../../framework/existing';
+import { bookField, withCluster } from '../../../../framework/lookups';
+import { idSchema, nameSchema, objectSchema } from '../../../../framework/schemas';
+import { bulkPurchaseStream, ownedId } from '../../../../framework/streams';
+import type { BulkPurchaseEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { daysToAnswer } from '../../rules/prepayment';
+import { isAboutTermsInForce, type PurchaseRule } from '../../rules/purchase';
+import { itemSchema, quantityRefusal, type Item } from '../../../../parts/item';
+import { bidsAreNotSealed } from '../../tender/rules';
+import { termsSchema, termsVersionSchema, type Terms } from '../../events/schemas';
+import type { BulkPurchaseState } from '../../state/purchase';
+import { purchaseCommand } from '../purchase-command';
+
+const opening = objectSchema({
+  clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
+  title: described(nameSchema, 'The short name that lists and messages show.'),
+  item: described(itemSchema, 'What is bought.'),
+  terms: described(termsSchema, 'Its terms, version 1.'),
+  ...bookField,
+});
+type Opening = Static<typeof opening>;
+type Lookups = AssociationLookups & ClusterLookups;
+
+/** The id of the purchase that this command opens. */
+export const newPurchaseId = (command: CommandId, book?: string): string => ownedId(newId('purchase', command), book);
+
+export const OpenBulkPurchase = defineCommand<Opening, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
+  type: 'OpenBulkPurchase',
+  description: 'A coordinator opens a bulk purchase.',
+  stream: ({ association, id, data }) => bulkPurchaseStream(association, newPurchaseId(id, data.book)),
+  lookups: withCluster,
+  input: opening,
+  policies: [
+    requiresRole('COORDINATOR'),
+    bookOwnerCanAct,
+    clusterExists,
+    ({ data, now }) => termsRefusal(data.item, data.terms, now),
+  ],
+  // The id is derived from the command, so an existing purchase with this id was opened by this very command.
+  decide: ({ id, data }, { status }, known) => (status === 'ABSENT' ? accept(openedEvent(id, data, known)) : accept()),
+});
+
+export function openedEvent(id: CommandId, { book, ...data }: Opening, { association }: AssociationLookups) {
+  const { currency, rules } = requireExisting(association.state);
+  const { disclosure, purchaseFee: fee = '0' } = rules;
+  // These rules of the association never change for this purchase. `book` names the consortium if the purchase is in
+  // the book of one. The association takes a fee only in its own book.
+  const frozen = { currency, disclosure, ...(Number(fee) > 0 && book === undefined && { fee }) };
+  const purchase = { purchaseId: newPurchaseId(id, book), termsVersion: 1, ...frozen, ...data };
+  return { type: 'BulkPurchaseOpened' as const, data: purchase };
+}
+
+const change = {
+  termsVersion: described(termsVersionSchema, 'The version that is being changed.'),
+  terms: described(termsSchema, 'All terms, in their new version.'),
+};
+
+const noAwardYet: PurchaseRule<unknown> = ({ award }) => (award ? refusal('ALREADY_AWARDED') : undefined);
+
+/** If an award was withdrawn, the members stay committed. */
+const nobodyIsCommitted: PurchaseRule<unknown> = ({ commitments }) =>
+  commitments.isEmpty() ? undefined : refusal('MEMBERS_ARE_COMMITTED');
+
+export const ChangeTerms = purchaseCommand({
+  type: 'ChangeTerms',
+  description:
+    'A coordinator changes the terms before an award. Demand opens again, and members that stated a demand have to consent to the new terms.',
+  fields: change,
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [
+    isAboutTermsInForce,
+    noAwardYet,
+    nobodyIsCommitted,
+    bidsAreNotSealed,
+    ({ item }, { data, now }) => termsRefusal(item, data.terms, now),
+  ],
+  decide: ({ data }) => accept({ type: 'TermsChanged', data: { ...data, termsVersion: data.termsVersion + 1 } }),
+});
+
+/** Members pay after commitments close. If some do not and the price rises, the others need time to answer. */
+function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }: Terms): Refusal | undefined {
+  if (!prepayment) return undefined;
+  const last = later(commitmentsCloseAt, days(confirmationDays - daysToAnswer));
+  const isInTime = prepayment.dueAt >= commitmentsCloseAt && prepayment.dueAt < last;
+  return isInTime ? undefined : refusal('PREPAYMENT_OUT_OF_TIME', { days: daysToAnswer });
+}
+
+const packIn = ({ unit }: Item, { packSize: value }: Terms) => (value === undefined ? undefined : { value, unit });
+
+export function termsRefusal(item: Item, terms: Terms, now: Instant): Refusal | undefined {
+  return (
+    quantityRefusal({ item }, terms.minimumQuantity, 'terms.minimumQuantity') ??
+    quantityRefusal({ item }, packIn(item, terms), 'terms.packSize') ??
+    // If goods were shared equally, some members would pay more than their maximum, and others far less than their
+    // goods are worth.
+    (terms.allocation.GOODS === 'EQUAL' ? refusal('GOODS_BY_HEAD') : undefined) ??
+    (terms.demandClosesAt <= now ? refusal('DEADLINE_PASSED', { field: 'terms.demandClosesAt' }) : undefined) ??
+    (terms.commitmentsCloseAt <= terms.demandClosesAt
+      ? refusal('DEADLINES_OUT_OF_ORDER', { field: 'terms.commitmentsCloseAt' })
+      : undefined) ??
+    prepaymentRefusal(terms)
+  );
+}

@@ -1,0 +1,69 @@
+import { accept, described, optional, type EnterpriseId } from '@jointly/kernel';
+import type { OnBehalf } from '../../../../authority';
+import { isWithdrawal } from '../../../../authority/unconfirmed-commands';
+import { reasonSchema } from '../../../../framework/schemas';
+import { refusal } from '../../refusals';
+import type { BulkPurchaseEvent } from '../../events';
+import { prepaymentReturnEvents } from '../../rules/prepayment';
+import { commitmentsAreOpen, type PurchaseRule } from '../../rules/purchase';
+import type { Purchase } from '../../state/purchase';
+import { leaverPurchaseCommand, memberPurchaseCommand } from '../purchase-command';
+import { declineReasonSchema } from '../../../../parts/decline-reason';
+
+type Withdrawing = OnBehalf & { readonly enterpriseId: EnterpriseId };
+
+const hasSomethingToWithdraw: PurchaseRule<Withdrawing> = (purchase, command, known) => {
+  const { demandClosed, demands, commitments, confirmation } = purchase;
+  const { enterpriseId, confirmed } = command.data;
+  if (!demandClosed) return demands.has(enterpriseId) ? undefined : refusal('NO_DEMAND', { field: 'enterpriseId' });
+  if (!commitments.has(enterpriseId)) return refusal('NOT_COMMITTED');
+  // What was recorded from a signed paper in time can be confirmed until the goods are ordered.
+  return confirmed && !confirmation ? undefined : commitmentsAreOpen(purchase, command, known);
+};
+
+/**
+ * A member can't commit before demand is closed, and its demand has no effect after that. So there is always only one
+ * of them to withdraw.
+ */
+export const WithdrawFromPurchase = memberPurchaseCommand({
+  type: 'WithdrawFromPurchase',
+  description: 'A member withdraws its demand while demand is open, or its commitment before the commitment deadline.',
+  fields: {
+    reason: described(reasonSchema, 'The member’s reason, as plain text.'),
+    declines: optional(declineReasonSchema, 'Set this if the member declines the invitation too, with the reason.'),
+  },
+  mandate: 'COMMIT',
+  // Others rely on a commitment. If its withdrawal is recorded from a signed paper, another person has to confirm it.
+  binds: ({ demandClosed }) => demandClosed,
+  replacesUnconfirmed: true,
+  rules: [hasSomethingToWithdraw],
+  decide: ({ id, data: { declines, ...data } }, purchase) => {
+    const { purchaseId, enterpriseId, consent } = data;
+    // The reason is not kept with a withdrawal that waits for another person, since free text may name a person.
+    const withdrawn = { ...data, reason: data.reason ?? 'The member withdrew on a signed paper.' };
+    return accept<BulkPurchaseEvent>(
+      { type: purchase.demandClosed ? 'CommitmentWithdrawn' : 'DemandWithdrawn', data: withdrawn },
+      ...(declines
+        ? [{ type: 'InvitationDeclined' as const, data: { purchaseId, enterpriseId, consent, reason: declines } }]
+        : []),
+      ...prepaymentReturnEvents(purchase, id, [enterpriseId]),
+    );
+  },
+});
+
+/** Until commitments close, every member could still withdraw. */
+const bindsNobody = ({ status, thresholdMet }: Purchase): boolean =>
+  status === 'UNDERWAY' && thresholdMet === undefined;
+
+export const EndPurchasePartOfLeaver = leaverPurchaseCommand({
+  type: 'EndPurchasePartOfLeaver',
+  description: 'The system ends a former member’s invitation, demand and commitment, unless commitments are closed.',
+  ends: (purchase, { enterpriseId, id }) => {
+    const { purchaseId, invitations, demands, commitments } = purchase;
+    const isAsked = invitations.has(enterpriseId) && invitations.get(enterpriseId)!.response !== 'DECLINED';
+    if (!bindsNobody(purchase) || !(isAsked || demands.has(enterpriseId) || commitments.has(enterpriseId))) return [];
+    const lapsed: BulkPurchaseEvent = { type: 'PurchasePartLapsed', data: { purchaseId, enterpriseId } };
+    return [lapsed, ...prepaymentReturnEvents(purchase, id, [enterpriseId])];
+  },
+  rejects: (paper, purchase) => bindsNobody(purchase) || !isWithdrawal(paper),
+});

@@ -1,0 +1,86 @@
+// The association bears costs that members' maximum prices don't cover.
+import { Type } from '@sinclair/typebox';
+import { accept, money, newIdOf, optional } from '@jointly/kernel';
+import { noSuch } from '../../../../framework/refusals';
+import { freeReserve } from '../../../../accounts/state/balances';
+import { isNotClusterAgent, requiresRole, type AccountLookups, type AssociationLookups } from '../../../../authority';
+import { requireExisting } from '../../../../framework/existing';
+import { bookOfCommand, withAssociation } from '../../../../framework/lookups';
+import { decisionRefusal } from '../../../../parts/another-person';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { refusal } from '../../refusals';
+import { allocationOf } from '../../rules/allocation';
+import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
+import { costAllocationEvents, approvedInvoices, isAsAgreed, waitsForHandOut } from '../../rules/share-costs';
+import type { Purchase } from '../../state/purchase';
+import { ownAccountStream } from '../../../../framework/streams';
+import { purchaseCommand } from '../purchase-command';
+
+export const newAllocationId = newIdOf('allocation');
+
+/** `accepted` is present once the delivery is complete. After a cancellation, no more goods are awaited. */
+const isDelivered: PurchaseRule<unknown> = ({ accepted, status }) =>
+  accepted || status === 'CANCELLED' ? undefined : refusal('DELIVERY_INCOMPLETE');
+
+const waitsForNoHandOut: PurchaseRule<unknown> = (purchase) =>
+  waitsForHandOut(purchase) ? refusal('HAND_OUT_WAITS') : undefined;
+
+const invoicesCanBeShared: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, { association }) => {
+  const toAllocate = approvedInvoices(purchase);
+  if (toAllocate.length === 0) return refusal('NOTHING_TO_ALLOCATE');
+  return isAsAgreed(purchase, toAllocate, requireExisting(association.state).rules.invoiceTolerance)
+    ? undefined
+    : refusal('ABOVE_CONTRACT');
+};
+
+const invoicesAreRecordedByOthers: PurchaseRule<unknown> = (purchase, { actor }) =>
+  approvedInvoices(purchase)
+    .map((id) =>
+      decisionRefusal(actor, { by: getOrThrow(purchase.invoices, id).recordedBy }, noSuch('invoice', 'invoiceId')),
+    )
+    .find((refusal) => refusal !== undefined);
+
+/** The free reserve in minor units, without what this purchase added to it. */
+const reserveFor = ({ purchaseId: id }: Purchase, { account }: AccountLookups): number =>
+  Math.max(0, freeReserve(account.state, { kind: 'bulkPurchase', id }));
+
+const reserveSuffices: PurchaseRule<{ readonly asLoss?: boolean }, AccountLookups> = (purchase, { data }, known) => {
+  const { excess } = allocationOf(purchase, approvedInvoices(purchase));
+  const reserve = reserveFor(purchase, known);
+  if (data.asLoss || excess.minor <= reserve) return undefined;
+  return refusal('RESERVE_SHORT', { reserve: money(reserve, excess.currency), excess });
+};
+
+const asLoss = optional(
+  Type.Boolean(),
+  'Books what the free reserve does not cover as the association’s loss. Without this, such a cost is refused.',
+);
+
+/**
+ * Invoices that match the order and keep every maximum price are shared automatically. This command is for the others.
+ */
+export const AbsorbExcessCost = purchaseCommand<AssociationLookups & AccountLookups, { asLoss: typeof asLoss }>({
+  type: 'AbsorbExcessCost',
+  description:
+    'A treasurer or coordinator who did not record the invoices lets the association’s free reserve bear the cost above members’ maximum prices, or the whole cost if no goods were accepted. The rest is shared among the members.',
+  fields: { asLoss },
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    account: ownAccountStream(association, bookOfCommand(data)),
+  }),
+  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  rules: [
+    isDelivered,
+    everyMemberIsRecorded,
+    invoicesCanBeShared,
+    waitsForNoHandOut,
+    invoicesAreRecordedByOthers,
+    reserveSuffices,
+  ],
+  allowedWhenClosed: true,
+  decide: ({ id, now }, purchase, known) => {
+    const { rules } = requireExisting(known.association.state);
+    const allocating = { allocationId: newAllocationId(id), now, ...rules, reserve: reserveFor(purchase, known) };
+    return accept(...costAllocationEvents(purchase, approvedInvoices(purchase), allocating));
+  },
+});

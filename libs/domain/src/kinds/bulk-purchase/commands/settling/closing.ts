@@ -1,0 +1,59 @@
+// How a purchase ends: when everything is paid, or because a coordinator cancels it.
+import { Type } from '@sinclair/typebox';
+import { accept, described } from '@jointly/kernel';
+import {
+  isStillTrue,
+  withCausingAccount,
+  type CausingAccountLookups,
+} from '../../../../accounts/commands/causing-account';
+import { requiresRole } from '../../../../authority';
+import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { systemOnly } from '../../../../framework/system-only';
+import type { BulkPurchaseEvent } from '../../events';
+import { closingEvents } from '../../rules/closing';
+import { refusal } from '../../refusals';
+import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
+import { acceptedIn } from '../../rules/sharing';
+import { withSettlement } from '../../state/evolve/settlement';
+import { purchaseCommand } from '../purchase-command';
+
+/** Ignores items that are neither a charge nor an invoice of the purchase. Repeating it changes nothing. */
+export const RecordSettlement = purchaseCommand({
+  type: 'RecordSettlement',
+  description:
+    'The system records that a charge or an invoice is paid in full, or is open again. The last payment closes the purchase.',
+  fields: { itemId: described(idSchema, 'The charge or invoice.'), settled: Type.Boolean() },
+  lookups: withCausingAccount,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: ({ data }, purchase, known: CausingAccountLookups) => {
+    const charge = purchase.charges.get(data.itemId);
+    const item = charge ?? purchase.invoices.get(data.itemId);
+    // The account that caused this command may have changed since. Another command then reports its new status.
+    const isUpToDate = isStillTrue(known, data.itemId, { settled: data.settled });
+    if (!item || item.settled === data.settled || !isUpToDate) return accept();
+    const settlement = { ...data, ...(charge && { enterpriseId: charge.enterpriseId }) };
+    return accept<BulkPurchaseEvent>(
+      { type: 'SettlementRecorded', data: settlement },
+      ...closingEvents(withSettlement(purchase, settlement)),
+    );
+  },
+});
+
+const nothingIsOwed: PurchaseRule<unknown> = (purchase) =>
+  acceptedIn(purchase).isZero() && purchase.invoices.every(({ voided }) => voided === true)
+    ? undefined
+    : refusal('GOODS_ACCEPTED');
+
+export const CancelBulkPurchase = purchaseCommand({
+  type: 'CancelBulkPurchase',
+  description:
+    'A coordinator cancels a purchase before any goods are accepted. If the goods are ordered already, the order has to be cancelled too.',
+  fields: { reason: described(reasonSchema, 'Why the purchase is cancelled.') },
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [nothingIsOwed, everyMemberIsRecorded],
+  decide: ({ data }, { confirmation }) => {
+    const order = confirmation && { supplierId: confirmation.supplierId };
+    return accept({ type: 'BulkPurchaseCancelled', data: { ...data, ...order } });
+  },
+});

@@ -1,0 +1,287 @@
+// Invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
+import { Type, type Static, type TObject } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  Decimal,
+  later,
+  money,
+  newIdOf,
+  optional,
+  described,
+  subtractMoney,
+  type Instant,
+  type Money,
+} from '@jointly/kernel';
+import { noSuch } from '../../../../framework/refusals';
+import {
+  isNotClusterAgent,
+  requiresRole,
+  type AccountLookups,
+  type AssociationLookups,
+  type SupplierLookups,
+  type PolicyOn,
+} from '../../../../authority';
+import { evidenceSchema } from '../../../../parts/evidence';
+import { requireExisting } from '../../../../framework/existing';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { bookOfCommand, withSupplier } from '../../../../framework/lookups';
+import { amountSchema, idSchema, instantSchema, nameSchema, reasonSchema } from '../../../../framework/schemas';
+import { moneyRefusal } from '../../../../parts/amounts';
+import { amountRefusal } from '../../rules/bounds';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { refusal } from '../../refusals';
+import { everyMemberIsRecorded, isOrdered, positiveAmountRefusal, type PurchaseRule } from '../../rules/purchase';
+import { newInvoiceLineSchema, type InvoiceLine } from '../../events/schemas';
+import { purchaseCommand } from '../purchase-command';
+import { usedNumberRefusal } from '../../../../parts/supplier-invoice';
+import type { Purchase } from '../../state/purchase';
+import { isAboveContract } from '../../rules/contract';
+import { dueByOffer } from '../../rules/due-date';
+import { convertedInvoice, invoicedIn } from '../../rules/foreign-invoice';
+import { mostLines } from '../../rules/share-costs';
+import { withTotal, grossOfAll, netOfAll, outputTax, roundingOf } from '../../rules/tax';
+import { accountStream, associationBook } from '../../../../framework/streams';
+import { decisionRefusal } from '../../../../parts/another-person';
+import { spendingRefusal } from '../../../../book-owner/spending';
+
+const invoice = {
+  supplierId: described(
+    idSchema,
+    'The supplier; "association" for the association’s own fee, which goes into its reserve.',
+  ),
+  number: described(nameSchema, 'The number that the supplier printed on it. A supplier uses each only once.'),
+  credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
+  lines: described(
+    Type.Array(newInvoiceLineSchema, { minItems: 1, maxItems: 50 }),
+    'Its lines. If the awarded offer is in another currency, they can all be in that one, and count at the offer’s rate.',
+  ),
+  total: optional(
+    amountSchema,
+    'The invoice’s total with tax, if it rounds tax in another way than line by line. It can differ from the sum by the currency’s smallest unit for each taxed line.',
+  ),
+  invoicedAt: optional(instantSchema, 'The invoice’s date, on which it counts in the books. Absent for now.'),
+  dueAt: optional(
+    instantSchema,
+    'When it is due. By default, as the supplier’s offer says or, if it says nothing, after the association’s usual payment period.',
+  ),
+  evidence: described(evidenceSchema, 'A photo or PDF of the supplier’s invoice.'),
+};
+interface InvoiceInput {
+  readonly supplierId: string;
+  readonly number: string;
+  readonly credits?: string;
+  readonly lines: readonly Pick<InvoiceLine, 'kind' | 'amount' | 'taxRate'>[];
+  readonly total?: Money;
+  readonly invoicedAt?: Instant;
+}
+
+export const newInvoiceId = newIdOf('invoice');
+
+/** An inactive supplier is accepted too, since earlier purchases still have to be paid. */
+const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase, { data }, { supplier }) =>
+  data.supplierId !== associationBook && supplier.state.status === 'ABSENT'
+    ? noSuch('supplier', 'supplierId')
+    : undefined;
+
+const isNotRecorded: PurchaseRule<InvoiceInput, AccountLookups> = ({ invoices }, { data }, known) =>
+  usedNumberRefusal(data.number, invoices.filter(({ supplierId }) => supplierId === data.supplierId).values(), known);
+
+const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { data }) =>
+  data.supplierId === purchase.confirmation!.supplierId || data.lines.every(({ kind }) => kind !== 'GOODS')
+    ? undefined
+    : refusal('NOT_AWARDED_GOODS');
+
+/** Together with other credit notes, it must not exceed the invoice. */
+const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
+  const [{ invoices }, data] = [purchase, convertedInvoice(purchase, command.data)];
+  if (data.credits === undefined) return undefined;
+  const original = invoices.get(data.credits);
+  if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
+    return noSuch('invoice', 'credits');
+  const left = creditsOf(invoices, data.credits).reduce((sum, { total }) => sum + total.minor, original.total.minor);
+  const total = data.total ?? grossOfAll(data.lines, original.total.currency);
+  return total.minor <= left ? undefined : refusal('ABOVE_INVOICE');
+};
+
+const creditsOf = (invoices: Purchase['invoices'], id: string) =>
+  [...invoices.values()].filter(({ credits, voided }) => credits === id && !voided);
+
+const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoicedAt }, now }) =>
+  invoicedAt && invoicedAt > now ? refusal('OCCURRED_IN_THE_FUTURE', { field: 'invoicedAt' }) : undefined;
+
+const hasAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
+  const stated = { ...purchase, currency: invoicedIn(purchase, data) };
+  return firstRefusalIn(data.lines, ({ amount }, at) => positiveAmountRefusal(stated, amount, `lines.${at}.amount`));
+};
+
+/** Only rounding may make the invoice’s own total another one than that of its lines. */
+const totalMatchesLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
+  const { total, lines } = data;
+  if (!total) return undefined;
+  const sum = grossOfAll(lines, invoicedIn(purchase, data));
+  const isRounded = Math.abs(total.minor - sum.minor) <= roundingOf(lines);
+  return moneyRefusal(sum, total, 'total') ?? (isRounded ? undefined : refusal('WRONG_TOTAL', { sum }));
+};
+
+/** Each line is shared among all members, so a purchase with many members allows fewer lines. */
+const hasNotTooManyLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
+  const most = mostLines(purchase);
+  return data.lines.length <= most ? undefined : refusal('TOO_MANY_LINES', { most });
+};
+
+/** The total of all valid invoices of the purchase must stay a valid amount. */
+const isWithinBounds: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
+  const others = [...purchase.invoices.values()].filter(({ voided }) => !voided);
+  const { lines } = convertedInvoice(purchase, data);
+  const amounts = [...lines.map(({ amount }) => amount), ...others.map(({ total }) => total)];
+  return amountRefusal(Decimal.sum(0, ...amounts.map(({ minor }) => minor)), 'lines');
+};
+
+const mayRecordInvoices: readonly PolicyOn<AssociationLookups & SupplierLookups & AccountLookups>[] = [
+  requiresRole('TREASURER'),
+  isNotClusterAgent,
+];
+
+/**
+ * An invoice needs a second person if the supplier asks for more than was agreed, if it comes from another supplier, or
+ * if the purchase was cancelled. A credit note never does. The agreed amount has no tax, so `net` has none either.
+ */
+const awaitsApproval = (purchase: Purchase, supplierId: string, net: Money, tolerance: string): boolean =>
+  net.minor > 0 &&
+  (purchase.status === 'CANCELLED' ||
+    supplierId !== purchase.confirmation!.supplierId ||
+    isAboveContract(purchase, tolerance, new Decimal(net.minor)));
+
+export const RecordInvoice = purchaseCommand({
+  type: 'RecordInvoice',
+  description:
+    'A treasurer records a supplier’s invoice or credit note. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it.',
+  fields: invoice,
+  lookups: ({ association, data }) => ({
+    ...withSupplier({ association, data }),
+    account: accountStream(association, data.supplierId, bookOfCommand(data)),
+  }),
+  allowed: mayRecordInvoices,
+  rules: [
+    isOrdered,
+    supplierIsKnown,
+    isNotRecorded,
+    goodsAreFromAwardedSupplier,
+    isNotInFuture,
+    hasAmounts,
+    totalMatchesLines,
+    hasNotTooManyLines,
+    isWithinBounds,
+    fitsCreditedInvoice,
+  ],
+  allowedWhenClosed: true,
+  decide: ({ id, now, data: stated }, purchase, { association }) => {
+    const data = convertedInvoice(purchase, stated);
+    const { rules } = requireExisting(association.state);
+    const { paymentDueDays, invoiceTolerance } = rules;
+    const sign = data.credits === undefined ? 1 : -1;
+    const { currency } = purchase;
+    const signed = ({ minor }: Money): Money => money(sign * minor, currency);
+    const unrounded = data.lines.map((line, index) => {
+      return { lineId: `line_${index + 1}`, ...line, amount: signed(line.amount) };
+    });
+    const lines = data.total ? withTotal(unrounded, signed(data.total)) : unrounded;
+    const [total, net] = [grossOfAll(lines, currency), netOfAll(lines, currency)];
+    const tax = subtractMoney(total, net);
+    // An association that adds tax to its members' charges gets the tax on its invoices back.
+    const getsTaxBack = outputTax(purchase, rules) !== undefined;
+    const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };
+    const dueAt = data.dueAt ?? dueByOffer(purchase, data.supplierId, now) ?? later(now, days(paymentDueDays));
+    const waits = awaitsApproval(purchase, data.supplierId, net, invoiceTolerance) && {
+      awaitsApproval: true as const,
+    };
+    const foreign = data.foreignAmount && {
+      foreignAmount: money(sign * data.foreignAmount.minor, data.foreignAmount.currency),
+    };
+    const recorded = { ...data, ...foreign, ...waits, invoiceId: newInvoiceId(id), lines, total, ...recovered, dueAt };
+    return accept({ type: 'InvoiceRecorded', data: recorded });
+  },
+});
+
+const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
+type OnInvoice = Static<TObject<typeof anInvoice>>;
+
+const isForAnotherToApprove: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
+  const recorded = invoices.get(data.invoiceId);
+  const decided = recorded?.voided
+    ? refusal('INVOICE_VOIDED')
+    : recorded?.approval === 'GIVEN'
+      ? refusal('ALREADY_APPROVED')
+      : undefined;
+  return decisionRefusal(actor, recorded && { by: recorded.recordedBy, decided }, noSuch('invoice', 'invoiceId'));
+};
+
+/**
+ * In the book of a consortium, its members decide how much the purchase may cost. This counts the order, or the awarded
+ * supplier's invoices if they are higher, and all invoices of other suppliers.
+ */
+const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { data }, known) => {
+  const { purchaseId, currency, confirmation, invoices } = purchase;
+  const approved = invoices.filter((one, id) => !one.voided && (one.approval !== 'AWAITED' || id === data.invoiceId));
+  // `partition` returns the invoices that do not meet the condition first.
+  const [fromOthers, fromAwarded] = approved.partition(({ supplierId }) => supplierId === confirmation!.supplierId);
+  const netTotal = (of: typeof approved) =>
+    netOfAll(
+      [...of.values()].flatMap(({ lines }) => lines),
+      currency,
+    ).minor;
+  const total = money(Math.max(netTotal(fromAwarded), confirmation!.landedCost.minor) + netTotal(fromOthers), currency);
+  return spendingRefusal(known, { on: purchaseId, total });
+};
+
+export const ApproveInvoice = purchaseCommand({
+  type: 'ApproveInvoice',
+  description:
+    'Another person approves an invoice that does not match the agreement. It is then owed and shared among the members.',
+  fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.') },
+  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  rules: [isForAnotherToApprove, isApprovedByOwner],
+  allowedWhenClosed: true,
+  decide: ({ data }, { invoices }) => {
+    const { supplierId, number, total, foreignAmount, recovered, invoicedAt, dueAt } = getOrThrow(
+      invoices,
+      data.invoiceId,
+    );
+    const owed = {
+      supplierId,
+      number,
+      total,
+      ...(foreignAmount && { foreignAmount }),
+      ...(recovered && { recovered }),
+      ...(invoicedAt && { invoicedAt }),
+      dueAt,
+    };
+    return accept({ type: 'InvoiceApproved', data: { ...data, ...owed } });
+  },
+});
+
+const canBeVoided: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
+  const recorded = invoices.get(data.invoiceId);
+  if (!recorded) return noSuch('invoice', 'invoiceId');
+  if (recorded.voided) return refusal('INVOICE_VOIDED');
+  return creditsOf(invoices, data.invoiceId).length > 0 ? refusal('CREDITED') : undefined;
+};
+
+/** Set in the event if nobody had approved the invoice, so that it was never owed to the supplier. */
+const neverOwed = { awaitsApproval: true as const };
+
+export const VoidInvoice = purchaseCommand({
+  type: 'VoidInvoice',
+  description:
+    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one.',
+  fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
+  allowed: [requiresRole('TREASURER'), isNotClusterAgent],
+  rules: [canBeVoided, everyMemberIsRecorded],
+  allowedWhenClosed: true,
+  decide: ({ data }, { invoices }) => {
+    const { supplierId, total, recovered, invoicedAt, approval } = getOrThrow(invoices, data.invoiceId);
+    const owed = { supplierId, total, ...(recovered && { recovered }), ...(approval === 'AWAITED' && neverOwed) };
+    return accept({ type: 'InvoiceVoided', data: { ...data, ...owed, ...(invoicedAt && { invoicedAt }) } });
+  },
+});

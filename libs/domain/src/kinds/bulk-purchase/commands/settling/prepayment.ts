@@ -1,0 +1,39 @@
+// Members that have not paid before the order can be left out of it.
+import { accept } from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole } from '../../../../authority';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import type { BulkPurchaseEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { prepaymentReturnEvents, unpaidMembers } from '../../rules/prepayment';
+import type { PurchaseRule } from '../../rules/purchase';
+import { maxMembersPerAppend } from '../../../../parts/appends';
+import { isUndecided } from '../confirmation';
+import { purchaseCommand } from '../purchase-command';
+
+const hadTimeToPay: PurchaseRule<unknown> = ({ terms: { prepayment } }, { now }) =>
+  prepayment && now < prepayment.dueAt
+    ? refusal('STILL_TIME_TO_PREPAY', { day: prepayment.dueAt.slice(0, 10) })
+    : undefined;
+
+const somebodyHasNotPaid: PurchaseRule<unknown> = (purchase) =>
+  unpaidMembers(purchase).length > 0 ? undefined : refusal('EVERYBODY_PREPAID');
+
+/** This does not happen at a deadline, since a payment of the last day may reach the bank's list days later. */
+export const LeaveOutUnpaid = purchaseCommand({
+  type: 'LeaveOutUnpaid',
+  description:
+    'A coordinator leaves out the members that have not paid what was asked before the order. If this raises the price above another member’s maximum, that member can agree to the new price or withdraw.',
+  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  rules: [isUndecided, hadTimeToPay, somebodyHasNotPaid],
+  decide: ({ id }, purchase) => {
+    const { purchaseId, commitments } = purchase;
+    // Each member has two events, and an append has a limited size. For further members, the coordinator repeats this.
+    const leftOut = unpaidMembers(purchase).slice(0, Math.floor(maxMembersPerAppend() / 2));
+    const released = leftOut.map((enterpriseId): BulkPurchaseEvent => {
+      const { maximumLandedUnitPrice } = getOrThrow(commitments, enterpriseId);
+      const data = { purchaseId, enterpriseId, maximumLandedUnitPrice, reason: 'NOT_PREPAID' as const };
+      return { type: 'CommitmentReleased', data };
+    });
+    return accept(...released, ...prepaymentReturnEvents(purchase, id, leftOut));
+  },
+});

@@ -1,0 +1,43 @@
+// Custodians approve or decline bookings, if the access rules require it.
+import { accept, described } from '@jointly/kernel';
+import { withEnterprise } from '../../../../framework/lookups';
+import { reasonSchema } from '../../../../framework/schemas';
+import { mayBook } from '../../rules/booking-terms';
+import { withPromotions } from '../../rules/freeing';
+import { refusal } from '../../refusals';
+import { decidesForOthers, onBooking } from '../../rules/asset';
+import { bookingIdFields } from '../../events/schemas';
+import { assetCommand } from '../asset-command';
+
+/**
+ * A request waits for an approval and, if the rules require one, so does a booking that was promoted from the waiting
+ * list.
+ */
+const waitsForApproval = onBooking(({ status }, { rules }) =>
+  status === 'REQUESTED' || (status === 'HELD' && rules.approval === 'REQUIRED')
+    ? undefined
+    : refusal('NOT_AWAITING_APPROVAL'),
+);
+
+/**
+ * The enterprise must still be allowed to book. A request that it made as a member is not approved after its membership
+ * ended.
+ */
+export const ApproveBooking = assetCommand({
+  type: 'ApproveBooking',
+  description: 'A custodian or coordinator who does not act for the enterprise approves its booking.',
+  fields: bookingIdFields,
+  lookups: withEnterprise,
+  rules: [...decidesForOthers, waitsForApproval, mayBook],
+  decide: ({ data }) => accept({ type: 'BookingConfirmed', data: { ...data, by: 'APPROVAL' } }),
+});
+
+export const DeclineBooking = assetCommand({
+  type: 'DeclineBooking',
+  description:
+    'A custodian or coordinator who does not act for the enterprise declines its booking. The slot is free again.',
+  fields: { ...bookingIdFields, reason: described(reasonSchema, 'Why it is declined.') },
+  lookups: withEnterprise,
+  rules: [...decidesForOthers, waitsForApproval],
+  decide: ({ data, now }, asset) => accept(...withPromotions(asset, [{ type: 'BookingDeclined', data }], now)),
+});

@@ -1,0 +1,144 @@
+// Enterprises book an asset, hold a time, or wait for one that is taken.
+import { Type } from '@sinclair/typebox';
+import { accept, newId, optional, type Command, type CommandId, type EnterpriseId } from '@jointly/kernel';
+import type { MemberLookups } from '../../../../authority';
+import { idSchema, nameSchema } from '../../../../framework/schemas';
+import {
+  bookingTerms,
+  decideBy,
+  holdUntil,
+  mayBook,
+  quotaRefusal,
+  replacesDisplaced,
+  type BookingRequest,
+} from '../../rules/booking-terms';
+import type { SharedAssetEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { isCommissioned, isOwnBooking, type AssetRule } from '../../rules/asset';
+import { slotSchema, bookingIdField, type Slot } from '../../events/schemas';
+import { isOutOfService, isTaken, slotRefusal } from '../../rules/slots';
+import { waitingRefusal } from '../../rules/waitlist';
+import type { Asset } from '../../state/asset';
+import { memberAssetCommand } from '../asset-command';
+
+/**
+ * The id of the booking, or of the place on the waiting list, that this command creates; `part` is its number in a
+ * series.
+ */
+export const newBookingId = (command: CommandId, part = ''): string => newId('booking', command, part);
+
+/** The fields of every request for a time. */
+export const requestFields = {
+  ...slotSchema.properties,
+  purpose: optional(nameSchema, 'The purpose. Only the enterprise and the people who keep the asset see it.'),
+};
+
+export const slotOf = ({ start, end }: Slot): Slot => ({ start, end });
+
+/** If others decide on bookings, an enterprise can't hold a time or confirm a booking by itself. */
+const needsNoApproval: AssetRule<unknown> = ({ rules }) =>
+  rules.approval === 'REQUIRED' ? refusal('APPROVAL_REQUIRED') : undefined;
+
+interface NewBooking {
+  readonly bookingId: string;
+  readonly slot: Slot;
+  readonly seriesId?: string;
+}
+
+/**
+ * The first events of a booking: it is confirmed at once, or held until somebody decides, if the rules require an
+ * approval.
+ */
+export function newBooking(
+  command: Command<BookingRequest & { readonly insteadOf?: string }>,
+  asset: Asset,
+  { bookingId, slot, seriesId }: NewBooking,
+  known: MemberLookups,
+): SharedAssetEvent[] {
+  const { enterpriseId, insteadOf } = command.data;
+  const terms = {
+    ...bookingTerms(asset, command.data, slot, bookingId, known),
+    ...(seriesId !== undefined && { seriesId }),
+    ...(insteadOf !== undefined && { insteadOf }),
+  };
+  if (asset.rules.approval === 'REQUIRED')
+    return [{ type: 'BookingRequested', data: { ...terms, decideBy: decideBy(asset, slot, command) } }];
+  const { assetId } = asset;
+  return [
+    { type: 'BookingRequested', data: terms },
+    { type: 'BookingConfirmed', data: { assetId, bookingId, enterpriseId, by: 'RULE' } },
+  ];
+}
+
+type Request = Command<
+  Slot & {
+    readonly enterpriseId: EnterpriseId;
+    readonly insteadOf?: string;
+    readonly hold?: boolean;
+    readonly orWait?: boolean;
+  }
+>;
+
+/** The time must be allowed by the rules, free, and within the enterprise's quota. */
+const isAvailable: AssetRule<Request['data']> = (asset, command, known) => {
+  const { data, now } = command;
+  return (
+    (data.hold ? needsNoApproval(asset, command, known) : undefined) ??
+    replacesDisplaced(asset, command, known) ??
+    slotRefusal(asset, data, now) ??
+    quotaRefusal(asset, data.enterpriseId, data)
+  );
+};
+
+const joinsTheWaitlist = (asset: Asset, { data, now }: Pick<Request, 'data' | 'now'>): boolean =>
+  data.orWait === true && (isTaken(asset, data) || isOutOfService(asset, now));
+
+/** Time that becomes free is held for the enterprise that has waited longest. */
+export const RequestBooking = memberAssetCommand({
+  type: 'RequestBooking',
+  description:
+    'An enterprise books the asset, holds a slot, or waits for a slot that is taken. If approval is needed, the booking keeps its slot while it waits.',
+  fields: {
+    ...requestFields,
+    insteadOf: optional(idSchema, 'The displaced booking that this one replaces.'),
+    hold: optional(Type.Boolean(), 'Whether the slot is only held until the enterprise confirms or the hold expires.'),
+    orWait: optional(
+      Type.Boolean(),
+      'Whether the enterprise waits for the slot if it is taken. First come, first served.',
+    ),
+  },
+  mandate: 'BOOK',
+  // If it is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  rules: [
+    isCommissioned,
+    mayBook,
+    (asset, command, known) =>
+      joinsTheWaitlist(asset, command) ? waitingRefusal(asset, command) : isAvailable(asset, command, known),
+  ],
+  decide: (command, asset, known) => {
+    const { data, id, now } = command;
+    const { assetId, enterpriseId } = data;
+    const [bookingId, slot] = [newBookingId(id), slotOf(data)];
+    if (joinsTheWaitlist(asset, command))
+      return accept({ type: 'WaitlistJoined', data: bookingTerms(asset, data, slot, bookingId, known) });
+    const [requested, ...confirmed] = newBooking(command, asset, { bookingId, slot }, known);
+    if (!data.hold) return accept(requested!, ...confirmed);
+    const held = { assetId, bookingId, enterpriseId, expiresAt: holdUntil(asset, data, now) };
+    return accept<SharedAssetEvent>(requested!, { type: 'BookingHeld', data: held });
+  },
+});
+
+const isHeld: AssetRule<{ readonly bookingId: string }> = ({ bookings }, { data }) =>
+  bookings.get(data.bookingId)?.status === 'HELD' ? undefined : refusal('NOT_HELD');
+
+/** Also confirms a time that was offered from the waiting list, if the enterprise may still book. */
+export const ConfirmBooking = memberAssetCommand({
+  type: 'ConfirmBooking',
+  description: 'An enterprise confirms a booking that is held for it. From then on the booking is binding.',
+  fields: bookingIdField,
+  mandate: 'BOOK',
+  binds: true,
+  rules: [isOwnBooking, isHeld, needsNoApproval, mayBook],
+  decide: ({ data }) => accept({ type: 'BookingConfirmed', data: { ...data, by: 'ENTERPRISE' } }),
+});

@@ -1,0 +1,138 @@
+import type { Instant, JsonObject, Money } from '@jointly/kernel';
+import { AssetStory, custodian, delegateOf, january, memberId, type AssetSetting } from '../../../../testing';
+import { ApproveBooking, ChangeBooking, DeclineBooking, ReleaseBooking, RequestBooking } from '..';
+
+const first = memberId(1);
+const wednesday = (time: string): Instant => january(7, time);
+
+/** The first member has the filter on Wednesday from eight to twelve. Until Tuesday at eight, a release is free. */
+function booked(setting: AssetSetting = {}) {
+  const story = new AssetStory(setting);
+  const id = story.book(1, wednesday('08:00'), wednesday('12:00'));
+  const change = (start: Instant, end: Instant, more: JsonObject = {}) =>
+    story.tries(ChangeBooking, { bookingId: id, enterpriseId: first, start, end, ...more }, delegateOf(first));
+  return { story, id, change };
+}
+
+describe('A booking that is changed to a part of its time', () => {
+  it('stays the member’s, and the rest goes to whoever waits for it', () => {
+    const { story, id, change } = booked();
+    const early = story.waits(2, wednesday('08:00'), wednesday('09:00'));
+    const whole = story.waits(3, wednesday('08:00'), wednesday('12:00'));
+    const answer = change(wednesday('09:00'), wednesday('12:00'));
+    expect(answer.events.map(({ type }) => type)).toEqual([
+      'BookingReleased',
+      'BookingRequested',
+      'BookingConfirmed',
+      'BookingPromoted',
+    ]);
+    const kept = answer.events[1]!.data as { bookingId: string };
+    expect(story.booking(kept.bookingId)).toMatchObject({
+      status: 'CONFIRMED',
+      start: wednesday('09:00'),
+      enterpriseId: first,
+    });
+    expect([id, early, whole].map((one) => story.booking(one)?.status)).toEqual(['RELEASED', 'HELD', 'WAITLISTED']);
+  });
+
+  it('waits for an approval if the whole time from the waitlist did', () => {
+    const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
+    const [from, until] = [wednesday('08:00'), wednesday('12:00')];
+    const declined = story.book(1, from, until);
+    const bookingId = story.book(2, from, until, { orWait: true });
+    story.does(DeclineBooking, { ...story.naming(declined), reason: 'Not then.' }, custodian);
+    const { expiresAt } = story.booking(bookingId)!;
+    const shorter = { bookingId, enterpriseId: memberId(2), start: from, end: wednesday('10:00') };
+    const { events } = story.does(ChangeBooking, shorter, delegateOf(memberId(2)));
+    expect(events[1]).toMatchObject({ type: 'BookingRequested', data: { decideBy: expiresAt } });
+  });
+
+  it('costs nothing until the cut-off, and afterwards the part of the fee for the time that is given back', () => {
+    const fees = (at: Instant) => {
+      const { story, change } = booked();
+      story.at(at);
+      const { events } = change(wednesday('08:00'), wednesday('11:00'));
+      return events.flatMap(({ type, data }) => (type === 'BookingFeeCharged' ? [data] : []));
+    };
+    expect(fees(january(6, '07:59'))).toEqual([]);
+    expect(fees(january(6, '08:00'))).toMatchObject([{ cause: 'LATE_RELEASE', amount: { minor: 12_50 } }]);
+  });
+
+  it('never costs more than a late release of the whole time, and counts as missed only for the rest', () => {
+    const { story, change } = booked();
+    story.at(january(6, '08:00'));
+    const { events } = change(wednesday('08:00'), wednesday('11:00'));
+    const kept = (events.find(({ type }) => type === 'BookingRequested')!.data as { bookingId: string }).bookingId;
+    const again = { bookingId: kept, enterpriseId: first, start: wednesday('08:00'), end: wednesday('10:00') };
+    const shorter = story.does(ChangeBooking, again, delegateOf(first));
+    const last = (shorter.events.find(({ type }) => type === 'BookingRequested')!.data as { bookingId: string })
+      .bookingId;
+    story.does(ReleaseBooking, { bookingId: last, enterpriseId: first }, delegateOf(first));
+    const fees = story.events.flatMap(({ type, data }) =>
+      type === 'BookingFeeCharged' ? [(data as { amount: Money }).amount.minor] : [],
+    );
+    expect(fees).toEqual([12_50, 12_50, 25_00]);
+    const missed = story.facts('obligationDischarged').filter(({ outcome }) => outcome === '0');
+    expect(missed.map(({ share }) => share)).toEqual(['0.125', '0.166667', '0.5']);
+  });
+
+  it('gives back the quota of the rest', () => {
+    const { story, change } = booked({ rules: { quota: { period: 'DAY', minutes: 240 } } });
+    const more = { enterpriseId: first, start: wednesday('14:00'), end: wednesday('15:00') };
+    const again = () => story.tries(RequestBooking, more, delegateOf(first)).refusal?.code;
+    expect(again()).toBe('QUOTA_EXCEEDED');
+    expect(change(wednesday('08:00'), wednesday('11:00')).refusal).toBeUndefined();
+    expect(again()).toBeUndefined();
+  });
+
+  it('is not approved again, and waits as long as before if nobody decided yet', () => {
+    const statuses = [false, true].map((isApproved) => {
+      const { story, id, change } = booked({ rules: { approval: 'REQUIRED' } });
+      const { expiresAt } = story.booking(id)!;
+      if (isApproved) story.does(ApproveBooking, story.naming(id), custodian);
+      change(wednesday('08:00'), wednesday('11:00'));
+      const kept = story.asset.bookings.find(({ end }) => end === wednesday('11:00'))!;
+      return [kept.status, kept.expiresAt === expiresAt];
+    });
+    expect(statuses).toEqual([
+      ['REQUESTED', true],
+      ['CONFIRMED', false],
+    ]);
+  });
+
+  it.each([
+    ['longer', '07:00', '12:00', 'NOT_A_SHORTER_PART'],
+    ['at another time', '12:00', '13:00', 'NOT_A_SHORTER_PART'],
+    ['the same', '08:00', '12:00', 'NOT_A_SHORTER_PART'],
+    ['shorter than the rules allow', '08:00', '08:30', 'TOO_SHORT'],
+    ['without an end after its start', '09:00', '09:00', 'ENDS_BEFORE_IT_STARTS'],
+  ])('can’t be %s', (_, from, until, code) => {
+    expect(booked().change(wednesday(from), wednesday(until)).refusal?.code).toBe(code);
+  });
+
+  it('can begin later although it was booked as far ahead as possible', () => {
+    const story = new AssetStory({ rules: { horizonDays: 2 } });
+    const bookingId = story.book(1, wednesday('08:00'), wednesday('12:00'));
+    const part = { start: wednesday('10:00'), end: wednesday('12:00') };
+    const asked = { bookingId, enterpriseId: first, ...part };
+    expect(story.tries(RequestBooking, { enterpriseId: first, ...part }, delegateOf(first)).refusal?.code).toBe(
+      'TOO_FAR_AHEAD',
+    );
+    expect(story.tries(ChangeBooking, asked, delegateOf(first)).refusal).toBeUndefined();
+  });
+
+  it('must be the member’s own, and neither in use nor on the waitlist', () => {
+    const { story, id, change } = booked();
+    const part = { start: wednesday('09:00'), end: wednesday('12:00') };
+    const other = { enterpriseId: memberId(2), ...part };
+    expect(story.tries(ChangeBooking, { bookingId: id, ...other }, delegateOf(memberId(2))).refusal?.code).toBe(
+      'NOT_FOUND',
+    );
+    const waiting = story.waits(2, wednesday('08:00'), wednesday('12:00'));
+    expect(story.tries(ChangeBooking, { bookingId: waiting, ...other }, delegateOf(memberId(2))).refusal?.code).toBe(
+      'ALREADY_WAITING',
+    );
+    story.handsOver(id, wednesday('08:00'));
+    expect(change(wednesday('09:00'), wednesday('12:00')).refusal?.code).toBe('NOT_RELEASABLE');
+  });
+});

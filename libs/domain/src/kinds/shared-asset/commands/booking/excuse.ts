@@ -1,0 +1,35 @@
+// Excuses a booking that was missed or released late.
+import { accept, described } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { withEnterprise } from '../../../../framework/lookups';
+import { reasonSchema } from '../../../../framework/schemas';
+import type { SharedAssetEvent } from '../../events';
+import { feeWaivedEvents } from '../../rules/excuses';
+import { refusal } from '../../refusals';
+import { decidesForOthers, onBooking } from '../../rules/asset';
+import { bookingIdFields } from '../../events/schemas';
+import { assetCommand } from '../asset-command';
+
+/** `blamedBy` is the event of the no-show or the late release. */
+const isToBeExcused = onBooking(({ blamedBy, excused }) => {
+  if (!blamedBy) return refusal('NOTHING_TO_EXCUSE');
+  return excused ? refusal('ALREADY_EXCUSED') : undefined;
+});
+
+/** The booking still counts towards the quota, since its time was reserved. */
+export const ExcuseBooking = assetCommand({
+  type: 'ExcuseBooking',
+  description:
+    'A custodian or coordinator who does not act for the enterprise excuses its no-show or late release. This has no effect on its reliability, and the fee is returned.',
+  fields: {
+    ...bookingIdFields,
+    reason: described(reasonSchema, 'Why it was not the enterprise’s fault, such as illness or a flood.'),
+  },
+  lookups: withEnterprise,
+  rules: [...decidesForOthers, isToBeExcused],
+  allowedWhenClosed: true,
+  decide: ({ data }, asset) => {
+    const waived = feeWaivedEvents(asset, getOrThrow(asset.bookings, data.bookingId), 'EXCUSED');
+    return accept<SharedAssetEvent>({ type: 'BookingExcused', data }, ...waived);
+  },
+});

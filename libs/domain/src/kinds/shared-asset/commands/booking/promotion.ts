@@ -1,0 +1,37 @@
+import { accept, type Cause } from '@jointly/kernel';
+import type { MemberLookups } from '../../../../authority';
+import { withEnterprise } from '../../../../framework/lookups';
+import { enterpriseIdSchema } from '../../../../framework/schemas';
+import { systemOnly } from '../../../../framework/system-only';
+import { bookingIdField } from '../../events/schemas';
+import { mayBook } from '../../rules/booking-terms';
+import { withPromotions } from '../../rules/freeing';
+import type { Asset } from '../../state/asset';
+import { assetCommand } from '../asset-command';
+
+/** Whether the access rules were changed, or the enterprise left, after the promotion. */
+const isChangedSince = (promotion: Cause, { rulesRevision = 0 }: Asset, { enterprise }: MemberLookups): boolean => {
+  const leftAt = enterprise.state.status === 'ABSENT' ? undefined : enterprise.state.leftAt;
+  return rulesRevision > promotion.revision || (leftAt !== undefined && leftAt > promotion.recordedAt);
+};
+
+/**
+ * The system checks whether the enterprise that is next on the waiting list may still book. If not, the time is offered
+ * to the one after it. Later changes do not count, so the command decides the same if it is sent again.
+ */
+export const ReviewPromotion = assetCommand({
+  type: 'ReviewPromotion',
+  description:
+    'The system offers a free time to the next enterprise on the waitlist if the first may not book any more.',
+  fields: { ...bookingIdField, enterpriseId: enterpriseIdSchema },
+  lookups: withEnterprise,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: (command, asset, known: MemberLookups) => {
+    const { data, now, cause } = command;
+    const isHeld = asset.bookings.get(data.bookingId)?.status === 'HELD';
+    const bookingRefusal = mayBook(asset, command, known);
+    if (!isHeld || !bookingRefusal || (cause && isChangedSince(cause, asset, known))) return accept();
+    return accept(...withPromotions(asset, [{ type: 'BookingLapsed', data: { ...data, cause: 'MAY_NOT_BOOK' } }], now));
+  },
+});

@@ -1,0 +1,131 @@
+// An enterprise books the same time every day, week or month.
+import type { Static, TObject } from '@sinclair/typebox';
+import { accept, newIdOf, type Command } from '@jointly/kernel';
+import type { MemberLookups } from '../../../../authority';
+import { mayBook, quotaRefusal, type BookingRequest } from '../../rules/booking-terms';
+import type { SharedAssetEvent } from '../../events';
+import { stateAfter } from '../../rules/freeing';
+import { slotText } from '../../rules/local-time';
+import { occurrences } from '../../rules/recurrence';
+import { refusal } from '../../refusals';
+import { isCommissioned, type AssetRule } from '../../rules/asset';
+import { occurrenceLimit, recurrenceFields, type Recurrence, type Slot } from '../../events/schemas';
+import { basicSlotRefusal, horizonOf } from '../../rules/slots';
+import type { Asset } from '../../state/asset';
+import { onConflictSchema } from '../../events/enums';
+import { memberAssetCommand } from '../asset-command';
+import { newBooking, newBookingId, slotOf, requestFields } from './booking';
+
+/** The id of the series that this command asks for. */
+export const newSeriesId = newIdOf('series');
+
+/** `start` and `end` are those of the first booking. The others have the same length. */
+const seriesFields = {
+  ...requestFields,
+  ...recurrenceFields,
+  onConflict: onConflictSchema,
+};
+type SeriesCommand = Command<BookingRequest & Static<TObject<typeof seriesFields>>>;
+
+/** The series must begin and end within the time that can be booked ahead. */
+const endsInTime: AssetRule<Slot & Recurrence> = (asset, command) => {
+  const { horizonDays } = asset.rules;
+  const horizon = horizonOf(asset, command.now);
+  const { start, lastAt = horizon } = command.data;
+  if (start > horizon) return refusal('TOO_FAR_AHEAD', { days: horizonDays });
+  if (lastAt > horizon) return refusal('TOO_FAR_AHEAD', { days: horizonDays, field: 'lastAt' });
+  return lastAt < start ? refusal('ENDS_BEFORE_IT_STARTS', { start, field: 'lastAt' }) : undefined;
+};
+
+/** Requests all bookings of a series at once. Afterwards each is an ordinary booking. */
+export const RequestRecurringBooking = memberAssetCommand({
+  type: 'RequestRecurringBooking',
+  description: 'An enterprise books a slot every day, week or month. Each occurrence that is not available is named.',
+  fields: seriesFields,
+  mandate: 'BOOK',
+  // If it is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  rules: [isCommissioned, mayBook, endsInTime],
+  decide: (command, asset, known) => {
+    const { lastAt = horizonOf(asset, command.now), onConflict } = command.data;
+    const slots = occurrences({ ...command.data, lastAt }, asset.timeZone, mostAtOnce(command.data));
+    // There are too many times, so this is a refusal and not a list.
+    if ('code' in slots) return { events: [], refusal: slots };
+    const planned = plan(command, asset, slots, known);
+    if (onConflict === 'REFUSE' && planned.skipped.length > 0)
+      return { events: [], refusal: conflictsRefusal(planned, slots.length, asset.timeZone) };
+    if (planned.booked.length === 0) return { events: [], refusal: nothingFree(planned, asset.timeZone) };
+    return accept(seriesRequested(command, asset, planned), ...planned.booked.flat());
+  },
+});
+
+/**
+ * The most bookings in one append. A store accepts 900 KiB at once. The events of one booking need about 2.6 KiB, and
+ * each sealed character at most four bytes.
+ */
+function mostAtOnce({ purpose = '' }: SeriesCommand['data']): number {
+  return Math.min(occurrenceLimit, Math.floor(880_000 / (2_600 + 4 * purpose.length)));
+}
+
+interface Skipped extends Slot {
+  readonly code: string;
+}
+
+interface Series {
+  /** The events of each booking. */
+  readonly booked: readonly (readonly SharedAssetEvent[])[];
+  readonly skipped: readonly Skipped[];
+}
+
+/**
+ * Bookings are checked one after another, since each uses a part of the quota.
+ * @param known the states of the association and of the enterprise
+ */
+function plan(command: SeriesCommand, asset: Asset, slots: readonly Slot[], known: MemberLookups): Series {
+  const { data, id, now } = command;
+  const booked: (readonly SharedAssetEvent[])[] = [];
+  const skipped: Skipped[] = [];
+  let assetAfter = asset;
+  for (const [index, slot] of slots.entries()) {
+    const why = basicSlotRefusal(assetAfter, slot, now) ?? quotaRefusal(assetAfter, data.enterpriseId, slot);
+    if (why) skipped.push({ ...slot, code: why.code });
+    else {
+      const terms = { bookingId: newBookingId(id, String(index)), slot, seriesId: newSeriesId(id) };
+      const events = newBooking(command, asset, terms, known);
+      booked.push(events);
+      assetAfter = stateAfter(assetAfter, events, now);
+    }
+  }
+  return { booked, skipped };
+}
+
+function seriesRequested(
+  { data, id }: SeriesCommand,
+  { assetId, timeZone }: Asset,
+  { booked, skipped }: Series,
+): SharedAssetEvent {
+  const { enterpriseId, every, interval, lastAt } = data;
+  const recurrence = { every, ...(interval && { interval }), ...(lastAt && { lastAt }) };
+  const series = { seriesId: newSeriesId(id), ...recurrence, timeZone, first: slotOf(data) };
+  return {
+    type: 'RecurringBookingRequested',
+    data: { assetId, enterpriseId, ...series, booked: booked.length, skipped: [...skipped] },
+  };
+}
+
+const mostListed = 10;
+
+/** Lists the times that were left out, each with its reason. */
+function listOf({ skipped }: Series, timeZone: string): string {
+  const firstTen = skipped
+    .slice(0, mostListed)
+    .map((slot) => `${slotText(slot, timeZone)} (${slot.code.toLowerCase().replaceAll('_', ' ')})`);
+  const more = skipped.length - firstTen.length;
+  return `${firstTen.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+}
+
+const conflictsRefusal = (series: Series, all: number, timeZone: string) =>
+  refusal('SERIES_CONFLICTS', { skipped: series.skipped.length, all, which: listOf(series, timeZone) });
+
+const nothingFree = (series: Series, timeZone: string) =>
+  refusal('NO_OCCURRENCE_FREE', { which: listOf(series, timeZone) });

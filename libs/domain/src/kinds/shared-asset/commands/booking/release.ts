@@ -1,0 +1,92 @@
+// An enterprise gives back a time that it booked.
+import { Type } from '@sinclair/typebox';
+import { accept, optional, type Instant } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import type { Consent } from '../../../../parts/evidence';
+import { reasonSchema } from '../../../../framework/schemas';
+import { feeFor } from '../../rules/billing';
+import { currentUse, isUpcoming, bookingIds, partReleased } from '../../state/bookings';
+import { actFor } from '../../state/downtimes';
+import type { SharedAssetEvent } from '../../events';
+import { withPromotions } from '../../rules/freeing';
+import { refusal } from '../../refusals';
+import { isOwnBooking, onBooking } from '../../rules/asset';
+import { bookingIdField, type Slot } from '../../events/schemas';
+import type { Asset, Booking } from '../../state/asset';
+import { memberAssetCommand } from '../asset-command';
+
+const isReleasable = onBooking((booking) =>
+  isUpcoming(booking) || booking.status === 'WAITLISTED' ? undefined : refusal('NOT_RELEASABLE'),
+);
+
+/**
+ * A release is free of charge and does not count against the enterprise until the cut-off, and also whenever the asset
+ * is not available. A booking that was never confirmed can't be released late. If several bookings are released,
+ * consent and reason are recorded once for all of them.
+ */
+export const ReleaseBooking = memberAssetCommand({
+  type: 'ReleaseBooking',
+  description:
+    'An enterprise releases a booking or its place on the waitlist. After the cut-off, this counts as a late release.',
+  fields: {
+    ...bookingIdField,
+    andFollowing: optional(Type.Boolean(), 'Whether the later bookings of its series are released too.'),
+    reason: optional(reasonSchema, 'Why the slot is no longer needed, as plain text. It may be left out.'),
+  },
+  mandate: 'BOOK',
+  rules: [isOwnBooking, isReleasable],
+  decide: ({ now, data: { andFollowing, ...data } }, asset) => {
+    const booking = getOrThrow(asset.bookings, data.bookingId);
+    if (booking.status === 'WAITLISTED') return accept({ type: 'WaitlistLeft', data: { ...data, cause: 'LEFT' } });
+    const { seriesId } = booking;
+    if (!andFollowing || seriesId === undefined)
+      return accept(...withPromotions(asset, released(asset, booking, data, now), now));
+    const { bookingId: _, ...terms } = data;
+    const following = followingOf(asset, booking);
+    const series: SharedAssetEvent = {
+      type: 'SeriesReleased',
+      data: { ...terms, seriesId, released: following.length },
+    };
+    const releases = following.flatMap((one) => released(asset, one, { seriesId }, now));
+    return accept(...withPromotions(asset, [series, ...releases], now));
+  },
+});
+
+/** The booking and the later ones of its series. */
+const followingOf = ({ bookings }: Asset, { seriesId, start }: Booking): Booking[] =>
+  bookings
+    .valueSeq()
+    .filter((one) => one.seriesId === seriesId && isUpcoming(one) && one.start >= start)
+    .sortBy((one) => one.start)
+    .toArray();
+
+/** The consent and the reason, or the series for which they were recorded. */
+type ReleaseTerms = { readonly reason?: string; readonly consent: Consent } | { readonly seriesId: string };
+
+/** The release of one booking, or of the time that is not `kept`, with the fee if it is late. */
+export function released(
+  asset: Asset,
+  booking: Booking,
+  terms: ReleaseTerms,
+  now: Instant,
+  kept?: Slot,
+): SharedAssetEvent[] {
+  const isLate = booking.cutOffPassed && !isUnavailable(asset, booking, now);
+  const data = { ...bookingIds(asset, booking), late: isLate, ...(kept && { kept }), ...terms };
+  const fee = isLate ? feeFor(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
+  return [{ type: 'BookingReleased', data }, ...fee];
+}
+
+/**
+ * Whether the asset is not available when the booking begins: it is out of service then or without a known end, or it
+ * was not returned in time.
+ */
+function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
+  const { downtime } = asset;
+  const inUse = currentUse(asset);
+  const isDown =
+    downtime !== undefined &&
+    !actFor(asset, booking, downtime.reporters) &&
+    (downtime.expectedEndAt <= now || downtime.expectedEndAt > booking.start);
+  return isDown || (inUse !== undefined && inUse.end <= now);
+}

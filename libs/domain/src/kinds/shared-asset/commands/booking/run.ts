@@ -1,0 +1,213 @@
+// Joint runs: several members use an asset together and share the cost.
+import { Type, type Static, type TObject } from '@sinclair/typebox';
+import {
+  accept,
+  newIdOf,
+  optional,
+  quantitySchema,
+  quantityToDecimal,
+  described,
+  type EnterpriseId,
+  recordAs,
+} from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../../../authority';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { requireExisting } from '../../../../framework/existing';
+import { amountSchema, enterpriseIdSchema, idSchema } from '../../../../framework/schemas';
+import { mayBook } from '../../rules/booking-terms';
+import { runTerms, type SharedAssetEvent } from '../../events';
+import { withPromotions } from '../../rules/freeing';
+import { isNotBefore } from '../../../../parts/in-order';
+import { refusal } from '../../refusals';
+import { isCommissioned, type AssetRule } from '../../rules/asset';
+import { costRefusal } from '../../rules/costs';
+import {
+  costSharedEvents,
+  costStated,
+  joiningIsOpen,
+  joiningRefusal,
+  mostParticipants,
+  onRun,
+  replacedCost,
+  runExists,
+  runIsUnderway,
+} from '../../rules/runs';
+import { runRefusal } from '../../rules/slots';
+import { memberAssetCommand, assetCommand } from '../asset-command';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
+import { areValidAmounts } from '../../../../parts/amounts';
+import { decisionRefusal } from '../../../../parts/another-person';
+import type { Run, RunBill } from '../../state/asset';
+
+const runIdField = { runId: described(idSchema, 'The joint run, by the id that it got when it was scheduled.') };
+
+/** The id of the run that this command schedules. */
+export const newRunId = newIdOf('run');
+
+const termsMakeSense: AssetRule<Static<TObject<typeof runTerms>>> = (_asset, { data, now }) => {
+  const { capacity, minimum, joiningEndsAt, start } = data;
+  if (quantityToDecimal(capacity).isZero()) return refusal('QUANTITY_NOT_POSITIVE', { field: 'capacity' });
+  if (minimum && minimum.unit !== capacity.unit)
+    return refusal('WRONG_UNIT', { unit: capacity.unit, field: 'minimum' });
+  if (minimum && quantityToDecimal(minimum).gt(capacity.value)) return refusal('MINIMUM_ABOVE_CAPACITY');
+  if (joiningEndsAt <= now) return refusal('DEADLINE_PASSED', { field: 'joiningEndsAt' });
+  return joiningEndsAt > start ? refusal('DEADLINES_OUT_OF_ORDER', { field: 'joiningEndsAt' }) : undefined;
+};
+
+export const ScheduleRun = assetCommand({
+  type: 'ScheduleRun',
+  description: 'A coordinator schedules a joint production or testing run that members join.',
+  fields: runTerms,
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [
+    isCommissioned,
+    termsMakeSense,
+    areValidAmounts('estimatedCost'),
+    (asset, { data, now }) => runRefusal(asset, data, now),
+  ],
+  decide: ({ data, id }, _asset, { association }) => {
+    const { paymentDueDays, paymentReference } = requireExisting(association.state).rules;
+    const run = { runId: newRunId(id), ...data, paymentDueDays, reference: paymentReference };
+    return accept({ type: 'RunScheduled', data: run });
+  },
+});
+
+export const JoinRun = memberAssetCommand({
+  type: 'JoinRun',
+  description: 'A member joins a run with a quantity. Joining again replaces the quantity.',
+  fields: { ...runIdField, quantity: described(quantitySchema, 'The quantity that it brings.') },
+  mandate: 'BOOK',
+  // If it is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  rules: [
+    runExists,
+    runIsUnderway,
+    joiningIsOpen,
+    mayBook,
+    onRun((run, { data }) => joiningRefusal(run, data.enterpriseId, data.quantity)),
+  ],
+  decide: recordAs('RunJoined'),
+});
+
+const takesPart = onRun<{ readonly runId: string; readonly enterpriseId: EnterpriseId }>(({ participants }, { data }) =>
+  participants.has(data.enterpriseId) ? undefined : refusal('NOT_IN_RUN'),
+);
+
+export const LeaveRun = memberAssetCommand({
+  type: 'LeaveRun',
+  description: 'A member leaves a run.',
+  fields: runIdField,
+  mandate: 'BOOK',
+  rules: [runExists, runIsUnderway, joiningIsOpen, takesPart],
+  decide: recordAs('RunLeft'),
+});
+
+export const CancelRun = assetCommand({
+  type: 'CancelRun',
+  description: 'A coordinator cancels a run. Its time is free again, and nobody owes anything.',
+  fields: runIdField,
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [runExists, runIsUnderway],
+  allowedWhenClosed: true,
+  // `withPromotions` gives the time that becomes free to enterprises on the waiting list.
+  decide: ({ data, now }, asset) =>
+    accept(...withPromotions(asset, [{ type: 'RunCancelled', data: { ...data, cause: 'COORDINATOR' } }], now)),
+});
+
+const completion = {
+  ...runIdField,
+  cost: described(amountSchema, 'The total cost.'),
+  ...creditorFields,
+  absent: optional(
+    Type.Array(enterpriseIdSchema, { maxItems: mostParticipants, uniqueItems: true }),
+    'The members that did not bring the quantity that they had announced. They still share the cost.',
+  ),
+};
+type Completion = Static<TObject<typeof completion>>;
+
+const joiningIsOver = onRun(({ joiningClosed }) => (joiningClosed ? undefined : refusal('JOINING_OPEN')));
+
+/** A run can't have taken place before its planned start. */
+const tookPlace: AssetRule<Completion> = isNotBefore(({ runs }, { runId }) => getOrThrow(runs, runId).start);
+
+const absenteesHadJoined = onRun<Completion>(({ participants }, { data: { absent = [] } }) =>
+  absent.every((enterprise) => participants.has(enterprise)) ? undefined : refusal('NOT_IN_RUN', { field: 'absent' }),
+);
+
+const costIdOf = newIdOf('cost');
+
+export const CompleteRun = assetCommand({
+  type: 'CompleteRun',
+  mayBeRecordedLater: true,
+  description:
+    'A coordinator records that a run took place at `occurredAt`. All members that had joined share its cost. If the cost is far above the estimate, another person has to approve it first.',
+  fields: completion,
+  lookups: withCreditor,
+  allowed: [requiresRole('COORDINATOR'), supplierIsKnown],
+  rules: [runExists, runIsUnderway, joiningIsOver, tookPlace, absenteesHadJoined, areValidAmounts('cost')],
+  allowedWhenClosed: true,
+  decide: (command, asset, known) => {
+    const { id, now, occurredAt: at, data } = command;
+    const { cost, runId } = data;
+    const run = getOrThrow(asset.runs, runId);
+    const absent = [...(data.absent ?? [])].sort();
+    const runData = { assetId: asset.assetId, runId, at, members: run.participants.size, absent };
+    const bill = { costId: costIdOf(id), cost, ...supplierDebt(command, known) };
+    // The members’ parts of the cost also say who was absent. So they need the run as it is after this event.
+    const completedRun = { ...run, completed: { at, absent } };
+    return accept(
+      ...withPromotions(asset, [{ type: 'RunCompleted', data: runData }], now),
+      ...costStated(asset, completedRun, { bill, known, now }),
+    );
+  },
+});
+
+const isCompleted = onRun(({ completed }) => (completed ? undefined : refusal('RUN_NOT_COMPLETED')));
+
+export const CorrectRunCost = assetCommand({
+  type: 'CorrectRunCost',
+  description:
+    'A coordinator or treasurer corrects the cost of a run. Each member owes the difference or gets it back. If the cost is far above the estimate, another person has to approve it first.',
+  fields: { ...runIdField, cost: completion.cost },
+  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  rules: [runExists, isCompleted, areValidAmounts('cost')],
+  allowedWhenClosed: true,
+  decide: ({ id, now, data: { runId, cost } }, asset, known) => {
+    const run = getOrThrow(asset.runs, runId);
+    // The supplier and the due date stay those of the cost that was shared or that still waits for approval.
+    const bill = { ...(run.bill ?? statedBill(run)), costId: costIdOf(id), cost };
+    return accept(...costStated(asset, run, { bill, known, now }));
+  },
+});
+
+/** The cost that another person still has to approve. */
+const statedBill = ({ stated }: Run): RunBill => {
+  const { by: _, ...bill } = stated!;
+  return bill;
+};
+
+const isStatedByAnother = onRun(({ stated }, { actor }) =>
+  decisionRefusal(actor, stated, refusal('NO_COST_TO_APPROVE')),
+);
+
+/** A consortium may spend on its asset what its members approved, plus the amount that its officers decide alone. */
+const isApprovedByOwner: AssetRule<{ readonly runId: string }, AssociationLookups> = (asset, { data }, known) =>
+  costRefusal(asset, getOrThrow(asset.runs, data.runId).stated!.cost, known);
+
+export const ApproveRunCost = assetCommand({
+  type: 'ApproveRunCost',
+  description: 'Another person approves the cost of a run that is far above the estimate. The members then share it.',
+  fields: runIdField,
+  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  rules: [runExists, isStatedByAnother, isApprovedByOwner],
+  allowedWhenClosed: true,
+  decide: ({ now, data }, asset) => {
+    const run = getOrThrow(asset.runs, data.runId);
+    const bill = statedBill(run);
+    const cost = { assetId: asset.assetId, runId: run.runId, ...bill, ...replacedCost(run) };
+    return accept<SharedAssetEvent>(
+      { type: 'RunCostApproved', data: cost },
+      ...costSharedEvents(asset, run, bill, now),
+    );
+  },
+});

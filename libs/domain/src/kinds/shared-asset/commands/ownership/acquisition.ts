@@ -1,0 +1,178 @@
+// How an asset is acquired, put into service and, in the end, retired.
+import { accept, instant, optional, described, type Instant, type Money, recordAs } from '@jointly/kernel';
+import { noSuch } from '../../../../framework/refusals';
+import { isNotClusterAgent, bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
+import { requireExisting } from '../../../../framework/existing';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { evidenceSchema } from '../../../../parts/evidence';
+import { heldRefusal } from '../../../../funding/rules';
+import type { FundingLookups } from '../../../../funding/state';
+import { withAssociation } from '../../../../framework/lookups';
+import { reasonSchema } from '../../../../framework/schemas';
+import { fundingStream } from '../../../../framework/streams';
+import { AssetAcquired, AssetCommissioned, type SharedAssetEvent, type RecordedSharedAssetEvent } from '../../events';
+import { costRefusal } from '../../rules/costs';
+import { depreciationCorrectionEvents, priceOf, writeDownEvents } from '../../rules/depreciation';
+import { displaceBookings } from '../../rules/freeing';
+import { fitsTheMeter } from '../../rules/meter';
+import { refusal } from '../../refusals';
+import { type AssetRule } from '../../rules/asset';
+import type { Asset } from '../../state/asset';
+import { displacementRefusal } from '../../rules/upkeep';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
+import { assetCommand } from '../asset-command';
+import { currentUse, bookingIds } from '../../state/bookings';
+import { areValidAmounts } from '../../../../parts/amounts';
+import { decisionRefusal } from '../../../../parts/another-person';
+
+const isPlausiblePrice: AssetRule<{ readonly price: Money; readonly salvage: Money }> = (_asset, { data }) =>
+  data.salvage.minor <= data.price.minor ? undefined : refusal('SALVAGE_ABOVE_PRICE');
+
+/** The price, and what grants paid in addition to it. */
+type Bill = Parameters<typeof priceOf>[0];
+
+/** The refusal if the owner may not spend this price. It replaces an earlier price, which is left out of the total. */
+const priceRefusal = ({ acquisition: _, ...asset }: Asset, bill: Bill, known: AssociationLookups) =>
+  costRefusal(asset, priceOf(bill), known);
+
+const isApprovedByOwner: AssetRule<Bill, AssociationLookups> = (asset, { data }, known) =>
+  priceRefusal(asset, data, known);
+
+const { price, salvage, lifeYears, granted } = AssetAcquired.schema.properties;
+
+export const RecordAcquisition = assetCommand({
+  type: 'RecordAcquisition',
+  mayBeRecordedLater: true,
+  description:
+    'A coordinator records that the asset was acquired at `occurredAt`: bought, lent or donated. If it cost more than the association’s limit, another person has to approve it first. Recording it again corrects it, from the price to the supplier. The day of the acquisition stays, unless `occurredAt` is given. The price of an asset that an enterprise or an institution owns is not posted to the books.',
+  fields: {
+    price,
+    salvage,
+    lifeYears,
+    granted,
+    ...creditorFields,
+    evidence: optional(evidenceSchema, 'The invoice or the contract.'),
+  },
+  lookups: withCreditor,
+  allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, supplierIsKnown],
+  rules: [areValidAmounts('price', 'salvage', 'granted'), isPlausiblePrice, isApprovedByOwner],
+  decide: (command, asset, known) => {
+    const { owner, acquisition } = asset;
+    // The association does not pay for somebody else's asset. So the price is not in its book and needs no approval.
+    const ownedByOthers = (owner.kind === 'ENTERPRISE' || owner.kind === 'INSTITUTION') && { isOthers: true as const };
+    const { dueAt: _, ...acquired } = command.data;
+    // Without an `occurredAt`, a command gets the present time.
+    const isDateGiven = command.occurredAt !== command.now;
+    const acquiredAt = acquisition && !isDateGiven ? acquisition.acquiredAt : command.occurredAt;
+    const data = { ...acquired, ...supplierDebt(command, known), ...ownedByOthers, acquiredAt };
+    const { costLimit } = requireExisting(known.association.state).rules;
+    // A price above the limit was approved by another person, so nobody can lower it alone either.
+    const highestPrice = Math.max(...[acquired, acquisition ?? acquired].map((one) => priceOf(one).minor));
+    const needsApproval = !ownedByOthers && highestPrice > costLimit.minor;
+    return accept(
+      ...(needsApproval
+        ? [{ type: 'AcquisitionRecorded' as const, data }]
+        : acquisitionEvents(asset, data, command.now)),
+    );
+  },
+});
+
+/**
+ * The events when the acquisition counts: at once or after its approval. They reverse what was posted for an earlier
+ * price.
+ */
+function acquisitionEvents(
+  asset: Asset,
+  data: RecordedSharedAssetEvent<'AssetAcquired'>['data'],
+  now: Instant,
+): readonly SharedAssetEvent[] {
+  const { itemId, supplierId } = asset.acquisition ?? {};
+  const replaces = itemId !== undefined && {
+    replaces: { itemId, amount: priceOf(asset.acquisition!), ...(supplierId !== undefined && { supplierId }) },
+  };
+  return [{ type: 'AssetAcquired', data: { ...data, ...replaces } }, ...depreciationCorrectionEvents(asset, data, now)];
+}
+
+/** `recorded` is a price that waits for approval. */
+const isForAnotherToApprove: AssetRule<unknown> = ({ recorded }, { actor }) =>
+  decisionRefusal(actor, recorded, noSuch('proposal', 'assetId'));
+
+/** Other costs may have been approved since the price was recorded. */
+const isStillApprovedByOwner: AssetRule<unknown, AssociationLookups> = (asset, _command, known) =>
+  priceRefusal(asset, asset.recorded!, known);
+
+export const ApproveAssetPrice = assetCommand({
+  type: 'ApproveAssetPrice',
+  description:
+    'Another person approves an asset’s price that is above the association’s limit. The asset then counts as acquired.',
+  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  rules: [isForAnotherToApprove, isStillApprovedByOwner],
+  decide: ({ now }, asset) => {
+    const { by: _, ...data } = asset.recorded!;
+    return accept(...acquisitionEvents(asset, data, now));
+  },
+});
+
+const isAcquiredAndNew: AssetRule<unknown> = ({ acquisition, commissionedAt }) => {
+  if (!acquisition) return refusal('NOT_ACQUIRED');
+  return commissionedAt ? refusal('ALREADY_COMMISSIONED') : undefined;
+};
+
+export const CommissionAsset = assetCommand({
+  type: 'CommissionAsset',
+  description: 'A coordinator puts the asset into service. It can then be booked.',
+  fields: AssetCommissioned.schema.properties,
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [isAcquiredAndNew, fitsTheMeter],
+  decide: recordAs('AssetCommissioned'),
+});
+
+const canBeRetired: AssetRule<unknown, FundingLookups> = (asset, _command, { funding }) => {
+  if (currentUse(asset)) return refusal('ASSET_IN_HAND', { instead: 'Record its return first.' });
+  // Money that was raised for an asset which was never acquired has to be returned first.
+  return heldRefusal(funding.state, asset.acquisition !== undefined);
+};
+
+const endOfTime = instant('9999-12-31T23:59:59.999Z');
+
+const waitlistEnded = (asset: Asset): SharedAssetEvent[] =>
+  asset.waitlist.toArray().map((waiting) => ({
+    type: 'WaitlistLeft',
+    data: { ...bookingIds(asset, getOrThrow(asset.bookings, waiting)), cause: 'RETIREMENT' },
+  }));
+
+/** One append can't hold the events of too many displaced bookings. */
+const displacesFew: AssetRule<unknown> = (asset, { now }) =>
+  displacementRefusal(
+    asset,
+    { start: now, end: endOfTime },
+    {
+      field: 'assetId',
+      instead: 'Take it out of service first, extending the downtime step by step, and then retire it.',
+    },
+  );
+
+const reason = described(reasonSchema, 'Why it is no longer shared.');
+
+/**
+ * Later bookings are displaced, and the waiting list ends. Bills, payments, distributions and runs that have begun
+ * continue.
+ */
+export const RetireAsset = assetCommand<AssociationLookups & FundingLookups, { reason: typeof reason }>({
+  type: 'RetireAsset',
+  description: 'A coordinator retires the asset. Future bookings are displaced, and what is owed stays owed.',
+  fields: { reason },
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    funding: fundingStream(association, data.assetId),
+  }),
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [canBeRetired, displacesFew],
+  decide: ({ now, data }, asset) =>
+    accept<SharedAssetEvent>(
+      ...writeDownEvents(asset, now),
+      { type: 'AssetRetired', data },
+      ...displaceBookings(asset, { start: now, end: endOfTime }, now, 'RETIREMENT'),
+      ...waitlistEnded(asset),
+    ),
+});

@@ -1,0 +1,96 @@
+// Rates that the use of an asset is compared with, such as the price of hiring one.
+import { accept, optional, described, type Refusal } from '@jointly/kernel';
+import { requiresRole } from '../../../../authority';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { evidenceSchema, type Evidence } from '../../../../parts/evidence';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { unitPriceSchema, type UnitPrice } from '../../../../framework/price';
+import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { ownershipRate } from '../../rules/baseline';
+import { HireBaselineDeclared } from '../../events';
+import { refusal } from '../../refusals';
+import type { AssetRule } from '../../rules/asset';
+import { isNoDelegate } from '../../../../parts/another-person';
+import type { OwnershipCost } from '../../events/schemas';
+import type { HireBaseline } from '../../state/asset';
+import { assetCommand } from '../asset-command';
+import type { HireBasis } from '../../events/enums';
+import { moneyRefusal } from '../../../../parts/amounts';
+import { isForAnotherToVerify, isQuotedAlready, newBaselineId } from '../../../../parts/baseline';
+
+const { basis, per, ownership, quotedAt } = HireBaselineDeclared.schema.properties;
+interface Declared {
+  readonly basis: HireBasis;
+  readonly per: 'HOUR' | 'METER';
+  readonly rate?: UnitPrice;
+  readonly ownership?: OwnershipCost;
+  readonly evidence?: Evidence;
+}
+
+const hasNeededMeter: AssetRule<Declared> = ({ meterUnit }, { data }) =>
+  data.per === 'METER' && meterUnit === undefined ? refusal('NO_METER', { field: 'per' }) : undefined;
+
+const hasFiguresForBasis: AssetRule<Declared> = (_asset, { data: { basis, rate, ownership, evidence } }) => {
+  if (basis === 'OWN_OWNERSHIP')
+    return ownership && !rate
+      ? ownershipRefusal(ownership)
+      : refusal('WRONG_BASELINE', { basis, figures: 'what owning one alone would cost', field: 'ownership' });
+  if (!rate || ownership) return refusal('WRONG_BASELINE', { basis, figures: 'one price by the unit', field: 'rate' });
+  return evidence ? undefined : refusal('EVIDENCE_NEEDED');
+};
+
+function ownershipRefusal({ annualUnits, price, salvage }: OwnershipCost): Refusal | undefined {
+  if (annualUnits === '0') return refusal('QUANTITY_NOT_POSITIVE', { field: 'ownership.annualUnits' });
+  return salvage.minor <= price.minor ? undefined : refusal('SALVAGE_ABOVE_PRICE', { field: 'ownership.salvage' });
+}
+
+/**
+ * All figures must be valid amounts, and so must the rate that is calculated from them. If only the rate is too high,
+ * the units of use in a year are too few.
+ */
+const isValidAmount: AssetRule<Declared> = (asset, { data: { rate, ownership } }) => {
+  const { price, salvage, fixedPerYear, variablePerUnit } = ownership ?? {};
+  const figures = { price, salvage, fixedPerYear, variablePerUnit };
+  return (
+    moneyRefusal(asset, rate, 'rate') ??
+    firstRefusalIn(Object.entries(figures), ([name, figure]) => moneyRefusal(asset, figure, `ownership.${name}`)) ??
+    (ownership && moneyRefusal(asset, rateOf({ ownership }), 'ownership.annualUnits'))
+  );
+};
+
+const rateOf = ({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>): UnitPrice =>
+  rate ?? { amount: ownershipRate(ownership!).toFixed(), currency: ownership!.price.currency };
+
+export const DeclareHireBaseline = assetCommand({
+  type: 'DeclareHireBaseline',
+  description:
+    'A coordinator or a cluster development agent declares the price that use is compared with, before the asset is handed over.',
+  fields: {
+    basis,
+    per,
+    rate: optional(unitPriceSchema, 'The rate, if it is a hire rate.'),
+    ownership,
+    source: described(reasonSchema, 'Who quoted it, or where it is published.'),
+    quotedAt,
+    evidence: optional(evidenceSchema, 'The quote or price list. Required for a hire rate.'),
+  },
+  allowed: [requiresRole('COORDINATOR', 'CDA')],
+  rules: [hasNeededMeter, isQuotedAlready, hasFiguresForBasis, isValidAmount],
+  decide: ({ id, actor, data }) =>
+    accept({
+      type: 'HireBaselineDeclared',
+      data: { ...data, rate: rateOf(data), baselineId: newBaselineId(id), declaredBy: actor },
+    }),
+});
+
+/** Replaces an earlier baseline with the same basis. */
+export const VerifyHireBaseline = assetCommand({
+  type: 'VerifyHireBaseline',
+  description:
+    'A verifier who did not declare a rate of comparison confirms that the evidence supports it. It applies to uses handed over from now on.',
+  fields: { baselineId: described(idSchema, 'The rate of comparison.') },
+  allowed: [requiresRole('VERIFIER')],
+  rules: [isNoDelegate, isForAnotherToVerify(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined)],
+  decide: ({ data }, { baselines }) =>
+    accept({ type: 'HireBaselineVerified', data: { ...data, basis: getOrThrow(baselines, data.baselineId).basis } }),
+});

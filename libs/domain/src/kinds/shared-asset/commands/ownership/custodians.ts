@@ -1,0 +1,29 @@
+// Checks the people who are named as custodians of an asset.
+import type { AssociationId, StreamState, PersonId, Policy, StreamId } from '@jointly/kernel';
+import { noSuch } from '../../../../framework/refusals';
+import type { PersonState } from '../../../../parties/person/state';
+import { personStream } from '../../../../framework/streams';
+
+interface Named {
+  readonly custodians: readonly PersonId[];
+}
+
+/** Clients choose these ids. The prefix keeps them from taking the name of another lookup. */
+const lookup = (person: PersonId): string => `custodian ${person}`;
+
+/** The streams of all named people. */
+export const lookUpCustodians = ({
+  association,
+  data,
+}: {
+  readonly association: AssociationId;
+  readonly data: Named;
+}): Readonly<Record<string, StreamId>> =>
+  Object.fromEntries(data.custodians.map((person) => [lookup(person), personStream(association, person)]));
+
+/** Each of them must be registered here and not erased, so that an asset always has a custodian. */
+export const custodiansAreKnown: Policy<Named, unknown, object> = ({ data }, _state, known) => {
+  const people = known as Readonly<Record<string, StreamState<PersonState>>>;
+  const unknownIndex = data.custodians.findIndex((person) => people[lookup(person)]!.state.status !== 'REGISTERED');
+  return unknownIndex < 0 ? undefined : noSuch('person', `custodians.${unknownIndex}`);
+};

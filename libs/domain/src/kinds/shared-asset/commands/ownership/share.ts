@@ -1,0 +1,86 @@
+// Ownership shares of an asset, which enterprises receive and pass on.
+import { type Command, type EnterpriseId, type StreamState, recordAs } from '@jointly/kernel';
+import { isNotClusterAgent, requiresMembership, requiresRole, type MemberLookups } from '../../../../authority';
+import type { EnterpriseState } from '../../../../parties/enterprise/state';
+import { contributionRefusal, unpaidRefusal } from '../../../../funding/rules';
+import type { FundingLookups } from '../../../../funding/state';
+import { withEnterprise } from '../../../../framework/lookups';
+import { enterpriseStream, fundingStream } from '../../../../framework/streams';
+import { ShareIssued, ShareTransferred } from '../../events';
+import { refusal } from '../../refusals';
+import type { AssetRule } from '../../rules/asset';
+import { holdingRefusal, sharesIssued } from '../../rules/shares';
+import { memberAssetCommand, assetCommand } from '../asset-command';
+
+interface Issue {
+  readonly enterpriseId: EnterpriseId;
+  readonly shares: number;
+}
+
+const areAvailable: AssetRule<Issue> = (asset, { data }) => {
+  const left = (asset.shareCapital?.shares ?? 0) - sharesIssued(asset);
+  return data.shares <= left ? undefined : refusal('NOT_ENOUGH_SHARES', { left });
+};
+
+export const withFunding = (command: Command<Pick<Issue, 'enterpriseId'> & { readonly assetId: string }>) => ({
+  ...withEnterprise(command),
+  funding: fundingStream(command.association, command.data.assetId),
+});
+
+export const IssueShare = assetCommand<MemberLookups & FundingLookups, typeof ShareIssued.schema.properties>({
+  type: 'IssueShare',
+  description: 'A coordinator gives an enterprise shares in the asset.',
+  fields: ShareIssued.schema.properties,
+  lookups: withFunding,
+  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent, requiresMembership],
+  rules: [
+    (asset, { data }) => holdingRefusal(asset, data.enterpriseId, data.shares),
+    areAvailable,
+    // An enterprise that has pledged gets its shares only once it has paid.
+    (_asset, { data }, { funding }) => contributionRefusal(funding.state, data.enterpriseId, 'enterpriseId'),
+  ],
+  decide: recordAs('ShareIssued'),
+});
+
+const { to, shares } = ShareTransferred.schema.properties;
+
+interface Transfer extends Issue {
+  readonly to: EnterpriseId;
+}
+type ReceiverLookups = MemberLookups & FundingLookups & { readonly receiver?: StreamState<EnterpriseState> };
+
+const receiverIsMember: AssetRule<unknown, ReceiverLookups> = (asset, command, { receiver }) => {
+  // `receiver` is absent when a gift from a signed paper is confirmed. It was checked when the gift was recorded.
+  const refusal = receiver && requiresMembership(command, asset, { enterprise: receiver });
+  return refusal && { ...refusal, field: 'to' };
+};
+
+const hasEnoughShares: AssetRule<Transfer> = ({ shares }, { data }) => {
+  if (data.to === data.enterpriseId) return refusal('SAME_HOLDER');
+  const held = shares.get(data.enterpriseId, 0);
+  return data.shares <= held ? undefined : refusal('NOT_ENOUGH_SHARES', { left: held });
+};
+
+const transferFields = { to, shares };
+
+export const TransferShare = memberAssetCommand<ReceiverLookups, typeof transferFields>({
+  type: 'TransferShare',
+  description: 'A holder gives shares in the asset to another enterprise.',
+  fields: transferFields,
+  mandate: 'PLEDGE',
+  // If it is recorded from a signed paper, another person has to confirm it.
+  binds: true,
+  lookups: (command) => ({
+    ...withFunding(command),
+    receiver: enterpriseStream(command.association, command.data.to),
+  }),
+  rules: [
+    receiverIsMember,
+    hasEnoughShares,
+    (asset, { data }) => holdingRefusal(asset, data.to, data.shares),
+    (_asset, { data }, { funding }) =>
+      unpaidRefusal(funding.state, data.enterpriseId, 'enterpriseId') ??
+      contributionRefusal(funding.state, data.to, 'to'),
+  ],
+  decide: recordAs('ShareTransferred'),
+});

@@ -1,0 +1,102 @@
+// Records when an asset is out of service, and displaces the bookings in that time.
+import {
+  accept,
+  days,
+  later,
+  newId,
+  optional,
+  described,
+  type Instant,
+  type PersonId,
+  type Refusal,
+} from '@jointly/kernel';
+import { instantSchema, reasonSchema } from '../../../../framework/schemas';
+import type { SharedAssetEvent } from '../../events';
+import { isNotBefore } from '../../../../parts/in-order';
+import { displaceBookings, withPromotions } from '../../rules/freeing';
+import { refusal } from '../../refusals';
+import { isCommissioned, isCustodianOrCoordinator, type AssetRule } from '../../rules/asset';
+import type { Slot } from '../../events/schemas';
+import type { Asset } from '../../state/asset';
+import { actFor } from '../../state/downtimes';
+import { displacementRefusal } from '../../rules/upkeep';
+import { downtimeCauseSchema } from '../../events/enums';
+import { assetCommand } from '../asset-command';
+
+const longestDays = 366;
+
+/** The refusal if the asset can't be out of service for that long at once. */
+export const spanRefusal = ({ start, end }: Slot, field: string): Refusal | undefined =>
+  end <= later(start, days(longestDays)) ? undefined : refusal('TOO_LONG', { most: `${longestDays} days`, field });
+
+interface ExpectedEnd {
+  readonly expectedEndAt: Instant;
+}
+
+const endsInTheFuture: AssetRule<ExpectedEnd> = (_asset, { data: { expectedEndAt }, now }) =>
+  expectedEndAt > now ? undefined : refusal('ENDS_IN_THE_PAST', { field: 'expectedEndAt' });
+
+/**
+ * The time that was reported before. Bookings within it are displaced already. It is empty if no downtime is under way.
+ */
+const knownDowntime = ({ downtime }: Asset, occurredAt: Instant): Slot =>
+  downtime ? { start: downtime.start, end: downtime.expectedEndAt } : { start: occurredAt, end: occurredAt };
+
+const canLastThatLong: AssetRule<ExpectedEnd> = (asset, { data: { expectedEndAt: end }, occurredAt }) => {
+  const { start, end: knownEnd } = knownDowntime(asset, occurredAt);
+  if (asset.downtime && end < knownEnd) return refusal('NOT_LONGER', { end: knownEnd });
+  const instead = 'Report a shorter time first, and then extend it.';
+  return (
+    spanRefusal({ start, end }, 'expectedEndAt') ??
+    displacementRefusal(asset, { start: knownEnd, end }, { field: 'expectedEndAt', instead })
+  );
+};
+
+const wasInService: AssetRule<ExpectedEnd> = isNotBefore(({ commissionedAt }) => commissionedAt);
+
+/** After the cut-off, a booking stays although its own people report a downtime. Otherwise they could avoid its fee. */
+function isOwnLateBooking(asset: Asset, { type, data }: SharedAssetEvent, reporter: PersonId): boolean {
+  const booking = type === 'BookingDisplaced' ? asset.bookings.get(data.bookingId) : undefined;
+  return booking !== undefined && booking.cutOffPassed && actFor(asset, booking, [reporter]);
+}
+
+/** The latest report counts, since the cause or the duration may turn out to be different. */
+export const ReportDowntime = assetCommand({
+  type: 'ReportDowntime',
+  mayBeRecordedLater: true,
+  description:
+    'A custodian or coordinator reports that the asset is out of service since `occurredAt`, or extends an earlier report. Bookings until the expected end are displaced. Nobody pays for this time, except an enterprise whose own people alone reported it.',
+  fields: {
+    expectedEndAt: described(instantSchema, 'When the asset should work again. It is an estimate.'),
+    cause: downtimeCauseSchema,
+    note: optional(reasonSchema, 'What is known about it.'),
+  },
+  rules: [isCustodianOrCoordinator, isCommissioned, wasInService, endsInTheFuture, canLastThatLong],
+  decide: ({ id, now, actor: reportedBy, occurredAt, data }, asset) => {
+    const { start, end: knownEnd } = knownDowntime(asset, occurredAt);
+    const downtimeId = asset.downtime?.downtimeId ?? newId('downtime', id);
+    const event: SharedAssetEvent = { type: 'DowntimeReported', data: { ...data, downtimeId, start, reportedBy } };
+    const displacements = displaceBookings(
+      asset,
+      { start: knownEnd, end: data.expectedEndAt },
+      now,
+      'DOWNTIME',
+      downtimeId,
+    ).filter((one) => !isOwnLateBooking(asset, one, reportedBy));
+    return accept(...withPromotions(asset, [event, ...displacements], now));
+  },
+});
+
+const isDown: AssetRule<unknown> = ({ downtime }) => (downtime ? undefined : refusal('NOT_OUT_OF_SERVICE'));
+
+/** Enterprises that wait for the rest of this time are promoted. */
+export const EndDowntime = assetCommand({
+  type: 'EndDowntime',
+  mayBeRecordedLater: true,
+  description: 'A custodian or coordinator records that the asset is back in service since `occurredAt`.',
+  rules: [isCustodianOrCoordinator, isDown, isNotBefore(({ downtime }) => downtime!.start)],
+  decide: ({ now, occurredAt: end, data }, asset) => {
+    const { downtimeId } = asset.downtime!;
+    return accept(...withPromotions(asset, [{ type: 'DowntimeEnded', data: { ...data, downtimeId, end } }], now));
+  },
+});

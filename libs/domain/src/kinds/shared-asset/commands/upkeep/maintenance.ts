@@ -1,0 +1,162 @@
+// Plans and records maintenance. Nothing can be booked while it is due.
+import type { Static, TObject } from '@sinclair/typebox';
+import { accept, newIdOf, optional, described, type Instant } from '@jointly/kernel';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { noSuch } from '../../../../framework/refusals';
+import { requiresRole } from '../../../../authority';
+import { idSchema, instantSchema, nameSchema, reasonSchema } from '../../../../framework/schemas';
+import { blocksWithin } from '../../state/calendar';
+import { MaintenancePlanSet, type SharedAssetEvent } from '../../events';
+import { displaceBookings, withPromotions } from '../../rules/freeing';
+import { fitsTheMeter } from '../../rules/meter';
+import { refusal } from '../../refusals';
+import { isCommissioned, isCustodianOrCoordinator, ownUseRefusal, type AssetRule } from '../../rules/asset';
+import { readingSchema, slotSchema, type Slot } from '../../events/schemas';
+import type { Asset } from '../../state/asset';
+import { displacementRefusal, withDueMaintenance } from '../../rules/upkeep';
+import { assetCommand } from '../asset-command';
+import { spanRefusal } from './downtime';
+import { newReadingId } from '../use/hand-over';
+import { currentUse, isUpcoming } from '../../state/bookings';
+
+export const newMaintenanceId = newIdOf('maintenance');
+
+const { everyUnits, everyDays, lastReading } = MaintenancePlanSet.schema.properties;
+const plan = {
+  everyUnits,
+  everyDays,
+  lastDoneAt: optional(
+    instantSchema,
+    'When it was last maintained. Absent to keep the start of the previous plan, or to start now.',
+  ),
+  lastReading,
+};
+type Plan = Static<TObject<typeof plan>>;
+
+const isPossiblePlan: AssetRule<Plan> = ({ meterUnit }, { data, now }) => {
+  if (data.everyUnits === undefined && data.everyDays === undefined) return refusal('PLAN_EMPTY');
+  if (meterUnit === undefined && (data.everyUnits ?? data.lastReading) !== undefined)
+    return refusal('NO_METER', { field: 'everyUnits' });
+  if (data.everyUnits === '0') return refusal('QUANTITY_NOT_POSITIVE', { field: 'everyUnits' });
+  return data.lastDoneAt === undefined || data.lastDoneAt <= now
+    ? undefined
+    : refusal('OCCURRED_IN_THE_FUTURE', { field: 'lastDoneAt' });
+};
+
+// A decision that can make maintenance due uses `withDueMaintenance`. A decision that frees time ends with
+// `withPromotions`, which gives the time to enterprises on the waiting list.
+
+/** Maintenance is due at once if its date is in the past. */
+export const SetMaintenancePlan = assetCommand({
+  type: 'SetMaintenancePlan',
+  description: 'A coordinator sets when maintenance is due: by the meter or by date, whichever comes first.',
+  fields: plan,
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [isCommissioned, isPossiblePlan],
+  decide: ({ now, data }, asset) => {
+    const lastDoneAt = data.lastDoneAt ?? asset.plan?.lastDoneAt ?? now;
+    const lastReading = data.lastReading ?? asset.plan?.lastReading ?? readingAt(asset, now);
+    const lastDone = { lastDoneAt, ...(lastReading !== undefined && { lastReading }) };
+    return accept(...withDueMaintenance(asset, [{ type: 'MaintenancePlanSet', data: { ...data, ...lastDone } }], now));
+  },
+});
+
+/** The last known value of the meter at this time. */
+const readingAt = ({ readings }: Asset, moment: Instant): string | undefined =>
+  readings.findLast(({ at }) => at <= moment)?.value;
+
+const isInTheFuture: AssetRule<Slot> = (_asset, { data, now }) => {
+  if (data.start < now) return refusal('IN_THE_PAST');
+  return data.end > data.start ? spanRefusal(data, 'end') : refusal('ENDS_BEFORE_IT_STARTS', { start: data.start });
+};
+
+const overlapsNoUseOrMaintenance: AssetRule<Slot> = (asset, { data }) => {
+  const useInProgress = currentUse(asset)?.bookingId;
+  const obstacle = blocksWithin(asset.calendar, data).find(
+    ({ id, of }) => id === useInProgress || of === 'DOWNTIME' || of === 'MAINTENANCE',
+  );
+  if (!obstacle) return undefined;
+  return obstacle.id === useInProgress
+    ? refusal('ASSET_IN_HAND', { instead: `Choose a start from ${obstacle.end} on.`, field: 'start' })
+    : refusal('MAINTENANCE_OVERLAPS', { end: obstacle.end });
+};
+
+/** One command can displace only a limited number of bookings. */
+const displacesFew: AssetRule<Slot> = (asset, { data }) =>
+  displacementRefusal(asset, data, {
+    field: 'end',
+    instead: 'Schedule it for a shorter time, and then the rest.',
+  });
+
+/** Otherwise a custodian could avoid the fee for a late release or a no-show of its own enterprise. */
+const displacesNoOwnLateBooking: AssetRule<Slot> = (asset, { actor, data }) =>
+  firstRefusalIn(blocksWithin(asset.calendar, data), ({ id }) => {
+    const booking = asset.bookings.get(id);
+    return booking?.cutOffPassed && isUpcoming(booking) ? ownUseRefusal(asset, booking, actor) : undefined;
+  });
+
+export const ScheduleMaintenance = assetCommand({
+  type: 'ScheduleMaintenance',
+  description: 'A custodian or coordinator schedules maintenance. Bookings in that time are displaced.',
+  fields: { title: described(nameSchema, 'The planned work.'), ...slotSchema.properties },
+  rules: [
+    isCustodianOrCoordinator,
+    isCommissioned,
+    isInTheFuture,
+    overlapsNoUseOrMaintenance,
+    displacesNoOwnLateBooking,
+    displacesFew,
+  ],
+  decide: ({ id, now, data }, asset) => {
+    const maintenanceId = newMaintenanceId(id);
+    const events: SharedAssetEvent[] = [
+      { type: 'MaintenanceScheduled', data: { ...data, maintenanceId } },
+      ...displaceBookings(asset, data, now, 'MAINTENANCE', maintenanceId),
+    ];
+    return accept(...withPromotions(asset, events, now));
+  },
+});
+
+const isScheduled: AssetRule<{ readonly maintenanceId?: string }> = ({ maintenance }, { data: { maintenanceId } }) =>
+  maintenanceId === undefined || maintenance.has(maintenanceId) ? undefined : noSuch('maintenance', 'maintenanceId');
+
+export const CancelMaintenance = assetCommand({
+  type: 'CancelMaintenance',
+  description: 'A custodian or coordinator cancels scheduled maintenance. Its time is free again.',
+  fields: { maintenanceId: described(idSchema, 'The scheduled maintenance.') },
+  rules: [isCustodianOrCoordinator, isScheduled],
+  decide: ({ now, data }, asset) => {
+    const events = withDueMaintenance(asset, [{ type: 'MaintenanceCancelled', data }], now);
+    return accept(...withPromotions(asset, events, now));
+  },
+});
+
+export const CompleteMaintenance = assetCommand({
+  type: 'CompleteMaintenance',
+  mayBeRecordedLater: true,
+  description:
+    'A custodian or coordinator records that maintenance was done at `occurredAt`. The next one is counted from then.',
+  fields: {
+    maintenanceId: optional(idSchema, 'The scheduled maintenance. Absent if it was not scheduled.'),
+    reading: optional(readingSchema, 'The meter reading.'),
+    note: optional(reasonSchema, 'What was done and found.'),
+  },
+  rules: [
+    isCustodianOrCoordinator,
+    isCommissioned,
+    isScheduled,
+    // Unlike at a return, the reading is optional. `fitsTheMeter` uses no lookups.
+    (asset, command) => (command.data.reading === undefined ? undefined : fitsTheMeter(asset, command, {})),
+  ],
+  decide: ({ id, now, actor, occurredAt: at, data }, asset) => {
+    const { assetId } = asset;
+    const reading = data.reading ?? readingAt(asset, at);
+    const read = data.reading !== undefined && { assetId, readingId: newReadingId(id), at, reading: data.reading };
+    const done = { ...data, at, doneBy: actor, ...(reading !== undefined && { reading }) };
+    const events: SharedAssetEvent[] = [
+      ...(read ? [{ type: 'MeterRead', data: read } as const] : []),
+      { type: 'MaintenanceCompleted', data: done },
+    ];
+    return accept(...withPromotions(asset, withDueMaintenance(asset, events, now), now));
+  },
+});

@@ -1,0 +1,101 @@
+// A custodian hands the asset over to the enterprise that booked it.
+import { accept, newIdOf, optional, type Instant, type PersonId } from '@jointly/kernel';
+import { enterpriseRefusal, type MemberLookups } from '../../../../authority';
+import { requireExisting } from '../../../../framework/existing';
+import { isMandateInForce, type RegisteredEnterprise } from '../../../../parties/enterprise/state';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { withEnterprise } from '../../../../framework/lookups';
+import { reasonSchema } from '../../../../framework/schemas';
+import { blocksWithin } from '../../state/calendar';
+import type { SharedAssetEvent } from '../../events';
+import { feeWaivedEvents, missedRefusal } from '../../rules/excuses';
+import { fitsTheMeter } from '../../rules/meter';
+import { refusal } from '../../refusals';
+import { decidesForOthers, onBooking, type AssetRule } from '../../rules/asset';
+import { bookingIdFields, readingSchema } from '../../events/schemas';
+import type { Asset, Booking } from '../../state/asset';
+import { withDueMaintenance } from '../../rules/upkeep';
+import { assetCommand } from '../asset-command';
+import { conditionSchema } from '../../events/enums';
+import { currentUse, firstHandOver } from '../../state/bookings';
+
+/** The id of the meter reading that this command takes. */
+export const newReadingId = newIdOf('reading');
+
+/**
+ * The booking must be confirmed. A no-show is accepted too if the asset was handed over in time, and this is only
+ * recorded late. `missedRefusal` refuses it if it was handed over too late, or if somebody else has the slot now.
+ */
+const isConfirmed = onBooking((booking, asset, { occurredAt }) => {
+  const { status } = booking;
+  if (status === 'CONFIRMED') return undefined;
+  if (status === 'NO_SHOW') return missedRefusal(asset, booking, occurredAt);
+  return refusal('NOT_CONFIRMED', { why: `this booking is ${status}`, field: 'bookingId' });
+});
+
+/** An erased enterprise can't be charged. */
+const isNotErased: AssetRule<unknown, MemberLookups> = (_asset, _command, { enterprise }) =>
+  enterpriseRefusal(enterprise.state);
+
+const canBeUsed = onBooking((booking, asset) => {
+  if (asset.downtime && !isNoShow(booking))
+    return refusal('OUT_OF_SERVICE', { instead: 'End the downtime first if it is back.' });
+  return currentUse(asset) ? refusal('ASSET_IN_HAND', { instead: 'Record its return first.' }) : undefined;
+});
+
+/**
+ * The hand-over of a supposed no-show was some time ago. `missedRefusal` has checked that there was no downtime and no
+ * other use then, so these rules don't check it again.
+ */
+const isNoShow = ({ status }: Booking): boolean => status === 'NO_SHOW';
+
+/** The hand-over may be before the start only if the asset is free until then, and by at most one day. */
+const isTimeForIt = onBooking((booking, { bookings, calendar }, { occurredAt: at }) => {
+  const { bookingId, start } = booking;
+  if (!isNoShow(booking) && bookings.some(({ usage }) => usage?.returnedAt !== undefined && usage.returnedAt > at))
+    return refusal('ASSET_IN_HAND', { instead: 'Check the time.', field: 'occurredAt' });
+  if (at >= start) return undefined;
+  const isTooEarly =
+    at < firstHandOver(booking) || blocksWithin(calendar, { start: at, end: start }).some(({ id }) => id !== bookingId);
+  return isTooEarly ? refusal('TOO_EARLY', { start }) : undefined;
+});
+
+/** The fields of a hand-over and a return. Their time is `occurredAt`. */
+export const handOverAndReturnFields = {
+  ...bookingIdFields,
+  reading: optional(readingSchema, 'The meter reading. Required if the asset has a meter.'),
+  condition: conditionSchema,
+  note: optional(reasonSchema, 'Anything that was noticed.'),
+};
+
+/** Later steps, such as the bill, look up no enterprise. They learn here who acts for it beside whoever booked. */
+function otherDelegates(
+  { delegates }: Asset,
+  { enterpriseId, mandates }: RegisteredEnterprise,
+  now: Instant,
+): PersonId[] {
+  const acting = [...mandates.values()].filter((one) => isMandateInForce(one, now)).map(({ personId }) => personId);
+  return [...new Set(acting)].filter((person) => !delegates.get(enterpriseId)?.has(person)).sort();
+}
+
+/** If the hand-over was only recorded late, the supposed no-show costs nothing. */
+export const RecordHandOver = assetCommand({
+  type: 'RecordHandOver',
+  mayBeRecordedLater: true,
+  description:
+    'A custodian or coordinator who does not act for the enterprise hands the asset over to it. If the hand-over was in time according to `occurredAt` but is recorded late, the no-show becomes a use again, unless somebody else has taken the slot.',
+  fields: handOverAndReturnFields,
+  lookups: withEnterprise,
+  rules: [...decidesForOthers, isNotErased, isConfirmed, canBeUsed, isTimeForIt, fitsTheMeter],
+  decide: ({ id, now, occurredAt, data }, asset, { enterprise }: MemberLookups) => {
+    const others = otherDelegates(asset, requireExisting(enterprise.state), now);
+    const booking = getOrThrow(asset.bookings, data.bookingId);
+    const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
+    const handedOver: SharedAssetEvent = {
+      type: 'AssetHandedOver',
+      data: { ...data, ...readingId, at: occurredAt, ...(others.length > 0 && { otherDelegateIds: others }) },
+    };
+    const waived = feeWaivedEvents(asset, booking, 'HANDED_OVER_IN_TIME');
+    return accept(...waived, ...withDueMaintenance(asset, [handedOver], now));
+  },
+});

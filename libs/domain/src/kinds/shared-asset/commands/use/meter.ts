@@ -1,0 +1,93 @@
+// Meter readings between uses, and corrections of wrong readings.
+import { accept, described } from '@jointly/kernel';
+import { noSuch } from '../../../../framework/refusals';
+import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { billEvents, useRefusal } from '../../rules/billing';
+import type { SharedAssetEvent } from '../../events';
+import { correctionRefusal, fitsTheMeter } from '../../rules/meter';
+import { refusal } from '../../refusals';
+import { ownUseRefusal, isCommissioned, isCustodianOrCoordinator, type AssetRule } from '../../rules/asset';
+import { readingSchema } from '../../events/schemas';
+import type { Asset, Booking } from '../../state/asset';
+import { dueMaintenance, withDueMaintenance } from '../../rules/upkeep';
+import { withoutFalseAlarm } from '../../state/wear';
+import { assetCommand } from '../asset-command';
+import { newReadingId } from './hand-over';
+import { readingCorrected } from '../../state/readings';
+import { isKept } from '../../state/old-bookings';
+
+export const RecordMeterReading = assetCommand({
+  type: 'RecordMeterReading',
+  mayBeRecordedLater: true,
+  description: 'A custodian or coordinator reads the meter at `occurredAt`, outside a hand-over or a return.',
+  fields: { reading: described(readingSchema, 'The meter reading. It can’t be lower than the previous one.') },
+  rules: [isCustodianOrCoordinator, isCommissioned, fitsTheMeter],
+  decide: ({ id, now, occurredAt, data }, asset) => {
+    const read: SharedAssetEvent = {
+      type: 'MeterRead',
+      data: { ...data, readingId: newReadingId(id), at: occurredAt },
+    };
+    return accept(...withDueMaintenance(asset, [read], now));
+  },
+});
+
+interface Correction {
+  readonly readingId: string;
+  readonly reading: string;
+}
+
+/** The use that begins or ends with the reading. */
+const useOf = ({ bookings, readings }: Asset, id: string): Booking | undefined =>
+  bookings.get(readings.find(({ readingId }) => readingId === id)?.bookingId ?? '');
+
+/**
+ * The reading must exist, and the corrected value must differ from it. A use that ended long ago is no longer in the
+ * state, so its bill could not be corrected.
+ */
+const canBeCorrected: AssetRule<Correction> = (asset, { data, now }) => {
+  const reading = asset.readings.find(({ readingId }) => readingId === data.readingId);
+  if (!reading || (reading.bookingId !== undefined && !isKept(asset.bookings.get(reading.bookingId), now)))
+    return noSuch('reading', 'readingId');
+  return reading.value === data.reading ? refusal('NOTHING_TO_CORRECT') : undefined;
+};
+
+const isNotOwnUse: AssetRule<Correction> = (asset, { data, actor }) =>
+  ownUseRefusal(asset, useOf(asset, data.readingId), actor);
+
+/** With the corrected reading, the use must not cost more than the largest possible amount. */
+const staysPlausible: AssetRule<Correction> = (asset, { data }) => {
+  const corrected = readingCorrected(asset, data.readingId, data.reading);
+  const use = useOf(corrected, data.readingId);
+  return use && useRefusal(corrected, use);
+};
+
+/** The wrong reading stays on record. */
+export const CorrectMeterReading = assetCommand({
+  type: 'CorrectMeterReading',
+  description:
+    'A custodian or coordinator corrects a wrong meter reading. A use that was billed by it is billed again.',
+  fields: {
+    readingId: described(idSchema, 'The meter reading whose value was wrong.'),
+    reading: described(readingSchema, 'The correct reading. It has to lie between the previous and the next one.'),
+    reason: described(reasonSchema, 'What was wrong.'),
+  },
+  rules: [
+    isCustodianOrCoordinator,
+    canBeCorrected,
+    isNotOwnUse,
+    (asset, { data }) => correctionRefusal(asset, data.readingId, data.reading),
+    staysPlausible,
+  ],
+  allowedWhenClosed: true,
+  decide: ({ now, actor, data }, asset) => {
+    const { value: was } = asset.readings.find(({ readingId }) => readingId === data.readingId)!;
+    const corrected = readingCorrected(asset, data.readingId, data.reading);
+    const use = useOf(corrected, data.readingId);
+    return accept<SharedAssetEvent>(
+      { type: 'MeterReadingCorrected', data: { ...data, was, correctedBy: actor } },
+      ...(use?.bill ? billEvents(corrected, use, now) : []),
+      // By the corrected reading, maintenance may be due now, or not due any more.
+      ...dueMaintenance(withoutFalseAlarm(corrected), now),
+    );
+  },
+});

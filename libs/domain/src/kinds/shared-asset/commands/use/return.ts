@@ -1,0 +1,82 @@
+// A custodian takes the asset back, and the use is billed.
+import type { Static, TObject } from '@sinclair/typebox';
+import { accept, days, later, type Command } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { withEnterprise } from '../../../../framework/lookups';
+import { billEvents, useRefusal } from '../../rules/billing';
+import type { RecordedSharedAssetEvent } from '../../events';
+import { stateAfter, withPromotions } from '../../rules/freeing';
+import { fitsTheMeter } from '../../rules/meter';
+import { isNotBefore } from '../../../../parts/in-order';
+import { refusal } from '../../refusals';
+import { decidesForOthers, onBooking, type AssetRule } from '../../rules/asset';
+import type { Slot } from '../../events/schemas';
+import type { Asset, Booking } from '../../state/asset';
+import { minutesBetween } from '../../rules/tariffs';
+import { dueMaintenance } from '../../rules/upkeep';
+import { assetCommand } from '../asset-command';
+import { handOverAndReturnFields, newReadingId } from './hand-over';
+
+type Return = Static<TObject<typeof handOverAndReturnFields>>;
+
+const isInUse = onBooking(({ status }) => (status === 'IN_USE' ? undefined : refusal('NOT_IN_USE', { status })));
+
+const wasHandedOver: AssetRule<Return> = isNotBefore(
+  ({ bookings }, { bookingId }) => getOrThrow(bookings, bookingId).usage!.handedOverAt,
+);
+
+/** A use that is recorded late must have ended before the next one began. */
+const isBackBeforeTheNext = onBooking((booking, { bookings }, { occurredAt }) => {
+  const from = booking.usage!.handedOverAt;
+  const next = bookings.find(
+    ({ usage }) => usage !== undefined && usage.handedOverAt > from && usage.handedOverAt < occurredAt,
+  );
+  return (
+    next &&
+    refusal('ASSET_IN_HAND', {
+      instead: `It was handed over to them at ${next.usage!.handedOverAt}. Correct the time.`,
+      field: 'occurredAt',
+    })
+  );
+});
+
+export const minutesOfUse = (booking: Booking, { start, end }: Slot) => ({
+  usedMinutes: minutesBetween(start, end),
+  lateMinutes: minutesBetween(booking.end, end),
+});
+
+type Returned = { readonly type: 'AssetReturned'; readonly data: RecordedSharedAssetEvent<'AssetReturned'>['data'] };
+
+function returnOf(asset: Asset, { id, occurredAt: at, data }: Command<Return>): Returned {
+  const booking = getOrThrow(asset.bookings, data.bookingId);
+  const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
+  const times = {
+    ...minutesOfUse(booking, { start: booking.usage!.handedOverAt, end: at }),
+    reviewEndsAt: later(at, days(asset.rules.reviewDays)),
+  };
+  return { type: 'AssetReturned', data: { ...data, ...readingId, ...times, at } };
+}
+
+/** The use must not cost more than the largest possible amount, as a wrong meter reading can make it. */
+const isPlausible: AssetRule<Return> = (asset, command) => {
+  const after = stateAfter(asset, [returnOf(asset, command)], command.now);
+  return useRefusal(after, getOrThrow(after.bookings, command.data.bookingId));
+};
+
+/** The use is billed at once if the rules leave no time to correct readings. */
+export const RecordReturn = assetCommand({
+  type: 'RecordReturn',
+  mayBeRecordedLater: true,
+  description: 'A custodian or coordinator who does not act for the enterprise takes the asset back, at `occurredAt`.',
+  fields: handOverAndReturnFields,
+  lookups: withEnterprise,
+  rules: [...decidesForOthers, isInUse, wasHandedOver, isBackBeforeTheNext, fitsTheMeter, isPlausible],
+  decide: (command, asset) => {
+    const { now } = command;
+    const event = returnOf(asset, command);
+    const after = stateAfter(asset, [event], now);
+    const bill =
+      asset.rules.reviewDays === 0 ? billEvents(after, getOrThrow(after.bookings, event.data.bookingId), now) : [];
+    return accept(...withPromotions(asset, [event, ...bill, ...dueMaintenance(after, now)], now));
+  },
+});

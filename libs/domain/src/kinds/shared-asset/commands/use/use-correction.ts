@@ -1,0 +1,93 @@
+// Corrects when an asset was handed over and returned, also after the use was billed.
+import { accept, earliest, type Instant, type Money } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { notInOwnMatter } from '../../../../parts/another-person';
+import { isPast } from '../../../../parts/baseline';
+import { timesOfUse, type RecordedSharedAssetEvent, type SharedAssetEvent } from '../../events';
+import { bookingIdField, type Slot } from '../../events/schemas';
+import { refusal } from '../../refusals';
+import { isOwnBooking, onBooking, type AssetRule } from '../../rules/asset';
+import { billEvents } from '../../rules/billing';
+import { somebodyHadIt } from '../../rules/excuses';
+import { stateAfter } from '../../rules/freeing';
+import type { Asset, Booking } from '../../state/asset';
+import { firstHandOver } from '../../state/bookings';
+import { blocksWithin } from '../../state/calendar';
+import { isKept } from '../../state/old-bookings';
+import { memberAssetCommand } from '../asset-command';
+import { minutesOfUse } from './return';
+
+const isReturned = onBooking(({ status }) =>
+  status === 'RETURNED' || status === 'BILLED' ? undefined : refusal('NOT_RETURNED', { status }),
+);
+
+/** People enter whole minutes. A time within the recorded minute is the recorded time. */
+const orRecorded = (at: Instant, recorded: Instant): Instant =>
+  at.slice(0, 16) === recorded.slice(0, 16) ? recorded : at;
+
+const correctedUse = ({ usage }: Booking, { start, end }: Slot): Slot => ({
+  start: orRecorded(start, usage!.handedOverAt),
+  end: orRecorded(end, usage!.returnedAt!),
+});
+
+/** Nobody else may have had the asset in this time. It may have broken down during the use. */
+const isPossible: AssetRule<Slot & { readonly bookingId: string }> = (asset, { data }) => {
+  const booking = getOrThrow(asset.bookings, data.bookingId);
+  const use = correctedUse(booking, data);
+  if (use.start === booking.usage!.handedOverAt && use.end === booking.usage!.returnedAt)
+    return refusal('NOTHING_TO_CORRECT', { field: 'end' });
+  if (use.end < use.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: use.start });
+  if (use.start < firstHandOver(booking)) return refusal('TOO_EARLY', { start: booking.start, field: 'start' });
+  const taken = { start: earliest(use.start, booking.start), end: earliest(use.end, booking.end) };
+  const isTaken = blocksWithin(asset.calendar, taken).some(
+    ({ id, of }) => id !== booking.bookingId && of !== 'DOWNTIME',
+  );
+  return isTaken || somebodyHadIt(asset, booking, use)
+    ? refusal('ASSET_IN_HAND', { instead: 'Check the times.', field: 'end' })
+    : undefined;
+};
+
+type Correction = Omit<RecordedSharedAssetEvent<'UseCorrected'>['data'], 'usedMinutes' | 'lateMinutes'>;
+
+/** The right times and, if the use was billed, the new bill. */
+function correctionEvents(asset: Asset, data: Correction, now: Instant): SharedAssetEvent[] {
+  const booking = getOrThrow(asset.bookings, data.bookingId);
+  const use = correctedUse(booking, data);
+  const event: SharedAssetEvent = { type: 'UseCorrected', data: { ...data, ...use, ...minutesOfUse(booking, use) } };
+  const after = stateAfter(asset, [event], now);
+  const corrected = getOrThrow(after.bookings, data.bookingId);
+  return [event, ...(corrected.bill ? billEvents(after, corrected, now) : [])];
+}
+
+/** The difference to the earlier bill is charged or given back. */
+export const CorrectUse = memberAssetCommand({
+  type: 'CorrectUse',
+  description:
+    'A coordinator corrects when an asset was handed over and returned, with a signed paper as evidence. Once another person who does not act for the enterprise has confirmed it, a use that was billed is billed again.',
+  fields: { ...bookingIdField, ...timesOfUse },
+  mandate: 'BOOK',
+  binds: true,
+  witnesses: ['COORDINATOR'],
+  rules: [notInOwnMatter, isOwnBooking, isReturned, isPast('end'), isPossible],
+  allowedWhenClosed: true,
+  decide: ({ now, data }, asset) => accept(...correctionEvents(asset, data, now)),
+});
+
+/** A use as it is recorded, and its bill after a correction that waits for another person. */
+export interface CorrectedUse extends Slot {
+  readonly amount: Money | null;
+  readonly correctedAmount: Money | null;
+}
+
+/** The use that a correction changes. `wordId` names the correction; undefined if none with this id waits. */
+export function useToCorrect(asset: Asset, wordId: string, now: Instant): CorrectedUse | undefined {
+  const paper = asset.words.get(wordId);
+  if (paper?.command !== CorrectUse.type) return undefined;
+  const correction = paper.said as unknown as Correction;
+  const booking = asset.bookings.get(correction.bookingId);
+  if (!isKept(booking, now)) return undefined;
+  const { handedOverAt: start, returnedAt: end } = booking.usage!;
+  const after = stateAfter(asset, correctionEvents(asset, correction, now), now);
+  const { bill } = getOrThrow(after.bookings, booking.bookingId);
+  return { start, end: end!, amount: booking.bill?.amount ?? null, correctedAmount: bill?.amount ?? null };
+}

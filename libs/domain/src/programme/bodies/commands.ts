@@ -1,0 +1,45 @@
+// Records who sits in the bodies of a cluster, and what they decided.
+import { accept, newIdOf, described, recordAs } from '@jointly/kernel';
+import { evidenceSchema } from '../../parts/evidence';
+import { isPast } from '../../parts/baseline';
+import { idSchema, reasonSchema } from '../../framework/schemas';
+import { minutesFields, seatFields } from './events';
+import { clusterCommand, isRecorded } from '../commands';
+import { plannersOnly } from '../plan/commands';
+import { refusal } from '../refusals';
+
+export const SeatClusterBody = clusterCommand({
+  type: 'SeatClusterBody',
+  description: 'The seats of a commission or a steering committee are filled. They replace the previous ones.',
+  fields: seatFields,
+  allowed: plannersOnly,
+  decide: recordAs('ClusterBodySeated'),
+});
+
+/** The id of the minutes that this command records. */
+export const newMinutesId = newIdOf('minutes');
+
+export const RecordClusterMinutes = clusterCommand({
+  type: 'RecordClusterMinutes',
+  description: 'The minutes of a commission or a steering committee are recorded.',
+  fields: { ...minutesFields, evidence: described(evidenceSchema, 'The signed minutes.') },
+  allowed: plannersOnly,
+  rules: [
+    isPast('heldAt'),
+    (_cluster, { data: { present = 0, invited = present } }) =>
+      present > invited ? refusal('PART_ABOVE_WHOLE', { field: 'present' }) : undefined,
+  ],
+  decide: ({ id, data }) => accept({ type: 'ClusterMinutesRecorded', data: { ...data, minutesId: newMinutesId(id) } }),
+});
+
+export const VoidClusterMinutes = clusterCommand({
+  type: 'VoidClusterMinutes',
+  description: 'Wrong minutes of a body are voided.',
+  fields: {
+    minutesId: described(idSchema, 'The minutes, by the id that they got when they were recorded.'),
+    reason: described(reasonSchema, 'Why they are wrong.'),
+  },
+  allowed: plannersOnly,
+  rules: [isRecorded('minutes')],
+  decide: recordAs('ClusterMinutesVoided'),
+});

@@ -1,0 +1,80 @@
+// The commission and the steering committee of a cluster, as events store them.
+import { Type, type TSchema } from '@sinclair/typebox';
+import { defineEvent, named, optional, personal, described, enumSchema } from '@jointly/kernel';
+import { evidenceAbout } from '../../parts/evidence';
+import { idSchema, instantSchema, nameSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+
+export const clusterBodySchema = enumSchema('ClusterBody', 'A body that guides a cluster.', {
+  COMMISSION: 'People from the cluster, who agree on its plan and on joint actions.',
+  STEERING_COMMITTEE: 'Institutions that support it, who decide on its direction.',
+});
+
+export const stakeholderSchema = enumSchema('Stakeholder', 'A kind of organisation with an interest in a cluster.', {
+  ENTERPRISES: 'Enterprises of the cluster and their associations.',
+  AUTHORITIES: 'Ministries, municipalities and public agencies.',
+  SERVICES: 'Chambers, consultants and other support.',
+  FINANCE: 'Banks and funds.',
+  EDUCATION: 'Universities and schools.',
+  DONORS: 'Those who pay for the programme.',
+});
+
+const whichBody = described(clusterBodySchema, 'Which of the cluster’s governing groups it concerns.');
+
+/**
+ * Names of people are plain text in commands and sealed in events. So this takes the schema of a name, and
+ * `minutesWith` that of a text.
+ */
+export const seatsWith = <Name extends TSchema>(name: Name) => ({
+  body: whichBody,
+  seats: described(
+    Type.Array(
+      named(
+        'ClusterSeat',
+        'A seat in a body of a cluster.',
+        objectSchema({
+          stakeholder: described(stakeholderSchema, 'The group of stakeholders that the seat represents.'),
+          name: described(name, 'The person or institution that has it.'),
+        }),
+      ),
+      { maxItems: 50, default: [] },
+    ),
+    'All its seats. Empty if it was dissolved.',
+  ),
+});
+export const seatFields = seatsWith(nameSchema);
+
+export const minutesWith = <Text extends TSchema>(text: Text) => ({
+  body: whichBody,
+  heldAt: described(instantSchema, 'When it met.'),
+  decided: described(text, 'The decisions of the meeting, as plain text.'),
+  present: optional(
+    Type.Integer({ minimum: 0, maximum: 10_000 }),
+    'How many people came. Absent if they were not counted.',
+  ),
+  invited: optional(
+    Type.Integer({ minimum: 1, maximum: 10_000 }),
+    'How many people were invited, such as one for each seat.',
+  ),
+});
+export const minutesFields = minutesWith(reasonSchema);
+
+const minutesIds = { clusterId: idSchema, minutesId: idSchema };
+
+export const ClusterBodySeated = defineEvent(
+  'ClusterBodySeated',
+  'The seats of a commission or a steering committee were filled. They replace the previous ones.',
+  { clusterId: idSchema, ...seatsWith(personal(nameSchema, 'clusterId')) },
+);
+
+export const ClusterMinutesRecorded = defineEvent(
+  'ClusterMinutesRecorded',
+  'A commission or a steering committee met, and its minutes were recorded.',
+  { ...minutesIds, ...minutesWith(personal(reasonSchema, 'clusterId')), evidence: evidenceAbout('clusterId') },
+);
+
+export const ClusterMinutesVoided = defineEvent('ClusterMinutesVoided', 'Wrong minutes were voided.', {
+  ...minutesIds,
+  reason: personal(reasonSchema, 'clusterId'),
+});
+
+export const bodyEvents = [ClusterBodySeated, ClusterMinutesRecorded, ClusterMinutesVoided] as const;

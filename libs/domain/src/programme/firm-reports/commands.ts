@@ -1,0 +1,140 @@
+// Members report their figures of a year, and the cluster publishes the totals once.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  described,
+  optional,
+  recordAs,
+  streamId,
+  type Aggregate,
+  type Command,
+  type Policy,
+  type Refusal,
+} from '@jointly/kernel';
+import {
+  clusterExists,
+  consentOf,
+  requiresMandate,
+  requiresMembership,
+  type AssociationLookups,
+  type ClusterLookups,
+  type MemberLookups,
+} from '../../authority';
+import { requireExisting } from '../../framework/existing';
+import { enterpriseOfCommand, withCluster, withEnterprise } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import { clusterIdSchema, enterpriseIdSchema, objectSchema } from '../../framework/schemas';
+import { evidenceSchema } from '../../parts/evidence';
+import { clusterCommand } from '../commands';
+import { localTime } from '../../parts/time-zone';
+import { firmFigureFields, reportYearSchema, type FirmReportEvent } from './events';
+import { plannersOnly } from '../plan/commands';
+import { refusal } from '../refusals';
+import { publishedYear, type Cluster } from '../state';
+
+const category = 'firmReport';
+
+/** The years of which the firm has a report. */
+type Years = readonly number[];
+type Lookups = MemberLookups & ClusterLookups;
+
+const ofReport = {
+  clusterId: described(clusterIdSchema, 'The cluster of the enterprise.'),
+  enterpriseId: enterpriseIdSchema,
+  year: reportYearSchema,
+  evidence: optional(evidenceSchema, 'The enterprise’s signed paper, if a coordinator records this on its behalf.'),
+};
+const [withdrawing, reporting] = [objectSchema(ofReport), objectSchema({ ...ofReport, ...firmFigureFields })];
+type About = Static<typeof withdrawing>;
+
+/** Two totals of one year could be subtracted, and would reveal the firm that reported between them. */
+function yearRefusal(
+  { records }: Cluster,
+  { data: { year }, now }: Command<{ year: number }>,
+  { association }: AssociationLookups,
+) {
+  if (year >= localTime(now, requireExisting(association.state).timeZone).year)
+    return refusal('REPORT_YEAR_NOT_OVER', { year: String(year) });
+  return records.has(publishedYear(year)) ? refusal('REPORTS_CLOSED', { year: String(year) }) : undefined;
+}
+
+const isOpen: Policy<About, Years, Lookups> = (command, _years, known) =>
+  requireExisting(known.enterprise.state).clusterId === command.data.clusterId
+    ? yearRefusal(requireExisting(known.cluster.state), command, known)
+    : noSuch('member of this cluster', 'enterpriseId');
+
+const onReport = {
+  stream: ({ association, data }: Command<About>) => streamId(category, association, data.enterpriseId),
+  onBehalfOf: enterpriseOfCommand,
+  lookups: (command: Command<About>) => ({ ...withEnterprise(command), ...withCluster(command) }),
+};
+
+/** The mandate to commit also covers statements that bind nobody. */
+const mayReport = [requiresMandate('COMMIT'), clusterExists, isOpen];
+
+function figuresRefusal(
+  { jobs, women, young, sales, exports }: Static<typeof reporting>,
+  currency: string,
+): Refusal | undefined {
+  for (const [field, amount] of Object.entries({ sales, exports })) {
+    if (amount && amount.currency !== currency) return refusal('WRONG_CURRENCY', { currency, field });
+    if (amount && amount.minor < 0) return refusal('AMOUNT_NOT_POSITIVE', { field });
+  }
+  const parts = [
+    ['women', women, jobs],
+    ['young', young, jobs],
+    ['exports', exports?.minor, sales?.minor],
+  ] as const;
+  const [field] = parts.find(([, part = 0, all = 0]) => part > all) ?? [];
+  return field && refusal('PART_ABOVE_WHOLE', { field });
+}
+
+export const ReportFirmFigures = defineCommand<Static<typeof reporting>, Years, Lookups, FirmReportEvent>({
+  ...onReport,
+  type: 'ReportFirmFigures',
+  description:
+    'A member reports its jobs, sales and practices of a finished year, or corrects that report. Only the member, coordinators and treasurers see it.',
+  input: reporting,
+  policies: [
+    ...mayReport,
+    requiresMembership,
+    ({ data }, _years, { association }) => figuresRefusal(data, requireExisting(association.state).currency),
+  ],
+  decide(command, _years, known) {
+    const { evidence: _, ...data } = command.data;
+    return accept({ type: 'FirmFiguresReported', data: { ...data, consent: consentOf(command, known, 'COMMIT') } });
+  },
+});
+
+export const WithdrawFirmReport = defineCommand<About, Years, Lookups, FirmReportEvent>({
+  ...onReport,
+  type: 'WithdrawFirmReport',
+  description: 'A member withdraws its report of a year, before the totals are published.',
+  input: withdrawing,
+  policies: [...mayReport, ({ data }, years) => (years.includes(data.year) ? undefined : noSuch('report', 'year'))],
+  decide(command, _years, known) {
+    const { evidence: _, ...data } = command.data;
+    return accept({ type: 'FirmReportWithdrawn', data: { ...data, consent: consentOf(command, known, 'COMMIT') } });
+  },
+});
+
+export const firmReports: Aggregate<Years, FirmReportEvent> = {
+  category,
+  initial: [],
+  evolve: (years, { type, data: { year } }) => [
+    ...years.filter((one) => one !== year),
+    ...(type === 'FirmFiguresReported' ? [year] : []),
+  ],
+  commands: [ReportFirmFigures, WithdrawFirmReport],
+};
+
+export const PublishFirmTotals = clusterCommand({
+  type: 'PublishFirmTotals',
+  description:
+    'A coordinator, a development agent or the commission publishes the totals of the firms’ reports of a year. It needs three reports. It can’t be taken back, since two totals of one year would reveal a firm.',
+  fields: { year: reportYearSchema },
+  allowed: plannersOnly,
+  rules: [yearRefusal],
+  decide: recordAs('FirmTotalsPublished'),
+});

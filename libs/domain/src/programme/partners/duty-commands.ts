@@ -1,0 +1,37 @@
+// Records what partners of a cluster have to do, and whether they did.
+import { accept, newIdOf, optional, described, recordAs } from '@jointly/kernel';
+import { supplierIsActive, type AssociationLookups, type SupplierLookups } from '../../authority';
+import { evidenceSchema } from '../../parts/evidence';
+import { withSupplier } from '../../framework/lookups';
+import { idSchema } from '../../framework/schemas';
+import { clusterCommand, isRecorded } from '../commands';
+import { dutyFields, dutyOutcomeSchema } from './duty-events';
+import { plannersOnly, requiresPlanner } from '../plan/commands';
+
+/** The id of the duty that this command records. */
+export const newDutyId = newIdOf('duty');
+
+const agreement = { ...dutyFields, evidence: described(evidenceSchema, 'The agreement.') };
+
+export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, typeof agreement>({
+  type: 'AgreeOnDuty',
+  description: 'A partner of a cluster, such as a municipality or a bank, takes on a duty with a date.',
+  fields: agreement,
+  // The partner is entered in the register of suppliers.
+  lookups: withSupplier,
+  allowed: [requiresPlanner, supplierIsActive],
+  decide: ({ id, data }) => accept({ type: 'ClusterDutyAgreed', data: { ...data, dutyId: newDutyId(id) } }),
+});
+
+export const SettleDuty = clusterCommand({
+  type: 'SettleDuty',
+  description: 'A partner kept or missed its duty, or no longer has it. A wrong record is replaced by another one.',
+  fields: {
+    dutyId: described(idSchema, 'The duty, by the id that it got when it was agreed.'),
+    outcome: described(dutyOutcomeSchema, 'What became of it.'),
+    evidence: optional(evidenceSchema, 'What shows it, such as a photo.'),
+  },
+  allowed: plannersOnly,
+  rules: [isRecorded('duty')],
+  decide: recordAs('ClusterDutySettled'),
+});

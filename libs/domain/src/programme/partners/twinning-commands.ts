@@ -1,0 +1,49 @@
+// Records a cluster's partner clusters, and what came of the partnerships.
+import { accept, described, newIdOf, optional, recordAs } from '@jointly/kernel';
+import { noSuch } from '../../framework/refusals';
+import { idSchema, reasonSchema } from '../../framework/schemas';
+import { isPast } from '../../parts/baseline';
+import { evidenceSchema } from '../../parts/evidence';
+import { clusterCommand } from '../commands';
+import { plannersOnly } from '../plan/commands';
+import { twinFields, twinningResultFields } from './twinning-events';
+
+export const newTwinId = newIdOf('twin');
+export const newTwinningResultId = newIdOf('twinResult');
+
+export const TwinCluster = clusterCommand({
+  type: 'TwinCluster',
+  description: 'A coordinator, a development agent or the commission names a partner cluster.',
+  fields: twinFields,
+  allowed: plannersOnly,
+  decide: ({ id, data }) => accept({ type: 'ClusterTwinned', data: { ...data, twinId: newTwinId(id) } }),
+});
+
+export const RecordTwinningResult = clusterCommand({
+  type: 'RecordTwinningResult',
+  description: 'A visit, a partnership, a club or a joint venture with a partner cluster is recorded.',
+  fields: { ...twinningResultFields, evidence: optional(evidenceSchema, 'A report or an agreement. Absent for none.') },
+  allowed: plannersOnly,
+  rules: [
+    ({ records }, { data: { twinId } }) =>
+      twinId.startsWith('twin_') && records.has(twinId) ? undefined : noSuch('partner cluster', 'twinId'),
+    isPast('happenedAt'),
+  ],
+  decide: ({ id, data }) =>
+    accept({ type: 'TwinningResultRecorded', data: { ...data, resultId: newTwinningResultId(id) } }),
+});
+
+export const RemoveTwinningRecord = clusterCommand({
+  type: 'RemoveTwinningRecord',
+  description: 'A partner cluster is removed with its results, or one wrong result is.',
+  fields: {
+    twinningId: described(idSchema, 'The partner cluster, or the result.'),
+    reason: described(reasonSchema, 'What was wrong with the record. The reason stays in the history.'),
+  },
+  allowed: plannersOnly,
+  rules: [
+    ({ records }, { data: { twinningId } }) =>
+      twinningId.startsWith('twin') && records.has(twinningId) ? undefined : noSuch('record', 'twinningId'),
+  ],
+  decide: recordAs('TwinningRecordRemoved'),
+});

@@ -1,0 +1,78 @@
+// Records where a cluster stands, what it plans, and figures that the log can’t know.
+import { accept, newIdOf, optional, described, recordAs, type PersonId, type Policy } from '@jointly/kernel';
+import { requiresRole, type AssociationLookups } from '../../authority';
+import { evidenceSchema } from '../../parts/evidence';
+import { isPast } from '../../parts/baseline';
+import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
+import { clusterCommand, isRecorded } from '../commands';
+import { naming, type PeopleLookups } from '../people';
+import { figureFields, planFields } from './events';
+import type { Cluster } from '../state';
+import { studyFields } from './study';
+
+export const plannerRoles = ['COORDINATOR', 'CDA', 'COMMISSION'] as const;
+export const requiresPlanner = requiresRole(...plannerRoles);
+export const plannersOnly = [requiresPlanner];
+
+export const RecordClusterStudy = clusterCommand({
+  type: 'RecordClusterStudy',
+  description:
+    'A coordinator, a development agent or the commission records where a cluster stands. It replaces the previous study.',
+  fields: { ...studyFields, evidence: described(evidenceSchema, 'The document with the findings of the study.') },
+  allowed: plannersOnly,
+  decide: recordAs('ClusterStudied'),
+});
+
+const reporters = naming(({ targets = [] }: { readonly targets?: readonly { readonly reporterId?: PersonId }[] }) =>
+  targets.map(({ reporterId }) => reporterId),
+);
+
+export const AdoptClusterPlan = clusterCommand({
+  type: 'AdoptClusterPlan',
+  description:
+    'A coordinator, a development agent or the commission records the plan that a cluster has adopted. It replaces the previous version, which can still be read.',
+  fields: {
+    ...planFields,
+    startsAt: optional(instantSchema, 'Targets begin with their figures at this time. Absent for now.'),
+  },
+  allowed: plannersOnly,
+  lookups: reporters.lookups,
+  rules: [reporters.areKnown],
+  decide: ({ occurredAt, data }, { plans }, _known: PeopleLookups) =>
+    accept({ type: 'ClusterPlanAdopted', data: { startsAt: occurredAt, ...data, version: plans + 1 } }),
+});
+
+/** The id of the figure that this command reports. */
+export const newFigureId = newIdOf('figure');
+
+/** The person whom the plan names for a target needs no role to report it. */
+const isReporterOrPlanner: Policy<{ readonly name: string }, unknown, AssociationLookups> = (command, state, known) => {
+  const own = (state as Partial<Cluster>).reporters?.filter(({ reporterId }) => reporterId === command.actor);
+  return own?.some(({ name }) => name === command.data.name) ? undefined : requiresPlanner(command, state, known);
+};
+
+export const ReportClusterFigure = clusterCommand({
+  type: 'ReportClusterFigure',
+  description:
+    'A coordinator, a development agent, the commission or the person whom the plan names reports a figure that the log can’t know, such as jobs.',
+  fields: {
+    ...figureFields,
+    method: described(reasonSchema, 'How it was found, such as a survey of all workshops.'),
+    evidence: described(evidenceSchema, 'The source.'),
+  },
+  allowed: [isReporterOrPlanner],
+  rules: [isPast('countedAt')],
+  decide: ({ id, data }) => accept({ type: 'ClusterFigureReported', data: { ...data, figureId: newFigureId(id) } }),
+});
+
+export const VoidClusterFigure = clusterCommand({
+  type: 'VoidClusterFigure',
+  description: 'A wrong figure is voided. The one before it applies again.',
+  fields: {
+    figureId: described(idSchema, 'The figure, by the id that it got when it was reported.'),
+    reason: described(reasonSchema, 'Why it is wrong.'),
+  },
+  allowed: plannersOnly,
+  rules: [isRecorded('figure')],
+  decide: recordAs('ClusterFigureVoided'),
+});

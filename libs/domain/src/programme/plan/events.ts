@@ -1,0 +1,175 @@
+// What a cluster wants to reach, and who does what for it. Also figures that people report, such as jobs.
+import { Type, type Static, type TSchema } from '@sinclair/typebox';
+import { defineEvent, named, optional, personal, quantityValueSchema, described, enumSchema } from '@jointly/kernel';
+import { consentSchema, evidenceAbout } from '../../parts/evidence';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  reasonSchema,
+  objectSchema,
+  personIdSchema,
+  textSchema,
+} from '../../framework/schemas';
+import { ClusterStudied } from './study';
+
+export const clusterIndicatorSchema = enumSchema('ClusterIndicator', 'A figure that is computed from the log.', {
+  TAKING_PART: 'The members that met an obligation in a joint action, each counted once.',
+  JOINT_ACTIONS: 'The joint actions that members were asked to.',
+  SAVED:
+    'What members saved or gained by acting together, in the association’s currency. Only realised amounts count, against hard baselines.',
+  KEPT: 'The share of obligations that members met, in percent.',
+  TRAINED: 'The members that came to trainings and visits, each counted once.',
+  TRADED: 'The members that hired a machine of another member, or let one out, each counted once.',
+  PEOPLE_TRAINED: 'The trainers and workers that came to trainings and visits, each counted once.',
+  JOBS: 'The jobs that firms reported for the latest published year.',
+  JOBS_OF_WOMEN: 'The women among them.',
+  JOBS_OF_YOUNG: 'Those under 35 among them.',
+  SALES: 'The sales that firms reported for the latest published year, in the association’s currency.',
+  EXPORTS: 'The part of these sales that went abroad.',
+  JOINT_VENTURES: 'The joint ventures with partner clusters.',
+  DIAGNOSTICS: 'The clusters that have a diagnostic study: 0 or 1 for one cluster.',
+  PLANS: 'The clusters that have a plan: 0 or 1 for one cluster.',
+});
+export type ClusterIndicator = Static<typeof clusterIndicatorSchema>;
+
+export const resultLevelSchema = enumSchema('ResultLevel', 'A level of the result chain.', {
+  INPUT: 'What is put in, such as money and working days.',
+  ACTIVITY: 'What is done.',
+  OUTPUT: 'What follows at once, such as members trained.',
+  OUTCOME: 'What members do better because of it.',
+  IMPACT: 'What it changes for people, such as jobs and income.',
+});
+
+export const targetSchema = named(
+  'ClusterTarget',
+  'A figure that a cluster wants to reach.',
+  objectSchema({
+    name: described(nameSchema, 'What is counted, such as jobs.'),
+    indicator: optional(
+      clusterIndicatorSchema,
+      'How it is computed from the log. Absent for a figure that people report under this name.',
+    ),
+    level: described(resultLevelSchema, 'Its place in the result chain.'),
+    value: described(quantityValueSchema, 'The figure to reach by the end of the plan.'),
+    forWhom: optional(nameSchema, 'Whom it is for, such as women who press oil.'),
+    reporterId: optional(
+      personIdSchema,
+      'Who reports the figure. They need no role for that. Absent for the people who plan.',
+    ),
+    every: optional(
+      enumSchema('ReportingInterval', 'How often a figure is reported.', {
+        MONTH: 'Every month.',
+        QUARTER: 'Every three months.',
+        HALF_YEAR: 'Every six months.',
+        YEAR: 'Every year.',
+      }),
+      'How often the figure is reported, counted from the start of the plan. A report that is due is a task.',
+    ),
+  }),
+);
+
+const activity = <Name extends TSchema>(responsible: Name) =>
+  named(
+    'ClusterActivity',
+    'A part of a cluster’s plan that somebody carries out.',
+    objectSchema({
+      name: described(nameSchema, 'What is done.'),
+      responsible: optional(responsible, 'Who is responsible, such as the chamber or the development agent.'),
+      dueAt: optional(instantSchema, 'By when, exclusive. Absent for the end of the plan.'),
+      actionIds: described(
+        Type.Array(
+          {
+            ...idSchema,
+            pattern: '^(purchase|round|asset|consortium|sale|campaign)_[A-Za-z0-9_-]{1,70}$',
+            must: 'be the id of a joint action',
+          },
+          { maxItems: 20, uniqueItems: true, default: [] },
+        ),
+        'The joint actions that carry it out.',
+      ),
+    }),
+  );
+
+/** A plan’s fields. `responsible` may name a person, so the log seals it. */
+export const planFieldsWith = <Name extends TSchema>(responsible: Name) => ({
+  vision: described(textSchema(2000), 'What the cluster wants to be.'),
+  endsAt: described(instantSchema, 'By when its targets are to be reached, exclusive.'),
+  objectives: described(
+    Type.Array(nameSchema, { maxItems: 10, default: [] }),
+    'What it wants to achieve on the way there.',
+  ),
+  activities: described(
+    Type.Array(activity(responsible), { maxItems: 50, default: [] }),
+    'Who does what, and by when.',
+  ),
+  targets: described(
+    Type.Array(targetSchema, { maxItems: 30, default: [] }),
+    'The figures by which everybody sees whether it succeeds.',
+  ),
+});
+
+export const planFields = planFieldsWith(nameSchema);
+
+export const ClusterPlanAdopted = defineEvent(
+  'ClusterPlanAdopted',
+  'A cluster’s plan was adopted. It replaces the previous version, which can still be read.',
+  {
+    clusterId: idSchema,
+    version: Type.Integer({ minimum: 1 }),
+    /** Targets begin with their figures at this time. */
+    startsAt: instantSchema,
+    ...planFieldsWith(personal(nameSchema, 'clusterId')),
+  },
+);
+
+export const figureFields = {
+  name: described(nameSchema, 'What was counted, by the name that the target has in the plan.'),
+  value: described(quantityValueSchema, 'The measured number, in the unit of its target.'),
+  countedAt: described(instantSchema, 'The time that it is about.'),
+};
+
+export const ClusterFigureReported = defineEvent(
+  'ClusterFigureReported',
+  'Somebody reported a figure that the log can’t know, such as jobs, with its source.',
+  {
+    clusterId: idSchema,
+    figureId: idSchema,
+    ...figureFields,
+    method: personal(reasonSchema, 'clusterId'),
+    evidence: evidenceAbout('clusterId'),
+  },
+);
+
+export const ClusterFigureVoided = defineEvent('ClusterFigureVoided', 'A wrong figure was voided.', {
+  clusterId: idSchema,
+  figureId: idSchema,
+  reason: personal(reasonSchema, 'clusterId'),
+});
+
+export const readinessFields = { activity: described(nameSchema, 'The activity, by its name in the plan.') };
+const readiness = { clusterId: idSchema, enterpriseId: enterpriseIdSchema, ...readinessFields, consent: consentSchema };
+
+export const ClusterReadinessStated = defineEvent(
+  'ClusterReadinessStated',
+  'A member said that it would take part in an activity of a cluster’s plan.',
+  readiness,
+);
+
+export const ClusterReadinessWithdrawn = defineEvent(
+  'ClusterReadinessWithdrawn',
+  'A member no longer says that it would take part in an activity.',
+  readiness,
+);
+
+export const ClusterReadinessLapsed = defineEvent(
+  'ClusterReadinessLapsed',
+  'A member that would have taken part in an activity left the association.',
+  { clusterId: idSchema, enterpriseId: enterpriseIdSchema, ...readinessFields },
+);
+
+export const planEvents = [
+  ...[ClusterStudied, ClusterPlanAdopted, ClusterFigureReported, ClusterFigureVoided],
+  ...[ClusterReadinessStated, ClusterReadinessWithdrawn, ClusterReadinessLapsed],
+] as const;

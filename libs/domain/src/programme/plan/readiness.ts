@@ -1,0 +1,44 @@
+// Members say what they would take part in, before anything binds them.
+import { accept } from '@jointly/kernel';
+import { requiresMembership } from '../../authority';
+import { noSuch } from '../../framework/refusals';
+import { leaverClusterCommand, memberClusterCommand } from '../commands';
+import { readinessFields } from './events';
+import { readinessOf } from '../state';
+
+export const StateReadiness = memberClusterCommand({
+  type: 'StateReadiness',
+  description:
+    'A member says that it would take part in an activity of a cluster’s plan, such as a joint facility. It binds the member to nothing.',
+  // This mandate also covers statements that bind nobody, such as demands.
+  mandate: 'COMMIT',
+  fields: readinessFields,
+  allowed: [requiresMembership],
+  rules: [
+    ({ activities }, { data }) => (activities.includes(data.activity) ? undefined : noSuch('activity', 'activity')),
+  ],
+  decide: ({ data }, { ready }) =>
+    ready.has(readinessOf(data)) ? accept() : accept({ type: 'ClusterReadinessStated', data }),
+});
+
+export const WithdrawReadiness = memberClusterCommand({
+  type: 'WithdrawReadiness',
+  description: 'A member no longer says that it would take part in an activity of a cluster’s plan.',
+  mandate: 'COMMIT',
+  fields: readinessFields,
+  decide: ({ data }, { ready }) =>
+    ready.has(readinessOf(data)) ? accept({ type: 'ClusterReadinessWithdrawn', data }) : accept(),
+});
+
+export const EndReadinessOfLeaver = leaverClusterCommand({
+  type: 'EndReadinessOfLeaver',
+  description: 'The system no longer counts a former member among those that would take part in an activity.',
+  ends: ({ clusterId, ready }, { enterpriseId }) => {
+    const own = readinessOf({ enterpriseId, activity: '' });
+    const activities = [...ready].filter((one) => one.startsWith(own)).map((one) => one.slice(own.length));
+    return activities.map((activity) => ({
+      type: 'ClusterReadinessLapsed',
+      data: { clusterId, enterpriseId, activity },
+    }));
+  },
+});

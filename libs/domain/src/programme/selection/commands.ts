@@ -1,0 +1,152 @@
+// The steering committee chooses clusters, and adopts a strategy for them.
+import type { Static, TObject, TProperties } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  described,
+  optional,
+  recordAs,
+  streamId,
+  type Aggregate,
+  type AssociationId,
+  type Command,
+  type Decision,
+  type Refusal,
+  type StreamState,
+} from '@jointly/kernel';
+import { roleRefusal, type AssociationLookups } from '../../authority';
+import { withAssociation } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import { clusterIdSchema, objectSchema, reasonSchema } from '../../framework/schemas';
+import { clusterStream } from '../../framework/streams';
+import { evidenceSchema } from '../../parts/evidence';
+import { plannerRoles } from '../plan/commands';
+import { refusal } from '../refusals';
+import {
+  clusterIdsSchema,
+  criteriaSchema,
+  evolveProgramme,
+  marksSchema,
+  maxClusters,
+  rankingOf,
+  strategyFields,
+  type Programme,
+  type ProgrammeEvent,
+} from './events';
+
+export const programmeStream = (association: AssociationId) => streamId('programme', association, 'main');
+
+type Lookups = AssociationLookups & Readonly<Record<string, StreamState>>;
+
+interface Options<Fields extends TProperties, Data = Static<TObject<Fields>>> {
+  readonly type: string;
+  readonly description: string;
+  readonly fields: Fields;
+  readonly refuses: (data: Data, programme: Programme) => Refusal | undefined;
+  readonly decide: (command: Command<Data>, programme: Programme) => Decision<ProgrammeEvent>;
+}
+
+const clustersIn = (data: object): readonly string[] => {
+  const { clusterId, clusterIds = [] } = data as {
+    readonly clusterId?: string;
+    readonly clusterIds?: readonly string[];
+  };
+  return clusterId ? [clusterId] : clusterIds;
+};
+
+/** Roles that are limited to some clusters give no say about the others. */
+const programmeCommand = <Fields extends TProperties>({ fields, refuses, ...command }: Options<Fields>) =>
+  defineCommand<Static<TObject<Fields>>, Programme, Lookups, ProgrammeEvent>({
+    ...command,
+    input: objectSchema<TProperties>(fields),
+    stream: ({ association }) => programmeStream(association),
+    lookups: ({ association, data }) => ({
+      ...Object.fromEntries(clustersIn(data).map((id) => [`cluster ${id}`, clusterStream(association, id)])),
+      ...withAssociation({ association, data }),
+    }),
+    policies: [
+      (sent, _programme, { association }) => roleRefusal(association.state, sent, plannerRoles, undefined, []),
+      ({ data }, _programme, known) =>
+        clustersIn(data).some((id) => (known[`cluster ${id}`]!.state as { status: string }).status === 'ABSENT')
+          ? noSuch('cluster')
+          : undefined,
+      ({ data }, programme) => refuses(data, programme),
+    ],
+  });
+
+function twiceRefusal(names: readonly string[], field: string): Refusal | undefined {
+  const name = names.find((one, place) => names.indexOf(one) < place);
+  return name === undefined ? undefined : refusal('NAME_REPEATED', { name, field });
+}
+
+export const SetSelectionCriteria = programmeCommand({
+  type: 'SetSelectionCriteria',
+  description:
+    'A coordinator, a development agent or the commission records the steering committee’s criteria for choosing clusters. Marks stay with the criteria that keep their names.',
+  fields: { criteria: criteriaSchema },
+  refuses: ({ criteria }) =>
+    twiceRefusal(
+      criteria.map(({ name }) => name),
+      'criteria',
+    ),
+  decide: recordAs('SelectionCriteriaSet'),
+});
+
+export const MarkCandidate = programmeCommand({
+  type: 'MarkCandidate',
+  description: 'A cluster gets its marks as a candidate, each with a source. They replace its earlier marks.',
+  fields: { clusterId: clusterIdSchema, marks: marksSchema },
+  refuses({ clusterId, marks }, { criteria, candidates }) {
+    if (marks.some(({ criterion }) => !criteria.some(({ name }) => name === criterion)))
+      return noSuch('criterion', 'marks');
+    const others = candidates.filter((one) => one.clusterId !== clusterId);
+    if (others.length >= maxClusters) return refusal('TOO_MANY_CANDIDATES', { most: maxClusters });
+    return twiceRefusal(
+      marks.map(({ criterion }) => criterion),
+      'marks',
+    );
+  },
+  decide: recordAs('CandidateMarked'),
+});
+
+export const SelectClusters = programmeCommand({
+  type: 'SelectClusters',
+  description:
+    'The steering committee’s choice among the candidates is recorded, with the ranking. It replaces the earlier choice. The diagnostic of each chosen cluster becomes a task.',
+  fields: {
+    clusterIds: described(clusterIdsSchema, 'The chosen candidates. Empty to take the choice back.'),
+    reason: optional(reasonSchema, 'Why the choice departs from the ranking. Required if it does.'),
+    evidence: described(evidenceSchema, 'The signed minutes.'),
+  },
+  refuses({ clusterIds, reason }, programme) {
+    const ranking = rankingOf(programme);
+    const chosen = ranking.filter(({ clusterId }) => clusterIds.includes(clusterId));
+    if (chosen.length < clusterIds.length) return noSuch('candidate', 'clusterIds');
+    if (chosen.length === 0) return undefined;
+    const [criterion] = ranking.flatMap(({ missing }) => missing);
+    if (criterion !== undefined) return refusal('MARKS_MISSING', { criterion });
+    const isPassedOver = ranking.some((one) => !chosen.includes(one) && one.rank < chosen.at(-1)!.rank);
+    return isPassedOver && !reason ? refusal('DEPARTS_FROM_RANKING') : undefined;
+  },
+  decide({ data }, programme) {
+    const ranking = rankingOf(programme).map(({ clusterId, score }) => ({ clusterId, score }));
+    return accept({ type: 'ClustersSelected', data: { ...data, programmeId: 'programme', ranking } });
+  },
+});
+
+export const AdoptProgrammeStrategy = programmeCommand({
+  type: 'AdoptProgrammeStrategy',
+  description:
+    'A strategy for several clusters is recorded, with targets that add up their figures. It replaces the previous one.',
+  fields: strategyFields,
+  refuses: ({ targets }) =>
+    targets.some(({ indicator }) => indicator === 'KEPT') ? refusal('CANNOT_BE_ADDED_UP') : undefined,
+  decide: recordAs('ProgrammeStrategyAdopted'),
+});
+
+export const programme: Aggregate<Programme, ProgrammeEvent> = {
+  category: 'programme',
+  initial: { criteria: [], candidates: [] },
+  evolve: evolveProgramme,
+  commands: [SetSelectionCriteria, MarkCandidate, SelectClusters, AdoptProgrammeStrategy],
+};

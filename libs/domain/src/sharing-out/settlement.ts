@@ -1,0 +1,69 @@
+import { parseStreamId, partId, type DomainEvent, type RecordedEvent } from '@jointly/kernel';
+import type { AccountEvent, RecordedAccountEvent } from '../accounts/events';
+import { defineProcessManager, type Reaction } from '../framework/process-manager';
+import { postCredit, memberParty, postTransfer } from '../accounts/settlement/postings';
+import type { SharingOutEvent } from './events';
+
+/**
+ * The events that end a joint action. They are handled by the same process that counts money, so that no earlier
+ * advance is missed.
+ */
+type Ending = DomainEvent<
+  | 'PurchaseFailed'
+  | 'BulkPurchaseCancelled'
+  | 'BulkPurchaseClosed'
+  | 'OrderRoundFailed'
+  | 'OrderRoundCancelled'
+  | 'RoundBillingFinished'
+  | 'JointSaleCancelled'
+  | 'SaleGainVerified'
+  | 'CampaignEnded'
+  | 'AssetRetired'
+>;
+
+/** `ReleaseAdvances` lists the parties that have advances left. `FreeAdvances` then changes each party's account. */
+const releaseAdvances = ({ stream }: RecordedEvent): Reaction[] => {
+  const { category: kind, id } = parseStreamId(stream);
+  return [{ type: 'ReleaseAdvances', data: { action: { kind, id } } }];
+};
+
+/**
+ * Connects accounts with the sharing of surplus, as a table of reactions without state: income and costs of joint
+ * actions are counted, parts of a surplus are credited, reserves are transferred, and advances for a joint action that
+ * has ended become free.
+ */
+export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountEvent | Ending>(
+  'sharing-out',
+  {
+    PurchaseFailed: releaseAdvances,
+    BulkPurchaseCancelled: releaseAdvances,
+    BulkPurchaseClosed: releaseAdvances,
+    OrderRoundFailed: releaseAdvances,
+    OrderRoundCancelled: releaseAdvances,
+    RoundBillingFinished: releaseAdvances,
+    JointSaleCancelled: releaseAdvances,
+    SaleGainVerified: releaseAdvances,
+    CampaignEnded: releaseAdvances,
+    AssetRetired: releaseAdvances,
+    AdvancesReleased: ({ data: { action, parties } }) =>
+      parties.map((party) => ({ type: 'FreeAdvances', data: { party, action } })),
+    DistributionApproved: ({ data: { action, distributionId, putAside } }) =>
+      putAside.flatMap(({ reserve, amount }) =>
+        postTransfer({
+          // A reserve without a name is the free one, which may cover costs.
+          itemId: partId('reserve', distributionId, reserve ?? 'free'),
+          action,
+          amount,
+          against: reserve === undefined ? 'reserve' : `reserve:${reserve}`,
+          to: 'surplus',
+        }),
+      ),
+    SurplusShared: ({ data: { action, enterpriseId, itemId, undoes, amount } }) =>
+      postCredit(memberParty(enterpriseId), { itemId, action, amount, against: 'surplus', undoes }),
+  },
+  // Any other event may post income or costs of joint actions, which are counted.
+  ({ data }) => {
+    const { party, takings = [] } = data as Partial<RecordedAccountEvent<'ItemPosted'>['data']>;
+    return takings.map((taking) => ({ type: 'CountTakings', data: { party: party!, ...taking } }));
+  },
+);

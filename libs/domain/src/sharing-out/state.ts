@@ -1,0 +1,125 @@
+// All income and costs of a joint action, and the distributions of its surplus.
+import { Map } from 'immutable';
+import type { Currency, EnterpriseId, Instant } from '@jointly/kernel';
+import type { Party, TakingKind } from '../accounts/events';
+import { evolveByType } from '../framework/fold-table';
+import type { SharingOutEvent, RecordedSharingOutEvent, SharingTerms } from './events';
+
+type Distribution = RecordedSharingOutEvent<'DistributionProposed'>['data'];
+
+/** What a party has paid in total for one kind of item, in minor units. Negative if it is owed. */
+export interface Taking {
+  readonly of: TakingKind;
+  readonly party: Party;
+  readonly minor: number;
+}
+
+/** The time of the last distribution, and the amounts at that time. Only later changes belong to the next one. */
+export interface Closing {
+  readonly countedAt?: Instant;
+  /** In minor units, by the keys of `Pool.takings`. */
+  readonly counted: Map<string, number>;
+}
+
+/** All income and costs of one joint action, and how its surplus was shared. */
+export interface Pool {
+  readonly status: 'OPEN';
+  readonly action: Distribution['action'];
+  readonly currency?: Currency;
+  readonly terms: SharingTerms;
+  /** New terms that were agreed after money came in. They apply after the next distribution. */
+  readonly next?: SharingTerms;
+  /** What each party has paid, by `<kind> <party's id>`. */
+  readonly takings: Map<string, Taking>;
+  /** The history of each member's paid capital, the latest last. */
+  readonly capital: Map<EnterpriseId, readonly { readonly at: Instant; readonly minor: number }[]>;
+  readonly closed: Closing;
+  /** The sum of all distributions in minor units. */
+  readonly distributed: number;
+  /** Set after the joint action has ended, when advances are no longer tied to it. */
+  readonly isOver?: true;
+  /** The amount in each reserve, in minor units. The free reserve has an empty name. */
+  readonly putAside: Map<string, number>;
+  readonly proposed?: { readonly distribution: Distribution; readonly closing: Closing };
+  /** The distributions in effect, the latest last, each with the amounts before it. */
+  readonly distributions: readonly { readonly distribution: Distribution; readonly before: Closing }[];
+}
+
+export type SharingOutState = { readonly status: 'ABSENT' } | Pool;
+
+export const noPool: SharingOutState = { status: 'ABSENT' };
+
+/** If nothing else was agreed, all of the surplus is shared in proportion to what each member has paid for use. */
+const defaultTerms: SharingTerms = { reserves: [], rest: 'USE' };
+
+const opened = (state: SharingOutState, action: Pool['action']): Pool =>
+  state.status === 'OPEN'
+    ? state
+    : {
+        status: 'OPEN',
+        action,
+        terms: defaultTerms,
+        takings: Map(),
+        capital: Map(),
+        closed: { counted: Map() },
+        distributed: 0,
+        putAside: Map(),
+        distributions: [],
+      };
+
+/** Whether money came in since the last distribution. */
+const hasEarned = ({ takings, closed }: Pool): boolean =>
+  takings.some(({ of, minor }, key) => (of === 'use' || of === 'income') && minor !== closed.counted.get(key, 0));
+
+/** How each event changes the pool. Events with `creates` may come first, and open it then. */
+export const evolvePool = evolveByType<SharingOutState, SharingOutEvent>({
+  SharingAgreed: {
+    creates: ({ data: { action, ...terms } }, state) => {
+      const pool = opened(state, action);
+      return hasEarned(pool) ? { ...pool, next: terms } : { ...pool, terms };
+    },
+  },
+  TakingsCounted: { creates: (event, state) => counted(opened(state, event.data.action), event) },
+  AdvancesReleased: { creates: ({ data: { action } }, state) => ({ ...opened(state, action), isOver: true }) },
+  DistributionProposed: (pool, { data: distribution }) => {
+    const closing = { countedAt: distribution.countedAt, counted: pool.takings.map(({ minor }) => minor) };
+    return { ...pool, proposed: { distribution, closing } };
+  },
+  DistributionApproved: sharedOut,
+  DistributionRejected: ({ proposed: _, ...pool }) => pool,
+  // The distribution was counted when it was approved.
+  SurplusShared: (pool) => pool,
+});
+
+function counted(pool: Pool, { data, occurredAt: at }: RecordedSharingOutEvent<'TakingsCounted'>): Pool {
+  const { party, of, amount } = data;
+  const { minor, currency } = amount;
+  const takings = pool.takings.set(`${of} ${party.id}`, { of, party, minor });
+  const capital =
+    party.kind === 'MEMBER' && of === 'capital'
+      ? pool.capital.update(party.id as EnterpriseId, [], (balances) => [...balances, { at, minor }])
+      : pool.capital;
+  return { ...pool, currency, takings, capital };
+}
+
+function sharedOut({ proposed, next, ...pool }: Pool): Pool {
+  const { distribution, closing } = proposed!;
+  // If the distribution takes back an earlier one, its amounts are negative.
+  const { undoes, surplus, putAside } = distribution;
+  const last = pool.distributions.at(-1);
+  return {
+    ...pool,
+    terms: next ?? pool.terms,
+    distributed: pool.distributed + surplus.minor,
+    putAside: putAside.reduce(
+      (all, { reserve = '', amount }) => all.update(reserve, 0, (sum) => sum + amount.minor),
+      pool.putAside,
+    ),
+    // When the last distribution is taken back, its money counts as not distributed again.
+    closed: undoes === undefined ? closing : last!.before,
+    distributions:
+      undoes === undefined
+        ? [...pool.distributions, { distribution, before: pool.closed }]
+        : pool.distributions.slice(0, -1),
+  };
+}

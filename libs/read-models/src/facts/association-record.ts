@@ -1,0 +1,117 @@
+// The cases from which the association's own record is counted, as far as they come from joint actions.
+import { isLeftOut, type Observed, type ParticipationState, type Period, type Stake } from '@jointly/indicators';
+import { groupBy, type AssociationId, type Fact } from '@jointly/kernel';
+import type { SchemaOf } from '@jointly/projections';
+import { sql, type Kysely, type RawBuilder } from 'kysely';
+import { parseDocument } from '../documents';
+import type { OutcomeDocument, PartDocument } from './documents';
+import type { facts } from './projection';
+
+type FactNamed<Name> = Extract<Fact, { fact: Name }>;
+
+const oneOf = (values: readonly string[]) =>
+  sql<string>`(SELECT value FROM json_each(${JSON.stringify([...new Set(values)])}))`;
+
+/** Finds out which orders and obligations were kept, and what members committed. */
+export class AssociationRecordQueries {
+  constructor(private readonly database: Kysely<SchemaOf<typeof facts>>) {}
+
+  /** The members that are committed in each of these joint actions. */
+  async membersIn(association: AssociationId, actionIds: readonly string[]): Promise<(actionId: string) => string[]> {
+    const found = await this.parts(association, actionIds)
+      .select(['actionId', 'enterprise'])
+      .where(sql<boolean>`EXISTS (SELECT 1 FROM json_each(document, '$.state') WHERE value ->> 'committed')`)
+      .execute();
+    const byAction = groupBy(found, ({ actionId }) => String(actionId));
+    return (actionId) => byAction.get(actionId)?.map(({ enterprise }) => String(enterprise)) ?? [];
+  }
+
+  /** The purchases and rounds whose goods arrived in the period. */
+  async orders(association: AssociationId, { from, until }: Period): Promise<Observed[]> {
+    const found = await this.database
+      .selectFrom('outcomes')
+      .select('document')
+      .where('association', '=', association)
+      .where('at', '>=', from)
+      .where('at', '<', until)
+      .execute();
+    const outcomes = found.map(parseDocument<OutcomeDocument>);
+    const membersOf = await this.membersIn(
+      association,
+      outcomes.map(({ actionId }) => actionId),
+    );
+    return outcomes.flatMap(({ of, at, isKept, actionId }) =>
+      isKept === null ? [] : { of, at, counts: isKept, members: membersOf(actionId) },
+    );
+  }
+
+  /** The obligations to other members that fell due in the period, without those that were excused. */
+  async betweenMembers(association: AssociationId, { from, until }: Period): Promise<Observed[]> {
+    const stated = await this.latest(
+      association,
+      'obligationDue',
+      sql`body ->> 'betweenMembers'`,
+      sql`body ->> 'obligation'`,
+    );
+    const due = stated.filter(({ dueAt }) => dueAt >= from && dueAt < until);
+    const parts = await this.parts(
+      association,
+      due.map(({ action }) => action.id),
+    )
+      .select('document')
+      .execute();
+    const involvements = parts.flatMap((row) =>
+      Object.values(parseDocument<PartDocument<ParticipationState>>(row).state),
+    );
+    const duties = new Map(involvements.flatMap(({ obligations }) => Object.entries(obligations)));
+    return due.flatMap(({ obligation, dueAt: at, enterprise, counterparty }) => {
+      const duty = duties.get(obligation);
+      if (!duty || isLeftOut(duty, until)) return [];
+      return { of: 'betweenMembers', at, counts: duty.metAt !== null, members: [enterprise, counterparty] };
+    });
+  }
+
+  /** Each member's last answer to each invitation, if it was given in the period. */
+  async answers(association: AssociationId, { from }: Period): Promise<Observed[]> {
+    const answers = await this.latest(association, 'responded', sql`body ->> 'occurredAt' >= ${from}`);
+    return answers.map(({ occurredAt: at, reason, enterprise }) => ({
+      of: 'declinedForTrust',
+      at,
+      counts: reason === 'TRUST',
+      members: [enterprise],
+    }));
+  }
+
+  /** The commitments since the beginning of the period that were not withdrawn. */
+  async stakes(association: AssociationId, { from }: Period): Promise<Stake[]> {
+    const commitments = await this.latest(association, 'committed', sql`body ->> 'occurredAt' >= ${from}`);
+    return commitments
+      .filter(({ binding }) => binding)
+      .map(({ enterprise: member, occurredAt: at, value }) => ({ member, at, minor: value?.minor ?? 0 }));
+  }
+
+  private parts(association: AssociationId, actionIds: readonly string[]) {
+    return this.database
+      .selectFrom('participation')
+      .where('association', '=', association)
+      .where('actionId', 'in', oneOf(actionIds));
+  }
+
+  /** The last fact of a kind about each member in each joint action, or in each `part` of it. */
+  private async latest<Name extends Fact['fact']>(
+    association: AssociationId,
+    fact: Name,
+    condition: RawBuilder<unknown>,
+    part: RawBuilder<unknown> = sql`body ->> '$.action.part'`,
+  ): Promise<FactNamed<Name>[]> {
+    // With max(), SQLite takes the other columns from the row that has the maximum.
+    const found = await this.database
+      .selectFrom('facts')
+      .select(['body', sql`max(rowid)`.as('last')])
+      .where('association', '=', association)
+      .where(sql<boolean>`fact = ${fact} AND ${condition}`)
+      .groupBy(['actionId', 'enterprise', part])
+      .execute();
+    return found.map(({ body }) => JSON.parse(body) as FactNamed<Name>);
+  }
+}
