@@ -1,4 +1,4 @@
-// Who may know whom. test/architecture/dependencies.spec.ts has seen every rule here red.
+// Who may know whom. test/architecture/dependencies.slow.spec.ts has seen every rule here red.
 
 /** The libraries of ours that each library may import. Apps and test/ compose them all. */
 const mayImport = {

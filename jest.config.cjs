@@ -1,12 +1,5 @@
-/**
- * What `npm test` runs besides the specs beside the code: one journey for each kind of joint action, the data of the
- * releases, and one visit in a browser. All other specs in test/ are in the project `thorough`.
- */
-const journeys = [
-  'journeys/{whole-purchase,order-round,shared-asset,consortium,campaign,guarantee,dispute,network,programme}',
-  'console/{whole-purchase,whole-sale,quality-mark}',
-  'released/released',
-].map((name) => `**/test/${name}.spec.ts`);
+/** `npm test` leaves out the specs with this name, and `npm run test:slow` runs them. */
+const slow = '**/*.slow.spec.ts';
 
 const swc = '<rootDir>/test/jest/spec-transformer.cjs';
 
@@ -15,7 +8,7 @@ const project = (displayName, config) => ({
   displayName,
   globalSetup: '<rootDir>/test/jest/bundle.cjs',
   testEnvironment: '<rootDir>/test/jest/environment.cjs',
-  testMatch: ['**/*.spec.ts'],
+  testMatch: ['**/*.spec.ts', `!${slow}`],
   moduleNameMapper: { '^fast-check$': '<rootDir>/test/jest/fast-check.cjs' },
   transform: {
     '\\.spec\\.ts$': swc,
@@ -40,10 +33,7 @@ module.exports = {
   projects: [
     project('libs', { roots: ['<rootDir>/libs'], globalSetup: undefined }),
     project('apps', { roots: ['<rootDir>/apps'] }),
-    project('journeys', { roots: ['<rootDir>/test'], testMatch: journeys }),
-    project('thorough', {
-      roots: ['<rootDir>/test'],
-      testMatch: ['**/*.spec.ts', ...journeys.map((one) => `!${one}`)],
-    }),
+    project('test', { roots: ['<rootDir>/test'] }),
+    project('slow', { roots: ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/test'], testMatch: [slow] }),
   ],
 };

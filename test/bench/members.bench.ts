@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { paper, signIn } from '../console/driver';
 import type { HttpPage } from '../console/driver/http-page';
-import { caughtUp } from '../journeys/caught-up';
-import type { Client } from '../journeys/client';
-import { SpawnedServer } from '../journeys/spawned-server';
-import { found } from '../journeys/village';
+import { caughtUp } from '../harness/caught-up';
+import type { Client } from '../harness/client';
+import { SpawnedServer } from '../harness/spawned-server';
+import { found } from '../scenes/village';
 import { phoneOf } from '../messages/crowd';
 import type { Bench, Cost } from './figures';
 import { processorTime } from './processor-time';

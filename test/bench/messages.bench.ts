@@ -1,8 +1,8 @@
 import { openChannels } from '@jointly/messages';
 import { readSettings } from '../../apps/api/src/core/settings/settings';
-import { moveClock, type Client } from '../journeys/client';
-import { SpawnedServer } from '../journeys/spawned-server';
-import { found } from '../journeys/village';
+import { moveClock, type Client } from '../harness/client';
+import { SpawnedServer } from '../harness/spawned-server';
+import { found } from '../scenes/village';
 import { enterMembers, inviteAll, phoneOf } from '../messages/crowd';
 import { Receivers } from '../messages/receivers';
 import { perBusySecond, type Bench, type Figure } from './figures';

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import type autocannon from 'autocannon';
-import { caughtUp } from '../journeys/caught-up';
+import { caughtUp } from '../harness/caught-up';
 import { linesInBasket, linesOf } from './baskets';
 import type { Jointly } from './demand';
 import { interleaved, type Bench, type Figure } from './figures';

@@ -1,8 +1,8 @@
 // An ordinary start: what a server with a small log uses until it accepts connections.
 import { rmSync } from 'node:fs';
-import { caughtUp } from '../journeys/caught-up';
-import { SpawnedServer } from '../journeys/spawned-server';
-import { found } from '../journeys/village';
+import { caughtUp } from '../harness/caught-up';
+import { SpawnedServer } from '../harness/spawned-server';
+import { found } from '../scenes/village';
 import type { Bench, Cost } from './figures';
 import { isMeasurable, processorTime } from './processor-time';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { SpawnedServer } from '../journeys/spawned-server';
-import { found, opening, type Village } from '../journeys/village';
+import { SpawnedServer } from '../harness/spawned-server';
+import { found, opening, type Village } from '../scenes/village';
 import { Listener } from '../live/listener';
 import { perSecond, type Bench, type Figure } from './figures';
 

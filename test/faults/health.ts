@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { SpawnedServer } from '../journeys/spawned-server';
+import type { SpawnedServer } from '../harness/spawned-server';
 
 interface Part {
   readonly name?: string;

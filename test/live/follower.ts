@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { proposals, verdict } from '../journeys/client';
-import { birr, type Village } from '../journeys/village';
+import { proposals, verdict } from '../harness/client';
+import { birr, type Village } from '../scenes/village';
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- what a test reads of an answer, it checks itself
 type Json = any;

@@ -1,6 +1,6 @@
 import { createClient, type Client } from 'graphql-ws';
 import { WebSocket } from 'ws';
-import { eventually } from '../journeys/client';
+import { eventually } from '../harness/client';
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- what a test reads of an answer, it checks itself
 type Json = any;

@@ -1,5 +1,5 @@
-import { verdict } from '../journeys/client';
-import { evidence, opening, type Village } from '../journeys/village';
+import { verdict } from '../harness/client';
+import { evidence, opening, type Village } from '../scenes/village';
 
 /** The most entries that one request reads or decides on. */
 const most = 50;

@@ -1,4 +1,4 @@
-import type { SpawnedServer } from '../journeys/spawned-server';
+import type { SpawnedServer } from '../harness/spawned-server';
 import type { Receivers } from './receivers';
 
 /** A member's telephone: its browser opens the link in a message, and signs in by the code that is sent to it. */

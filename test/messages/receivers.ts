@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { buffer, text } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
 import { Webhook } from 'standardwebhooks';
-import { proposals, verdict } from '../journeys/client';
-import type { Village } from '../journeys/village';
+import { proposals, verdict } from '../harness/client';
+import type { Village } from '../scenes/village';
 
 /** A message as somebody received it. */
 export interface Received {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsClient } from 'aws4fetch';
-import { freePort } from '../journeys/free-port';
+import { freePort } from '../harness/free-port';
 
 const [jointly, admin] = ['jointly', 'admin'].map((accessKey) => ({ accessKey, secretKey: 'a/secret+key' })) as [
   Key,

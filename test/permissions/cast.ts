@@ -1,9 +1,9 @@
-import { Client, proposals, verdict } from '../journeys/client';
-import { agreed, opened } from '../journeys/mill';
-import type { SpawnedServer } from '../journeys/spawned-server';
-import { statutes } from '../journeys/statutes';
-import { appoint, birr, evidence, found, kg, opening } from '../journeys/village';
-import { ofAsset, pressInService, slot } from '../journeys/workshop';
+import { Client, proposals, verdict } from '../harness/client';
+import { agreed, opened } from '../scenes/mill';
+import type { SpawnedServer } from '../harness/spawned-server';
+import { statutes } from '../scenes/statutes';
+import { appoint, birr, evidence, found, kg, opening } from '../scenes/village';
+import { ofAsset, pressInService, slot } from '../scenes/workshop';
 import type { Named } from './samples';
 
 const audit = { scope: { purpose: 'Grant 7' }, end: '2026-12-01T00:00:00Z' };

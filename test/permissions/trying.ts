@@ -1,4 +1,4 @@
-import type { Client } from '../journeys/client';
+import type { Client } from '../harness/client';
 import { questionsAbout, requestsAbout, type Request } from './requests';
 import type { Named } from './samples';
 

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { getNamedType, type GraphQLSchema } from 'graphql';
 import { Temporal } from 'temporal-polyfill';
-import { Client } from '../journeys/client';
-import type { SpawnedServer } from '../journeys/spawned-server';
+import { Client } from '../harness/client';
+import type { SpawnedServer } from '../harness/spawned-server';
 import { argumentsOf, everyField, type Given } from './every-field';
 
 const typeOf: Readonly<Record<string, string>> = {

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { buildSchema, type GraphQLSchema } from 'graphql';
-import { caughtUp, type Health } from '../journeys/caught-up';
-import { Client } from '../journeys/client';
-import { freshDirectory, SpawnedServer } from '../journeys/spawned-server';
+import { caughtUp, type Health } from '../harness/caught-up';
+import { Client } from '../harness/client';
+import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
 
 /** The released commits, each with a time just after the last event of its data. Each has a folder here. */
 const clocks = { '8a6b21a3': '2026-01-28T06:00:00.000Z', f4bd5063: '2026-01-29T14:00:00.000Z' };

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { buildSchema, findBreakingChanges, type GraphQLSchema } from 'graphql';
 import { openSqliteEventStore } from '@jointly/event-store';
-import { jointly } from '../journeys/command-line';
-import { freshDirectory, type SpawnedServer } from '../journeys/spawned-server';
-import { eventsAfter } from '../journeys/starting-over';
+import { jointly } from '../harness/command-line';
+import { freshDirectory, type SpawnedServer } from '../harness/spawned-server';
+import { eventsAfter } from '../harness/starting-over';
 import { failuresIn } from './failures';
 import {
   differencesAt,

@@ -5,7 +5,7 @@ import { allEvents } from '@jointly/domain';
 import { EventRegistry, type AssociationId, type Fact, type Instant } from '@jointly/kernel';
 import { AnswerCache, openReadModel, rebuildProjections } from '@jointly/projections';
 import { facts, IndicatorQueries } from '@jointly/read-models';
-import { freshDirectory } from '../journeys/spawned-server';
+import { freshDirectory } from '../harness/spawned-server';
 
 type Database = ReturnType<typeof openReadModel<typeof facts>>;
 

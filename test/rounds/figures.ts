@@ -1,6 +1,6 @@
 // Asks the API for the figures of played rounds, as rows like those of the expected tables.
 import { Decimal } from '@jointly/kernel';
-import type { Client } from '../journeys/client';
+import type { Client } from '../harness/client';
 import { allOf, pageInfo, type Json } from './pages';
 import type { Played, Player } from './player';
 import type { Row } from './tables';

@@ -1,4 +1,4 @@
-import type { Client } from '../journeys/client';
+import type { Client } from '../harness/client';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- every value that is read is compared with an expected one
 export type Json = any;

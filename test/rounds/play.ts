@@ -2,8 +2,8 @@
 // It ends with 0 only if every expected figure is equal, the books add up, and an audit accepts the log.
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { caughtUp } from '../journeys/caught-up';
-import { SpawnedServer } from '../journeys/spawned-server';
+import { caughtUp } from '../harness/caught-up';
+import { SpawnedServer } from '../harness/spawned-server';
 import { Figures } from './figures';
 import { Player, type Played } from './player';
 import { differences, tablesIn, type Tables } from './tables';

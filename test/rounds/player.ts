@@ -1,9 +1,9 @@
 // Plays the rounds of a folder of tables through GraphQL.
 import { days, groupBy, instant, later } from '@jointly/kernel';
-import { caughtUp } from '../journeys/caught-up';
-import { eventually, moveClock, proposals, verdict, type Client, type Payload } from '../journeys/client';
-import type { SpawnedServer } from '../journeys/spawned-server';
-import { evidence, found, type Village } from '../journeys/village';
+import { caughtUp } from '../harness/caught-up';
+import { eventually, moveClock, proposals, verdict, type Client, type Payload } from '../harness/client';
+import type { SpawnedServer } from '../harness/spawned-server';
+import { evidence, found, type Village } from '../scenes/village';
 import { allOf, pageInfo } from './pages';
 import type { Row, Tables } from './tables';
 

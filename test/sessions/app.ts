@@ -1,5 +1,5 @@
 // What an app sends to sign in, and with its tokens.
-import type { Client } from '../journeys/client';
+import type { Client } from '../harness/client';
 
 interface At {
   readonly url: string;

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Client } from '../journeys/client';
-import { SpawnedServer } from '../journeys/spawned-server';
-import { found } from '../journeys/village';
+import type { Client } from '../harness/client';
+import { SpawnedServer } from '../harness/spawned-server';
+import { found } from '../scenes/village';
 
 const minutes = Number(process.env.JOINTLY_SOAK_MINUTES ?? 60);
 const samples = 40;

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { caughtUp } from '../../journeys/caught-up';
+import { caughtUp } from '../../harness/caught-up';
 import { newCookieJar, parse, type Element } from './dom';
 import { submission } from './form';
 import { HttpLocator, type Tab } from './locator';

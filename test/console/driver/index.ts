@@ -1,8 +1,8 @@
 // Specs of pages import this. A page is read over HTTP; `../browser` opens Chromium for what needs scripts or layout.
-import { eventually, type Client } from '../../journeys/client';
-import { linksFor } from '../../journeys/sign-in';
-import type { SpawnedServer } from '../../journeys/spawned-server';
-import type { Village } from '../../journeys/village';
+import { eventually, type Client } from '../../harness/client';
+import { linksFor } from '../../harness/sign-in';
+import type { SpawnedServer } from '../../harness/spawned-server';
+import type { Village } from '../../scenes/village';
 import { HttpPage } from './http-page';
 import type { Locator, Page } from './page';
 

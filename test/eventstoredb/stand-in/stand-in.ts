@@ -17,7 +17,7 @@ import {
   type ServiceError,
   type UntypedHandleCall,
 } from '@grpc/grpc-js';
-import { freePort } from '../../journeys/free-port';
+import { freePort } from '../../harness/free-port';
 import { handleAppend } from './append';
 import { handleBatchAppend } from './batch-append';
 import { accessDenied, Faults, notLeader, unauthenticated, unavailable, type Cut } from './faults';

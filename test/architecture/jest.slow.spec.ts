@@ -1,0 +1,50 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { root } from './tree';
+
+/** Runs Jest in a process of its own. */
+const runJest = (...args: string[]): Promise<{ failed: boolean; stdout: string; stderr: string }> =>
+  new Promise((done) => {
+    execFile(process.execPath, ['node_modules/jest/bin/jest.js', '-i', ...args], (error, stdout, stderr) =>
+      done({ failed: error !== null, stdout, stderr }),
+    );
+  });
+
+const freshFolder = (): string => mkdtempSync(join(tmpdir(), 'jointly-jest-'));
+
+describe('Jest', () => {
+  it('has each spec in exactly one project', async () => {
+    const specsOf = async (...args: string[]): Promise<string[]> =>
+      JSON.parse((await runJest('--listTests', '--json', ...args)).stdout);
+    const quick = await specsOf('--ignoreProjects=slow');
+    const rest = await specsOf('--selectProjects=slow');
+    const all = await specsOf(
+      '--config',
+      JSON.stringify({ roots: ['apps', 'libs', 'test'], testRegex: '\\.spec\\.tsx?$' }),
+    );
+    expect([...quick, ...rest].sort()).toEqual(all.sort());
+    expect(quick.map((path) => relative(root, path))).toContain(join('test/released/released.spec.ts'));
+  });
+
+  it('reports the functions that a spec called as covered, and no others', async () => {
+    const folder = freshFolder();
+    const coverage = ['--coverage', '--coverageReporters=json-summary', `--coverageDirectory=${folder}`];
+    expect(await runJest(...coverage, 'libs/merkle/src/tree.spec.ts')).toMatchObject({ failed: false });
+    const summary = JSON.parse(readFileSync(join(folder, 'coverage-summary.json'), 'utf8'));
+    const functionsOf = (file: string) => summary[join(root, 'libs/merkle/src', file)].functions;
+    expect(functionsOf('tree.ts').covered).toBeGreaterThan(2);
+    expect(functionsOf('proof.ts')).toMatchObject({ covered: 0, pct: 0 });
+  });
+
+  it('fails a spec that mocks a module, and says why', async () => {
+    const folder = freshFolder();
+    const call = ['jest', "mock('node:os')"].join('.');
+    writeFileSync(join(folder, 'mock.spec.ts'), `${call};\nit('passes', () => expect(1).toBe(1));`);
+    const { transform } = jest.requireActual('../../jest.config.cjs').projects[0];
+    const config = JSON.stringify({ rootDir: root, roots: [folder], transform });
+    const { failed, stderr } = await runJest('--config', config);
+    expect([failed, stderr]).toEqual([true, expect.stringContaining('jest.mock has no effect here')]);
+  });
+});

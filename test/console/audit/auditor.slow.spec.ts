@@ -1,0 +1,196 @@
+import { eventually, moveClock, proposals, verdict } from '../../harness/client';
+import { codesFor } from '../../harness/sign-in';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../scenes/village';
+import { download } from '../browser/browser';
+import { enter, send, signIn, type Page } from '../driver';
+
+let server: SpawnedServer;
+let village: Village;
+let purchaseId: string;
+let invoicePaper: object;
+let coordinator: Page;
+let treasurer: Page;
+let auditor: Page;
+
+const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
+const text = async (page: Page) => (await page.getByRole('main').innerText()).replace(/\s+/g, ' ');
+const follow = (page: Page, name: string) => page.getByRole('main').getByRole('link', { name }).first().click();
+
+async function upload(body: string): Promise<object> {
+  const authorization = `Bearer ${await server.token('treasurer@village')}`;
+  const headers = { authorization, 'content-type': 'application/pdf' };
+  return (await fetch(`${server.url}/evidence`, { method: 'POST', headers, body })).json() as Promise<object>;
+}
+
+/** Two members want 300 kg each. Alone they would pay 100 birr for one, and the supplier asks 80. */
+async function award(): Promise<void> {
+  const { coordinator, verifier, approver } = village.by;
+  ({ purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId'));
+  const enterpriseIds = village.members.map(({ enterpriseId }) => enterpriseId);
+  await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
+  for (const { by, enterpriseId } of village.members)
+    await by.does('registerDemand', { purchaseId, enterpriseId, quantity: kg(300), termsVersion: 1 });
+  await coordinator.does('closeDemand', { purchaseId });
+  const quoted = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence };
+  const baseline = { purchaseId, ...quoted, schedule: [{ from: '0', unitPrice: birr(100) }] };
+  await verifier.does('decide', verdict(await coordinator.does('declareBaseline', baseline, proposals)));
+  const prices = { tiers: [{ from: '1', unitPrice: birr(80) }], charges: [], expiresAt: '2026-03-01T00:00:00Z' };
+  const offer = { purchaseId, supplierId: village.supplierId, ...prices, evidence };
+  const { offerId } = await coordinator.does('recordOffer', offer, 'offerId');
+  await approver.does(
+    'decide',
+    verdict(await coordinator.does('awardDirectly', { offerId, reason: 'The only one' }, proposals)),
+  );
+}
+
+/** The first member commits twice. */
+async function buy(): Promise<void> {
+  const { coordinator, inspector, treasurer } = village.by;
+  for (const [place, { by, enterpriseId }] of [village.members[0]!, ...village.members].entries()) {
+    const commitment = { quantity: kg(300), maximumLandedUnitPrice: birr(90 + place), termsVersion: 1 };
+    await by.does('makeCommitment', { purchaseId, enterpriseId, ...commitment });
+  }
+  await moveClock(server, '2026-02-11T09:00:00.000Z');
+  await coordinator.does('confirmPurchase', { purchaseId });
+  const { deliveryId } = await coordinator.does('recordDelivery', { purchaseId, quantity: kg(600) }, 'deliveryId');
+  await inspector.does('inspectDelivery', { deliveryId, accepted: kg(600), rejected: kg(0) });
+  invoicePaper = await upload('%PDF-1.7 invoice 8812');
+  const lines = [{ kind: 'GOODS', amount: birr(48_000) }];
+  const invoice = { number: '8812', lines, invoicedAt: '2026-01-10T09:00:00Z', dueAt: '2026-02-20T00:00:00Z' };
+  await treasurer.does('recordInvoice', {
+    purchaseId,
+    supplierId: village.supplierId,
+    ...invoice,
+    evidence: invoicePaper,
+  });
+}
+
+beforeAll(async () => {
+  server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
+  village = await found(server, 'village', 2);
+  await award();
+  await moveClock(server, '2026-01-12T09:00:00.000Z');
+  await buy();
+  [coordinator, treasurer] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
+});
+afterAll(() => server?.discard());
+
+describe('An auditor', () => {
+  it('is invited by a coordinator and approved by a treasurer, and signing in is no look at any records', async () => {
+    await open(coordinator, 'audit/auditors/new');
+    await send(coordinator, 'Invite auditor', {
+      Name: 'Selam',
+      Purpose: 'For the donor',
+      'Access until': '2026-02-28',
+    });
+    expect(await text(coordinator)).toMatch(/Selam For the donor.*waiting for approval.*Everything.*28 February/);
+    await open(treasurer, 'tasks');
+    expect(await text(treasurer)).toContain('Sees everything, with the books yes');
+    await send(treasurer, 'Approve');
+    const { auditPermits } = await village.by.treasurer.ask('{ auditPermits { person { id } } }');
+    const [halves] = await codesFor(village, [auditPermits[0].person.id]);
+    auditor = await enter(`${server.url}/enter/${halves!.join('')}`);
+    expect(await text(auditor)).toContain('You have read-only access until 28 February');
+    await open(treasurer, 'audit/auditors');
+    expect(await text(treasurer)).toContain('Selam looked at the history of the association.');
+    expect(await text(treasurer)).not.toContain('looked at the records');
+  });
+
+  it('traces the total saving to the paper of an invoice, and the officers see that', async () => {
+    await follow(auditor, 'Compared with buying alone');
+    expect(await text(auditor)).toContain('12,000.00');
+    await follow(auditor, 'Oilseed for spring');
+    await follow(auditor, 'Presser 1');
+    expect(await text(auditor)).toMatch(
+      /6,000\.00.*unit price 100\.00 ETB.*Approved by.*Inspected by.*invoiced 48,000\.00 ETB/,
+    );
+    const path = await auditor.getByRole('link', { name: 'Paper' }).first().getAttribute('href');
+    expect(await (await fetch(`${server.url}${path}`)).text()).toBe('%PDF-1.7 invoice 8812');
+    await open(treasurer, 'audit/auditors');
+    expect(await text(treasurer)).toContain('Selam looked at the savings and their papers of Oilseed for spring.');
+  });
+
+  it('filters the history, reads both dates of an invoice, and downloads it', async () => {
+    await open(auditor, `audit/history?about=${purchaseId}&from=2026-01-12`);
+    const shown = await text(auditor);
+    expect(shown).toContain('Presser 0 replaced its commitment by a new one');
+    expect(shown).toContain('Dated 10 Jan');
+    expect(shown).not.toContain('made an offer');
+    expect((await download(auditor, 'CSV')).text).toMatch(
+      /2026-02-11 12:00,2026-01-10,Buying,.*,48000\.00,ETB,.*InvoiceRecorded/,
+    );
+    await open(auditor, `audit/history?person=${village.members[1]!.personId}`);
+    expect([await text(auditor)].map((all) => [/Presser 1 asked/.test(all), /Presser 0 asked/.test(all)])).toEqual([
+      [true, false],
+    ]);
+  });
+
+  it('sees a purchase, the books and the indicators as they were, and what the next event changed', async () => {
+    await open(auditor, `audit/replay?of=${purchaseId}&day=2026-01-06`);
+    expect(await text(auditor)).toContain('Phase committing');
+    await follow(auditor, 'Next event');
+    expect(await text(auditor)).toMatch(/Presser 0 committed to 300 kg.*What it changed.*Orders.*Presser 0, 300 kg/);
+    for (const [of, figure] of [
+      ['books', 'To receive 48,000.00 ETB'],
+      ['indicators', '12,000.00'],
+    ] as const) {
+      await open(auditor, `audit/replay?of=${of}&day=2026-01-06`);
+      expect(await text(auditor)).not.toContain(figure);
+      await open(auditor, `audit/replay?of=${of}&day=2026-02-11`);
+      expect(await text(auditor)).toContain(figure);
+    }
+  });
+
+  it('gets nothing from outside the period of a permit, and a member gets nothing at all', async () => {
+    const scope = { purpose: 'Loan', end: '2026-01-10T00:00:00Z' };
+    const early = await giveRole(server, village, 'early@bank', {
+      role: 'AUDITOR',
+      scope,
+      end: '2026-03-01T00:00:00Z',
+    });
+    const query = `query ($id: ID!) {
+      logEntries(first: 5, type: "InvoiceRecorded") { totalCount }
+      replayAction(actionId: $id, sequence: 9999) { next lastEntry { type } }
+      savingTrace(actionId: $id) { totals { basis } }
+    }`;
+    expect(await early.ask('{ replayBooks { asOf } }')).toEqual({ replayBooks: null });
+    const closed = { logEntries: null, replayAction: null, savingTrace: null };
+    expect(await village.members[0]!.by.ask(query, { id: purchaseId })).toEqual(closed);
+    expect(await early.ask(query, { id: purchaseId })).toEqual({
+      ...closed,
+      logEntries: { totalCount: 0 },
+      replayAction: { next: null, lastEntry: { type: 'AwardApproved' } },
+    });
+  });
+
+  it('who acts for a member is approved only after a warning', async () => {
+    await open(coordinator, 'audit/auditors/new?known=1');
+    await coordinator.locator('select[name=personId]').selectOption(village.members[0]!.personId);
+    await coordinator.getByText('Limit to some joint actions').click();
+    await coordinator.getByLabel('Oilseed for spring').check();
+    await send(coordinator, 'Invite auditor', { Purpose: 'Our own check', 'Access until': '2026-02-28' });
+    await open(treasurer, 'tasks');
+    expect(await text(treasurer)).toMatch(/This person acts for a member.*Oilseed for spring.*Acts for Presser 0/);
+  });
+});
+
+it('A member who cites the hash of a supplier’s invoice can’t open it, and a coordinator opens the invoice', async () => {
+  const { by, enterpriseId } = village.members[1]!;
+  const { myObligations } = await eventually(
+    () => by.ask('{ myObligations { id } }'),
+    (found) => found.myObligations.length > 0,
+  );
+  const claim = {
+    enterpriseId,
+    lineId: myObligations[0].id,
+    reason: 'OTHER',
+    statement: 'Too much.',
+    evidence: invoicePaper,
+  };
+  const { dispute } = await by.does('openDispute', claim, 'dispute { statements { evidence { path } } }');
+  expect(dispute.statements).toEqual([{ evidence: { path: null } }]);
+  const query = 'query ($id: ID!) { bulkPurchase(id: $id) { invoices { evidence { path } } } }';
+  const { bulkPurchase } = await village.by.coordinator.ask(query, { id: purchaseId });
+  expect(bulkPurchase.invoices).toEqual([{ evidence: { path: expect.stringContaining('/evidence/') } }]);
+});

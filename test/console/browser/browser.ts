@@ -1,0 +1,98 @@
+// Chromium, for what HTTP can't show: scripts, layout, printing and axe. It starts when a spec first needs it.
+import { readFileSync } from 'node:fs';
+import type { Browser, BrowserContextOptions, Page as BrowserPage } from 'playwright-core';
+import { caughtUp } from '../../harness/caught-up';
+import { executablePath, newPhone, openBrowser } from './chromium';
+import type { Page } from '../driver';
+import { axeFaultsOf } from './faults';
+import { HttpPage } from '../driver/http-page';
+
+let started: Promise<Browser> | undefined;
+
+/** The browser of this spec file. Its phones are closed after each test. */
+export const browser = (): Promise<Browser> => (started ??= openBrowser());
+
+afterEach(async () => {
+  for (const phone of (await started)?.contexts() ?? []) await phone.close();
+});
+afterAll(async () => (await started)?.close());
+
+function hasBrowser(skipped: string): boolean {
+  const missing = 'no Chromium or Chrome found; install one, or run: npx playwright-core install --with-deps chromium';
+  if (!executablePath) process.stderr.write(`Skipped: ${skipped} (${missing})\n`);
+  return executablePath !== undefined;
+}
+
+/** Tests that need a browser. On a machine without one, they are skipped and say so. */
+export function describeInBrowser(title: string, tests: () => void): void {
+  // oxlint-disable-next-line jointly/no-silenced-test -- a machine without a browser can't open pages, and has just said so
+  (hasBrowser(title) ? describe : describe.skip)(title, tests);
+}
+
+/** A phone with the cookies of a page. */
+async function phoneOf(page: HttpPage, options: BrowserContextOptions = {}): Promise<BrowserPage> {
+  const phone = await newPhone(await browser(), { serviceWorkers: 'block', ...options });
+  const domain = new URL(page.url()).hostname;
+  const cookies = page.cookies.getCookiesSync(page.url(), { allPaths: true });
+  await phone
+    .context()
+    .addCookies(cookies.map(({ key, value, path, httpOnly }) => ({ name: key, value, path, httpOnly, domain })));
+  return phone;
+}
+
+/**
+ * Opens the address of a page in a browser with scripts, as the same person, until the test ends. On a machine without a
+ * browser, the test goes on over HTTP.
+ */
+export async function withScript(page: Page): Promise<Page> {
+  if (!(page instanceof HttpPage) || !hasBrowser(`the script of ${page.url()}`)) return page;
+  const phone = await phoneOf(page);
+  await caughtUp({ url: new URL(page.url()).origin });
+  await phone.goto(page.url());
+  return phone;
+}
+
+/** Shows a page in a browser just as it is, with what was unfolded, and lets `look` measure it. */
+export async function lookAt<Seen>(page: Page, look: (shown: BrowserPage) => Promise<Seen>): Promise<Seen | undefined> {
+  if (!(page instanceof HttpPage)) return look(page as BrowserPage);
+  if (!hasBrowser(`the look of ${page.url()}`)) return undefined;
+  const phone = await phoneOf(page);
+  const body = await page.content();
+  await phone.route('**', (route) => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }), { times: 1 });
+  await phone.goto(page.url());
+  return look(phone).finally(() => phone.context().close());
+}
+
+/** What axe finds hard to use on a page, in a window as tall as the page: what sticks to its foot would cover something. */
+export async function flawsOf(page: Page, { rules = {}, width = 360 } = {}): Promise<string[]> {
+  const violations = await lookAt(page, async (shown) => {
+    const size = shown.viewportSize()!;
+    await shown.setViewportSize({ width, height: 4_000 });
+    const found = await axeFaultsOf(shown, rules);
+    await shown.setViewportSize(size);
+    return found;
+  });
+  return (violations ?? []).map((fault) => `${new URL(page.url()).pathname}: ${fault}`);
+}
+
+/** Printed on A5, and so on A4. */
+export const isOnOnePage = (page: Page): Promise<void> =>
+  lookAt(page, async (shown) => {
+    const printed = await shown.pdf({ format: 'A5', margin: { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' } });
+    expect(printed.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+  });
+
+/** Clicks a link to a file, and returns the file. */
+export async function download(page: Page, name: string): Promise<{ name: string; text: string }> {
+  const link = page.getByRole('link', { name, includeHidden: true });
+  const menu = page.locator('details:not([open])', { has: link }).locator('summary');
+  if ((await menu.count()) > 0) await menu.click();
+  if (page instanceof HttpPage) {
+    const answer = await page.fetch(new URL((await link.getAttribute('href'))!, page.url()));
+    const disposition = decodeURIComponent(answer.headers.get('content-disposition') ?? '');
+    const [, sentName] = /filename\*=UTF-8''([^;]+)/.exec(disposition) ?? /filename="([^"]+)/.exec(disposition) ?? [];
+    return { name: sentName ?? (await link.getAttribute('download'))!, text: await answer.text() };
+  }
+  const [file] = await Promise.all([(page as BrowserPage).waitForEvent('download'), link.click()]);
+  return { name: file.suggestedFilename(), text: readFileSync(await file.path(), 'utf8') };
+}

@@ -1,0 +1,63 @@
+// Follows the console's links, and collects one page and one form of each kind.
+import { createRequire } from 'node:module';
+import type { Browsing } from '../../harness/sign-in';
+
+interface Element {
+  readonly type: string;
+  readonly name: string;
+  readonly value: string;
+  readonly elements: Iterable<Element>;
+  getAttribute(name: string): string | null;
+  querySelectorAll(selector: string): Iterable<Element>;
+}
+
+const { JSDOM } = createRequire(__filename)('jsdom') as { JSDOM: { fragment(html: string): Element } };
+
+export interface Form {
+  /** The same for forms that differ only in their values and in their number of rows. */
+  readonly kind: string;
+  readonly path: string;
+  readonly fields: readonly (readonly [name: string, value: string | File])[];
+}
+
+export const withoutNumbers = (name: string): string => name.replace(/\d+/g, '0');
+
+const typed: Readonly<Record<string, string | File>> = {
+  date: '2026-01-28',
+  'datetime-local': '2026-01-28T10:00',
+  file: new File(['%PDF-1.7'], 'paper.pdf'),
+};
+
+function formAt(path: string, form: Element): Form {
+  const fields = [...form.elements]
+    .filter(({ name }) => name)
+    .map(({ name, type, value }) => [name, type === 'hidden' ? value : value || (typed[type] ?? '1')] as const);
+  const names = new Set(fields.map(([name, value]) => (name === 'do' ? (value as string) : withoutNumbers(name))));
+  return { kind: [...names].join(' '), path: form.getAttribute('action') ?? path, fields };
+}
+
+/** Joint actions of one kind have other forms in other stages, so several pages of them are opened. */
+const pagesOfAKind = (kind: string): number => (/^\/\w+\/purchases\/purchase$/.test(kind) ? 5 : 1);
+
+/** The pages that a person reaches from `start`, by their paths, and the forms on them. */
+export async function crawl(open: Browsing, start: readonly string[]) {
+  const [queue, seen, counts] = [[...start], new Set(start), new Map<string, number>()];
+  const pages = new Map<string, { readonly status: number; readonly html: string }>();
+  const forms: Form[] = [];
+  for (const path of queue) {
+    const answer = await open(path);
+    const html = await answer.text();
+    pages.set(path, { status: answer.status, html });
+    const page = JSDOM.fragment(html.slice(html.indexOf('<body>')));
+    forms.push(...[...page.querySelectorAll('form[method=post]')].map((form) => formAt(path, form)));
+    for (const link of page.querySelectorAll(`a[href^="/${start[0]!.split('/')[1]}/"]`)) {
+      const next = link.getAttribute('href')!.split('#')[0]!;
+      const kind = next.replace(/_\w+|=[^&]*/g, '');
+      if (seen.has(next) || (counts.get(kind) ?? 0) >= pagesOfAKind(kind)) continue;
+      counts.set(kind, (counts.get(kind) ?? 0) + 1);
+      seen.add(next);
+      queue.push(next);
+    }
+  }
+  return { pages, forms };
+}

@@ -1,0 +1,234 @@
+import { eventually, moveClock, proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found, type Village } from '../../scenes/village';
+import { flawsOf, isOnOnePage, lookAt, withScript } from '../browser/browser';
+import { openTask, send, signIn, type Page } from '../driver';
+
+describe('A whole purchase from the console alone', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let staff: Record<'coordinator' | 'approver' | 'verifier' | 'inspector' | 'treasurer' | 'cashier', Page>;
+  let members: Page[];
+  let purchase: string;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 3);
+    const { coordinator, approver, verifier, inspector, treasurer, cashier } = village.by;
+    const officers = { coordinator, approver, verifier, inspector, treasurer, cashier };
+    const people = [...Object.values(officers), ...village.members.map(({ by }) => by)];
+    const pages = await signIn(server, village, people);
+    staff = Object.fromEntries(Object.keys(officers).map((who, index) => [who, pages[index]])) as typeof staff;
+    members = pages.slice(Object.keys(officers).length);
+  });
+  afterAll(() => server?.discard());
+
+  const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${purchase}`);
+  const stage = (page: Page) => page.locator('.steps [aria-current]').innerText();
+
+  it('is opened, and every member says how much', async () => {
+    const { coordinator } = staff;
+    await coordinator.goto(`${server.url}/village/purchases/new`);
+    await send(coordinator, 'Create purchase', {
+      Name: 'Oilseed for spring',
+      Product: 'Niger seed',
+      'Total quantity': '500',
+      'Number of members': '2',
+      'Last day for requests': '2026-01-20',
+      'Last day for orders': '2026-02-10',
+    });
+    purchase = new URL(coordinator.url()).pathname;
+    await send(coordinator, 'Invite members');
+    await at(members[0]!);
+    await lookAt(members[0]!, async (shown) => {
+      expect((await shown.getByLabel('Quantity (kg)').boundingBox())!.width).toBeGreaterThan(48);
+    });
+    const phone = await withScript(members[0]!);
+    await phone.getByRole('link', { name: '200 kg more' }).click();
+    await eventually(
+      async () => phone.url(),
+      (url) => url.includes('quantity=200'),
+    );
+    expect(await phone.getByLabel('Quantity (kg)').inputValue()).toBe('200');
+    // This member changes its mind below.
+    await at(members[2]!);
+    await members[2]!.locator('summary', { hasText: 'Not this time' }).click();
+    await members[2]!.getByRole('button', { name: 'Not this time' }).click();
+    await members[2]!.getByText('You are not ordering this time. You can change this until').waitFor();
+    for (const [index, page] of [phone, ...members.slice(1)].entries()) {
+      await at(page);
+      await page.getByLabel('Quantity (kg)').fill(`${(index + 1) * 100}`);
+      await page.getByLabel('Quantity (kg)').press('Enter');
+      await page.getByRole('button', { name: /^Request this/ }).click();
+      await page.getByText(`You requested ${(index + 1) * 100} kg.`).waitFor();
+    }
+  });
+
+  it('gets its price alone, an offer, and a second person’s word on both', async () => {
+    const { coordinator, verifier, approver } = staff;
+    await at(coordinator);
+    await send(coordinator, 'Save shop price', {
+      'From quantity (kg)': '0',
+      'ETB per kg': '100',
+      'Shop or source': 'Merkato list',
+      'Date of the price': '2026-01-04',
+    });
+    await at(verifier);
+    await send(verifier, 'Approve');
+    await at(coordinator);
+    await send(coordinator, 'Close requests');
+    await send(coordinator, 'Add offer', {
+      'From quantity (kg)': '1',
+      'ETB per kg': '84.50',
+      'Freight (ETB)': '600',
+      'Valid until': '2026-03-01',
+    });
+    await send(coordinator, 'Add offer', {
+      'From quantity (kg)': '1',
+      'ETB per kg': '80',
+      'Freight (ETB)': '15000',
+      'Valid until': '2026-03-01',
+    });
+    await coordinator.getByText('Compared for 600 kg, with freight and fees').waitFor();
+    expect(await coordinator.getByRole('table', { name: 'Offers' }).locator('tbody tr').allInnerTexts()).toEqual([
+      expect.stringMatching(/Lowest cost.*85\.50.*86\.50 for half.*85\.00 for double.*51,300\.00/s),
+      expect.stringMatching(/Buying alone.*100\.00.*60,000\.00/s),
+      expect.stringMatching(/105\.00.*130\.00 for half.*92\.50 for double.*63,000\.00/s),
+    ]);
+    await coordinator.getByLabel('Offer', { exact: true }).selectOption({ index: 1 });
+    await coordinator.getByRole('button', { name: 'Propose this offer' }).click();
+    await coordinator.getByRole('alert').getByText('Another offer costs less').waitFor();
+    await send(coordinator, 'Propose this offer', { Why: 'It has the lowest price.' });
+    await at(approver);
+    await approver.getByText('It costs 11,700 ETB more than the offer of').waitFor();
+    await approver.getByText('It costs 3,000 ETB more than buying alone').waitFor();
+    await send(approver, 'Reject request', { Why: 'The freight makes it expensive.' });
+    await at(coordinator);
+    await send(coordinator, 'Propose this offer');
+    await at(approver);
+    expect(await approver.locator('.notice.bad').count()).toBe(0);
+    await send(approver, 'Approve');
+    expect(await stage(approver)).toContain('Orders');
+  });
+
+  it('records no quantity but the one that the button names and the field holds', async () => {
+    for (const page of [await withScript(members[0]!), members[0]!]) {
+      await at(page);
+      const field = page.getByLabel('Quantity (kg)');
+      expect(await field.inputValue()).toBe('100');
+      await field.fill('2000');
+      await page.getByRole('button', { name: 'Order 100 kg for Presser 0' }).click();
+      await page.getByRole('alert').getByText('Nothing was sent').waitFor();
+      expect(await field.inputValue()).toBe('2,000');
+      expect(await page.getByRole('button', { name: 'Order 2,000 kg for Presser 0' }).count()).toBe(1);
+    }
+    const { bulkPurchases } = await village.by.coordinator.ask(
+      '{ bulkPurchases(first: 1) { nodes { committed { members } } } }',
+    );
+    expect(bulkPurchases.nodes).toEqual([{ committed: { members: 0 } }]);
+  });
+
+  it('is committed to by members who see what they pay at most, and confirmed', async () => {
+    for (const page of [await withScript(members[0]!), ...members.slice(1)]) {
+      await at(page);
+      await page.getByRole('heading', { name: 'You pay at most' }).waitFor();
+      await page.getByRole('button', { name: /^Order/ }).click();
+      await page.getByText(/^You ordered \d/).waitFor();
+    }
+    const { coordinator } = staff;
+    await at(coordinator);
+    await send(coordinator, 'Confirm purchase');
+    expect(await stage(coordinator)).toBe('Delivery');
+  });
+
+  it('is delivered, checked, billed and shared', async () => {
+    const { coordinator, inspector, treasurer } = staff;
+    await moveClock(server, '2026-02-12T08:00:00Z');
+    await at(coordinator);
+    await send(coordinator, 'Record delivery');
+    await at(inspector);
+    await send(inspector, 'Save inspection');
+    await at(treasurer);
+    await send(treasurer, 'Record invoice', {
+      'Invoice number': 'SU-1',
+      'Goods (ETB)': '50,700',
+      'Freight (ETB)': '600',
+    });
+    expect(await stage(treasurer)).toBe('Payment');
+  });
+
+  it('is disputed by a member from its bill, which somebody answers, and two who have no part in it settle', async () => {
+    const { coordinator, approver, cashier } = staff;
+    const { by } = village;
+    for (const who of ['approver', 'cashier'] as const) {
+      const { me } = await by[who].ask('{ me { person { id } } }');
+      const given = await by.coordinator.does('grantRole', { personId: me.person.id, role: 'MEDIATOR' }, proposals);
+      await by.treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: `${who}@village` }));
+    }
+    const [member] = members as [Page];
+    await member.goto(`${server.url}/village/money`);
+    await member.getByRole('link', { name: 'Report a problem' }).first().click();
+    await member.getByLabel('Why').selectOption({ label: 'It is not what we agreed on' });
+    await member.getByLabel('What happened').fill('Two sacks were wet.');
+    await member.getByRole('button', { name: 'Open dispute for Presser 0' }).click();
+    await member.getByText('Waiting for a mediator.').waitFor();
+    expect(await flawsOf(member)).toEqual([]);
+
+    await openTask(coordinator, 'Respond to a dispute');
+    await send(coordinator, 'Add statement', { 'What happened': 'They were weighed dry.' });
+    await openTask(approver, 'Respond to a dispute');
+    await send(approver, 'Propose outcome', { Why: 'The inspector weighed them dry.' });
+    await openTask(cashier, 'Approve this outcome of the dispute?');
+    await send(cashier, 'Approve');
+    await member.reload();
+    await member.getByText('This dispute is decided.').waitFor();
+    await member.getByText('Nothing changes').waitFor();
+  });
+
+  it('is paid by members, from the bank’s list, and to the supplier: each takes two people', async () => {
+    const { cashier, treasurer } = staff;
+    await members[0]!.goto(`${server.url}/village/money`);
+    const owed = await members[0]!.locator('.figure b').innerText();
+    await cashier.goto(`${server.url}/village/money/bank`);
+    const rows = [0, 1, 2].map((n) => `12 Feb 2026\t${Number(owed.replace(',', '')) * (n + 1)}\tPRESSER ${n}`);
+    // Dated a year ahead, the last is refused alone: what was entered beside it is not offered again.
+    await cashier.getByLabel('Paste').fill([...rows.slice(0, 2), rows[2]!.replace('2026', '2027')].join('\n'));
+    await cashier.getByRole('button', { name: 'Match payments' }).click();
+    await cashier.getByRole('button', { name: 'Enter 3' }).click();
+    await cashier.getByText('2 entered already').waitFor();
+    await cashier.getByLabel('Paste').fill(rows.join('\n'));
+    await cashier.getByRole('button', { name: 'Match again' }).click();
+    await send(cashier, 'Enter 1 payment');
+    await cashier.goto(`${server.url}/village/money/pay`);
+    await cashier.getByRole('link', { name: 'Record payment' }).click();
+    await send(cashier, 'Record payment', { Reference: 'SU-1' });
+    await treasurer.goto(`${server.url}/village/money/confirm`);
+    await send(treasurer, 'Approve selected');
+    await members[0]!.reload();
+    await members[0]!.getByRole('heading', { name: 'Nothing to pay' }).waitFor();
+  });
+
+  it('gives each member a receipt and a statement on paper, signed for all that the log holds', async () => {
+    const { treasurer } = staff;
+    await treasurer.goto(`${server.url}/village/members/${village.members[0]!.enterpriseId}`);
+    await treasurer.getByRole('link', { name: 'Statement of account' }).click();
+    await isOnOnePage(treasurer);
+    await treasurer.getByRole('link', { name: 'Payment received' }).click();
+    await isOnOnePage(treasurer);
+    const [entry, size] = (await treasurer.locator('.seal').innerText()).match(/\d+/g)!.map(Number);
+    expect(entry).toBeGreaterThan(1);
+    expect(size).toBeGreaterThanOrEqual(entry!);
+  });
+
+  it('shows each member what stayed with it, and why', async () => {
+    const [page] = members;
+    const saved = page!.getByRole('link', { name: /Oilseed for spring/ });
+    await eventually(
+      () => page!.goto(`${server.url}/village`).then(() => saved.count()),
+      (count) => count > 0,
+    );
+    await saved.click();
+    await page!.getByText('Verified by verifier.').waitFor();
+    expect(await page!.locator('.facts .total').first().innerText()).toContain('1,450.00');
+  });
+});

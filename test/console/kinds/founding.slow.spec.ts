@@ -1,0 +1,103 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found, type Village } from '../../scenes/village';
+import { flawsOf } from '../browser/browser';
+import { openTask, send, signIn, type Page } from '../driver';
+
+describe('A shared machine and a consortium, from nothing, in the pages of two officers and a member', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let coordinator: Page;
+  let treasurer: Page;
+  let member: Page;
+  let company: string;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+    const { by, members } = village;
+    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
+  });
+  afterAll(() => server?.discard());
+
+  it('adds a machine, whose cost a second person confirms, and a member books it', async () => {
+    await coordinator.goto(`${server.url}/village/equipment`);
+    await coordinator.getByRole('link', { name: 'Add equipment' }).click();
+    await send(coordinator, 'Add equipment', { Name: 'Filter press' });
+    await openTask(coordinator, 'Record the purchase or loan');
+    await send(coordinator, 'Record purchase', { 'Purchase price': '85,000', 'Expected life': '10' });
+    await coordinator.getByText('The purchase price is waiting for a second officer').waitFor();
+    await openTask(treasurer, 'Approve this cost?');
+    await send(treasurer, 'Approve 85,000.00 ETB');
+    await openTask(coordinator, 'Put it into service');
+    await send(coordinator, 'Save price', { 'Price for members': '120' });
+    await send(coordinator, 'Open bookings');
+    await member.goto(coordinator.url());
+    await member.getByText('120.00 ETB per hour').first().waitFor();
+    await send(member, 'Book for Presser 0');
+    await member.getByRole('heading', { name: 'Bookings' }).waitFor();
+  });
+
+  it('changes when members can use the machine', async () => {
+    await coordinator.getByRole('main').getByRole('link', { name: 'Settings' }).click();
+    const change = coordinator.locator('details', { hasText: 'Edit booking rules' });
+    await change.locator('summary').click();
+    await change.getByLabel('Monday').first().uncheck();
+    await change.getByRole('group', { name: 'Tuesday' }).getByLabel('Until').fill('12:30');
+    await change.getByRole('button', { name: 'Save' }).click();
+    await coordinator.getByRole('link', { name: 'Bookings' }).click();
+    const times = await coordinator.locator('section', { hasText: 'Available times' }).innerText();
+    expect(times).toMatch(/Tuesday 6 January\s*8:00 – 12:30/);
+    expect(times).not.toContain('Monday');
+  });
+
+  it('proposes a consortium, whose statutes members find at home and sign, on a phone or on paper', async () => {
+    await coordinator.goto(`${server.url}/village/consortia`);
+    await coordinator.getByRole('link', { name: 'New consortium' }).click();
+    await coordinator.getByRole('link', { name: 'Private limited company, Ethiopia' }).click();
+    await coordinator.getByRole('radio', { name: 'One vote per paid share' }).check();
+    await send(coordinator, 'Propose consortium', { Name: 'Pressers plc', 'Price of a share': '20000' });
+    await openTask(member, 'Sign the statutes');
+    company = member.url();
+    await member.getByText('Price of a share').waitFor();
+    await member.getByText('One vote per paid share').waitFor();
+    await send(member, 'Sign the statutes for Presser 0');
+    await send(member, 'Withdraw signature');
+    await member.getByRole('heading', { name: 'Sign the statutes' }).waitFor();
+    await send(member, 'Sign the statutes for Presser 0', { Shares: '2' });
+    await coordinator.goto(company);
+    await send(coordinator, 'Record signature', { Shares: '1' });
+    await treasurer.goto(company);
+    await send(treasurer, 'Approve');
+  });
+
+  it('proposes a company in another currency, and corrects its rate', async () => {
+    await coordinator.goto(`${server.url}/village/consortia/new?law=ethiopia_plc&currency=EUR`);
+    const rate = (costs: string) => ({
+      '1 EUR costs': costs,
+      'Where the rate is from': 'NBE',
+      'Date of': '2026-01-02',
+    });
+    await send(coordinator, 'Propose consortium', { Name: 'Refinery', 'Price of a share': '200', ...rate('15') });
+    await coordinator.getByText('1 EUR = 15 ETB, NBE').waitFor();
+    await send(coordinator, 'Save', rate('150'));
+    await coordinator.getByText('1 EUR = 150 ETB, NBE').waitFor();
+  });
+
+  it('has forms that everybody can use', async () => {
+    for (const form of ['equipment/new', 'consortia/new?law=ethiopia_plc']) {
+      await coordinator.goto(`${server.url}/village/${form}`);
+      for (const folded of await coordinator.locator('main summary').all()) await folded.click();
+      expect(await flawsOf(coordinator)).toEqual([]);
+    }
+  });
+
+  it('ends with its registration, which also enters it among the enterprises', async () => {
+    await coordinator.goto(company);
+    await send(coordinator, 'Found consortium');
+    await send(coordinator, 'Record registration', { 'Registration number': 'ET-77' });
+    await coordinator.getByText('Registered, without officers').waitFor();
+    const asked = '{ enterprises(first: 100, search: "Pressers plc") { nodes { name kind } } }';
+    const { enterprises } = await village.by.coordinator.ask(asked);
+    expect(enterprises.nodes).toEqual([{ name: 'Pressers plc', kind: 'CONSORTIUM' }]);
+  });
+});

@@ -1,0 +1,146 @@
+import { eventually, moveClock } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found, type Village } from '../../scenes/village';
+import { openTask, paper, send, signIn, type Page } from '../driver';
+
+describe('A whole joint sale from the console alone', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let staff: Record<'coordinator' | 'approver' | 'verifier' | 'inspector' | 'treasurer' | 'cashier', Page>;
+  let members: Page[];
+  let sale: string;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 2);
+    const { coordinator, approver, verifier, inspector, treasurer, cashier } = village.by;
+    const officers = { coordinator, approver, verifier, inspector, treasurer, cashier };
+    const people = [...Object.values(officers), ...village.members.map(({ by }) => by)];
+    const pages = await signIn(server, village, people);
+    staff = Object.fromEntries(Object.keys(officers).map((who, index) => [who, pages[index]])) as typeof staff;
+    members = pages.slice(Object.keys(officers).length);
+  });
+  afterAll(() => server?.discard());
+
+  const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${sale}`);
+
+  /** The fields of a rate. */
+  const rate = (value: string) => ({ '1 EUR costs, ETB': value, 'Where the rate is from': 'National Bank' });
+
+  it('is opened, and every member is asked to promise', async () => {
+    const { coordinator } = staff;
+    await coordinator.goto(`${server.url}/village/sales/new`);
+    await send(coordinator, 'Create sale', {
+      Name: 'Cocoa',
+      Product: 'Beans',
+      'Grade 1': 'fermented',
+      'Target quantity': '1,000',
+      'Source of the price for selling alone': 'Two named traders',
+    });
+    sale = new URL(coordinator.url()).pathname;
+    for (const [place, page] of members.entries()) {
+      await openTask(page, 'Cocoa');
+      await send(page, `Promise this for Presser ${place}`, { 'Quantity (kg)': '400' });
+    }
+  });
+
+  it('has its offers compared with selling alone, and one of them approved by a second person', async () => {
+    const { coordinator, verifier, approver } = staff;
+    await at(verifier);
+    await send(verifier, 'Save prices', { 'fermented (ETB per kg)': '2' });
+    await at(coordinator);
+    const until = { 'Last day for deliveries': '2026-03-01', 'Valid until': '2026-02-01' };
+    await coordinator.getByRole('link', { name: 'EUR' }).click();
+    const offer = { 'fermented (EUR per kg)': '0.03', ...until };
+    await send(coordinator, 'Add offer', { ...offer, ...rate('100'), 'Date of the rate': '2026-01-02' });
+    const shown = await coordinator.getByRole('row').filter({ hasText: 'Seed Union' }).innerText();
+    expect(shown).toContain('2,400.00');
+    expect(shown).toContain('1 EUR = 100 ETB, National Bank');
+    await send(coordinator, 'Propose this buyer', { Why: 'It pays most.' });
+    await at(approver);
+    await send(approver, 'Approve');
+  });
+
+  it('is weighed and graded, sent to the buyer, and judged by it', async () => {
+    const { coordinator, inspector, treasurer } = staff;
+    for (const [place, page] of members.entries()) {
+      await at(inspector);
+      await inspector.getByLabel('Member').selectOption({ label: `Presser ${place}` });
+      await send(inspector, 'Record delivery', { 'Weight (kg)': '400' });
+      await openTask(page, 'Cocoa');
+      await send(page, 'Approve');
+    }
+    await at(coordinator);
+    await send(coordinator, 'Mark lot as sent', { 'Waybill number': '17' });
+    await at(treasurer);
+    await send(treasurer, 'Save result', { 'Accepted (kg)': '800', ...rate('110') });
+    const lot = treasurer
+      .getByRole('table', { name: 'Lots' })
+      .getByRole('row')
+      .filter({ hasText: /fermented[^]*800 kg[^]*800 kg/ });
+    expect(await lot.innerText()).toContain('2,640.00');
+    const again = treasurer.locator('details', { hasText: 'Record what the buyer accepted' });
+    await again.locator('summary').click();
+    await again.getByLabel('Accepted (kg)').fill('800');
+    await again.locator('input[type=file]').setInputFiles(paper);
+    await again.getByRole('button', { name: 'Save result' }).click();
+    expect(await lot.innerText()).toContain('2,400.00');
+  });
+
+  it('has a cost, which is corrected and then removed', async () => {
+    const { treasurer } = staff;
+    await at(treasurer);
+    await send(treasurer, 'Add cost', { 'What for': 'Transport', ETB: '500' });
+    const cost = treasurer.getByRole('row').filter({ hasText: 'Transport' });
+    expect(await cost.innerText()).toContain('500.00');
+    const corrects = async (amount: string) => {
+      const wrong = cost.locator('details');
+      await wrong.locator('summary').click();
+      await wrong.getByLabel('ETB').fill(amount);
+      await wrong.getByRole('button', { name: 'Save' }).click();
+    };
+    await corrects('50');
+    expect(await cost.innerText()).toMatch(/\D50\.00/);
+    await corrects('0');
+    expect(await cost.count()).toBe(0);
+  });
+
+  it('is paid by the buyer, shared out, and paid to its members', async () => {
+    const { cashier, treasurer, verifier } = staff;
+    await moveClock(server, '2026-03-02T08:00:00Z');
+    await cashier.goto(`${server.url}/village/money/bank`);
+    await cashier.getByLabel('Paste').fill('2 March 2026\t2400\tSEED UNION');
+    // The account learns what the buyer owes a moment after the sale does.
+    const isSure = cashier.getByRole('button', { name: 'Enter 1' });
+    await eventually(
+      () =>
+        cashier
+          .getByRole('button', { name: /^Match/ })
+          .click()
+          .then(() => isSure.count()),
+      (count) => count > 0,
+    );
+    await send(cashier, 'Enter 1 payment');
+    await treasurer.goto(`${server.url}/village/money/confirm`);
+    await send(treasurer, 'Approve selected');
+    await at(treasurer);
+    await send(treasurer, 'Share proceeds');
+    const payment = cashier.getByRole('link', { name: 'Record payment' });
+    for (const _ of members) {
+      await eventually(
+        () => cashier.goto(`${server.url}/village/money/pay`).then(() => payment.count()),
+        (count) => count > 0,
+      );
+      await payment.first().click();
+      await send(cashier, 'Record payment', { Reference: 'Cocoa' });
+    }
+    await treasurer.goto(`${server.url}/village/money/confirm`);
+    await send(treasurer, 'Approve selected');
+    await at(members[0]!);
+    await members[0]!.getByRole('heading', { name: 'Credited to you so far' }).waitFor();
+    expect(await members[0]!.locator('.figure b').first().innerText()).toBe('1,200.00');
+    await at(verifier);
+    await send(verifier, 'Approve');
+    expect(await verifier.locator('.steps .done').count()).toBe(4);
+  });
+});

@@ -1,0 +1,231 @@
+import { caughtUp } from '../../harness/caught-up';
+import { millPrices } from '../../scenes/mill';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found } from '../../scenes/village';
+import { openTask, paper, send, signIn, type Locator, type Page } from '../driver';
+
+let server: SpawnedServer;
+let coordinator: Page, approver: Page, treasurer: Page, inspector: Page, ama: Page, bekele: Page;
+let round: string;
+
+beforeAll(async () => {
+  server = await SpawnedServer.here();
+  const village = await found(server, 'mill', 4);
+  const { by, members } = village;
+  const people = [by.coordinator, by.approver, by.treasurer, by.inspector, members[0]!.by, members[1]!.by] as const;
+  [coordinator, approver, treasurer, inspector, ama, bekele] = await signIn(server, village, people);
+}, 120_000);
+afterAll(() => server?.discard());
+
+const open = (page: Page, path: string) => page.goto(`${server.url}/mill/${path}`);
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true }).first();
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).last();
+const row = (page: Page, hasText: string) => page.getByRole('row').filter({ hasText }).first().innerText();
+const text = (page: Page) => page.getByRole('main').innerText();
+const alert = (page: Page) => page.getByRole('alert').innerText();
+const quantity = (page: Page, article: string) => page.getByLabel(article, { exact: true });
+const csv = (content: string) => ({ name: 'prices.csv', mimeType: 'text/csv', buffer: Buffer.from(content) });
+
+const spices = Array.from({ length: 40 }, (_, place) => `P${place}\tSpice ${place}\tpiece\t1\t2.00\t\t`);
+const prices = [millPrices, 'Spices\t\t\t\t\t\t', ...spices].join('\n');
+
+// Each test continues where the one before it ended.
+describe('Order rounds in the pages', () => {
+  it('a coordinator imports a price list, and answers a question without choosing the file again', async () => {
+    await open(coordinator, 'rounds');
+    await link(coordinator, 'Import a price list').click();
+    await coordinator
+      .getByLabel('Excel or CSV file')
+      .setInputFiles(csv(prices.replace('Name', 'Bidhaa').replace('White flour', 'White flor')));
+    await button(coordinator, 'Preview').click();
+    await coordinator.getByLabel(/Bidhaa contains/).selectOption({ label: 'Name' });
+    await coordinator.getByText('Correct another cell').first().click();
+    await coordinator.getByLabel('Cell, such as C6').fill('B4');
+    await coordinator.getByLabel('New content').fill('White flour');
+    await button(coordinator, 'Update preview').first().click();
+    await button(coordinator, 'Import price list').click();
+    expect(await alert(coordinator)).toContain('has no rate of tax');
+    await send(coordinator, 'Import price list', { 'Tax rate': '0%' });
+    expect(await text(coordinator)).toContain('43 articles');
+    expect(await row(coordinator, 'White flour')).toMatch(/10%\s+120.00\s+100.00/);
+  });
+
+  it('an approver sees the articles and approves the terms', async () => {
+    await link(coordinator, 'Propose these prices').click();
+    await send(coordinator, 'Send for approval', {
+      'Short code': 'MILL',
+      'Yearly limit': '50000',
+      'Freight for one': '30',
+    });
+    expect(await text(coordinator)).toContain('Another officer has to approve them');
+    await approver.goto(coordinator.url());
+    expect(await approver.getByRole('row').filter({ hasText: 'Salt' }).last().innerText()).toContain('5.00');
+    await send(approver, 'Approve');
+    expect(await text(approver)).toContain('Valid until');
+  });
+
+  it('a member keeps what it typed while it searches a long list, and is told what is wrong', async () => {
+    await coordinator.reload();
+    await link(coordinator, 'Open a round').click();
+    await send(coordinator, 'Open MILL-1', { 'Pick-up': 'The store' });
+    round = coordinator.url();
+    await openTask(ama, 'MILL-1');
+    await quantity(ama, 'White flour').fill('4');
+    await button(ama, 'More of White flour').click();
+    await ama.getByLabel('To fill a case').fill('6');
+    await ama.getByLabel('Find an article').fill('spice 39');
+    await button(ama, 'Search').click();
+    await quantity(ama, 'Spice 39').fill('1.5');
+    await button(ama, 'Save basket').click();
+    expect(await alert(ama)).toContain('P39');
+    expect(await quantity(ama, 'White flour').inputValue()).toBe('5');
+    await button(ama, 'Less of Spice 39').click();
+    await send(ama, 'Save basket');
+    expect(await text(ama)).toMatch(/You pay at most\s+692.00/);
+    expect(await row(ama, 'White flour')).toMatch(/5 bags\s+up to 6/);
+  });
+
+  it('a coordinator enters baskets from a meeting, and members with empty rows stay unanswered', async () => {
+    await link(coordinator, 'Baskets from a meeting').click();
+    for (const hasText of ['White flour', 'Salt'])
+      await coordinator.getByRole('row').filter({ hasText }).getByRole('link', { name: 'Add' }).click();
+    expect(await text(coordinator)).not.toContain('Presser 0');
+    const quantities = { 'Presser 1: White flour': '2', 'Presser 1: Salt': '10', 'Presser 2: Salt': '3' };
+    await send(coordinator, 'Save baskets', quantities);
+    expect(await text(coordinator)).toContain('2 baskets from paper');
+    await treasurer.goto(round);
+    await send(treasurer, 'Approve selected');
+    await coordinator.goto(`${round}/no-answer`);
+    expect(await coordinator.getByRole('table').getByRole('link').allInnerTexts()).toEqual(['Presser 3']);
+  });
+
+  it('a coordinator leaves a basket out, and gets a purchase order that names no member', async () => {
+    await coordinator.goto(round);
+    await send(coordinator, 'Close ordering now');
+    await link(coordinator, 'Leave out baskets').click();
+    await coordinator.getByLabel('Select Presser 2').check();
+    await button(coordinator, 'Order without these…').click();
+    await send(coordinator, 'Place order for 962.00 ETB', { Why: 'Has not paid' });
+    expect(await row(coordinator, 'White flour')).toMatch(/8 bags\s+2\s+100.00\s+800.00/);
+    expect(await text(coordinator)).not.toMatch(/Presser|120.00/);
+    expect(decodeURIComponent((await link(coordinator, 'WhatsApp').getAttribute('href'))!)).toContain(
+      'F1 White flour: 8 bags',
+    );
+  });
+
+  it('an inspector counts a shortage, prints the slips, and records what a member really took', async () => {
+    await openTask(inspector, 'Check in the delivery');
+    await send(inspector, 'Confirm delivery', { 'Received: White flour': '7' });
+    await link(inspector, 'Hand-out slips').click();
+    expect(await inspector.getByRole('row').filter({ hasText: 'White flour' }).allInnerTexts()).toEqual([
+      expect.stringMatching(/5 bags\s+5 bags/),
+      expect.stringMatching(/2 bags\s+2 bags/),
+    ]);
+    await link(inspector, 'Record a difference').click();
+    await link(inspector, 'Presser 1').click();
+    await send(inspector, 'Record hand-out', { Salt: '9' });
+    await bekele.goto(round);
+    expect(await row(bekele, 'Salt')).toMatch(/10 pieces\s+9 pieces/);
+  });
+
+  it('a treasurer bills an invoice that differs once it is approved, and a member prints its own', async () => {
+    await open(treasurer, 'invoices/details');
+    await send(treasurer, 'Save details', { 'Postal address': 'Market Road 1\nAdama', 'Tax number': 'TIN-1' });
+    await open(ama, 'invoices/details');
+    await send(ama, 'Save details', { 'Legal name': 'Ama Oils plc' });
+    await openTask(treasurer, 'Record the supplier’s invoice');
+    await link(treasurer, 'The invoice differs').click();
+    await send(treasurer, 'Record invoice', {
+      'Invoice number': 'A-17',
+      'Price: White flour': '110',
+      'Total with tax': '929',
+    });
+    await coordinator.goto(round);
+    await button(coordinator, /^Approve/).click();
+    await treasurer.goto(round);
+    expect(await text(treasurer)).toContain('The association bears 82.00 ETB');
+    await send(treasurer, 'Bill 847.00 ETB');
+    await caughtUp(server);
+    await ama.goto(round);
+    await link(ama, 'View invoice').click();
+    expect(await text(ama)).toMatch(/Market Road 1\s+Adama\s+Tax number TIN-1\s+Invoice 000001\s+Ama Oils plc/);
+    expect(await text(ama)).not.toContain('Presser 1');
+  });
+
+  it('a member is asked at home to pay the bill of a round', async () => {
+    await open(ama, 'home');
+    expect(await text(ama)).toMatch(/Pay ([\d.]+) ETB\s+MILL-1[^]*You owe\s+\1/);
+    expect(await text(ama)).toContain('Your savings are not counted here');
+    await open(ama, 'money');
+    await link(ama, 'Report a problem').click();
+    expect(await text(ama)).toContain('MILL-1');
+  });
+
+  it('a treasurer records a credit note, and bills the difference', async () => {
+    await link(treasurer, 'Record a credit note').click();
+    await send(treasurer, 'Record credit note', {
+      'Credit note number': 'C-1',
+      'Price: White flour': '90',
+      'Amount credited': '154',
+    });
+    await send(treasurer, 'Bill the differences');
+    await caughtUp(server);
+    await link(treasurer, 'Members’ invoices').click();
+    expect(await treasurer.getByRole('table').getByRole('link').allInnerTexts()).toHaveLength(4);
+    await link(treasurer, 'Print 4 invoices').click();
+    expect(await text(treasurer)).toMatch(/Credit note 000003[^]*Corrects invoice\s+000001/);
+  });
+
+  it('the officers repeat a round in at most 15 clicks from opening to billing', async () => {
+    // Each link, button, field and file counts as a click. Everybody begins at home.
+    let clicks = 0;
+    const click = (what: Locator) => (clicks++, what.click());
+    const task = (page: Page, step: string) => (clicks++, openTask(page, step));
+    await open(coordinator, 'home');
+    await click(link(coordinator, 'Order rounds'));
+    await click(button(coordinator, 'Open MILL-2'));
+    for (const member of [ama, bekele]) {
+      await openTask(member, 'MILL-2');
+      await send(member, 'Order the same as last time');
+    }
+    await click(button(coordinator, 'Close ordering now'));
+    await task(coordinator, 'Place the order');
+    await click(button(coordinator, 'Place order for 962.00 ETB'));
+    clicks += await link(coordinator, 'WhatsApp').count();
+    await task(coordinator, 'Check in the delivery');
+    await click(button(coordinator, 'Confirm delivery'));
+    await click(link(coordinator, 'Hand-out slips'));
+    await task(treasurer, 'Record the supplier’s invoice');
+    await (clicks++, treasurer.getByLabel('Invoice number').fill('A-18'));
+    await (clicks++, treasurer.getByLabel('Total with tax').fill('962'));
+    await (clicks++, treasurer.getByLabel('Photo or PDF').setInputFiles(paper));
+    await click(button(treasurer, 'Record invoice'));
+    await click(button(treasurer, 'Bill 962.00 ETB'));
+    expect(await text(treasurer)).toMatch(/Billed to members\s+962.00/);
+    expect(clicks).toBeLessThanOrEqual(15);
+  });
+
+  it('a coordinator sees what a new list changes, and compares it with the old one', async () => {
+    await open(coordinator, 'rounds/import');
+    await coordinator.getByLabel('Or paste the cells').fill(prices.replace('100.00', '110.00'));
+    await button(coordinator, 'Preview').click();
+    await send(coordinator, 'Import price list', { 'Tax rate': '0' });
+    expect(await text(coordinator)).toMatch(/882.00 ETB[^]*962.00 ETB[^]*Higher prices: 1\./);
+    await open(coordinator, 'rounds/prices');
+    await link(coordinator, 'Compare price lists').click();
+    expect(await row(coordinator, 'Lowest')).toContain('882.00');
+  });
+
+  it('a coordinator cancels a round and ends the agreement, and members read why', async () => {
+    await open(coordinator, 'rounds');
+    await send(coordinator, 'Open MILL-3');
+    await send(coordinator, 'Cancel the round', { Why: 'The mill is closed' });
+    await ama.goto(coordinator.url());
+    expect(await text(ama)).toMatch(/This round was cancelled[^]*The mill is closed/);
+    await open(coordinator, 'rounds/prices');
+    await coordinator.getByRole('table', { name: 'Supply agreements' }).getByRole('link').click();
+    await send(coordinator, 'End the agreement', { Why: 'The mill is closed' });
+    await open(coordinator, 'rounds');
+    expect(await text(coordinator)).not.toContain('Open MILL-4');
+  });
+});

@@ -1,0 +1,133 @@
+import { eventually } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found, type Village } from '../../scenes/village';
+import { openTask, send, signIn, type Page } from '../driver';
+
+describe('Members pool money, in the pages alone', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let coordinator: Page;
+  let treasurer: Page;
+  let verifier: Page;
+  let first: Page;
+  let second: Page;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier']);
+    const { by, members } = village;
+    [coordinator, treasurer, verifier, first, second] = await signIn(server, village, [
+      by.coordinator,
+      by.treasurer,
+      by.verifier,
+      members[0]!.by,
+      members[1]!.by,
+    ]);
+  });
+  afterAll(() => server?.discard());
+
+  const follow = (page: Page, name: string) =>
+    page.getByRole('main').getByRole('link', { name, exact: true }).first().click();
+  const approve = async (page: Page, address: string) => {
+    await page.goto(address);
+    await page
+      .getByRole('button', { name: /^Approve/ })
+      .first()
+      .click();
+    expect(await page.getByRole('alert').allTextContents()).toEqual([]);
+  };
+  const stat = (page: Page, label: string) =>
+    page.locator('.stat', { hasText: label }).first().locator('b').innerText();
+  /** Some figures follow from what processes post, a moment after the form was sent. */
+  const shows = (page: Page, text: string | RegExp) =>
+    eventually(
+      () => page.goto(page.url()).then(() => page.getByText(text).count()),
+      (count) => count > 0,
+    );
+
+  it('a coordinator runs a campaign from its budget to its end, and a member sees its share and its saving', async () => {
+    await coordinator.goto(`${server.url}/village/campaigns/new`);
+    await send(coordinator, 'Continue to budget', { Name: 'Fair of Adama', Goal: 'To find buyers.' });
+    const campaign = coordinator.url();
+    const posters = coordinator.getByRole('group', { name: 'Line 2', exact: true });
+    await posters.getByLabel('Item').fill('Posters');
+    await posters.getByLabel('Amount').fill('400');
+    await send(coordinator, 'Send for approval', { Item: 'Stands', Amount: '2,000', 'Price alone': '1,500' });
+    await approve(treasurer, campaign);
+
+    await coordinator.goto(campaign);
+    expect(Number((await coordinator.getByLabel('Target (ETB)').inputValue()).replace(',', ''))).toBe(2400);
+    await send(coordinator, 'Ask for pledges');
+    await send(coordinator, 'Record grant', { Grantor: 'Town hall', Amount: '400' });
+    await openTask(first, 'Fair of Adama');
+    await send(first, 'Pledge for Presser 0', { Amount: '1,250' });
+    await coordinator.getByText('Record a pledge from paper').click();
+    await coordinator.getByRole('combobox', { name: 'Member' }).selectOption({ label: 'Presser 1' });
+    await send(coordinator, 'Record pledge', { Amount: '1,250' });
+    await approve(treasurer, campaign);
+    await coordinator.goto(campaign);
+    await openTask(coordinator, 'Collect the pledges');
+    await send(coordinator, 'Request payment');
+    await first.goto(campaign);
+    await first.locator('section', { hasText: 'Your share is due' }).getByText('1,000.00').waitFor();
+
+    await send(coordinator, 'Record cost', { Amount: '1,800' });
+    await send(coordinator, 'Record cost', { Amount: '300' });
+    expect([await stat(coordinator, 'Spent'), await stat(coordinator, 'Not spent')]).toEqual(['2,100.00', '300.00']);
+    for (const name of ['Presser 0', 'Presser 1']) await coordinator.getByRole('checkbox', { name }).check();
+    await send(coordinator, 'End campaign');
+    expect(await coordinator.getByText('Next', { exact: true }).count()).toBe(0);
+    await shows(first, 'Alone this costs 1,500.00, together 900.00.');
+    await send(first, 'Report sales', { 'Total so far': '9,000' });
+    await coordinator.goto(campaign);
+    expect(await stat(coordinator, 'Reported sales')).toBe('9,000.00');
+  });
+
+  it('members buy a machine together and pay by its meter, and officers see its use and income', async () => {
+    await coordinator.goto(`${server.url}/village/equipment/new`);
+    await send(coordinator, 'Add equipment', { Name: 'Seed cleaner', 'Unit of its meter': 'kg' });
+    const machine = coordinator.url();
+    await send(coordinator, 'Ask for pledges', { Target: '60,000' });
+    for (const [place, member] of [first, second].entries()) {
+      await openTask(member, 'Seed cleaner');
+      await send(member, `Pledge for Presser ${place}`, { Amount: '30,000' });
+    }
+    await coordinator.goto(machine);
+    await openTask(coordinator, 'Collect the pledges');
+    await send(coordinator, 'Request payment');
+    await openTask(coordinator, 'Record the purchase');
+    await send(coordinator, 'Record purchase', { 'Purchase price': '60,000', 'Expected life': '10' });
+    await approve(treasurer, machine);
+
+    await coordinator.goto(machine);
+    await coordinator.getByLabel('Charged').first().selectOption('METER');
+    await send(coordinator, 'Save price', { 'Price for members': '2', 'No-show fee': '50' });
+    await send(coordinator, 'Save hire price', { 'Hire price': '3', 'Quoted by': 'Mill in Adama' });
+    await approve(verifier, machine);
+    await openTask(coordinator, 'Put it into service');
+    await send(coordinator, 'Open bookings', { 'Meter reading': '100' });
+    await first.goto(machine);
+    await first.getByText('50.00 ETB').waitFor();
+    await send(first, 'Book for Presser 0');
+    await openTask(coordinator, 'Hand over equipment');
+    await send(coordinator, 'Record hand-over', { 'Meter reading': '100' });
+    await send(coordinator, 'Record return', { 'Meter reading': '350' });
+    await shows(coordinator, '1 use');
+    expect(await stat(coordinator, 'Income')).toBe('500.00');
+    await shows(first, 'Your use cost 500.00 here. Hired elsewhere: 750.00.');
+
+    await follow(coordinator, 'Finances');
+    await send(coordinator, 'Record cost', { Amount: '125' });
+    await coordinator.getByRole('row').filter({ hasText: 'Power and fuel' }).getByText('125.00').waitFor();
+    await follow(coordinator, 'Upkeep');
+    await send(coordinator, 'Record reading', { 'Meter reading': '360' });
+    expect(await coordinator.getByRole('link', { name: 'Correct' }).count()).toBe(4);
+    for (const [tab, text] of [
+      ['Funding', 'Target reached'],
+      ['Joint runs', 'No joint runs yet'],
+    ] as const) {
+      await follow(coordinator, tab);
+      await coordinator.getByText(text).waitFor();
+    }
+  });
+});

@@ -1,0 +1,98 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found, type Village } from '../../scenes/village';
+import { openTask, paper, send, signIn, type Page } from '../driver';
+
+describe('A programme over several clusters, in the pages', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let coordinator: Page;
+  let members: Page[];
+  let clusters: string;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
+    await village.by.coordinator.does('createCluster', {
+      name: 'Weavers',
+      sector: 'Cloth',
+      territory: 'Gullele',
+      stage: 'PRE_CLUSTER',
+    });
+    [coordinator, ...members] = await signIn(server, village, [
+      village.by.coordinator,
+      ...village.members.map(({ by }) => by),
+    ]);
+    clusters = `${server.url}/village/clusters`;
+  });
+  afterAll(() => server?.discard());
+
+  const main = (page: Page) => page.getByRole('main').innerText();
+  const fill = async (page: Page, fields: Record<string, string>) => {
+    for (const [name, value] of Object.entries(fields)) await page.locator(`[name="${name}"]`).first().fill(value);
+  };
+
+  it('ranks the candidates, and leads from the choice to the diagnostic', async () => {
+    await coordinator.goto(clusters);
+    await coordinator.getByRole('link', { name: 'All clusters' }).click();
+    await coordinator.getByRole('link', { name: 'Selection' }).click();
+    await send(coordinator, 'Save criteria', { Criterion: 'Jobs', Weight: '3' });
+    for (const [name, mark] of Object.entries({ Pressers: '9', Weavers: '4' })) {
+      await coordinator.getByText(`Mark ${name}`).click();
+      const form = coordinator.locator('details').filter({ hasText: `Mark ${name}` });
+      await form.getByLabel('Mark from 0 to 10').fill(mark);
+      await form.getByLabel('Source').fill('The census');
+      await form.getByRole('button', { name: 'Save marks' }).click();
+    }
+    expect(await main(coordinator)).toMatch(/1\. Pressers[^]*2\. Weavers/);
+    await coordinator.getByText('Record the committee’s decision').click();
+    await coordinator.getByLabel('Pressers', { exact: true }).check();
+    await send(coordinator, 'Save decision');
+    await openTask(coordinator, 'Record the cluster’s diagnostic');
+    await coordinator
+      .locator('details', { has: coordinator.locator('[name="demand.0.buyer"]') })
+      .locator('summary')
+      .click();
+    await fill(coordinator, { 'demand.0.buyer': 'Hotels', 'demand.0.product': 'Oil in cans' });
+    const study = coordinator.locator('form', { has: coordinator.locator('[name="demand.0.buyer"]') });
+    await study.locator('input[type=file]').setInputFiles(paper);
+    await study.getByRole('button', { name: 'Save study' }).click();
+    expect(await main(coordinator)).toMatch(/What buyers ask for\s+Hotels\s+Oil in cans/);
+  });
+
+  it('records a partner cluster with a joint venture', async () => {
+    await send(coordinator, 'Add partner cluster', { Name: 'Adama', 'Country or region': 'Oromia' });
+    await send(coordinator, 'Save result', { Title: 'A day in Adama', 'Participants from both clusters': '43' });
+    expect(await main(coordinator)).toMatch(/Adama · Oromia[^]*A day in Adama[^]*43 participants/);
+  });
+
+  it('collects the figures of three firms, and adds their total to the strategy', async () => {
+    const firms = `${clusters}/${village.clusterId}/firms`;
+    for (const member of members) {
+      await member.goto(firms);
+      await send(member, 'Send figures', { 'Jobs at the end': '12', Sales: '1,500' });
+    }
+    await coordinator.goto(firms);
+    await send(coordinator, 'Close reporting and publish');
+    await members[0]!.goto(firms);
+    expect(await main(members[0]!)).toMatch(/3 firms reported[^]*36[^]*Fewer than three firms[^]*4,500/);
+    await coordinator.goto(`${clusters}/all`);
+    await coordinator.getByText('Write a strategy').click();
+    await coordinator.locator('[name="targets.0.indicator"]').selectOption('JOBS');
+    await send(coordinator, 'Save strategy', {
+      'Name of the strategy': 'More jobs',
+      By: '2029-12-31',
+      'What is counted': 'Jobs',
+      Figure: '100',
+    });
+    expect(await main(coordinator)).toMatch(/More jobs[^]*36 \/ 100/);
+    expect((await members[0]!.goto(`${clusters}/all`))!.status()).toBe(404);
+  });
+
+  it('records a training of workers, and says whose sex is not recorded', async () => {
+    await coordinator.goto(`${clusters}/${village.clusterId}/training`);
+    await fill(coordinator, { topic: 'Hygiene', place: 'The hall', 'newGuests.0.name': 'Tigist' });
+    await coordinator.locator('input[type=file]').setInputFiles(paper);
+    await coordinator.getByRole('button', { name: 'Save training' }).click();
+    expect(await main(coordinator)).toContain('trainers and workers: 1, sex not recorded: 1');
+  });
+});

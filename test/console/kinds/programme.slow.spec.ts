@@ -1,0 +1,285 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found, giveRole, type Village } from '../../scenes/village';
+import { download, flawsOf, withScript } from '../browser/browser';
+import { paper, send, signIn, type Page } from '../driver';
+
+describe('A cluster’s plan', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let agent: Page;
+  let member: Page;
+  let coordinator: Page;
+  let treasurer: Page;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 1);
+    const { by, members } = village;
+    const { networkId } = await by.coordinator.does('formNetwork', { name: 'Adama' }, 'networkId');
+    await members[0]!.by.does('joinNetwork', { networkId, enterpriseId: members[0]!.enterpriseId });
+    [agent, member, coordinator, treasurer] = await signIn(server, village, [
+      by.agent,
+      members[0]!.by,
+      by.coordinator,
+      by.treasurer,
+    ]);
+  });
+  afterAll(() => server?.discard());
+
+  const vision = 'Every presser has seed in spring.';
+  const row = (page: Page, name: string, place = 0) => page.getByRole('group', { name }).nth(place);
+
+  it('is written by the agent, who fills in only what it needs', async () => {
+    await agent.getByRole('link', { name: 'Plan', exact: true }).click();
+    const page = await withScript(agent);
+    await page.getByRole('heading', { name: 'There is no plan yet' }).waitFor();
+    await page.getByLabel('Vision').fill(vision);
+    await page.getByLabel('Members taking part').fill('12');
+    await page.getByLabel('By', { exact: true }).first().fill('2026-12-31');
+    const jobs = row(page, 'A figure that we count ourselves');
+    await jobs.getByLabel('Figure').fill('1,200');
+    await page.getByRole('button', { name: 'Adopt this plan' }).click();
+    expect(await page.getByRole('alert').innerText()).toContain('Something is missing');
+    await jobs.getByLabel('What is counted').fill('Jobs');
+    await row(page, 'Activity').getByLabel('What').fill('Buy seed');
+    await row(page, 'Activity').getByLabel('Who').fill('Chamber <b>');
+    await row(page, 'Activity').getByLabel('By', { exact: true }).fill('2026-06-30');
+    await page.getByRole('button', { name: 'Adopt this plan' }).click();
+    await page.getByRole('heading', { name: vision }).waitFor();
+    const text = await page.getByRole('main').innerText();
+    expect(text).toMatch(/Members taking part\s+0 of 12/);
+    expect(text).toContain('Chamber <b> · Due 30 June');
+  });
+
+  it('shows the latest figure that was reported for a target, until it is voided', async () => {
+    await agent.reload();
+    await agent.getByText('Report a figure').click();
+    await agent.locator('[name=value]').fill('950');
+    await agent.getByLabel('How it was counted').fill('Survey');
+    await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
+    await agent.getByLabel('Counted on').fill('2031-01-01');
+    await agent.getByRole('button', { name: 'Save figure' }).click();
+    await agent.getByRole('alert').waitFor();
+    await agent.getByLabel('Counted on').fill('2026-01-01');
+    await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
+    await agent.getByRole('button', { name: 'Save figure' }).click();
+    await agent.getByText('950 of 1,200').waitFor();
+    await agent.getByText('Void this figure').first().click();
+    await agent.getByLabel('Why').fill('Counted twice');
+    await agent.getByRole('button', { name: 'Void this figure' }).click();
+    await agent.getByText('target: 1,200').waitFor();
+    expect(await agent.getByText('950').count()).toBe(0);
+  });
+
+  it('begins with a study of where the cluster stands', async () => {
+    await agent.getByRole('link', { name: 'Organisation' }).click();
+    await agent.getByText('Record a study').click();
+    await agent.getByLabel('Too much to organise').check();
+    await row(agent, 'Strengths').getByLabel('1.').fill('Old trade');
+    await send(agent, 'Save study');
+    await agent.getByRole('heading', { name: 'Strengths' }).waitFor();
+    expect(await agent.getByRole('main').innerText()).toMatch(/Too much to organise\s+Strengths\s+Old trade/);
+  });
+
+  it('has trainings beside the activity that they belong to', async () => {
+    await agent.getByRole('link', { name: 'Record a training or a visit' }).click();
+    await agent.getByLabel('Topic').fill('Oil content');
+    await agent.getByLabel('Where').fill('University');
+    await agent.getByLabel('Part of').selectOption('Buy seed');
+    await agent.getByLabel('Photo of the signed list').setInputFiles(paper);
+    await agent.getByRole('button', { name: 'Save' }).click();
+    await agent.getByRole('alert').waitFor();
+    await agent.getByLabel('Presser 0').check();
+    await agent.getByLabel('Photo of the signed list').setInputFiles(paper);
+    await agent.getByRole('button', { name: 'Save' }).click();
+    const activity = agent.locator('section', { has: agent.getByRole('heading', { name: 'Buy seed' }) });
+    await activity.getByText('University · members: 1').waitFor();
+    await activity.getByRole('link', { name: 'Oil content' }).click();
+    expect(await agent.getByLabel('Presser 0').isChecked()).toBe(true);
+    await agent.getByLabel('Topic').fill('Oil content of seed');
+    await agent.getByRole('button', { name: 'Save' }).click();
+    await activity.getByRole('link', { name: 'Oil content of seed' }).click();
+    await agent.getByRole('link', { name: 'Photo of the signed list' }).waitFor();
+  });
+
+  it('is reported for a period, on paper and for a spreadsheet', async () => {
+    await agent.goto(`${server.url}/village/clusters`);
+    await agent.getByRole('link', { name: 'Report', exact: true }).click();
+    const page = await withScript(agent);
+    const listed = async () => page.getByRole('main').innerText();
+    expect(await listed()).toMatch(/Members taking part\s+0\s+0\s+12[^]*Oil content of seed/);
+    await page.getByLabel('Until').fill('2025-12-31');
+    await page.getByRole('button', { name: 'Show period' }).click();
+    await page.getByText('Oil content of seed').waitFor({ state: 'detached' });
+    await page.getByLabel('Until').fill('');
+    await page.getByRole('button', { name: 'Show period' }).click();
+    await page.getByText('Oil content of seed').waitFor();
+    const { text: file } = await download(page, 'CSV');
+    expect(file).toMatch(
+      /Outputs,Members taking part,,0,0,12[^]*Trainings and visits,Oil content of seed,2026-.*,1,,,/,
+    );
+    await agent.goto(`${server.url}/village/clusters`);
+    await agent.getByRole('link', { name: 'Oil content of seed' }).click();
+  });
+
+  it('shows how the cluster develops', async () => {
+    await agent.goto(`${server.url}/village/clusters`);
+    await agent.getByRole('link', { name: 'Progress' }).click();
+    await agent.getByRole('img', { name: 'Members on a ring' }).waitFor();
+    await agent.getByText('Saved by acting together').first().waitFor();
+    expect(await agent.getByRole('main').innerText()).toContain(
+      '0 of 1 act together without the help of the development agent.',
+    );
+    await agent.goto(`${server.url}/village/clusters`);
+    await agent.getByRole('link', { name: 'Oil content of seed' }).click();
+  });
+
+  it('loses a training that did not take place', async () => {
+    await agent.getByText('Remove this training').first().click();
+    await agent.getByLabel('Why').fill('It rained.');
+    await agent.getByRole('button', { name: 'Remove this training' }).click();
+    await agent.getByRole('heading', { name: vision }).waitFor();
+    expect(await agent.getByText('Oil content of seed').count()).toBe(0);
+  });
+
+  it('is guided by a commission, which has seats and minutes', async () => {
+    const commission = agent.locator('section', { has: agent.getByRole('heading', { name: 'Commission' }) });
+    await agent.getByRole('link', { name: 'Organisation' }).click();
+    await commission.getByText('Edit the seats').click();
+    await commission.getByLabel('Who has the seat').first().fill('Awash Bank');
+    await commission.getByLabel('Represents').first().selectOption('banks and funds');
+    await commission.getByRole('button', { name: 'Save' }).first().click();
+    await commission.getByText('Awash Bank').waitFor();
+    await commission.getByText('Record a meeting').click();
+    await commission.getByLabel('What was decided').fill('Buy seed in May.\nMeet again in June.');
+    await commission.getByLabel('Photos or a PDF').setInputFiles(paper);
+    await commission.getByRole('button', { name: 'Save' }).last().click();
+    expect(await commission.innerText()).toMatch(/May\.\n+Meet/);
+    await commission.getByText('Void these minutes').first().click();
+    await commission.getByLabel('Why').fill('From another year.');
+    await commission.getByRole('button', { name: 'Void these minutes' }).click();
+    await commission.getByText('Buy seed in May.').waitFor({ state: 'detached' });
+  });
+
+  it('belongs to a cluster that reaches another stage, as two people confirm by the evidence', async () => {
+    await coordinator.goto(`${server.url}/village/clusters`);
+    await coordinator.getByRole('link', { name: 'Organisation' }).click();
+    await coordinator.getByText('Change the stage').first().click();
+    await coordinator.getByLabel('New stage').selectOption('Performing cluster');
+    const form = coordinator.locator('form', { has: coordinator.getByLabel('New stage') });
+    await form.getByLabel('Photos or a PDF').setInputFiles(paper);
+    await form.getByRole('button', { name: 'Send for approval' }).click();
+    await coordinator.getByText('Waiting for approval: Performing cluster').waitFor();
+    await treasurer.goto(`${server.url}/village/tasks`);
+    const question = { has: treasurer.getByRole('heading', { name: 'Has the cluster reached this stage?' }) };
+    expect(await treasurer.locator('article', question).innerText()).toContain('Performing cluster');
+    await treasurer.getByRole('button', { name: 'Approve', exact: true }).click();
+    await treasurer.locator('article', question).waitFor({ state: 'detached' });
+    await coordinator.goto(`${server.url}/village/clusters`);
+    await coordinator.getByRole('link', { name: 'Organisation' }).click();
+    await coordinator.getByRole('link', { name: 'Performing cluster' }).waitFor();
+  });
+
+  it('has partners with duties, which are done or missed', async () => {
+    await coordinator.goto(`${server.url}/village/people/suppliers`);
+    await coordinator.getByLabel('Name').fill('Municipality of Adama');
+    await coordinator.getByLabel('Not a supplier? Say what it is').selectOption('public authorities');
+    await coordinator.getByRole('button', { name: 'Add a supplier' }).click();
+    await coordinator.getByText('public authorities', { exact: true }).last().waitFor();
+    await agent.goto(`${server.url}/village/clusters`);
+    await agent.getByRole('link', { name: 'Organisation' }).click();
+    await agent.getByText('Add a partner’s commitment').click();
+    const form = agent.locator('form', { has: agent.locator('[name=task]') });
+    await form.locator('[name=task]').fill('Pave the road');
+    await form.getByLabel('By').fill('2026-06-30');
+    await form.getByLabel('Photos or a PDF').setInputFiles(paper);
+    await form.getByRole('button', { name: 'Save' }).click();
+    const duty = agent.getByRole('listitem').filter({ hasText: 'Municipality of Adama' });
+    await duty.getByText('To do', { exact: true }).first().waitFor();
+    await duty.getByText('Update').first().click();
+    await duty.getByRole('combobox').selectOption('Missed');
+    await duty.getByRole('button', { name: 'Save' }).click();
+    await duty.locator('.badge', { hasText: 'Missed' }).waitFor();
+  });
+
+  it('has activities in which members say that they would take part, and take it back', async () => {
+    const counted = async () => {
+      await agent.goto(`${server.url}/village/clusters`);
+      return agent.getByText('1 would take part').count();
+    };
+    await member.goto(`${server.url}/village/clusters`);
+    await member.getByRole('button', { name: 'We would take part' }).click();
+    await member.getByRole('button', { name: 'Withdraw our interest' }).waitFor();
+    expect(await counted()).toBe(1);
+    await member.getByRole('button', { name: 'Withdraw our interest' }).click();
+    await member.getByRole('button', { name: 'We would take part' }).waitFor();
+    expect(await counted()).toBe(0);
+  });
+
+  it('is revised, and can still be read as it was', async () => {
+    await agent.getByText('Revise the plan').click();
+    await agent.getByLabel('Vision').fill('We press for export.');
+    await agent.getByRole('button', { name: 'Adopt this plan' }).click();
+    await agent.getByRole('heading', { name: 'We press for export.' }).waitFor();
+    expect(await agent.getByRole('main').innerText()).toContain('target: 1,200');
+    await agent.getByRole('link', { name: 'Plan of' }).click();
+    await agent.getByRole('heading', { name: vision }).waitFor();
+    await agent.getByText('Adopt this plan again').click();
+    await agent.getByRole('button', { name: 'Adopt this plan' }).click();
+    await agent.getByText('Revise the plan').waitFor();
+    await agent.getByRole('heading', { name: vision }).waitFor();
+  });
+
+  it('is read by members, without the figures of all and without forms', async () => {
+    await member.getByRole('link', { name: 'Plan', exact: true }).click();
+    const text = await member.getByRole('main').innerText();
+    expect(text).toMatch(/Members taking part\s+target: 12/);
+    expect(await member.getByText('Revise the plan').count()).toBe(0);
+  });
+
+  it('leads to the networks of members, with who belongs to them', async () => {
+    await member.getByRole('link', { name: 'Networks' }).click();
+    await member.getByRole('main').getByRole('link', { name: 'Adama' }).click();
+    expect(await member.getByRole('main').innerText()).toMatch(/Adama\s+It has no leader[^]*1 member[^]*Presser 0/);
+  });
+
+  it('can limit a role, which is taken back and can be given again', async () => {
+    await coordinator.goto(`${server.url}/village/people`);
+    await coordinator.getByText('Add an officer').click();
+    const form = coordinator.locator('form', { has: coordinator.getByLabel('Only in this cluster') });
+    await form.locator('[name=personId]').selectOption({ label: 'treasurer' });
+    await form.locator('[name=role]').selectOption('coordinator');
+    await form.getByLabel('Only in this cluster').selectOption('Pressers');
+    await form.getByRole('button', { name: 'Assign role' }).click();
+    const given = coordinator.getByRole('row').filter({ hasText: /Pressers\s*waiting for approval/ });
+    await given.getByRole('button', { name: 'Remove role' }).click();
+    await given.waitFor({ state: 'detached' });
+    expect(await form.locator('option').first().innerText()).toBe('treasurer');
+  });
+
+  it('is on the pages of an agent whose role is limited to it', async () => {
+    const limited = await giveRole(server, village, 'limited', { role: 'CDA', clusterIds: [village.clusterId] });
+    const [page] = await signIn(server, village, [limited]);
+    const statusOf = async (path: string) => [path, (await page.goto(`${server.url}${path}`))!.status()];
+    await page.goto(`${server.url}/village`);
+    const links = await page.locator('nav a').all();
+    const offered = await Promise.all(links.map(async (link) => (await link.getAttribute('href'))!));
+    expect(offered).toEqual(expect.arrayContaining(['/village/people', '/village/purchases', '/village/equipment']));
+    for (const path of new Set(['/village', '/my-day', ...offered])) expect(await statusOf(path)).toEqual([path, 200]);
+    // The books are withheld, so they must not look empty.
+    expect(await statusOf('/village/money')).toEqual(['/village/money', 403]);
+    await page.getByRole('heading', { name: 'Your role does not allow you to see this' }).waitFor();
+    await page.goto(`${server.url}/village/clusters`);
+    await page.getByText('Revise the plan').waitFor();
+  });
+
+  it('has nothing that axe finds hard to use', async () => {
+    await agent.goto(`${server.url}/village/clusters`);
+    expect(await flawsOf(agent)).toEqual([]);
+    for (const name of ['Organisation', 'Progress', 'Report', 'Record a training or a visit']) {
+      await agent.getByRole('link', { name }).click();
+      expect(await flawsOf(agent)).toEqual([]);
+      await agent.goBack();
+    }
+  });
+});

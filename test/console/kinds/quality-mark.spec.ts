@@ -1,0 +1,64 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found, type Village } from '../../scenes/village';
+import { openTask, send, signIn, type Page } from '../driver';
+
+describe('A quality mark, in the pages of two officers and a member', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let coordinator: Page;
+  let treasurer: Page;
+  let member: Page;
+  let mark: string;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 1, ['coordinator', 'treasurer']);
+    const { by, members } = village;
+    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
+  });
+  afterAll(() => server?.discard());
+
+  const standing = async (): Promise<string> => {
+    await member.goto(mark);
+    return member.getByRole('row').filter({ hasText: 'Presser 0' }).innerText();
+  };
+
+  it('is created, applied for and given', async () => {
+    await coordinator.goto(`${server.url}/village/marks`);
+    await coordinator.getByRole('link', { name: 'Create a quality mark' }).click();
+    const criteria = { 'Name of the mark': 'Pure oil', Requirements: 'No additives.' };
+    await send(coordinator, 'Create mark', criteria);
+    mark = coordinator.url();
+    await member.goto(mark);
+    await send(member, 'Apply for these products', { 'Product 1': 'Niger seed oil' });
+    await openTask(treasurer, 'Record a check of products');
+    await send(treasurer, 'Record check', { Findings: 'No additives.' });
+    await openTask(coordinator, 'Approve this decision on the quality mark?');
+    expect(await coordinator.getByRole('main').innerText()).toMatch(/Decision\s+give the mark\s+Member\s+Presser 0/);
+    await send(coordinator, 'Approve');
+    expect(await standing()).toMatch(/Niger seed oil[^]*valid[^]*5 Jan 2027/);
+  });
+
+  it('is renewed by another application, which the member can withdraw', async () => {
+    await member.goto(mark);
+    await send(member, 'Apply for these products', { 'Product 2': 'Soap' });
+    expect(await standing()).toMatch(/valid\s*Applied/);
+    await send(member, 'Withdraw the application');
+    expect(await standing()).not.toContain('Applied');
+  });
+
+  it('is suspended after a check, once the member has answered', async () => {
+    await treasurer.goto(mark);
+    await treasurer.getByText('Record a check of products').click();
+    await treasurer.getByLabel('What was checked').selectOption({ label: 'Products that have the mark' });
+    await treasurer.getByLabel('Result').selectOption({ label: 'Criteria not met' });
+    await send(treasurer, 'Record check', { Findings: 'Additives.' });
+    await openTask(member, 'Answer the findings');
+    await send(member, 'Send answer', { 'Answer the findings': 'One barrel only.' });
+    await coordinator.goto(mark);
+    await send(coordinator, 'Approve');
+    expect(await standing()).toContain('suspended');
+    await send(member, 'Give up the mark');
+    expect(await standing()).toContain('given up');
+  });
+});

@@ -1,0 +1,223 @@
+import { eventually, proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { birr, found, type Village } from '../../scenes/village';
+import { pressInService, slot } from '../../scenes/workshop';
+import { flawsOf, lookAt } from '../browser/browser';
+import { paper, send, signIn, type Locator, type Page } from '../driver';
+
+describe('The page of a shared asset', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let first: Page;
+  let second: Page;
+  let custodian: Page;
+  let coordinator: Page;
+  let press: string;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 2);
+    press = await pressInService(village);
+    const { by, members } = village;
+    [first, second, custodian, coordinator] = await signIn(server, village, [
+      members[0]!.by,
+      members[1]!.by,
+      by.inspector,
+      by.coordinator,
+    ]);
+  });
+  afterAll(() => server?.discard());
+
+  const books = (day: number, from: string, until: string) => {
+    const [{ enterpriseId, by }] = village.members as [Village['members'][number]];
+    return by.does('requestBooking', { assetId: press, enterpriseId, purpose: 'Sesame', ...slot(day, from, until) });
+  };
+  const open = (page: Page, asset = press) => page.goto(`${server.url}/village/equipment/${asset}`);
+  const times = (form: Locator, label: string) => form.getByLabel(label).locator('option').allTextContents();
+
+  it('keeps what a member paid early for its booking, until the booking is given back', async () => {
+    const { treasurer, cashier } = village.by;
+    const { enterpriseId: id, by } = village.members[1]!;
+    const request = { assetId: press, enterpriseId: id, ...slot(9, '08:00', '12:00') };
+    const { bookingId } = await by.does('requestBooking', request, 'bookingId');
+    const payment = { party: { kind: 'MEMBER', id }, direction: 'IN', amount: birr('200'), reference: 'Cash' };
+    const entered = { payments: [{ ...payment, paidAt: '2026-01-05T08:00:00Z' }] };
+    await cashier.does('decide', verdict(await treasurer.does('enterPayments', entered, proposals)));
+    const refunds = async () => {
+      const { me } = await treasurer.ask('{ me { toDo { subject { __typename } } } }', {}, cashier.token);
+      return (me.toDo as { subject: { __typename: string } }[]).filter(
+        ({ subject }) => subject.__typename === 'AccountItem',
+      ).length;
+    };
+    expect(await refunds()).toBe(0);
+    await by.does('releaseBooking', { bookingId });
+    expect(await eventually(refunds, (count) => count > 0)).toBe(1);
+  });
+
+  it('offers 9:20 and then full hours after a booking until 9:20', async () => {
+    await books(6, '08:00', '09:20');
+    await open(second);
+    const free = second.locator('details', { hasText: '9:20 – 18:00' });
+    expect((await times(free, 'From')).slice(0, 3)).toEqual(['9:20', '10:00', '11:00']);
+    expect((await times(free, 'Until')).at(-1)).toBe('18:00');
+  });
+
+  it('shows a full day, on which a member can wait for a part that another member gives back', async () => {
+    await books(7, '08:00', '18:00');
+    await open(second);
+    const full = second.locator('details', { hasText: 'Fully booked: 8:00 – 18:00' });
+    expect(await full.count()).toBe(1);
+    await send(second, 'Join waiting list');
+    await second.getByText('You are on the waiting list').waitFor();
+
+    await open(first);
+    const booking = first.getByRole('row').filter({ hasText: 'Wednesday' });
+    await booking.locator('summary', { hasText: 'Shorten' }).click();
+    await booking.getByLabel('From').selectOption('10:00');
+    await booking.getByRole('button', { name: 'Shorten booking' }).click();
+    await first.getByText('10:00 – 18:00').first().waitFor();
+    const kept =
+      'query ($id: ID!) { sharedAsset(id: $id) { bookings(first: 9, statuses: [CONFIRMED]) { nodes { purpose } } } }';
+    const { sharedAsset } = await village.members[0]!.by.ask(kept, { id: press });
+    expect(sharedAsset.bookings.nodes).toEqual([{ purpose: 'Sesame' }, { purpose: 'Sesame' }]);
+    await open(second);
+    await send(second, 'Confirm booking');
+    expect(await second.getByText('You are on the waiting list').count()).toBe(0);
+    expect(await flawsOf(first)).toEqual([]);
+  });
+
+  it('lets a coordinator book for a member without a phone, from what the member signed', async () => {
+    await open(coordinator);
+    await coordinator.getByRole('link', { name: 'Book for a member without a phone' }).click();
+    await coordinator.getByRole('combobox', { name: 'Member' }).selectOption({ label: 'Presser 1' });
+    await coordinator.getByRole('button', { name: 'Show free times' }).click();
+    const thursday = coordinator.locator('details[name=free]', { hasText: 'Thursday' }).first();
+    await thursday.locator('summary').click();
+    const books = async (): Promise<void> => {
+      await thursday.getByLabel('Photo of what the member signed').setInputFiles(paper);
+      await thursday.getByRole('button', { name: 'Book for Presser 1' }).click();
+    };
+    await thursday.getByLabel('From').selectOption('14:00');
+    await books();
+    await coordinator.getByRole('alert').getByText('The end has to be after the start').waitFor();
+    await thursday.getByLabel('Until').selectOption('18:00');
+    await books();
+    const { treasurer } = village.by;
+    const waiting = await eventually(
+      () => treasurer.ask('{ proposals { id } }'),
+      ({ proposals }) => proposals.length > 0,
+    );
+    // The coordinator sees that it waits, and does not book again.
+    await open(coordinator);
+    await coordinator
+      .getByRole('listitem')
+      .filter({ hasText: /Presser 1.*14:00.*Waiting for approval/ })
+      .waitFor();
+    await treasurer.does('decide', verdict(waiting));
+    const booking = second.getByRole('row').filter({ hasText: '14:00 –' });
+    const seen = () => open(second).then(() => booking.count());
+    expect(await eventually(seen, (count) => count > 0)).toBe(1);
+    await open(coordinator);
+    const booked = coordinator.getByRole('row').filter({ hasText: 'Thursday' });
+    await booked.locator('summary', { hasText: 'Cancel' }).click();
+    await booked.getByLabel('Photo of what the member signed').setInputFiles(paper);
+    await booked.getByRole('button', { name: 'Cancel booking' }).click();
+    expect(await eventually(seen, (count) => count === 0)).toBe(0);
+  });
+
+  it('is where a custodian hands it over and takes it back, as the home page says', async () => {
+    const exchange = async (step: string, button: string): Promise<void> => {
+      const link = custodian.getByRole('listitem').filter({ hasText: step }).getByRole('link');
+      await eventually(
+        () => custodian.goto(`${server.url}/village`).then(() => link.count()),
+        (count) => count === 1,
+      );
+      await link.click();
+      await send(custodian, button);
+    };
+    await exchange('Hand over equipment', 'Record hand-over');
+    await exchange('Take back equipment', 'Record return');
+    await custodian.goto(`${server.url}/village`);
+    expect(await custodian.getByText('Take back equipment').count()).toBe(0);
+  });
+
+  it('lets a member pick several days of an asset that is open day and night', async () => {
+    const other = await pressInService(village, { openingHours: [], maximumMinutes: 10_080 });
+    await open(second, other);
+    const thursday = second.locator('details[name=free]', { hasText: 'Thursday' }).first();
+    await thursday.locator('summary', { hasText: 'All day' }).click();
+    await thursday.getByLabel('Until').selectOption('11 January, 18:00');
+    await thursday.getByRole('button', { name: /^Book for/ }).click();
+    await second.getByText('0:00 – 11 January, 18:00').waitFor();
+  });
+
+  it('lets a coordinator correct a use after it is retired, which counts once a second person agrees', async () => {
+    const other = await pressInService(village);
+    const { enterpriseId, by } = village.members[1]!;
+    const request = { assetId: other, enterpriseId, ...slot(5, '13:00', '15:00') };
+    const { bookingId } = await by.does('requestBooking', request, 'bookingId');
+    const { inspector, treasurer } = village.by;
+    await inspector.does('recordHandOver', { bookingId, condition: 'GOOD' });
+    await inspector.does('recordReturn', { bookingId, condition: 'GOOD' });
+    await village.by.coordinator.does('retireAsset', { assetId: other, reason: 'Worn out' });
+    await open(coordinator, other);
+    await coordinator.getByText('Retired on 5 January.').waitFor();
+    await coordinator.getByText('Correct the times of a use').click();
+    await lookAt(coordinator, async (shown) => {
+      expect(await shown.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
+    });
+    await coordinator.getByText('Correct the times of a use').click();
+    const day = '2026-01-05';
+    const corrects = (from: string, until: string) =>
+      send(coordinator, 'Correct times', { 'Handed over at': `${day}T${from}`, 'Returned at': `${day}T${until}` });
+    await corrects('09:00', '10:00');
+    const wrong = await treasurer.ask('{ proposals { id } }');
+    await treasurer.does('decide', verdict(wrong, 'AGAINST', 'The paper says eleven.'));
+    await open(coordinator, other);
+    await coordinator.getByText('The paper says eleven.').waitFor();
+    await coordinator.getByText('Correct the times of a use').click();
+    await corrects('09:00', '11:00');
+    await coordinator
+      .getByRole('listitem')
+      .filter({ hasText: /Presser 1.*had the machine at another time, 5 January, 9:00 – 11:00/ })
+      .waitFor();
+    const bills = 'amount { amount } correctedAmount { amount }';
+    const correction = await treasurer.ask(`{ proposals { id correctedUse { ${bills} } } }`);
+    // At nine, the press had no tariff yet.
+    const correctedUse = { amount: { amount: '40.00' }, correctedAmount: { amount: '0.00' } };
+    expect(correction.proposals).toMatchObject([{ correctedUse }]);
+    await treasurer.does('decide', verdict(correction));
+    const used = 'query ($id: ID!) { booking(id: $id) { handOver { at } return { usedMinutes } } }';
+    const { booking } = await treasurer.ask(used, { id: bookingId });
+    expect(booking).toEqual({
+      handOver: { at: '2026-01-05T06:00:00.000Z' },
+      return: { usedMinutes: 120 },
+    });
+  });
+
+  it('lets its custodian record a breakdown and its end, and a coordinator retire it', async () => {
+    const other = await pressInService(village);
+    await open(custodian, `${other}/settings`);
+    expect(await custodian.getByText('Retire it for good').count()).toBe(0);
+    await open(custodian, other);
+    const form = custodian.locator('details', { hasText: 'Report downtime' });
+    await form.locator('summary').click();
+    await form.getByLabel('Expected back in service').fill('2026-01-08T12:00');
+    await form.getByRole('button').click();
+    await open(second, other);
+    await second.getByText('Out of service until Thursday 8 January, 12:00.').waitFor();
+    await send(custodian, 'Return to service');
+    expect(await custodian.getByRole('button', { name: 'Return to service' }).count()).toBe(0);
+
+    await open(coordinator, `${other}/settings`);
+    const retires = coordinator.locator('details', { hasText: 'Retire it for good' });
+    await retires.locator('summary').click();
+    await retires.getByLabel('Why').fill('Worn out');
+    await retires.getByRole('button').click();
+    const phase = coordinator.locator('tr', { has: coordinator.locator(`a[href*="${other}"]`) }).locator('.badge');
+    await eventually(
+      () => coordinator.goto(`${server.url}/village/equipment`).then(() => phase.innerText()),
+      (shown) => shown === 'Retired',
+    );
+  });
+});

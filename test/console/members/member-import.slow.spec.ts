@@ -1,0 +1,139 @@
+import fc from 'fast-check';
+import { eventually } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { evidence, found, type Village } from '../../scenes/village';
+import { flawsOf } from '../browser/browser';
+import { paper, signIn, type Page } from '../driver';
+import { submission } from '../driver/form';
+import type { HttpPage } from '../driver/http-page';
+
+describe('A coordinator imports a list of members', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let page: Page;
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 2);
+    [page] = await signIn(server, village, [village.by.coordinator]);
+  });
+  afterAll(() => server?.discard());
+
+  async function upload(content: string | Buffer): Promise<void> {
+    await page.goto(`${server.url}/village/members/import?language=en`);
+    await page
+      .getByLabel('Your list')
+      .setInputFiles({ name: 'list', mimeType: 'text/csv', buffer: Buffer.from(content) });
+    await page.getByRole('button', { name: 'Preview' }).click();
+  }
+  const update = () => page.getByRole('button', { name: 'Update preview' }).first().click();
+  async function enter(button: string): Promise<void> {
+    await page.getByLabel('Signed list').setInputFiles(paper);
+    await page.getByRole('button', { name: button }).click();
+  }
+
+  it('says what unknown columns contain, and corrects a cell', async () => {
+    await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Ambo\nSara Alemu;0922;Ambo');
+    await page.getByText('No members were found.').waitFor();
+    await page.getByLabel('Column A: Kundi contains').selectOption('Business name');
+    await page.getByLabel('Column B: Tels. contains').selectOption('Phone');
+    await page.getByLabel('Column C: Mahali contains').selectOption('Village or town');
+    await update();
+    await page.getByLabel('Cell B3').fill('0922334455');
+    await update();
+    await page.getByText('Ambo, +251922334455').waitFor();
+    expect(await flawsOf(page)).toEqual([]);
+    await enter('Import 2 members');
+    await page.getByText('2 members added').waitFor();
+  });
+
+  it('gets the same columns for the next list, sees old and new values, and decides about a namesake', async () => {
+    await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Guder\nSara Alemu;0933445566;Holeta\nPresser 0;;');
+    await page.getByText('These are your choices from an earlier list').waitFor();
+    await page.getByText('0 new, 1 changed, 1 unchanged.').waitFor();
+    expect(await page.locator('del, ins').allInnerTexts()).toEqual(['Ambo', 'Guder']);
+    expect(await flawsOf(page)).toEqual([]);
+    await page.getByLabel('No, add a new member').check();
+    await update();
+    await enter('Import 2 members');
+    await page.getByText('1 member added, 1 updated').waitFor();
+  });
+
+  it('follows a long list to its end, although the form is sent twice, and a treasurer approves it in parts', async () => {
+    const town = await found(server, 'town', 0, ['coordinator', 'treasurer']);
+    const [coordinator, treasurer] = await signIn(server, town, [town.by.coordinator, town.by.treasurer]);
+    const progress = `${server.url}/town/members/import/progress?rows=230`;
+    await coordinator.goto(progress);
+    await coordinator.getByText('There is no progress to show.').waitFor();
+
+    const rows = Array.from({ length: 230 }, (_, n) => `Mill ${n};Owner ${n}`);
+    await coordinator.goto(`${server.url}/town/members/import`);
+    await coordinator.getByLabel('paste them here').fill(['Business name;Contact person', ...rows].join('\n'));
+    await coordinator.getByRole('button', { name: 'Preview' }).click();
+    await coordinator.getByLabel('Signed list').setInputFiles(paper);
+    const { root } = coordinator as HttpPage;
+    const [form] = root.querySelectorAll('form:has([value=registerEnterprises])');
+    const { url, body } = submission(form!, undefined, coordinator.url());
+    const answers = await Promise.all([1, 2].map(() => (coordinator as HttpPage).fetch(url, body)));
+    expect(answers.map((one) => one.url)).toEqual([progress, progress]);
+    for (const answer of answers) expect(await answer.text()).toMatch(/>\d+ of 230 members imported/);
+
+    const added = coordinator.getByText('230 members added');
+    await eventually(() => coordinator.goto(progress).then(() => added.count()), Boolean);
+    const { enterprises, memberImport } = await town.by.treasurer.ask(
+      '{ enterprises(first: 1) { totalCount } memberImport { done } }',
+    );
+    expect([enterprises.totalCount, memberImport]).toEqual([230, null]);
+    expect((await town.by.coordinator.ask('{ proposals { id } }')).proposals).toEqual([]);
+
+    await treasurer.goto(`${server.url}/town/tasks`);
+    await treasurer.getByText('0 of 230 decided').waitFor();
+    await treasurer.getByText('30 more follow after these.').waitFor();
+    const approve = treasurer.locator('button').filter({ hasText: 'Approve selected' });
+    await approve.click();
+    await treasurer.reload();
+    await treasurer.getByText('200 of 230 decided').waitFor();
+    await approve.click();
+    expect((await town.by.treasurer.ask('{ proposals { id } }')).proposals).toEqual([]);
+  });
+
+  it('changes nothing with the downloaded list, in any language and format', async () => {
+    const words = fc.constantFrom(
+      'Total',
+      'Name',
+      'Café',
+      '=Sum',
+      '007',
+      'Mill, Ltd',
+      '"Old"',
+      'ኃይሉ',
+      'نور',
+      'A;B',
+      '-',
+    );
+    const name = fc.array(words, { minLength: 1, maxLength: 2 }).map((parts) => `${parts.join(' ')} Works`);
+    const member = fc.record(
+      { name, village: name, person: name, hasPhones: fc.boolean() },
+      { requiredKeys: ['name'] },
+    );
+    const members = fc.sample(member, { seed: 56, numRuns: 30 }).map(({ hasPhones, ...one }, n) => ({
+      ...one,
+      ...(n % 2 === 0 ? { registrationNumber: `00${n}` } : { isNew: true }),
+      ...(hasPhones && { phones: [`09440000${n + 10}`, `09550000${n + 10}`] }),
+    }));
+    const second = { id: village.members[0]!.enterpriseId, name: 'Presser 0', person: 'Hawi', phones: ['0966000000'] };
+    await village.by.coordinator.does('registerEnterprises', { members: [...members, second], evidence });
+    for (const language of ['en', 'fr', 'es'])
+      for (const format of ['csv', 'xlsx']) {
+        await page.goto(`${server.url}/village/members?language=${language}`);
+        const file = await (page as HttpPage).fetch(new URL(`${server.url}/village/members?download=${format}`));
+        await upload(Buffer.from(await file.arrayBuffer()));
+        const summary = await page.getByText(/ new, .* unchanged/).innerText();
+        expect([language, format, summary]).toEqual([
+          language,
+          format,
+          expect.stringMatching(/^0 new, 0 changed, \d\d unchanged/),
+        ]);
+        expect(await page.getByText('Is this the same member?').count()).toBe(0);
+      }
+  });
+});

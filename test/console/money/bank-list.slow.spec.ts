@@ -1,0 +1,135 @@
+import { once } from 'node:events';
+import { request, type IncomingMessage } from 'node:http';
+import { eventually } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { found } from '../../scenes/village';
+import { flawsOf, lookAt, withScript } from '../browser/browser';
+import { send, signIn, type Page } from '../driver';
+
+describe('A bank’s list in the console', () => {
+  let server: SpawnedServer;
+  let treasurer: Page;
+  let coordinator: Page;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    const village = await found(server, 'village', 2);
+    [treasurer, coordinator] = await signIn(server, village, [village.by.treasurer, village.by.coordinator]);
+  });
+  afterAll(() => server?.discard());
+
+  const payments = (page: Page) => page.getByRole('table', { name: 'Bank payments' });
+
+  const bring = async (name: string, text: string | Buffer, page = treasurer): Promise<void> => {
+    await page.goto(`${server.url}/village/money/bank`);
+    const buffer = Buffer.from(text);
+    await page.getByLabel(/^Choose the bank’s list/).setInputFiles({ name, mimeType: 'text/csv', buffer });
+    await page.getByRole('button', { name: /^Match/ }).click();
+  };
+
+  it('comes as a file, and every row is shown with what becomes of it', async () => {
+    const rows = ['18/12/2025;PRESSER 1;250,00', '19/12/2025;CHARGE;-3,50', '20/12/2025;PRESSER 0;many'];
+    await bring('list.csv', Buffer.from(['Date;Libellé;Montant', ...rows].join('\r\n'), 'latin1'));
+    await treasurer.getByText('1 not read').waitFor();
+    expect(await payments(treasurer).locator('tbody').allInnerTexts()).toEqual([
+      expect.stringMatching(/^1 unknown[^]*PRESSER 1[^]*250[^]*Presser 1\s+advance payment/),
+      expect.stringMatching(/^1 paid out[^]*CHARGE[^]*−3\.50/),
+      expect.stringMatching(/^1 not read[^]*PRESSER 0 many[^]*no clear amount/),
+    ]);
+    expect(await flawsOf(treasurer)).toEqual([]);
+  });
+
+  it('enters an advance payment for whoever is chosen by name, and marks it the next time', async () => {
+    await lookAt(treasurer, async (shown) => {
+      const another = shown.getByLabel('Another member').first();
+      expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
+    });
+    await treasurer.getByLabel('Another member').first().fill('Presser 0');
+    await treasurer.getByRole('button', { name: /^Enter/ }).click();
+    expect(treasurer.url()).toMatch(/\/money$/);
+    await bring('list.csv', 'Date;Text;Amount\n18/12/2025;PRESSER 1;250.00');
+    await treasurer.getByText('1 entered already').waitFor();
+  });
+
+  it('is asked about where its days can be read in two ways', async () => {
+    const page = await withScript(treasurer);
+    await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,5.00', page);
+    await page.getByRole('button', { name: '3 February' }).click();
+    await page.getByText('1 unknown').waitFor();
+    expect(await payments(page).locator('td').first().innerText()).toBe('3 February');
+  });
+
+  it('is read with the columns that the treasurer chooses, also the next time', async () => {
+    const list = (amount: string) => `Siku;Nani;Toka;Ingia\n2025-12-21;PRESSER 1;;${amount}\n2025-12-22;FEE;3,50;`;
+    await bring('list.csv', list('70,00'));
+    await treasurer.getByText('The columns are not clear').waitFor();
+    await treasurer.getByLabel('Column C: Toka contains').selectOption('Money paid out');
+    await treasurer.getByLabel('Column D: Ingia contains').selectOption('Money received');
+    await treasurer.getByRole('button', { name: 'Update preview' }).first().click();
+    await treasurer.getByText('1 paid out').waitFor();
+    await bring('list.csv', list('80,00'));
+    expect(await payments(treasurer).locator('.num').allInnerTexts()).toEqual(['80.00', '−3.50']);
+  });
+
+  it('is shown 200 rows at a time, and only the page that is shown is entered', async () => {
+    const rows = Array.from({ length: 450 }, (_, row) => `2025-12-23;PAYER ${row};${row + 1}.00`);
+    await bring('list.csv', ['Date;Text;Amount', ...rows].join('\n'));
+    expect(await payments(treasurer).locator('.num').count()).toBe(200);
+    await treasurer.getByLabel('Another member').first().fill('Presser 1');
+    for (const range of ['201–400 of 450', '401–450 of 450']) {
+      await treasurer.getByRole('button', { name: 'Next' }).click();
+      await treasurer.getByText(range).waitFor();
+    }
+    await treasurer.getByLabel('Another member').first().fill('Presser 1');
+    await treasurer.getByRole('button', { name: /^Enter/ }).click();
+    await bring('list.csv', ['Date;Text;Amount', rows[0], rows[400]].join('\n'));
+    expect(await payments(treasurer).locator('tbody').allInnerTexts()).toEqual([
+      expect.stringMatching(/^1 unknown[^]*PAYER 0/),
+      expect.stringMatching(/^1 entered already[^]*PAYER 400/),
+    ]);
+  });
+
+  it('is not taken from a stranger, however long it is', async () => {
+    const length = { 'content-length': 100 * 2 ** 20, 'content-type': 'multipart/form-data; boundary=x' };
+    const sent = request(`${server.url}/village/money/bank`, {
+      method: 'POST',
+      headers: { origin: server.url, ...length },
+    });
+    sent.flushHeaders();
+    const [answer] = (await once(sent, 'response')) as [IncomingMessage];
+    sent.destroy();
+    expect(answer.statusCode).toBe(401);
+  });
+
+  it('can be completed by money from before the first entry, which a second person confirms', async () => {
+    await treasurer.goto(`${server.url}/village/money/surplus`);
+    await treasurer.getByLabel('Account', { exact: true }).selectOption('Cash');
+    await send(treasurer, 'Record extra money', { Amount: '1,000', Reason: 'Opening balance' });
+    const entries = async () => {
+      await coordinator.goto(`${server.url}/village/money/confirm`);
+      return coordinator.getByText('+1,000.00 in the reserve, +1,000.00 in cash').count();
+    };
+    expect(await eventually(entries, (count) => count > 0)).toBe(1);
+    expect(await flawsOf(treasurer)).toEqual([]);
+  });
+
+  it('can be completed by cash that was taken to the bank, which a second person may refuse', async () => {
+    await treasurer.goto(`${server.url}/village/money/transfer`);
+    await send(treasurer, 'Record a transfer', { Amount: '300', Reason: 'Slip 1' });
+    const entry = coordinator.getByRole('row').filter({ hasText: '−300.00 in cash, +300.00 in the bank' });
+    const entries = () => coordinator.goto(`${server.url}/village/money/confirm`).then(() => entry.count());
+    expect(await eventually(entries, (count) => count > 0)).toBe(1);
+    await coordinator.getByText('Reject an entry').click();
+    const choice = await coordinator.locator('option', { hasText: '300.00' }).innerText();
+    await coordinator.getByLabel('Entry').selectOption({ label: choice });
+    await send(coordinator, 'Reject request', { Why: 'It is still here.' });
+    const refusal = treasurer.getByRole('row').filter({ hasText: /It is still here[^]*Rejected/ });
+    const refusals = () => treasurer.goto(`${server.url}/village/money/payments`).then(() => refusal.count());
+    expect(await eventually(refusals, (count) => count > 0)).toBe(1);
+  });
+
+  it('is refused with a reason where it is no list', async () => {
+    await bring('list.pdf', '%PDF-1.7 a paper');
+    await treasurer.getByText('This kind of file cannot be read.').waitFor();
+  });
+});

@@ -1,0 +1,154 @@
+import { eventually } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { birr, found, type Village } from '../../scenes/village';
+import { openTask, paper, send, signIn, type Page } from '../driver';
+
+describe('A treasurer who starts to keep the books here', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let treasurer: Page;
+  let coordinator: Page;
+  let member: Page;
+
+  const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
+  const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
+  const text = async (page: Page) => (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
+  const shows = (page: Page, path: string, words: RegExp) =>
+    eventually(
+      () => open(page, path).then(() => text(page)),
+      (shown) => words.test(shown),
+    );
+  const balances = async () => {
+    const { trialBalance } = await village.by.treasurer.ask('{ trialBalance { account balance { amount } } }');
+    const all = trialBalance as { account: string; balance: { amount: string } }[];
+    return Object.fromEntries(all.map(({ account, balance }) => [account, Number(balance.amount)]));
+  };
+  const booked = (expected: Record<string, number>) =>
+    eventually(balances, (all) => Object.entries(expected).every(([account, amount]) => all[account] === amount));
+  const approve = async (question: string) => {
+    await openTask(coordinator, question);
+    await press(coordinator, /^Approve/);
+  };
+  const approveEntries = async () => {
+    await open(coordinator, 'money/confirm');
+    const shown = await text(coordinator);
+    await send(coordinator, 'Approve selected');
+    return shown;
+  };
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 2);
+    const { by, members } = village;
+    [treasurer, coordinator, member] = await signIn(server, village, [by.treasurer, by.coordinator, members[0]!.by]);
+  });
+  afterAll(() => server?.discard());
+
+  it('enters the opening balances with a pasted list, and corrects a name in the preview', async () => {
+    await open(treasurer, 'money/opening');
+    await treasurer.getByLabel('Balances at the end of').fill('2025-12-31');
+    await treasurer.getByLabel('Bank').fill('10,000');
+    await treasurer.getByLabel('Loans to repay').fill('1500');
+    const rows = ['Name\tAmount\tDue date\tInvoice', 'Presser 0\t400\t2024-11-30\tA-1', 'Seed Onion\t2000\t\tS-9'];
+    await treasurer.getByLabel(/paste/i).fill(rows.join('\n'));
+    await press(treasurer, 'Preview');
+    expect(await text(treasurer)).toMatch(/No member or supplier has this name.*Something can’t be read yet/);
+    await treasurer.getByLabel('Cell A3').fill('Seed Union');
+    await press(treasurer, 'Update preview');
+    expect(await text(treasurer)).toMatch(/Left for the reserve\s*(ETB )?6,900\.00/);
+    await send(treasurer, 'Send for approval');
+    expect(await text(treasurer)).toMatch(/Waiting for approval.*Presser 0/);
+    await approve('opening balances');
+    await booked({ bank: 10_000, loan: -1_500, reserve: -6_900, opening: 0 });
+  });
+
+  it('lets the member check its opening balance, and dispute a debt that was due long ago', async () => {
+    await openTask(member, 'Check your opening balance');
+    await member.getByRole('link', { name: 'Report a problem' }).first().click();
+    await member.locator('[name=statement]').fill('We paid this in March.');
+    await member.locator('form:has([name=statement]) button').click();
+    await shows(member, 'money', /In dispute/);
+    await member.getByRole('link', { name: /dispute/i }).click();
+    expect(await text(member)).toContain('We paid this in March.');
+    await shows(treasurer, 'disputes', /Presser 0/);
+  });
+
+  it('previews dues with a joining fee, which members owe once they are approved', async () => {
+    await open(treasurer, 'money/dues');
+    await treasurer.getByRole('link', { name: 'Charge dues' }).click();
+    await treasurer.getByLabel('Amount for each member').fill('a lot');
+    await press(treasurer, 'Preview');
+    expect(await text(treasurer)).toMatch(/a lot/);
+    await treasurer.getByLabel('Amount for each member').fill('200');
+    await treasurer.getByText('Add a joining fee').click();
+    await treasurer.getByLabel('Joining fee').fill('50');
+    await press(treasurer, 'Preview');
+    expect(await text(treasurer)).toMatch(/2 of 2 members will be charged.*500\.00/);
+    await send(treasurer, 'Send for approval');
+    await approve('Charge these dues?');
+    await booked({ 'revenue:dues': -400, 'revenue:joining_fees': -100 });
+    await shows(member, 'money', /Dues 2026.*200\.00/);
+  });
+
+  it('finds nobody to charge in the same run again, until one member’s dues are taken back', async () => {
+    const openRun = () =>
+      open(treasurer, 'money/dues').then(() => treasurer.getByRole('link', { name: 'Dues 2026' }).click());
+    const repeat = async () => {
+      await openRun();
+      await treasurer.getByRole('link', { name: 'Charge new members' }).click();
+      await press(treasurer, 'Preview');
+      return text(treasurer);
+    };
+    expect(await repeat()).toMatch(/nobody to charge.*Already charged for this period/);
+    await openRun();
+    await treasurer.locator('summary', { hasText: 'Take back' }).click();
+    await treasurer.getByLabel('What to take back').selectOption('Presser 1');
+    await send(treasurer, 'Take back', { Reason: 'Honorary member' });
+    await approve('Take back these entries?');
+    await booked({ 'revenue:dues': -200, 'revenue:joining_fees': -50 });
+    expect(await repeat()).toMatch(/1 of 2 members will be charged/);
+  });
+
+  it('shows a member neither the runs nor another member’s dispute, and refuses an unknown party', async () => {
+    const { by } = village.members[0]!;
+    const { duesRuns } = await village.by.treasurer.ask('{ duesRuns { id } }');
+    expect(await by.ask('{ duesRuns { id } }')).toEqual({ duesRuns: null });
+    expect(await by.ask(`{ node(id: "${duesRuns[0].id}") { id } }`)).toEqual({ node: null });
+    expect(await village.members[1]!.by.ask('{ batchDisputes { id } }')).toEqual({ batchDisputes: [] });
+    const party = { kind: 'MEMBER', id: 'enterprise_unknown' };
+    const list = { datedAt: '2025-12-31T00:00:00Z', lines: [{ kind: 'RECEIVABLE', party, amount: birr(1) }] };
+    await expect(by.does('proposeOpeningList', list)).rejects.toThrow(/NOT_PERMITTED/);
+    await expect(village.by.treasurer.does('proposeOpeningList', list)).rejects.toThrow(/NOT_FOUND/);
+  });
+
+  it('records the rent with its receipt, and a shortfall with its reason', async () => {
+    await open(treasurer, 'money/expense');
+    await treasurer.getByLabel('Category').selectOption('Rent and utilities');
+    await treasurer.getByLabel('Receipt or invoice').setInputFiles(paper);
+    await send(treasurer, 'Record an expense', { Amount: '1,200', 'What it was for': 'Store, January' });
+    await open(treasurer, 'money/shortfall');
+    await send(treasurer, 'Record a shortfall', { Amount: '15', Reason: 'Wrong change given' });
+    expect(await approveEntries()).toMatch(/Store, January.*Wrong change given/);
+    await booked({ 'expense:rent': 1_200, 'expense:shortfall': 15, bank: 8_800, cash: -15, reserve: -6_900 });
+    await shows(treasurer, 'money', /Rent and utilities/);
+  });
+
+  it('books rows of a bank list as a fee and as interest, and they are recognised the next time', async () => {
+    const bring = async () => {
+      await open(treasurer, 'money/bank');
+      const buffer = Buffer.from('Date;Text;Amount\n2026-01-02;LEDGER FEE;-3,50\n2026-01-03;CREDIT INTEREST;12,25');
+      await treasurer
+        .getByLabel(/^Choose the bank’s/)
+        .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
+      await press(treasurer, /^Match/);
+    };
+    await bring();
+    await treasurer.getByLabel('Or record as an expense').selectOption('Bank fees');
+    await treasurer.getByLabel('Or record as income').selectOption('Interest received');
+    await press(treasurer, /^Enter/);
+    expect(await approveEntries()).toMatch(/Bank fees/);
+    await booked({ 'expense:bank_fees': 3.5, 'revenue:interest': -12.25, bank: 8_808.75 });
+    await bring();
+    expect(await text(treasurer)).toMatch(/2 entered already/);
+  });
+});

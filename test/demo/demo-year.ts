@@ -1,0 +1,60 @@
+import { GraphQLClient } from '@jointly/terminal';
+import type { Ready } from './demo-process';
+import { enterWith } from '../harness/sign-in';
+
+interface Member {
+  readonly name: string;
+  readonly membership: string;
+  readonly participation: { readonly tookPart: number };
+  readonly reliability: { readonly expected: string | null; readonly overdue: number };
+}
+
+/** The tests of the first association's year. They share the demonstration that `demo.spec.ts` plays. */
+export function checkYearOfOilPressers(demo: () => Ready): void {
+  const ask = (query: string, variables = {}) =>
+    // eslint-disable-next-line @typescript-eslint/no-explicit-any -- whatever was asked for
+    new GraphQLClient(demo().url, demo().tokens['reop']!['coordinator']!).query<Record<string, any>>(query, variables);
+
+  it('has members that differ: some take no part, some pay late, one is in default and one has left', async () => {
+    const fields = 'name membership participation { tookPart } reliability { expected overdue }';
+    const data = await ask(`{ enterprises(first: 50) { nodes { ${fields} } } }`);
+    const members: Member[] = data['enterprises'].nodes;
+    const named = (is: (one: Member) => boolean) => members.filter(is).map(({ name }) => name);
+    expect(named(({ participation }) => participation.tookPart === 0)).toHaveLength(4);
+    expect(named(({ membership }) => membership === 'FORMER')).toEqual(['Piazza Press']);
+    expect(named(({ reliability }) => reliability.overdue > 0)).toEqual(['Lega Oil Press']);
+    const weak = named(({ reliability }) => Number(reliability.expected ?? 1) < 0.7);
+    expect(weak).toEqual(['Chora Seed and Oil', 'Lega Oil Press']);
+    expect(new Set(members.map(({ reliability }) => reliability.expected)).size).toBeGreaterThan(25);
+  });
+
+  it('shows a new coordinator what was saved, who takes no part, and whom not to give credit', async () => {
+    const entered = await enterWith(demo(), demo().links['coordinator']!.split('/').at(-1)!);
+    const cookie = entered.headers
+      .getSetCookie()
+      .map((one) => one.split(';')[0])
+      .join('; ');
+    const open = async (path: string) => (await fetch(new URL(path, demo().url), { headers: { cookie } })).text();
+    const textOf = (html: string) => html.replaceAll(/(<[^>]*>|\s)+/g, ' ');
+    const data = await ask('{ savings { realised { saving { amount } } } }');
+    const saved = Number(data['savings'][0].realised.saving.amount).toLocaleString('en', { minimumFractionDigits: 2 });
+    expect(textOf(await open('/reop'))).toContain(`Saved, last 12 months ${saved} ETB`);
+    const results = await open('/reop/results');
+    expect(textOf(results)).toMatch(/4 members did not take part .*Hamle Oil.* Not linked yet \(4\) Hamle Oil/);
+    const weakestFirst = await open(/href="([^"]*sort=record)"/.exec(results)![1]!);
+    const [, first, second] = weakestFirst.split('<th scope="row"');
+    expect(textOf(first! + second!)).toMatch(
+      /Chora Seed and Oil.* Kept 0 of \d.* Lega Oil Press.* Kept 1 of 4.* overdue/,
+    );
+    expect(textOf(await open(/href="([^"]*)"/.exec(second!)![1]!))).toMatch(/Late or not kept.* Unpaid for \d+ days/);
+    const mostSaved = textOf(await open('/reop/members?sort=-saved'));
+    expect(mostSaved.indexOf('Awash Oil Producers')).toBeLessThan(mostSaved.indexOf('Abay Edible Oil'));
+  });
+
+  it('has papers that open', async () => {
+    const query = 'query ($id: ID!) { bulkPurchase(id: $id) { baselines { evidence { path } } } }';
+    const data = await ask(query, { id: demo().variables.settledId });
+    const paper = await fetch(`${demo().url}${data['bulkPurchase'].baselines[0].evidence.path}`);
+    expect(await paper.text()).toMatch(/^%PDF-.*From 1000 kg: 62.50 birr/s);
+  });
+}

@@ -1,0 +1,281 @@
+import { spawn, type ChildProcess } from 'node:child_process';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { figuresOfAll } from '../released/totals';
+import { caughtUp } from '../harness/caught-up';
+import { jointly } from '../harness/command-line';
+import { ended, firstLine, type Ready } from './demo-process';
+import { checkYearOfOilPressers } from './demo-year';
+import { figuresAt } from '../journeys/kinds/figures';
+import { enterWith } from '../harness/sign-in';
+import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
+import { eventsAfter, restoredCopy } from '../harness/starting-over';
+
+const root = resolve(__dirname, '../..');
+const examples = join(root, 'docs/examples');
+
+interface Answer {
+  readonly data?: Record<string, any>; // eslint-disable-line @typescript-eslint/no-explicit-any -- whatever was asked for
+  readonly errors?: unknown;
+}
+
+const example = (name: string): string => readFileSync(join(examples, `${name}.graphql`), 'utf8');
+
+describe('The demonstration', () => {
+  let demo: ChildProcess;
+  let ready: Ready;
+  const directory = freshDirectory();
+
+  beforeAll(async () => {
+    const entry = join(root, 'dist/apps/demo/src/main.js');
+    // What is set for an installation of the person's own is not for a demonstration, except where it listens.
+    const env = {
+      ...process.env,
+      TMPDIR: directory,
+      JOINTLY_PORT: '0',
+      JOINTLY_EVENT_STORE_URL: 'esdb://nowhere',
+      JOINTLY_MASTER_KEY: 'x',
+    };
+    demo = spawn(process.execPath, [entry, '--json'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+    const [line] = await Promise.race([firstLine(demo), ended(demo)]);
+    ready = JSON.parse(line) as Ready;
+  });
+
+  afterAll(async () => {
+    if (demo.exitCode !== null) return;
+    const stopped = ended(demo).catch(() => undefined);
+    demo.kill('SIGTERM');
+    await stopped;
+    rmSync(directory, { recursive: true, force: true });
+  });
+
+  it('says where its data is, which an auditor finds sound, and whose totals are what their parts add up to', async () => {
+    const { code, out } = await jointly(ready.dataDirectory, ['audit', 'verify', ready.dataDirectory]);
+    expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
+    const { byTotals, byFacts } = await figuresOfAll(ready.dataDirectory);
+    expect(byTotals).toEqual(byFacts);
+  });
+
+  const coordinator = (): string => ready.tokens['reop']!['coordinator']!;
+
+  async function ask(query: string, token: string, variables: object = {}): Promise<Answer> {
+    const response = await fetch(`${ready.url}/graphql`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
+      body: JSON.stringify({ query, variables }),
+    });
+    return (await response.json()) as Answer;
+  }
+
+  // First, as newcomers do it: figures age until the last event, and the examples below add one.
+  it('answers the query of the README as the README says', async () => {
+    const readme = readFileSync(join(root, 'README.md'), 'utf8');
+    const [, query, answer] = /```graphql\n(.*?)```\s*```json\n(.*?)```/s.exec(readme)!;
+    expect(await ask(query!, coordinator())).toEqual(JSON.parse(answer!));
+  });
+
+  it('keeps its events, books, phases and indicators when it is restored from a backup', async () => {
+    await caughtUp(ready);
+    const restored = await restoredCopy(ready.dataDirectory, join(directory, 'restored'));
+    const events = await eventsAfter(restored);
+    const server = await SpawnedServer.here(restored, { JOINTLY_CLOCK_START: events.at(-1)!.recordedAt });
+    expect((await caughtUp(server)).processes.filter(({ state }) => state !== 'running')).toEqual([]);
+    const added = (await eventsAfter(restored)).slice(events.length);
+    expect(added.filter(({ type }) => type !== 'LogRestored')).toEqual([]);
+    for (const association of Object.keys(ready.members))
+      expect(await figuresAt(server.url, ready.tokens[association]!)).toEqual(
+        await figuresAt(ready.url, ready.tokens[association]!),
+      );
+    await server.stop();
+  });
+
+  it('has three purchases closed, one failed below its threshold, one in the middle of its commitments', async () => {
+    const { data } = await ask(example('purchases'), coordinator());
+    const { settled, failed, underway } = ready.purchases;
+    const phases = new Map<string, object>();
+    for (const { id, phase, endReason } of data!['bulkPurchases'].nodes) phases.set(id, { phase, endReason });
+    for (const id of settled) expect(phases.get(id)).toEqual({ phase: 'CLOSED', endReason: null });
+    expect(phases.get(failed)).toEqual({ phase: 'FAILED', endReason: 'THRESHOLD_NOT_MET' });
+    expect(phases.get(underway)).toEqual({ phase: 'COMMITTING', endReason: null });
+  });
+
+  checkYearOfOilPressers(() => ready);
+
+  it('has a machine whose use is in its books: what was used, missed, out of service, earned', async () => {
+    const { data } = await ask(example('equipment-statement'), ready.tokens['atuntaqui']!['coordinator']!, {
+      assetId: ready.variables.assetId,
+    });
+    const { utilisation, costRecovery, uses } = data!['sharedAsset'].statement;
+    expect(uses).toBe(5);
+    // The example in docs/indicators.md: 252 hours open, 22 of them down.
+    const hours = { openHours: '252.000000', downtimeHours: '22.000000', usedHours: '19.000000' };
+    expect(utilisation).toMatchObject({ ...hours, utilisation: '0.082609', availability: '0.912698' });
+    expect(utilisation.noShows).toEqual({ k: 1, n: 6 });
+    // 33.30 + 32.40 + 33.30 as corrected + 22.50 + 32.40, and 10.00 for not coming; 84.00 for energy and upkeep.
+    expect(costRecovery).toMatchObject({
+      income: { amount: '163.90' },
+      cost: { amount: '84.00' },
+      recovery: '1.951190',
+    });
+  });
+
+  it('has a no-show that two people without a part in it excused', async () => {
+    const [, query] = /```graphql\n(# [^`]*?query Disputes.*?)```/s.exec(page)!;
+    const { data } = await ask(query!, ready.tokens['atuntaqui']!['coordinator']!, ready.variables);
+    expect(data!['sharedAsset'].disputes).toMatchObject([
+      { status: 'DECIDED', subject: { __typename: 'Booking' }, outcomes: [{ status: 'DECIDED', excused: true }] },
+    ]);
+  });
+
+  it('has a nursery whose sowing is in its books: ten hours of use, paid for by those who took part', async () => {
+    const nursery = ready.assets['bosawas']!['the nursery']!;
+    const april = `statement(start: "2025-04-01T06:00:00Z", end: "2025-05-01T06:00:00Z")`;
+    const query = example('equipment-statement').replace(/statement\(.*?\)/, april);
+    const { data } = await ask(query, ready.tokens['bosawas']!['coordinator']!, {
+      assetId: nursery,
+    });
+    const { utilisation, costRecovery } = data!['sharedAsset'].statement;
+    expect(utilisation).toMatchObject({ usedHours: '10.000000' });
+    expect(costRecovery).toMatchObject({ income: { amount: '28750.00' } });
+  });
+
+  it('has cocoa sold by two networks, one 30 % short and one lot rejected, with what each family gained', async () => {
+    const { data } = await ask(
+      example('what-a-sale-gained'),
+      ready.tokens['bosawas']!['coordinator']!,
+      ready.variables,
+    );
+    const { phase, lots, savings, parts } = data!['jointSale'];
+    expect(phase).toBe('CLOSED');
+    expect(lots.filter(({ result }: { result: { accepted: object } }) => result.accepted)).toHaveLength(4);
+    type Amount = { amount: string };
+    type Gain = Record<'contracted' | 'verified', { saving: Amount }> & { leakage: Record<string, Amount> };
+    const amounts = ({ contracted, verified, leakage }: Gain) =>
+      [contracted.saving, verified.saving, leakage['volume']!, leakage['price']!, leakage['market']!].map(
+        ({ amount }) => amount,
+      );
+    expect(savings.map(amounts)).toEqual([['92080.00', '46324.00', '15396.00', '30360.00', '0.00']]);
+    expect(parts.nodes).toHaveLength(8);
+  });
+
+  it('has shoemakers with a quality mark, one of them suspended for a while, which anybody can check', async () => {
+    const { data } = await ask(example('who-has-a-mark'), ready.tokens['medina']!['coordinator']!, ready.variables);
+    const { nodes } = data!['qualityMark'].holders as { nodes: { code: string; licences: { standing: string }[] }[] };
+    expect(nodes).toHaveLength(6);
+    const once = nodes.find(({ licences }) => licences.length > 1)!;
+    expect(once.licences.map(({ standing }) => standing)).toEqual(['VALID', 'SUSPENDED', 'VALID']);
+    const checked = await fetch(`${ready.url}/marks/${once.code}`);
+    expect(await checked.json()).toMatchObject({ mark: 'Made in the Medina', standing: 'VALID' });
+  });
+
+  it('has shoemakers with one order round billed and the next one open', async () => {
+    const rounds = '{ orderRounds(first: 9) { nodes { phase } } memberInvoices(first: 9) { nodes { number } } }';
+    const { data } = await ask(rounds, ready.tokens['medina']!['treasurer']!);
+    expect(data!['orderRounds'].nodes).toEqual(expect.arrayContaining([{ phase: 'BILLED' }, { phase: 'OPEN' }]));
+    expect(data!['memberInvoices'].nodes).toHaveLength(6);
+  });
+
+  it('has garment makers at a fair, which the municipality paid for in part, and after it', async () => {
+    const { data } = await ask(
+      example('what-a-fair-brought'),
+      ready.tokens['atuntaqui']!['coordinator']!,
+      ready.variables,
+    );
+    const { phase, fundings, savings } = data!['campaign'];
+    expect([phase, fundings[0].grants[0]]).toMatchObject([
+      'CLOSED',
+      { isPaid: true, borne: { amount: '2400.00' }, bridge: { name: 'Cámara de Comercio de Antonio Ante' } },
+    ]);
+    // Of six members: alone 900 each, 300 paid, 400 of the municipality.
+    expect(savings).toMatchObject([
+      { basis: 'CAMPAIGN_SALES', class: 'SOFT', realised: { saving: { amount: '7300.00' } } },
+      {
+        basis: 'STANDALONE',
+        class: 'HARD',
+        realised: { saving: { amount: '1200.00' }, subsidy: { amount: '2400.00' } },
+      },
+    ]);
+  });
+
+  it('has a company that votes on its refinery, and pays a founder who leaves 16,000 birr for a share of 20,000', async () => {
+    const { coordinator: asked } = ready.tokens['pressers']!;
+    const { data } = await ask(example('how-a-consortium-decided'), asked!, ready.variables);
+    const { members, accounts, meetings } = data!['consortium'];
+    expect([members, accounts.perShare.amount]).toEqual([49, '16000.00']);
+    const outcomes = meetings.nodes.map(({ items }: { items: { result: object }[] }) => items[0]!.result);
+    expect(outcomes).toMatchObject([
+      { outcome: 'PASSED', present: 40 },
+      { outcome: 'PASSED', electorate: 50, present: 43, votesFor: 31, votesAgainst: 9 },
+      { outcome: 'PASSED', present: 30 },
+    ]);
+    const leaver = ready.members['pressers']![1];
+    const owed = `{ accountItems(first: 10, partyId: "${leaver}", open: true) { nodes { open { amount } } } }`;
+    expect((await ask(owed, asked!)).data!['accountItems'].nodes).toEqual([{ open: { amount: '16000.00' } }]);
+  });
+
+  it('has an association of 17 that elected its board, and shoemakers who pay 630,000 francs for one who defaults', async () => {
+    const votes = 'meetings(first: 1) { nodes { items { result { outcome electorate votesFor } } } }';
+    const of = async (association: string, fields: string) => {
+      const { data } = await ask(
+        `{ consortia(first: 1) { nodes { ${fields} } } }`,
+        ready.tokens[association]!.coordinator!,
+      );
+      return data!['consortia'].nodes[0];
+    };
+    const elected = (votesFor: number) => ({ result: { outcome: 'PASSED', electorate: 17, votesFor } });
+    expect(await of('samara', `officers { office } ${votes}`)).toEqual({
+      officers: [{ office: 'CHAIR' }, { office: 'BOARD' }, { office: 'BOARD' }],
+      meetings: { nodes: [{ items: [12, 13, 14].map(elected) }] },
+    });
+    const { id, guarantees } = await of('medina', 'id guarantees { debt { amount } supplier { id } }');
+    const [{ debt, supplier: bank }] = guarantees;
+    const owed = `{ accountItems(first: 9, partyId: "${bank.id}", book: "${id}", open: true) { nodes { open { amount } } } }`;
+    const { data } = await ask(owed, ready.tokens['medina']!.coordinator!);
+    expect([debt.amount, data!['accountItems'].nodes]).toEqual(['900000', [{ open: { amount: '630000' } }]]);
+  });
+
+  const files = readdirSync(examples).flatMap((file) => /^.*(?=\.graphql$)/.exec(file) ?? []);
+  const page = readFileSync(join(root, 'docs/graphql.md'), 'utf8');
+  const onPage = [...page.matchAll(/```graphql\n(# .*?(?:query|mutation) (\w+).*?)```/gs)];
+  const isBooking = ([name]: string[]): number => Number(name === 'Book');
+  // Whoever has booked something finds it among what is booked.
+  const all = [...files.map((name) => [name, example(name)]), ...onPage.map(([, query, name]) => [name!, query!])].sort(
+    (one, other) => isBooking(other) - isBooking(one),
+  );
+
+  it.each(all as [string, string][])('answers the example %s', async (_name, query) => {
+    const asDelegate = query.split('\n')[0]!.includes('delegate');
+    const { variables, tokens, members } = ready;
+    const isShared = /\$assetId|myBookings|hiring/.test(query);
+    const others = { $consortiumId: 'pressers', $saleId: 'bosawas', $markId: 'medina', $campaignId: 'atuntaqui' };
+    const other = Object.entries(others).find(([variable]) => query.includes(variable))?.[1];
+    const association = isShared ? 'atuntaqui' : (other ?? ready.association);
+    const enterprise = association === ready.association ? variables.enterpriseId : members[association]![0]!;
+    const asked = tokens[asDelegate ? enterprise : association]![asDelegate ? 'delegate' : 'coordinator']!;
+    const { data, errors } = await ask(query, asked, variables);
+    expect(errors).toBeUndefined();
+    for (const [field, answer] of Object.entries(data!)) {
+      expect([field, answer]).not.toEqual([field, null]);
+      expect(answer.userErrors ?? []).toEqual([]);
+      expect(answer.nodes ?? ['something']).not.toEqual([]);
+    }
+  });
+
+  it('has a link for the treasurer of the association that shares a machine', async () => {
+    const code = ready.links['treasurer of members who share a machine']!.split('/').at(-1)!;
+    expect((await enterWith(ready, code)).headers.get('location')).toMatch(/\/atuntaqui$/);
+  });
+
+  it('hands out a query that works, and a token for everybody', async () => {
+    expect(ready.query).toBe(example('members-savings-and-reliability'));
+    const { tokens, members } = ready;
+    expect(Object.values(members).map(({ length }) => length)).toEqual([50, 6, 4, 8, 50, 17, 10]);
+    for (const [association, ids] of Object.entries(members)) {
+      const inAssociation = [association, ...ids].flatMap((party) => Object.values(tokens[party]!));
+      // Each association has seven officers, and the first one an auditor too.
+      expect(inAssociation).toHaveLength((association === ready.association ? 8 : 7) + ids.length);
+      // One after the other: a busy machine turns a crowd away.
+      for (const token of inAssociation) expect(await ask(example('who-am-i'), token)).not.toHaveProperty('errors');
+    }
+  });
+});

@@ -1,0 +1,126 @@
+import { renameSync } from 'node:fs';
+import Database from 'better-sqlite3';
+import { noStream, type EventStoreDbOptions, type LogStatus } from '@jointly/event-store';
+import { deliveredAfter, exampleAppend, sesame } from '../../contract/example-events';
+import { copyPath } from './copies';
+import { Nodes, until, type Log } from '../nodes';
+import { startStandIn, type StandIn } from '../stand-in/stand-in';
+
+let standIn: StandIn;
+let nodes: Nodes;
+let mended: string[];
+beforeEach(async () => {
+  standIn = await startStandIn();
+  nodes = new Nodes();
+  mended = [];
+});
+afterEach(async () => {
+  await nodes.discard();
+  standIn.stop();
+});
+
+const open = (options?: Partial<EventStoreDbOptions>): Promise<Log> =>
+  nodes.open(standIn, { onMended: (what) => mended.push(what), ...options });
+
+const stateOf = (log: Log): LogStatus['state'] => log.status().state;
+
+describe('the status of a copy', () => {
+  test('it catches up, then follows', async () => {
+    const seen: LogStatus['state'][] = [];
+    const log = await open({ onStatus: ({ state }) => seen.push(state) });
+    await until(() => stateOf(log) === 'running');
+    expect(seen[0]).toBe('catching-up');
+    expect(log.status()).toMatchObject({ failedAttempts: 0 });
+    expect(log.status().error).toBeUndefined();
+  });
+
+  test('it shows the error and the failed attempts while it retries, and reports recovery only after progress', async () => {
+    const log = await open();
+    await until(() => stateOf(log) === 'running');
+    standIn.faults.onSubscribe('refuse', 4);
+    standIn.cutSubscriptions('unavailable');
+    await until(() => log.status().failedAttempts === 4);
+    expect(log.status()).toMatchObject({ state: 'retrying', error: expect.stringMatching(/\w/) as string });
+    expect(mended).toEqual([]);
+    await until(() => stateOf(log) === 'running');
+    expect(mended).toHaveLength(1);
+    expect(log.status()).toMatchObject({ failedAttempts: 0 });
+  });
+
+  test('it stops at an event that somebody else wrote to a stream of ours, and names it', async () => {
+    const log = await open();
+    await until(() => stateOf(log) === 'running');
+    const [contentType, metadata] = ['application/json', new Uint8Array()];
+    standIn.log.append(sesame, 'no_stream', [
+      { id: 'a', type: 'T', contentType, data: Buffer.from('{"half'), metadata },
+    ]);
+    await until(() => stateOf(log) === 'stopped');
+    expect(log.status().error).toMatch(/Event 0 of bulkPurchase-kaffa\.sesame is not one of this log/);
+    expect(mended).toEqual([]);
+  });
+
+  test('it stops where its file refuses an event for good, and says where to look', async () => {
+    const directory = nodes.newDirectory();
+    const log = await open({ directory });
+    await until(() => stateOf(log) === 'running');
+    const db = new Database(copyPath(directory));
+    db.exec("CREATE TRIGGER broken BEFORE INSERT ON events BEGIN SELECT RAISE(ABORT, 'no more'); END");
+    db.close();
+    await log.append(exampleAppend(sesame));
+    await until(() => stateOf(log) === 'stopped');
+    expect(log.status().error).toMatch(/can't be written: no more.*log-copy/);
+  });
+
+  test('it stops where the server comes back with another log than it went away with', async () => {
+    const log = await open();
+    await log.append(exampleAppend(sesame, noStream, 2));
+    await deliveredAfter(log);
+    standIn.log.restoreTo(standIn.log.records.length - 2);
+    await standIn.restart();
+    await until(() => stateOf(log) === 'stopped');
+    expect(log.status().error).toMatch(/may have been restored.* 2 events are only in .*Keep log-copy\//);
+    expect(mended).toEqual([]);
+  });
+
+  test('it runs again with a new client after its client died', async () => {
+    const log = await open();
+    await until(() => stateOf(log) === 'running');
+    standIn.faults.onAppend('not leader, unexplained');
+    await log.append(exampleAppend(sesame));
+    await until(() => mended.some((what) => what.includes('client died')));
+    await until(() => stateOf(log) === 'running');
+    expect((await deliveredAfter(log)).events).toHaveLength(1);
+  });
+
+  test('it shows the error while a new client can’t open the copy, and recovers when it can', async () => {
+    const directory = nodes.newDirectory();
+    const log = await open({ directory });
+    await until(() => stateOf(log) === 'running');
+    renameSync(directory, `${directory}-away`);
+    standIn.faults.onAppend('not leader, unexplained');
+    await log.append(exampleAppend(sesame));
+    await until(() => log.status().failedAttempts >= 3);
+    expect(log.status()).toMatchObject({
+      state: 'retrying',
+      error: expect.stringMatching(/does not exist/) as string,
+    });
+    expect(mended).toEqual([]);
+    renameSync(`${directory}-away`, directory);
+    await until(() => stateOf(log) === 'running');
+    expect(mended).toHaveLength(1);
+  });
+
+  test('it counts clients that die in a row, and reports recovery only after progress', async () => {
+    const log = await open();
+    await until(() => stateOf(log) === 'running');
+    standIn.faults.onRead('not leader, unexplained', 6);
+    await until(() => log.status().failedAttempts >= 5);
+    expect(log.status()).toMatchObject({
+      state: 'retrying',
+      error: expect.stringMatching(/client died/) as string,
+    });
+    expect(mended).toEqual([]);
+    await until(() => stateOf(log) === 'running');
+    expect(mended).toEqual([expect.stringMatching(/client died/)]);
+  });
+});

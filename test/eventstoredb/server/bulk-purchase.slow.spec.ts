@@ -1,0 +1,17 @@
+import { startStandIn, type StandIn } from '../stand-in/stand-in';
+import { SpawnedServer } from '../../harness/spawned-server';
+import '../../journeys/kinds/bulk-purchase.spec';
+
+// The same journey with one setting changed: the log is on EventStoreDB.
+
+let standIn: StandIn;
+beforeAll(async () => {
+  standIn = await startStandIn();
+  SpawnedServer.settings.JOINTLY_EVENT_STORE_URL = standIn.url;
+});
+afterAll(() => standIn.stop());
+
+test('the whole history is in the log on the server', () => {
+  const types = standIn.log.records.map(({ type }) => type);
+  expect(types).toEqual(expect.arrayContaining(['LogCreated', 'AssociationFounded', 'DemandRegistered']));
+});

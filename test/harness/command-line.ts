@@ -1,0 +1,40 @@
+import { format } from 'node:util';
+import { report } from '@jointly/terminal';
+import { commandLine } from '../../apps/cli/src/command-line';
+
+export interface Ran {
+  readonly code: number;
+  readonly out: string;
+  readonly err: string;
+}
+
+/**
+ * Runs a command on a data directory, in the process of its test: a process of its own would take most of its time to
+ * load the code. test/journeys/operator/installed.slow.spec.ts runs the shipped file.
+ */
+export async function jointly(directory: string, args: readonly string[], settings: object = {}): Promise<Ran> {
+  const environment = process.env;
+  process.env = { ...environment, JOINTLY_DATA_DIR: directory, ...settings };
+  const written = { out: '', err: '' };
+  const onto =
+    (stream: keyof typeof written, toText: (...parts: unknown[]) => string = String) =>
+    (...parts: unknown[]): true => {
+      written[stream] += toText(...parts);
+      return true;
+    };
+  const printed = (...parts: unknown[]): string => `${format(...parts)}\n`;
+  const spies = [
+    jest.spyOn(process.stdout, 'write').mockImplementation(onto('out')),
+    jest.spyOn(process.stderr, 'write').mockImplementation(onto('err')),
+    jest.spyOn(console, 'log').mockImplementation(onto('out', printed)),
+    jest.spyOn(console, 'error').mockImplementation(onto('err', printed)),
+  ];
+  try {
+    await commandLine().parseAsync(args, { from: 'user' }).catch(report);
+    return { code: Number(process.exitCode ?? 0), ...written };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+    process.exitCode = undefined;
+    process.env = environment;
+  }
+}

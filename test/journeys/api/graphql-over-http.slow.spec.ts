@@ -1,0 +1,50 @@
+import { auditServer } from 'graphql-http';
+import { SpawnedServer } from '../../harness/spawned-server';
+
+describe('The server speaks GraphQL over HTTP', () => {
+  let server: SpawnedServer;
+  beforeAll(async () => {
+    server = await SpawnedServer.here(undefined, { JOINTLY_CORS_ORIGINS: 'https://members.example.org' });
+  });
+  afterAll(() => server.discard());
+
+  it('as the specification’s own audits ask for, down to what is only recommended', async () => {
+    const authorization = `Bearer ${await server.token('operator')}`;
+    const results = await auditServer({
+      url: `${server.url}/graphql`,
+      fetchFn: (url: string, init: RequestInit = {}) =>
+        fetch(url, { ...init, headers: { ...(init.headers as Record<string, string>), authorization } }),
+    });
+    expect(results.length).toBeGreaterThan(55);
+    const unmet = results.filter(({ status }) => status !== 'ok').map(({ name }) => name);
+    expect(unmet).toEqual([]);
+  });
+
+  it('lets a page of a named origin ask, and no other', async () => {
+    const asks = async (origin: string) => {
+      const method = { origin, 'access-control-request-method': 'POST' };
+      const headers = { ...method, 'access-control-request-headers': 'authorization,jointly-association' };
+      const answer = await fetch(`${server.url}/graphql`, { method: 'OPTIONS', headers });
+      return ['origin', 'headers'].map((name) => answer.headers.get(`access-control-allow-${name}`));
+    };
+    const named = 'https://members.example.org';
+    expect(await asks(named)).toEqual([named, 'authorization,jointly-association']);
+    expect((await asks('https://elsewhere.example.org'))[0]).toBeNull();
+  });
+
+  it('tells whoever asks again by GET that nothing has changed', async () => {
+    const headers = { authorization: `Bearer ${await server.token('operator')}` };
+    const url = `${server.url}/graphql?query=${encodeURIComponent('{ __typename }')}`;
+    const tag = (await fetch(url, { headers })).headers.get('etag')!;
+    const again = await fetch(url, { headers: { ...headers, 'if-none-match': tag } });
+    expect([again.status, await again.text()]).toEqual([304, '']);
+  });
+
+  it('packs long answers for whoever takes them so', async () => {
+    const headers = { authorization: `Bearer ${await server.token('operator')}`, 'content-type': 'application/json' };
+    const body = JSON.stringify({ query: '{ __schema { types { name description } } }' });
+    const answer = await fetch(`${server.url}/graphql`, { method: 'POST', headers, body });
+    expect(answer.headers.get('content-encoding')).toBe('gzip');
+    expect(((await answer.json()) as { data: object }).data).toBeDefined();
+  });
+});

@@ -1,0 +1,161 @@
+import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { demanded } from '../../scenes/tender';
+import { birr, evidence, found, kg, opening, type Village } from '../../scenes/village';
+
+describe('a client pages, sorts and filters lists', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let treasurer: Client;
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 3);
+    const { coordinator } = village.by;
+    treasurer = village.by.treasurer;
+    await coordinator.does('correctEntry', { id: village.members[0]!.enterpriseId, name: 'Zebra' });
+    await billed(await demanded(village));
+    for (const title of ['Évian', 'Bags']) await coordinator.does('openBulkPurchase', { ...opening(village), title });
+    treasurer.token = coordinator.token;
+  });
+  afterAll(() => server.discard());
+
+  /** The members buy 100, 200 and 300 kg at 1 birr, and get their bills. */
+  async function billed(purchaseId: string): Promise<void> {
+    const { by, members, supplierId } = village;
+    const price = { tiers: [{ from: '1', unitPrice: birr(1) }], charges: [], expiresAt: '2026-03-01T00:00:00Z' };
+    const { offerId } = await by.coordinator.does(
+      'recordOffer',
+      { purchaseId, supplierId, ...price, evidence },
+      'offerId',
+    );
+    const award = await by.coordinator.does('awardDirectly', { offerId, reason: 'It is the only one.' }, proposals);
+    await by.approver.does('decide', verdict(award));
+    for (const [n, { by: member, enterpriseId }] of members.entries()) {
+      const bound = { quantity: kg((n + 1) * 100), maximumLandedUnitPrice: birr(2), termsVersion: 1 };
+      await member.does('makeCommitment', { purchaseId, enterpriseId, ...bound });
+    }
+    await by.coordinator.does('confirmPurchase', { purchaseId });
+    const { deliveryId } = await by.coordinator.does('recordDelivery', { purchaseId, quantity: kg(600) }, 'deliveryId');
+    await by.inspector.does('inspectDelivery', { deliveryId, accepted: kg(600), rejected: kg(0) });
+    const lines = [{ kind: 'GOODS', amount: birr(600) }];
+    await treasurer.does('recordInvoice', { purchaseId, supplierId, number: '1', lines, evidence });
+    await eventually(
+      () => page('accountItems', 'first: 9, kinds: [CHARGE]', 'id'),
+      ({ values }) => values.length === 3,
+    );
+  }
+
+  const page = async (list: string, args: string, field: string) => {
+    const info = 'pageInfo { hasNextPage hasPreviousPage startCursor endCursor }';
+    const { nodes, pageInfo } = (await treasurer.ask(`{ ${list}(${args}) { nodes { ${field} } ${info} } }`))[list];
+    return { values: nodes.flatMap(Object.values) as unknown[], ...pageInfo };
+  };
+
+  it.each([
+    ['enterprises', ''],
+    ['enterprises', 'byName: true'],
+    ['enterprises', 'search: "presser"'],
+    ['enterprises', 'orderBy: OWED, descending: true'],
+    ['enterprises', 'orderBy: RELIABILITY'],
+    ['enterprises', 'orderBy: TOOK_PART'],
+    ['enterprises', 'orderBy: SAVED'],
+    ['bulkPurchases', ''],
+    ['jointActions', ''],
+    ['jointActions', 'orderBy: OPENED'],
+    ['jointActions', 'orderBy: DUE'],
+    ['accountItems', ''],
+    ['accountItems', 'orderBy: PARTY, descending: true'],
+    ['accountItems', 'orderBy: DUE'],
+    ['allProposals', 'statuses: [ACCEPTED]'],
+  ])('gets the same %s from the end as from the start, one by one (%s)', async (list, args) => {
+    const { values: all } = await page(list, `first: 100 ${args}`, 'id');
+    const [forward, backward]: [unknown[], unknown[]] = [[], []];
+    for (let after = '', more = true; more;) {
+      const one = await page(list, `first: 1 ${after} ${args}`, 'id');
+      expect(one.hasPreviousPage).toBe(forward.length > 0);
+      forward.push(...one.values);
+      [after, more] = [`after: "${one.endCursor}"`, one.hasNextPage];
+    }
+    for (let before = '', more = true; more;) {
+      const one = await page(list, `last: 2 ${before} ${args}`, 'id');
+      expect(one.hasNextPage).toBe(backward.length > 0);
+      backward.unshift(...one.values);
+      [before, more] = [`before: "${one.startCursor}"`, one.hasPreviousPage];
+    }
+    expect(all.length).toBeGreaterThan(1);
+    expect({ forward, backward }).toEqual({ forward: all, backward: all });
+  });
+
+  it('gets what lies between two cursors', async () => {
+    const { startCursor, endCursor } = await page('jointActions', 'first: 3', 'title');
+    const between = await page('jointActions', `first: 3, after: "${startCursor}", before: "${endCursor}"`, 'title');
+    expect(between.values).toEqual(['Évian']);
+  });
+
+  it('sorts by title and by name, and continues after a released cursor', async () => {
+    expect((await page('jointActions', 'first: 9, orderBy: TITLE', 'title')).values).toEqual([
+      'Bags',
+      'Évian',
+      'Oilseed for spring',
+    ]);
+    expect((await page('jointActions', 'first: 9, orderBy: OPENED', 'title')).values).toEqual([
+      'Oilseed for spring',
+      'Évian',
+      'Bags',
+    ]);
+    const { endCursor } = await page('enterprises', 'first: 2', 'name');
+    const rest = await page('enterprises', `first: 9, byName: true, after: "${endCursor}"`, 'name');
+    expect(rest.values).toEqual(['Presser 2', 'Zebra']);
+  });
+
+  it('finds who owes most, and who is late', async () => {
+    const fields = 'name owed { open { amount } overdue { amount } }';
+    const owed = (open: string, overdue: string) => ({ open: { amount: open }, overdue: { amount: overdue } });
+    const { values } = await page('enterprises', 'first: 2, only: OWING, orderBy: OWED, descending: true', fields);
+    expect(values).toEqual(['Presser 2', owed('300.00', '0.00'), 'Presser 1', owed('200.00', '0.00')]);
+    expect((await page('enterprises', 'first: 9, only: OVERDUE', 'name')).values).toEqual([]);
+    // All three ordered, but nobody has paid yet.
+    expect((await page('enterprises', 'first: 9, only: NOT_TAKEN_PART', 'name')).values).toHaveLength(3);
+    await moveClock(server, '2026-06-01T00:00:00.000Z');
+    expect((await page('enterprises', 'first: 1, only: OVERDUE', fields)).values).toEqual([
+      'Zebra',
+      owed('100.00', '100.00'),
+    ]);
+    const late = await page(
+      'accountItems',
+      'last: 1, overdue: true, inFavourOf: ASSOCIATION, orderBy: OPEN',
+      'open { amount }',
+    );
+    expect(late.values).toEqual([{ amount: '300.00' }]);
+  });
+
+  it('is refused as a member to sort or filter by the figures of competitors', async () => {
+    const { by } = village.members[1]!;
+    for (const args of [
+      'orderBy: OWED',
+      'orderBy: TOOK_PART',
+      'orderBy: SAVED',
+      'orderBy: RELIABILITY',
+      'only: OWING',
+    ]) {
+      const { body } = await by.send(`{ enterprises(first: 9, ${args}) { totalCount } }`);
+      expect([body.data, JSON.stringify(body)]).toEqual([{ enterprises: null }, expect.stringContaining('FORBIDDEN')]);
+    }
+    const { enterprises } = await by.ask('{ enterprises(first: 9) { nodes { owed { open { amount } } } } }');
+    expect(enterprises.nodes).toEqual([{ owed: null }, { owed: { open: { amount: '200.00' } } }, { owed: null }]);
+  });
+
+  it('gets the results of a period as a treasurer, and not as a member or an inspector', async () => {
+    const query = '{ results(start: "2026-01-01T00:00:00Z", end: "2026-07-01T00:00:00Z") { tookPart { k n } } }';
+    expect(await treasurer.ask(query)).toEqual({ results: { tookPart: { k: 0, n: 3 } } });
+    for (const by of [village.members[1]!.by, village.by.inspector]) {
+      const { body } = await by.send(query);
+      expect([body.data, JSON.stringify(body)]).toEqual([{ results: null }, expect.stringContaining('FORBIDDEN')]);
+    }
+  });
+
+  it('is told to give a size', async () => {
+    const { body } = await treasurer.send('{ clusters { totalCount } }');
+    expect(body.errors[0].message).toBe('Give first or last, from 1 to 100.');
+  });
+});

@@ -1,0 +1,118 @@
+import { Client, moveClock, proposals, verdict } from '../../harness/client';
+import type { SpawnedServer } from '../../harness/spawned-server';
+import type { Village } from '../../scenes/village';
+
+interface Story {
+  readonly server: SpawnedServer;
+  readonly village: Village;
+  readonly purchaseId: string;
+}
+
+/** Checks what the programme of a cluster shows of a purchase that was closed. */
+export function itCountsInItsCluster(story: () => Story): void {
+  it('moves the targets of its cluster, which only people with a role see', async () => {
+    const { village } = story();
+    const query = '{ clusters(first: 1) { nodes { targets { name first reached } } } }';
+    const seenBy = async (who: Client): Promise<Record<string, string>[] | null> =>
+      (await who.ask(query, {}, village.by.cashier.token)).clusters.nodes[0].targets;
+    const visible = (await seenBy(village.by.agent))!.map(
+      ({ name, first, reached }) => `${name}: ${first}, ${reached}`,
+    );
+    const figures = [
+      'TAKING_PART: 0, 3',
+      'JOINT_ACTIONS: 0, 1',
+      'SAVED: 0, 7670',
+      'KEPT: null, 100',
+      'TRAINED: 0, 0',
+      'TRADED: 0, 0',
+    ];
+    expect(visible).toEqual(figures);
+    expect(await seenBy(village.members[0]!.by)).toBeNull();
+  });
+
+  it('is in the report of the cluster for the period in which it took place', async () => {
+    const { village, purchaseId } = story();
+    const { clusterId, by } = village;
+    const query = `query ($id: ID!) { cluster(id: $id) {
+      before: results(end: "2026-01-04T00:00:00Z") { members }
+      results(start: "2026-01-04T00:00:00Z") { members saved { amount } action { id } }
+      after: results(start: "2027-01-04T00:00:00Z") { members }
+      targets(end: "2026-01-04T00:00:00Z") { name }
+    } }`;
+    const { cluster } = await by.agent.ask(query, { id: clusterId }, by.cashier.token);
+    const purchase = { members: 3, saved: { amount: '7670.00' }, action: { id: purchaseId } };
+    expect(cluster).toEqual({ before: [], results: [purchase], after: [], targets: [] });
+  });
+
+  it('links the members that took part, with names for people who keep the books only', async () => {
+    const { village, purchaseId } = story();
+    const { clusterId, by, members } = village;
+    const query = `query ($id: ID!) { cluster(id: $id) {
+      ties { members linked density withoutAgent withoutFirst enterprises { id } actions { places action { id } } }
+      months(start: "2026-01-02T00:00:00Z", end: "2026-05-31T00:00:00Z") { members actions takingPart saved kept linked }
+    } }`;
+    const seenBy = async (who: Client) => (await who.ask(query, { id: clusterId }, by.cashier.token)).cluster;
+    const { ties, months } = await seenBy(by.treasurer);
+    const counts = { members: 3, linked: 3, density: '1', withoutAgent: 3, withoutFirst: 2 };
+    expect(ties).toMatchObject({ ...counts, actions: [{ action: { id: purchaseId } }] });
+    expect(ties.enterprises).toHaveLength(3);
+    expect(months).toHaveLength(5);
+    expect(months[0]).toMatchObject({ members: 3, actions: 1, takingPart: 0, saved: '0', kept: null, linked: 0 });
+    expect(months[4]).toEqual({ members: 3, actions: 1, takingPart: 3, saved: '7670', kept: '100', linked: 3 });
+    expect((await seenBy(by.agent)).ties).toMatchObject({ ...counts, enterprises: [] });
+    expect(await seenBy(members[0]!.by)).toEqual({ ties: null, months: null });
+  });
+
+  it('counts in the figures of its cluster, and not in those of another', async () => {
+    const { clusterId, by } = story().village;
+    const next = { name: 'Weavers', sector: 'Cloth', territory: 'Addis Ababa', stage: 'PRE_CLUSTER' };
+    const { clusterId: other } = await by.coordinator.does('createCluster', next, 'clusterId');
+    const query = `query ($clusterId: ID!) {
+      participation(clusterId: $clusterId) { actions obligations { k n } }
+      savings(clusterId: $clusterId) { realised { saving { amount } } }
+      participationRate(start: "2026-01-01T00:00:00Z", end: "2026-04-01T00:00:00Z", clusterId: $clusterId) { k n }
+    }`;
+    const figuresOf = (id: string) => by.agent.ask(query, { clusterId: id }, by.coordinator.token);
+    expect(await figuresOf(clusterId)).toEqual({
+      participation: { actions: 1, obligations: { k: 3, n: 3 } },
+      savings: [{ realised: { saving: { amount: '7670.00' } } }],
+      participationRate: { k: 3, n: 3 },
+    });
+    expect(await figuresOf(other)).toEqual({
+      participation: { actions: 0, obligations: { k: 0, n: 0 } },
+      savings: [],
+      participationRate: { k: 0, n: 0 },
+    });
+    const nothing = { participation: null, savings: null, participationRate: null };
+    expect(await figuresOf('cluster_unknown')).toEqual(nothing);
+  });
+
+  it('counts in the totals of its quarter once that is over, also for who follows several associations', async () => {
+    const { server, village } = story();
+    const { coordinator, treasurer } = village.by;
+    const login = { subject: 'ministry' };
+    const granted = await coordinator.does(
+      'grantRole',
+      { person: { name: 'Ministry', login }, role: 'PROGRAMME' },
+      proposals,
+    );
+    await treasurer.does('decide', verdict(granted, 'FOR', undefined, login));
+    const ministry = await Client.of(server, 'ministry', 'village');
+    const totals = async (who: Client) =>
+      (
+        await who.ask(
+          '{ quarterTotals(at: "2026-02-01T00:00:00Z") { start members takingPart saved { amount } } }',
+          {},
+          treasurer.token,
+        )
+      ).quarterTotals;
+    expect(await totals(ministry)).toBeNull();
+    await moveClock(server, '2026-04-02T00:00:00.000Z');
+    const saved = { members: 3, takingPart: 3, saved: { amount: '7670.00' } };
+    expect(await totals(ministry)).toEqual({ start: '2025-12-31T21:00:00.000Z', ...saved });
+    expect(await totals(village.members[0]!.by)).toBeNull();
+    const hidden = '{ clusters(first: 1) { nodes { targets { name } ties { linked } } } stuck { command } }';
+    const seen = await ministry.ask(hidden);
+    expect(seen).toEqual({ clusters: { nodes: [{ targets: null, ties: null }] }, stuck: [] });
+  });
+}

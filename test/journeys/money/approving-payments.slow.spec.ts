@@ -1,0 +1,79 @@
+// What the second person finds and can open, in the association's book and in a consortium's.
+import { eventually, proposals, type Client } from '../../harness/client';
+import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { statutes } from '../../scenes/statutes';
+import { birr, found, type Village } from '../../scenes/village';
+
+let server: SpawnedServer;
+let village: Village;
+let book: string;
+const endsAt = '2026-02-02T10:00:00Z';
+
+beforeAll(async () => {
+  server = await SpawnedServer.here();
+  village = await found(server, 'medina', 3);
+  const { clusterId, members, by } = village;
+  const proposal = { clusterId, title: 'Shoes', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
+  ({ consortiumId: book } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId'));
+  await foundCompany(village, book);
+  await paysShares(village, birr(20_000));
+  await registerCompany(village, book);
+  const agenda = ['CHAIR', 'TREASURER'].map((office, place) => {
+    return { subject: 'ELECT', personId: members[place]!.personId, office };
+  });
+  await decide(server, village, { consortiumId: book, agenda, startsAt: '2026-02-02T08:00:00Z', endsAt });
+});
+afterAll(() => server?.discard());
+
+/** Enters a payment of the third member, and returns the id of its proposal. */
+async function entered(by: Client, more: object, inBook = {}): Promise<string> {
+  const party = { kind: 'MEMBER', id: village.members[2]!.enterpriseId };
+  const payments = [{ party, direction: 'IN', amount: birr(70), reference: 'Row 1', paidAt: endsAt, ...inBook }];
+  return (await by.does('enterPayments', { payments, ...more }, proposals)).proposals[0].id;
+}
+
+async function evidenceFor(reader: Client, id: string) {
+  const query = 'query ($id: ID!) { node(id: $id) { ... on Proposal { evidence { path sha256 } } } }';
+  const { node } = await eventually(
+    () => reader.ask(query, { id }),
+    (answer) => answer.node !== null,
+  );
+  return node.evidence;
+}
+
+describe('A bank’s list', () => {
+  it('opens for the treasurer who approves its rows, and not for an officer who keeps no books', async () => {
+    const { treasurer, cashier, verifier } = village.by;
+    const id = await entered(treasurer, { bankList: '02.02.2026;Presser 2;70.00' });
+    expect((await evidenceFor(cashier, id)).path).toEqual(expect.any(String));
+    expect((await evidenceFor(verifier, id)).path).toBeNull();
+  });
+
+  it('of a consortium opens for its second officer, and not for the member who paid', async () => {
+    const [chair, treasurer, payer] = village.members.map(({ by }) => by);
+    const id = await entered(chair!, { bankList: '02.02.2026;Shoes;70.00' }, { book });
+    expect((await evidenceFor(treasurer!, id)).path).toEqual(expect.any(String));
+    expect((await evidenceFor(payer!, id)).path).toBeNull();
+  });
+
+  it('of the association stays closed to a consortium’s officer who cites its hash', async () => {
+    const { treasurer } = village.by;
+    const { sha256 } = await evidenceFor(treasurer, await entered(treasurer, { bankList: '02.02.2026;All;70.00' }));
+    const chair = village.members[0]!.by;
+    const id = await entered(chair, { evidence: { uri: `evidence:${sha256}`, sha256 } }, { book });
+    expect((await evidenceFor(chair, id)).path).toBeNull();
+  });
+});
+
+it('An officer asks for the proposals of one kind, so that others don’t fill the list', async () => {
+  const { treasurer, cashier } = village.by;
+  await entered(treasurer, {});
+  const list = { datedAt: endsAt, lines: [{ kind: 'CASH', amount: birr(5) }] };
+  const { proposals: opening } = await treasurer.does('proposeOpeningList', list, proposals);
+  const { all, lists } = await eventually(
+    () => cashier.ask('{ all: proposals { id } lists: proposals(kinds: [OPENING_LIST]) { id } }'),
+    (answer) => answer.lists.length > 0,
+  );
+  expect([lists, all.length > 1]).toEqual([opening, true]);
+});

@@ -1,0 +1,186 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import Database from 'better-sqlite3';
+import { openSqliteFeed } from '@jointly/event-store';
+import { platform } from '@jointly/kernel';
+import { projectionPath } from '@jointly/projections';
+import { readModels } from '@jointly/read-models';
+import { deliveredAfter } from '../../contract/example-events';
+import { jointly as run, type Ran } from '../../harness/command-line';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { caughtUp } from '../../harness/caught-up';
+import { Client, eventually } from '../../harness/client';
+import { enterWith } from '../../harness/sign-in';
+
+describe('An operator at the command line', () => {
+  let server: SpawnedServer;
+  let directory: string;
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    directory = server.directory;
+  });
+
+  afterAll(() => server.discard());
+
+  const jointly = (...args: string[]): Promise<Ran> => run(directory, args, { JOINTLY_URL: server.url });
+
+  const founding = ['--name', 'Right Edible Oil Producers plc', '--currency', 'ETB'];
+  const coordinator = ['--time-zone', 'Africa/Addis_Ababa', '--coordinator', 'Almaz Tekle', '--subject', 'almaz'];
+  const treasurer = ['--treasurer', 'Chaltu Bedada', '--treasurer-subject', 'chaltu'];
+
+  async function rolesOf(token: string): Promise<unknown> {
+    const response = await fetch(`${server.url}/graphql`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', authorization: `Bearer ${token.trim()}` },
+      body: JSON.stringify({ query: '{ me { roles } }' }),
+    });
+    return ((await response.json()) as { data: { me: { roles: string[] } | null } }).data.me?.roles;
+  }
+
+  it('founds an association, and its coordinator’s token works', async () => {
+    const { code, out, err } = await jointly(
+      'association',
+      'create',
+      'reop',
+      ...founding,
+      ...coordinator,
+      ...treasurer,
+    );
+    expect({ code, err }).toEqual({ code: 0, err: expect.stringMatching(/^reop was created\. /) });
+    const roles = await eventually(() => rolesOf(out), Boolean);
+    expect(roles).toEqual(['COORDINATOR']);
+  });
+
+  it('prints another token for the same person', async () => {
+    expect(await rolesOf((await jointly('token', 'almaz', '--days', '30')).out)).toEqual(['COORDINATOR']);
+  });
+
+  it('gets the reason why an association can’t be founded, without a stack trace', async () => {
+    const { code, err } = await jointly('association', 'create', 'reop', ...founding, ...coordinator, ...treasurer);
+    expect(code).toBe(1);
+    expect(err).toMatch(/^jointly: createAssociation was refused\. .*\(ASSOCIATION_EXISTS\)\n$/);
+  });
+
+  it('founds one at the second try, where the first named a currency that there is not', async () => {
+    const create = (currency: string): Promise<Ran> =>
+      jointly(
+        'association',
+        'create',
+        'jimma',
+        '--name',
+        'Jimma',
+        '--currency',
+        currency,
+        ...coordinator,
+        ...treasurer,
+        '--subject',
+        'hawi',
+      );
+    expect((await create('XQQ')).err).toContain('(UNKNOWN_CURRENCY)');
+    expect((await create('ETB')).code).toBe(0);
+  });
+
+  it('prints a link for each of the first two, which signs them in', async () => {
+    const hawi = ['--subject', 'hawi'];
+    const { err } = await jointly('association', 'create', 'ambo', ...founding, ...coordinator, ...treasurer, ...hawi);
+    const links = [...err.matchAll(/^(.+): (http\S+)\/enter\/(\w{10})$/gm)].map(([, who, url, code]) => ({
+      who,
+      url,
+      code,
+    }));
+    expect(links.map(({ who, url }) => [who, url])).toEqual([
+      ['Almaz Tekle', server.url],
+      ['Chaltu Bedada', server.url],
+    ]);
+    for (const { code } of links) {
+      const entered = await enterWith(server, code!);
+      expect([entered.status, entered.headers.get('location')]).toEqual([303, '/ambo']);
+    }
+  });
+
+  it('prints another link for each association that somebody is in', async () => {
+    const { code, out, err } = await jointly('sign-in', 'hawi');
+    expect([code, err]).toEqual([0, 'ambo:\njimma:\n']);
+    const entered = await Promise.all(
+      out
+        .trim()
+        .split('\n')
+        .map((link) => enterWith(server, link.slice(-10))),
+    );
+    expect(entered.map(({ headers }) => headers.get('location'))).toEqual(['/ambo', '/jimma']);
+    expect((await jointly('sign-in', 'nobody')).err).toBe(
+      'jointly: No person in any association here signs in as nobody. Check the name.\n',
+    );
+  });
+
+  it('can’t found one under the name of the installation itself, and nobody is entered there', async () => {
+    const people = async (): Promise<number> => {
+      const feed = openSqliteFeed(join(directory, 'log'));
+      const { events } = await deliveredAfter(feed);
+      await feed.close();
+      return events.filter(({ association }) => association === platform).length;
+    };
+    const before = await people();
+    const { code, err } = await jointly('association', 'create', 'platform', ...founding, ...coordinator, ...treasurer);
+    expect(code).toBe(1);
+    expect(err).toContain('associationId must be lower-case letters and digits, and not "platform".');
+    expect(await people()).toBe(before);
+  });
+
+  it('rebuilds a read model with a wrong row while the server runs, and the server takes it over', async () => {
+    const client = await Client.of(server, 'operator', 'platform');
+    const path = projectionPath(join(directory, 'read'), readModels[0]!);
+    const count = (change = ''): unknown => {
+      const file = new Database(path).exec(change);
+      const people = file.prepare('SELECT count(*) FROM persons').pluck().get();
+      file.close();
+      return people;
+    };
+    await caughtUp(server);
+    const people = count();
+    expect(count('DELETE FROM persons')).not.toBe(people);
+    expect(await jointly('projections', 'rebuild', 'directory')).toMatchObject({
+      code: 0,
+      out: '1 read model was rebuilt.\nThe running server has taken over the new files.\n',
+    });
+    expect(count()).toBe(people);
+    const { projections } = await client.ask('{ projections { error } }');
+    expect(projections).toEqual(readModels.map(() => ({ error: null })));
+  });
+
+  it('rebuilds read models while the server is stopped', async () => {
+    await server.stop();
+    expect(await jointly('projections', 'rebuild')).toMatchObject({
+      code: 0,
+      out: `${readModels.length} read models were rebuilt.\n`,
+    });
+    const { out } = await jointly('projections', 'status');
+    expect(out.trim().split('\n')).toHaveLength(readModels.length);
+    for (const line of out.trim().split('\n')) expect(line).toMatch(/^[a-z-]+ +(\d+) of \1, 0 behind$/);
+  });
+
+  it('changes the master key while the server is stopped, and everybody still signs in', async () => {
+    const key = (): string => readFileSync(join(directory, 'keys/master.key'), 'utf8');
+    const before = key();
+    expect(await jointly('keys', 'rotate')).toMatchObject({ code: 0, err: '' });
+    expect(key()).not.toBe(before);
+    server = await SpawnedServer.here(directory);
+    expect(await rolesOf((await jointly('token', 'almaz')).out)).toEqual(['COORDINATOR']);
+    expect((await jointly('keys', 'rotate')).err).toMatch(/^jointly: .*keys\.db is in use\. Stop the server/);
+  });
+
+  it('is told where it looked when there is nothing', async () => {
+    const { code, err } = await jointly('projections', 'status', '--data-dir', join(directory, 'nowhere'));
+    expect(code).toBe(1);
+    expect(err).toContain(`There is no log in ${join(directory, 'nowhere')}.`);
+  });
+
+  it.each([
+    [['audit', 'verify', 'log', '--evidence', 'nowhere'], 'There is no folder nowhere.'],
+    [['audit', 'export', 'platform', '--to', 'nowhere/export'], 'no such file or directory'],
+  ])('gets a one-sentence error for a missing folder: jointly %j', async (args, says) => {
+    const { code, err } = await jointly(...args.map((arg) => (arg === 'log' ? join(directory, 'log') : arg)));
+    expect([code, err]).toEqual([1, expect.stringMatching(new RegExp(`^jointly: .*${says}.*\n$`))]);
+  });
+});

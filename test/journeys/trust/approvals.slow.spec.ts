@@ -1,0 +1,120 @@
+import { eventually, proposals, verdict, type Client } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { birr, evidence, found, type Village } from '../../scenes/village';
+
+const value = 'type text money { amount }';
+const changes = `changes { field before { ${value} } after { ${value} } }`;
+
+interface Value {
+  readonly text: string | null;
+  readonly money: { readonly amount: string } | null;
+}
+type Change = { readonly field: string } & Record<'before' | 'after', readonly Value[]>;
+
+/** What this person sees of a proposal: "old → new" by field. Null if they see no changes. */
+async function seenBy(person: Client, id: string): Promise<Record<string, string> | null> {
+  const { node } = await person.ask(`query ($id: ID!) { node(id: $id) { ... on Proposal { ${changes} } } }`, { id });
+  const words = (values: readonly Value[]) => values.map(({ text, money }) => money?.amount ?? text ?? 'erased').join();
+  const line = ({ field, before, after }: Change) => [field, [words(before), words(after)].filter(Boolean).join(' → ')];
+  return node.changes && Object.fromEntries(node.changes.map(line));
+}
+
+describe('What is approved is what was shown', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 2);
+  });
+  afterAll(() => server.discard());
+
+  const proposes = async (verb: string, input: object) => {
+    const payload = await village.by.coordinator.does(verb, input, 'proposals { id person { id } }');
+    return { payload, id: payload['proposals'][0].id as string };
+  };
+
+  it('A treasurer sees both contacts of a new officer, and others who may confirm the role see neither', async () => {
+    const person = { name: 'Saba', phone: '+251911000001', email: 'almaz@example.org' };
+    const { id } = await proposes('grantRole', { person, role: 'TREASURER' });
+    const role = { personId: 'Saba', role: 'TREASURER' };
+    expect(await seenBy(village.by.treasurer, id)).toEqual({ ...role, phone: person.phone, email: person.email });
+    for (const other of [village.by.inspector, village.members[0]!.by]) expect(await seenBy(other, id)).toEqual(role);
+  });
+
+  it('A supplier keeps its telephone number until another person confirms the new one', async () => {
+    const { by, supplierId } = village;
+    const phone = async () =>
+      (await by.treasurer.ask(`{ node(id: "${supplierId}") { ... on Supplier { phone } } }`)).node.phone;
+    await by.treasurer.does(
+      'decide',
+      verdict((await proposes('correctEntry', { id: supplierId, phone: '+251911000002' })).payload),
+    );
+    const { payload, id } = await proposes('correctEntry', { id: supplierId, phone: '+251911000003' });
+    expect(await phone()).toBe('+251911000002');
+    expect(await seenBy(by.treasurer, id)).toEqual({
+      supplierId: 'Seed Union',
+      phone: '+251911000002 → +251911000003',
+    });
+    expect(await by.coordinator.isRefused('decide', verdict(payload))).toBe('SAME_PERSON');
+    await by.treasurer.does('decide', verdict(payload));
+    expect(await phone()).toBe('+251911000003');
+  });
+
+  it('A list with a known telephone number and another name renames nobody until another person confirms it', async () => {
+    const { coordinator, treasurer } = village.by;
+    const list = (person: string) => ({ members: [{ name: 'Fana Oil', person, phones: ['0911223344'] }], evidence });
+    const mandate = await proposes('registerEnterprises', list('Hawi'));
+    await treasurer.does('decide', verdict(mandate.payload));
+    const personId = mandate.payload['proposals'][0].person.id as string;
+    const name = async () => (await treasurer.ask(`{ node(id: "${personId}") { ... on Person { name } } }`)).node.name;
+    const { payload, id } = await proposes('registerEnterprises', list('Tola'));
+    expect([await name(), (await seenBy(treasurer, id))!['name']]).toEqual(['Hawi', 'Hawi → Tola']);
+    expect((await coordinator.does('registerEnterprises', list('Tola'), proposals))['proposals']).toEqual([]);
+    await treasurer.does('decide', verdict(payload));
+    expect(await name()).toBe('Tola');
+  });
+
+  it('A proposed name is erased with its person', async () => {
+    const { coordinator, treasurer } = village.by;
+    const { personId } = await coordinator.does('registerPerson', { person: { name: 'Sara' } }, 'personId');
+    const { id } = await proposes('correctEntry', { id: personId, name: 'Sara Alemu' });
+    await coordinator.does('eraseEntry', { id: personId, reason: 'OBJECTION' });
+    const erased = await eventually(
+      () => seenBy(treasurer, id),
+      (seen) => seen!['name'] === 'erased',
+    );
+    expect(erased).toEqual({ name: 'erased', personId: 'erased' });
+  });
+
+  it('A higher limit waits with its old and new value, and the history keeps both', async () => {
+    const { coordinator, treasurer, inspector } = village.by;
+    const { payload, id } = await proposes('changeRules', { costLimit: birr(5_000), invoiceTolerance: '0.01' });
+    expect([await seenBy(treasurer, id), await seenBy(inspector, id)]).toEqual([
+      { costLimit: '1000.00 → 5000.00' },
+      null,
+    ]);
+    await treasurer.does('decide', verdict(payload));
+    const { history } = await coordinator.ask('{ history(id: "village", first: 100) { nodes { says } } }');
+    expect(history.nodes.slice(-3).map(({ says }: { says: string }) => says)).toEqual([
+      expect.stringContaining('by Almaz. Changed: invoiceTolerance from 0.02 to 0.01.'),
+      expect.stringContaining('by Almaz. Proposed: costLimit 5000.00 ETB.'),
+      expect.stringContaining('by treasurer. Changed: costLimit from 1000.00 ETB to 5000.00 ETB.'),
+    ]);
+  });
+
+  it('The only officer’s looser rules wait for a member’s delegate', async () => {
+    const { by, members } = await found(server, 'alone', 1, ['coordinator', 'treasurer']);
+    const { me } = await by.treasurer.ask('{ me { person { id } } }');
+    await by.coordinator.does('revokeRole', { personId: me.person.id, role: 'TREASURER' });
+    const asked = await by.coordinator.does(
+      'changeRules',
+      { costLimit: birr(5_000) },
+      'proposals { id waitsFor { name } }',
+    );
+    expect(asked['proposals']).toMatchObject([{ waitsFor: [{ name: 'Delegate of Presser 0' }] }]);
+    expect(await seenBy(members[0]!.by, asked['proposals'][0].id)).toEqual({ costLimit: '1000.00 → 5000.00' });
+    await members[0]!.by.does('decide', verdict(asked));
+    const { association } = await by.coordinator.ask('{ association { rules { costLimit { amount } } } }');
+    expect(association.rules.costLimit.amount).toBe('5000.00');
+  });
+});

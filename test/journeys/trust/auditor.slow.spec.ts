@@ -1,0 +1,179 @@
+import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../scenes/village';
+
+describe('an auditor', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let auditor: Client;
+  let auditorId: string;
+  let purchaseId: string;
+  let otherId: string;
+
+  const open = async (): Promise<string> => {
+    const { coordinator } = village.by;
+    const { purchaseId: id } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+    const enterpriseIds = village.members.map(({ enterpriseId }) => enterpriseId);
+    await coordinator.does('inviteEnterprises', { purchaseId: id, enterpriseIds });
+    return id;
+  };
+
+  beforeAll(async () => {
+    server = await SpawnedServer.here();
+    village = await found(server, 'village', 3);
+    [purchaseId, otherId] = [await open(), await open()];
+    const { enterpriseId, by } = village.members[0]!;
+    await by.does('registerDemand', { purchaseId, enterpriseId, quantity: kg(360), termsVersion: 1 });
+    const { coordinator } = village.by;
+    const person = { name: 'Selam', login: { subject: 'selam@bank' } };
+    ({ personId: auditorId } = await coordinator.does('registerPerson', { person }, 'personId'));
+    const scope = { purpose: 'The loan for seed', actions: [purchaseId] };
+    const permit = { personId: auditorId, role: 'AUDITOR', scope, end: '2026-03-01T00:00:00Z' };
+    const given = await coordinator.does('grantRole', permit, proposals);
+    await village.by.treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: 'selam@bank' }));
+    auditor = await Client.of(server, 'selam@bank', 'village');
+  });
+  afterAll(() => server.discard());
+
+  const history = (who: Client, id: string) =>
+    who.send(
+      `query ($id: ID!) {
+        history(id: $id, first: 100) {
+          nodes { sequence type says command reliedOn cause effects }
+        }
+      }`,
+      { id },
+    );
+
+  const nothing = { data: { history: null }, extensions: { withheld: [{ path: ['history'] }] } };
+
+  it('reads what happened in what the permit names, as sentences', async () => {
+    const { body } = await eventually(
+      () => history(auditor, purchaseId),
+      ({ body }) => body.data?.history?.nodes.some(({ type }: { type: string }) => type === 'DemandRegistered'),
+    );
+    const { nodes } = body.data.history;
+    expect(nodes.find(({ type }: { type: string }) => type === 'DemandRegistered')).toMatchObject({
+      says: 'Presser 0 asked for 360 kg; Delegate of Presser 0 for it.',
+      command: 'RegisterDemand',
+      reliedOn: expect.arrayContaining([expect.stringMatching(/^enterprise-village\./)]),
+      cause: null,
+    });
+  });
+
+  it('sees nothing of what it does not name, and neither does a member', async () => {
+    for (const [who, id] of [
+      [auditor, otherId],
+      [village.members[1]!.by, purchaseId],
+    ] as const) {
+      const { body } = await history(who, id);
+      expect(body).toMatchObject(nothing);
+    }
+  });
+
+  it('reads the participation rate only of the period that the permit covers', async () => {
+    const { coordinator, treasurer } = village.by;
+    const person = { name: 'Hirut', login: { subject: 'hirut@bank' } };
+    const { personId } = await coordinator.does('registerPerson', { person }, 'personId');
+    const scope = { purpose: 'The loan for seed', start: '2026-01-20T00:00:00Z' };
+    const permit = { personId, role: 'AUDITOR', scope, end: '2026-03-01T00:00:00Z' };
+    const given = await coordinator.does('grantRole', permit, proposals);
+    await treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: 'hirut@bank' }));
+    const rate = async (who: Client, start: string) =>
+      (
+        await who.ask(
+          'query ($start: DateTime!) { participationRate(start: $start, end: "2026-02-01T00:00:00Z") { k n } }',
+          {
+            start,
+          },
+        )
+      ).participationRate;
+    const other = await Client.of(server, 'hirut@bank', 'village');
+    expect(await rate(other, '2025-06-01T00:00:00Z')).toEqual(await rate(coordinator, '2026-01-20T00:00:00Z'));
+    expect(await rate(other, '2025-06-01T00:00:00Z')).not.toEqual(await rate(coordinator, '2025-06-01T00:00:00Z'));
+  });
+
+  it('leaves a trace that the association reads', async () => {
+    const { coordinator } = village.by;
+    const { body } = await eventually(
+      () => history(coordinator, auditorId),
+      ({ body }) => body.data?.history?.nodes.at(-1)?.type === 'LogInspected',
+    );
+    expect(body.data.history.nodes.at(-1).says).toBe(`Selam looked at history of ${purchaseId}; by Selam.`);
+  });
+
+  const purchase = `id invoices { id } deliveries { id } participants(first: 5) { nodes { demand { quantity { value } } } }
+    proposals { kind changes { field } }`;
+  const looksOf = async (personId: string): Promise<string[]> =>
+    eventually(
+      async () =>
+        (await history(village.by.coordinator, personId)).body.data.history.nodes.map(({ says }: never) => says),
+      (all: string[]) => all.some((says) => says.includes('looked at records')),
+    );
+
+  it('reads all of the purchase that the permit names, and the look is recorded', async () => {
+    const query = `query ($id: ID!) { bulkPurchase(id: $id) { ${purchase} } }`;
+    const schedule = [{ from: '0', unitPrice: birr('700') }];
+    const baseline = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence, schedule };
+    await village.by.coordinator.does('declareBaseline', { purchaseId, ...baseline });
+    const seen = await auditor.ask(query, { id: purchaseId });
+    expect(seen).toEqual(await village.by.treasurer.ask(query, { id: purchaseId }));
+    expect(seen.bulkPurchase).toMatchObject({ invoices: [], deliveries: [], proposals: [{ kind: 'BASELINE' }] });
+    expect(JSON.stringify(seen)).toContain('"360"');
+    expect(await looksOf(auditorId)).toContain(`Selam looked at records of ${purchaseId}; by Selam.`);
+  });
+
+  it('reads nothing of another purchase, by any way to it', async () => {
+    const schedule = [{ from: '0', unitPrice: birr('731') }];
+    const baseline = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence, schedule };
+    const declared = await village.by.coordinator.does(
+      'declareBaseline',
+      { purchaseId: otherId, ...baseline },
+      proposals,
+    );
+    const query = `query ($id: ID!, $proposal: ID!) {
+      bulkPurchase(id: $id) { ${purchase} }
+      node(id: $id) { id }
+      proposal: node(id: $proposal) { id ... on Proposal { changes { field } } }
+      bulkPurchases(first: 5) { nodes { id } edges { node { id } } }
+      jointActions(first: 5) { nodes { id } }
+      balanceSheet { __typename }
+    }`;
+    const nodes = [{ id: purchaseId }];
+    expect(await auditor.ask(query, { id: otherId, proposal: declared['proposals'][0].id })).toEqual({
+      ...{ bulkPurchase: null, node: null, proposal: null, balanceSheet: null },
+      bulkPurchases: { nodes, edges: [{ node: nodes[0] }] },
+      jointActions: { nodes },
+    });
+  });
+
+  it('reads the books under a permit without limits, and only the history of a purchase from before its period', async () => {
+    const permit = (scope: object) => ({
+      role: 'AUDITOR',
+      scope: { purpose: 'Grant', ...scope },
+      end: '2026-03-01T00:00:00Z',
+    });
+    const full = await giveRole(server, village, 'full@bank', permit({}));
+    const late = await giveRole(server, village, 'late@bank', permit({ start: '2026-01-20T00:00:00Z' }));
+    const query =
+      'query ($id: ID!) { trialBalance { __typename } bulkPurchase(id: $id) { id } history(id: $id, first: 1) { nodes { type } } }';
+    expect(await full.ask(query, { id: otherId })).toMatchObject({ trialBalance: [], bulkPurchase: { id: otherId } });
+    expect(await late.ask(query, { id: otherId })).toEqual({
+      ...{ trialBalance: null, bulkPurchase: null },
+      history: { nodes: [{ type: 'Hidden' }] },
+    });
+  });
+
+  it('has no permit any more when it is over', async () => {
+    await moveClock(server, '2026-03-01T00:00:00.000Z');
+    const { body } = await history(auditor, purchaseId);
+    expect(body).toMatchObject({ data: { history: null }, errors: [{ extensions: { code: 'ASSOCIATION_UNKNOWN' } }] });
+  });
+
+  it('or a coordinator gets a signed checkpoint to keep', async () => {
+    const { checkpoint } = await village.by.coordinator.ask('{ checkpoint { size note onPaper key } }');
+    expect(checkpoint.note).toContain(`\n${checkpoint.size}\n`);
+    expect(checkpoint.onPaper).toMatch(new RegExp(`^${checkpoint.size} [A-Za-z0-9+/]{32}$`));
+    expect(checkpoint.key).toMatch(/^jointly\//);
+  });
+});

@@ -1,0 +1,79 @@
+import { moveClock } from '../harness/client';
+import { contractCocoa, openCocoa } from '../scenes/cocoa';
+import { decide, foundCompany, paysShares, registerCompany } from '../scenes/company';
+import { SpawnedServer } from '../harness/spawned-server';
+import { statutes } from '../scenes/statutes';
+import { birr, found, kg, type Village } from '../scenes/village';
+import { personOf, press, pressInService, slot } from '../scenes/workshop';
+import { isReachedBy, Receivers } from './receivers';
+
+describe('Members who took part are told', () => {
+  const phone = '+251911000001';
+  let receivers: Receivers;
+  let server: SpawnedServer;
+  let village: Village;
+
+  beforeAll(async () => {
+    receivers = await Receivers.start();
+    server = await SpawnedServer.here(undefined, receivers.settings);
+    village = await found(server, 'village', 4);
+    await isReachedBy(village, village.members[0]!.personId, { phone });
+  });
+  afterAll(async () => {
+    await server?.discard();
+    await receivers?.stop();
+  });
+
+  it('that a joint sale goes ahead', async () => {
+    const saleId = await openCocoa(village);
+    const [{ by, enterpriseId }] = village.members as [Village['members'][number]];
+    await by.does('promiseToSell', { saleId, enterpriseId, promised: [{ grade: 'fermented', quantity: kg(500) }] });
+    await contractCocoa(village, saleId);
+    await moveClock(server, '2026-01-05T09:10:00.000Z');
+    await receivers.told(phone, '"Cocoa" goes ahead');
+  });
+
+  it('that a slot for which they waited is theirs', async () => {
+    const assetId = await pressInService(village);
+    const [waiting, first] = village.members;
+    const book = ({ by, enterpriseId }: Village['members'][number], orWait: boolean) =>
+      by.does('requestBooking', { assetId, enterpriseId, orWait, ...slot(7, '10:00', '11:00') }, 'bookingId');
+    const { bookingId } = await book(first!, false);
+    await book(waiting!, true);
+    await moveClock(server, '2026-01-05T11:00:00.000Z');
+    await first!.by.does('releaseBooking', { bookingId });
+    await receivers.told(
+      phone,
+      '"Filter press" is held for you. Confirm the booking to keep it. Please answer by 5 January',
+    );
+  });
+
+  it('that the money for equipment did not come together', async () => {
+    const { coordinator, inspector } = village.by;
+    const title = 'Second press';
+    const asset = { ...press(village, await personOf(inspector)), title };
+    const { assetId: actionId } = await coordinator.does('registerAsset', asset, 'assetId');
+    await coordinator.does('openFunding', { actionId, target: birr(900), closesAt: '2026-01-06T08:00:00Z' });
+    const [{ by, enterpriseId }] = village.members as [Village['members'][number]];
+    await by.does('pledge', { actionId, enterpriseId, amount: birr(300) });
+    await moveClock(server, '2026-01-06T08:10:00.000Z');
+    await receivers.told(phone, '"Second press" does not go ahead');
+  });
+
+  it('that a vote passed', async () => {
+    const company = { clusterId: village.clusterId, title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z' };
+    const rules = { rulePackId: 'ethiopia_plc', rules: statutes() };
+    const { consortiumId } = await village.by.coordinator.does(
+      'proposeConsortium',
+      { ...company, ...rules },
+      'consortiumId',
+    );
+    await foundCompany(village, consortiumId);
+    await paysShares(village, birr(20_000));
+    await registerCompany(village, consortiumId);
+    const agenda = [{ subject: 'ELECT', personId: village.members[0]!.personId, office: 'CHAIR' }];
+    const when = { startsAt: '2026-02-02T08:00:00Z', endsAt: '2026-02-02T10:00:00Z' };
+    await decide(server, village, { consortiumId, agenda, ...when });
+    await receivers.told(phone, 'The vote at "General meeting" passed');
+  });
+});

@@ -1,0 +1,39 @@
+import { Client } from '../harness/client';
+import { jointly } from '../harness/command-line';
+import { releasedServer } from './release';
+
+const tendering = 'purchase_25393a379bd45b928cb538aab965999c';
+const committing = 'purchase_59109316a2685e5c99684776c3a276a1';
+/** It asked for 150 of the 1,350 kg in both, before the update. */
+const enterpriseId = 'enterprise_aebd757e581a5fa2aca9397be8ec4820';
+
+const part = `bulkPurchase(id: "${committing}") { part(enterpriseId: "${enterpriseId}") { commitment { status counts } } }`;
+const compared = `bulkPurchase(id: "${tendering}") { offerComparison { quantity { value } } }`;
+
+it('A member of the data of f4bd5063 commits below the price, leaves, and no longer counts in its purchases', async () => {
+  const { server } = await releasedServer('f4bd5063');
+  const [member, coordinator] = await Promise.all(
+    ['member-14', 'coordinator'].map((one) => Client.of(server, one, 'reop')),
+  );
+  const commits = async (amount: string) => {
+    const commitment = { quantity: { value: '150', unit: 'kg' }, maximumLandedUnitPrice: { amount, currency: 'ETB' } };
+    const input = { purchaseId: committing, enterpriseId, termsVersion: 1, ...commitment };
+    return (await member!.say('makeCommitment', input, `query { ${part} }`))['query'].bulkPurchase.part.commitment;
+  };
+  expect(await commits('1')).toEqual({ status: 'BINDING', counts: false });
+  expect(await commits('99')).toEqual({ status: 'BINDING', counts: true });
+
+  const left = await coordinator!.say(
+    'endMembership',
+    { enterpriseId, reason: 'It closed.' },
+    `query { ${compared} own: ${part} }`,
+  );
+  expect(left['query']).toEqual({
+    bulkPurchase: { offerComparison: { quantity: { value: '1200' } } },
+    own: { part: { commitment: { status: 'WITHDRAWN', counts: false } } },
+  });
+  const { out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
+  expect(out).toContain('No fault was found');
+  // This also starts the processes over, and fails if they record anything.
+  await server.discard();
+});

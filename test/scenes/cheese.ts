@@ -1,0 +1,48 @@
+// A purchase that waits for its invoice, made over HTTP.
+import { moveClock, proposals, verdict } from '../harness/client';
+import type { SpawnedServer } from '../harness/spawned-server';
+import { birr, evidence, kg, opening, type Village } from './village';
+
+/**
+ * Each of two members orders 5 kg at 10.00. Resolves to the id of the purchase.
+ * @param quoted what differs in the supplier's offer
+ */
+export async function cheeseDelivered(server: SpawnedServer, village: Village, quoted: object = {}): Promise<string> {
+  const { by, members, supplierId } = village;
+  const { coordinator } = by;
+  const cheese = {
+    ...opening(village, { minimumQuantity: kg(10) }),
+    item: { name: 'Cheese', unit: 'kg', unitDecimals: 3 },
+  };
+  const { purchaseId } = await coordinator.does('openBulkPurchase', cheese, 'purchaseId');
+  await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: members.map((one) => one.enterpriseId) });
+  const five = { purchaseId, quantity: kg(5), termsVersion: 1 };
+  for (const { by, enterpriseId } of members) await by.does('registerDemand', { ...five, enterpriseId });
+  await coordinator.does('closeDemand', { purchaseId });
+  const alone = { basis: 'STANDALONE', source: 'Shop', quotedAt: '2026-01-04T00:00:00Z', evidence };
+  const schedule = [{ from: '0', unitPrice: birr(12) }];
+  await by.verifier.does(
+    'decide',
+    verdict(await coordinator.does('declareBaseline', { purchaseId, ...alone, schedule }, proposals)),
+  );
+  const offer = {
+    purchaseId,
+    supplierId,
+    tiers: [{ from: '1', unitPrice: birr(10) }],
+    charges: [],
+    evidence,
+    ...quoted,
+  };
+  const { offerId } = await coordinator.does('recordOffer', { ...offer, expiresAt: '2026-03-01T00:00:00Z' }, 'offerId');
+  await by.approver.does(
+    'decide',
+    verdict(await coordinator.does('awardDirectly', { offerId, reason: 'The only dairy.' }, proposals)),
+  );
+  for (const { by, enterpriseId } of members)
+    await by.does('makeCommitment', { ...five, enterpriseId, maximumLandedUnitPrice: birr(11) });
+  await moveClock(server, '2026-02-11T08:00:00.000Z');
+  await coordinator.does('confirmPurchase', { purchaseId });
+  const { deliveryId } = await coordinator.does('recordDelivery', { purchaseId, quantity: kg(10) }, 'deliveryId');
+  await by.inspector.does('inspectDelivery', { deliveryId, accepted: kg(10), rejected: kg(0) });
+  return purchaseId;
+}

@@ -1,0 +1,113 @@
+import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { browser, describeInBrowser } from '../console/browser/browser';
+import { newPhone } from '../console/browser/chromium';
+import { moveClock, proposals, verdict } from '../harness/client';
+import { freePort } from '../harness/free-port';
+import { codesFor } from '../harness/sign-in';
+import { SpawnedServer } from '../harness/spawned-server';
+import { birr, evidence, found, kg, opening, type Village } from '../scenes/village';
+
+const folder = join(__dirname, '../../docs/examples/member-app');
+
+it('The example app has fewer than 300 lines', () => {
+  const files = readdirSync(folder).filter((name) => name !== 'README.md');
+  const text = files.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
+  expect(text.split('\n').length).toBeLessThan(300);
+});
+
+describeInBrowser('A member uses the example app on another origin', () => {
+  let server: SpawnedServer;
+  let village: Village;
+  let app: ChildProcess;
+  let origin: string;
+
+  beforeAll(async () => {
+    const port = String(await freePort());
+    origin = `http://localhost:${port}`;
+    server = await SpawnedServer.here(undefined, { JOINTLY_CORS_ORIGINS: origin });
+    village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier', 'approver']);
+    app = spawn(process.execPath, [join(folder, 'serve.mjs'), server.url, port], {
+      stdio: ['pipe', 'pipe', 'inherit'],
+    });
+    await once(app.stdout!, 'data');
+  });
+  afterAll(async () => {
+    app?.kill();
+    await server?.discard();
+  });
+
+  async function enter(phone: Page, code: string): Promise<void> {
+    await phone.getByLabel('Code, or both of its halves').fill(code);
+    await phone.getByRole('button', { name: 'Sign in' }).click();
+  }
+
+  async function signedIn(): Promise<Page> {
+    const phone = await newPhone(await browser());
+    await phone.goto(origin);
+    await enter(phone, 'wrong');
+    await phone.getByText('This code is wrong').waitFor();
+    await enter(phone, (await codesFor(village, [village.members[0]!.personId]))[0]!.join(' '));
+    await phone.getByText('Nothing to do.').waitFor();
+    return phone;
+  }
+
+  /** Alone, members would pay 100 birr for a kilogram. Together they pay 80. */
+  async function purchaseWithOffer(): Promise<string> {
+    const { coordinator, verifier, approver } = village.by;
+    const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+    const enterpriseIds = village.members.map(({ enterpriseId }) => enterpriseId);
+    await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
+    for (const { by, enterpriseId } of village.members)
+      await by.does('registerDemand', { purchaseId, enterpriseId, quantity: kg(300), termsVersion: 1 });
+    await coordinator.does('closeDemand', { purchaseId });
+    const quoted = { basis: 'STANDALONE', source: 'Market list', quotedAt: '2026-01-04T00:00:00Z', evidence };
+    const baseline = { purchaseId, ...quoted, schedule: [{ from: '0', unitPrice: birr(100) }] };
+    await verifier.does('decide', verdict(await coordinator.does('declareBaseline', baseline, proposals)));
+    const terms = { tiers: [{ from: '1', unitPrice: birr(80) }], charges: [], expiresAt: '2026-03-01T00:00:00Z' };
+    const offer = { purchaseId, supplierId: village.supplierId, ...terms, evidence };
+    const { offerId } = await coordinator.does('recordOffer', offer, 'offerId');
+    const award = await coordinator.does('awardDirectly', { offerId, reason: 'The only supplier.' }, proposals);
+    await approver.does('decide', verdict(award));
+    return purchaseId;
+  }
+
+  it('gets a task, orders with an expired token, and sees the saving without loading the page again', async () => {
+    const phone = await signedIn();
+    await phone.getByText('Nothing yet.').waitFor();
+    const purchaseId = await purchaseWithOffer();
+    await phone.getByLabel('Quantity in kg').fill('250');
+    await phone.getByLabel('Highest price in ETB per kg').fill('90');
+    const tokens = async () =>
+      JSON.parse(await phone.evaluate<string>('localStorage.tokens')) as Record<string, string>;
+    const before = await tokens();
+    const expired = JSON.stringify({ ...before, access_token: 'jointly_access.expired' });
+    await phone.evaluate(`localStorage.tokens = ${JSON.stringify(expired)}`);
+    await phone.getByRole('button', { name: 'Order: Oilseed for spring' }).click();
+    await phone.getByText('Nothing to do.').waitFor();
+    expect((await tokens())['refresh_token']).not.toBe(before['refresh_token']);
+
+    const { by, enterpriseId } = village.members[1]!;
+    const commitment = { quantity: kg(300), maximumLandedUnitPrice: birr(90), termsVersion: 1 };
+    await by.does('makeCommitment', { purchaseId, enterpriseId, ...commitment });
+    await moveClock(server, '2026-02-11T00:00:00Z');
+    await village.by.coordinator.does('confirmPurchase', { purchaseId });
+    await phone.getByText('5000.00 ETB on orders').waitFor();
+
+    await phone.getByRole('button', { name: 'Sign out' }).click();
+    await phone.getByRole('heading', { name: 'Sign in' }).waitFor();
+    expect((await village.members[0]!.by.ask('{ sessions { id } }')).sessions).toEqual([]);
+  });
+
+  it('is back at the sign-in form when the session is ended on another device', async () => {
+    const phone = await signedIn();
+    const { by } = village.members[0]!;
+    const [session] = (await by.ask('{ sessions { id appName } }')).sessions;
+    expect(session.appName).toBe('Members’ app');
+    await by.does('endSession', { sessionId: session.id });
+    await phone.getByRole('heading', { name: 'Sign in' }).waitFor();
+  });
+});
