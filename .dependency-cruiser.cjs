@@ -169,6 +169,31 @@ module.exports = {
       to: { path: '^apps/api/src/features/[^/]+$', circular: true },
     },
     {
+      name: 'components-without-parts',
+      severity: 'error',
+      from: { path: '^apps/console/src/components/', pathNot: tests },
+      to: { path: '^apps/console/src/(parts|pages)/' },
+    },
+    {
+      name: 'parts-without-pages',
+      severity: 'error',
+      from: { path: '^apps/console/src/(parts|messages)/', pathNot: tests },
+      to: { path: '^apps/console/src/pages/' },
+    },
+    {
+      name: 'pages-within-their-folder',
+      comment: 'What two folders of pages share belongs in parts/. Only the table of pages knows them all.',
+      severity: 'error',
+      from: { path: '^apps/console/src/pages/([^/]+)/', pathNot: tests },
+      to: { path: '^apps/console/src/pages/', pathNot: '^apps/console/src/pages/$1/' },
+    },
+    {
+      name: 'no-page-without-a-folder',
+      severity: 'error',
+      from: { path: '^apps/console/src/pages/(?!index\\.)[^/]+$' },
+      to: {},
+    },
+    {
       name: 'framework-in-apps-only',
       severity: 'error',
       from: { path: '^libs/' },

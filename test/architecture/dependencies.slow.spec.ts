@@ -66,6 +66,10 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ['feature-without-the-application', 'apps/api/src/features/root/a.ts', "import '../../inner';"],
   // No file is in a cycle here, only the two folders.
   ['no-cycle-between-features', 'apps/api/src/features/one/a.ts', "import '../other/inner';"],
+  ['components-without-parts', 'apps/console/src/components/a.ts', "import '../parts/inner';"],
+  ['parts-without-pages', 'apps/console/src/parts/a.ts', "import '../pages/money/inner';"],
+  ['pages-within-their-folder', 'apps/console/src/pages/home/a.ts', "import '../money/inner';"],
+  ['no-page-without-a-folder', 'apps/console/src/pages/a.ts', "import '../parts/inner';"],
   ['framework-in-apps-only', 'libs/projections/src/e.ts', "import '@nestjs/common';"],
   ['framework-in-apps-only', 'libs/privacy/src/e.ts', "import type {} from 'graphql';"],
   ['domain-without-the-machine', 'libs/kernel/src/e.ts', "import 'node:crypto';"],
@@ -102,6 +106,8 @@ const allowed: Readonly<Record<string, string>> = {
   'libs/domain/src/catalogue/fine.ts': "import '../kinds/kind/aggregate'; import '../parts/tax';",
   'apps/api/src/fine.ts': "import '@jointly/kernel'; import '@jointly/read-models'; import '@nestjs/common';",
   'apps/api/src/features/upper/fine.ts': "import '../lower/inner'; import '../../core/inner';",
+  'apps/console/src/pages/money/bank/fine.ts': "import '../inner'; import '../../../parts/inner';",
+  'apps/console/src/pages/index.ts': "import './money/inner';",
   'test/fine.ts': "import '@jointly/event-store'; import 'fast-check';",
 };
 
@@ -113,6 +119,8 @@ const props: Readonly<Record<string, string>> = {
   'apps/api/src/features/lower/inner.ts': 'export const inner = 1;',
   'apps/api/src/features/one/inner.ts': 'export const inner = 1;',
   'apps/api/src/features/other/inner.ts': "import '../one/inner';",
+  'apps/console/src/parts/inner.ts': 'export const inner = 1;',
+  'apps/console/src/pages/money/inner.ts': 'export const inner = 1;',
   'libs/kernel/src/h.spec.ts': 'export {};',
   'libs/domain/src/parts/tax.ts': 'export const tax = 1;',
   'libs/domain/src/kinds/kind/refusals.ts': 'export const no = 1;',

@@ -1,7 +1,7 @@
 import type { Server } from '@jointly/console-contract';
 import { sectionsFor } from './components/shell/sections';
 import { renderPage } from './frame';
-import { visitBy } from './pages/shown-pages.fixture';
+import { visitBy } from './shown-pages.fixture';
 
 it.each([
   ['a limited permit is', false],

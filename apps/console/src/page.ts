@@ -2,4 +2,24 @@ import type { PageContent } from './frame';
 import type { MemberVisit } from './visit';
 
 /** A page of an association for a person who is signed in. It is found by the first part of its path. */
-export type Page = (visit: MemberVisit, ...path: string[]) => Promise<PageContent | undefined>;
+export type Page = (
+  visit: MemberVisit,
+  ...path: string[]
+) => PageContent | undefined | Promise<PageContent | undefined>;
+
+/**
+ * Chooses a page by the next part of the path, and gives it the rest. `''` names the page for a path that ends here.
+ * @param otherwise gets the whole path if no page has that name
+ */
+export const route =
+  (pages: Readonly<Record<string, Page>>, otherwise?: Page): Page =>
+  async (visit, ...path) => {
+    const [name = '', ...rest] = path;
+    return Object.hasOwn(pages, name) ? pages[name]!(visit, ...rest) : otherwise?.(visit, ...path);
+  };
+
+/** A page about the thing that the next part of the path names. Without that part there is no page. */
+export const needsId =
+  (page: Page): Page =>
+  async (visit, ...path) =>
+    path.length > 0 ? page(visit, ...path) : undefined;

@@ -9,14 +9,21 @@ import { renderPage, type PageContent } from './frame';
 import { asset } from './look/assets';
 import { memberOf } from './member';
 import { pages } from './pages';
-import { signIn, enterByLink } from './pages/enter';
-import { choiceOfFirm } from './pages/choose-firm';
-import { myDay } from './pages/my-day';
-import { askToSignIn, firstPage, messageChoicePage, codeAsked, followShortLink, withNextPage } from './pages/messages';
-import { bidPage } from './pages/tender/bid';
+import { signIn, enterByLink } from './pages/sign-in/enter';
+import { choiceOfFirm } from './pages/sign-in/choose-firm';
+import { myDay } from './pages/tasks/my-day';
+import {
+  askToSignIn,
+  firstPage,
+  messageChoicePage,
+  codeAsked,
+  followShortLink,
+  withNextPage,
+} from './pages/sign-in/messages';
+import { bidPage } from './pages/bulk-purchase/tender/bid';
 import { languageOf, localeOf } from './texts/language';
 import { Formatter } from './texts/formatter';
-import { countOfTasks } from './pages/tasks/own';
+import { countOfTasks } from './parts/tasks/own';
 import { markingSent, sentSheetsIn } from './sent-sheets';
 import { sentTo } from './sent-to';
 import { mutationsFor, sendForm } from './send-form';
@@ -24,7 +31,7 @@ import { withAllSelected } from './rows';
 import { sectionsFor } from './components/shell/sections';
 import { doneIn, forgettingDone, sayingDone } from './done';
 import { takesPart, type MemberVisit, type Visit } from './visit';
-import { markPage } from './mark';
+import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
 import { choosingLanguage, notingLanguage } from './chosen-language';
 import { waitingPage } from './waiting';

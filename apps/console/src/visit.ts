@@ -74,6 +74,8 @@ export const takesPart = (visit: Visit | MemberVisit): visit is MemberVisit =>
 export const isStaff = ({ who, address }: MemberVisit): boolean =>
   Boolean(who.me?.roles.length) && !address.searchParams.has('for');
 
+export const isCoordinator = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('COORDINATOR'));
+
 /** People with one of these roles keep the accounts of the association. */
 export const keepsBooks = ({ who }: MemberVisit): boolean =>
   Boolean(who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'TREASURER'));

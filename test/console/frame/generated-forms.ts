@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { buildSchema, graphql } from 'graphql';
 import { declaredCommands, type Declared } from '../../../apps/console/src/api/declared';
 import { inputsOf } from '../../../apps/console/src/pages/actions/declaration';
-import { noMore, shown, visitBy } from '../../../apps/console/src/pages/shown-pages.fixture';
+import { noMore, shown, visitBy } from '../../../apps/console/src/shown-pages.fixture';
 import { parse, type Element } from '../driver/dom';
 import { chosenFiles } from '../driver/form';
 import { paper } from '../driver';

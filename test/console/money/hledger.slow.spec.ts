@@ -1,4 +1,4 @@
-import { hledgerJournal, type Posting } from '../../../apps/console/src/pages/account/year/hledger';
+import { hledgerJournal, type Posting } from '../../../apps/console/src/pages/money/year/hledger';
 import { itWith } from '../../faults/real-faults';
 import { balancesIn, hledger, rowsIn } from './hledger';
 

@@ -20,7 +20,7 @@ const withoutPage: Readonly<Record<string, string>> = {
 };
 
 const source = readdirSync(join(__dirname, '..'), { recursive: true, encoding: 'utf8' })
-  .filter((file) => /^(pages|components).*(?<!\.spec)\.tsx?$/.test(file))
+  .filter((file) => /^(pages|parts|components).*(?<!\.spec)\.tsx?$/.test(file))
   .map((file) => readFileSync(join(__dirname, '..', file), 'utf8'))
   .join();
 

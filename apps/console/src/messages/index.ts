@@ -5,8 +5,8 @@ import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/
 import { textMessage, type Letter } from '@jointly/messages';
 import { graphql } from '../api/graphql';
 import { memberOf } from '../member';
-import { lostPhoneFields, lostPhoneToDos } from '../pages/parties/lost-phone';
-import { toDoFields } from '../pages/to-do.query';
+import { lostPhoneFields, lostPhoneToDos } from '../parts/tasks/lost-phones';
+import { toDoFields } from '../parts/tasks/to-do.query';
 import { Formatter } from '../texts/formatter';
 import { letterOf } from './letter';
 import { newsAndTasks } from './news';

@@ -1,6 +1,6 @@
 // Says what a person has to do.
 import type { MessageInput } from '@jointly/console-contract';
-import { toDosOf, type ToDo, type Waiting } from '../pages/to-do';
+import { toDosOf, type ToDo, type Waiting } from '../parts/tasks/to-do';
 import type { MemberVisit } from '../visit';
 import { withFullStop, type Paragraph } from './letter';
 

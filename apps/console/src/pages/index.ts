@@ -1,30 +1,39 @@
-import type { Page } from '../page';
+import { route, needsId, type Page } from '../page';
+import { isOnlyAuditor } from '../visit';
 import { actions } from './actions';
 import { audit } from './audit';
+import { purchase } from './bulk-purchase';
 import { campaign } from './campaign';
-import { devices } from './devices';
-import { dispute } from './dispute';
-import { equipment } from './shared-asset';
-import { home } from './home';
 import { meeting } from './consortium';
 import { consortium } from './consortium/consortium';
-import { money } from './account';
-import { members, people } from './parties';
-import { marks } from './quality-mark';
-import { print } from './print';
-import { clusters } from './programme';
-import { purchase } from './bulk-purchase';
-import { invoices } from './invoices';
-import { rounds } from './order-round';
-import { records } from './records';
-import { results } from './results';
+import { minutes } from './consortium/minutes';
+import { home } from './home';
 import { sale } from './joint-sale';
+import { members } from './members';
+import { lenderRecord } from './members/lender';
+import { networks } from './members/networks';
+import { suppliers } from './members/suppliers';
+import { money } from './money';
+import { statement } from './money/account/statement';
+import { statements } from './money/account/statements';
+import { books } from './money/books';
+import { dispute } from './money/disputes';
+import { invoices } from './money/invoices';
+import { receipt } from './money/items/receipt';
+import { rounds } from './order-round';
+import { clusters } from './programme';
+import { marks } from './quality-mark';
+import { results } from './results';
+import { associationPage } from './results/association-record';
+import { why } from './results/why';
+import { people } from './settings';
+import { devices } from './settings/devices';
+import { equipment } from './shared-asset';
 import { tasks } from './tasks';
-import { why } from './why';
 
-/** Pages by the first part of their path within an association. */
+/** Pages by the first part of their path within an association. Some addresses lead into two folders. */
 export const pages: Readonly<Record<string, Page>> = {
-  home,
+  home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit)),
   actions, // the rare commands on a joint action
   tasks,
   rounds,
@@ -32,7 +41,8 @@ export const pages: Readonly<Record<string, Page>> = {
   purchases: purchase,
   sales: sale,
   meetings: meeting, // of consortia
-  consortia: consortium,
+  consortia: (visit, ...path) =>
+    path[1] === 'money' && path[0] !== 'new' ? books(visit, path[0]) : consortium(visit, ...path),
   campaigns: campaign,
   clusters,
   marks,
@@ -40,10 +50,15 @@ export const pages: Readonly<Record<string, Page>> = {
   disputes: dispute,
   equipment,
   why, // how a saving was calculated
-  people,
+  people: route({ networks, suppliers }, people), // saved links to suppliers and networks lead here
   devices, // where the person is signed in
-  print,
-  records, // of the association, and of a member for a lender
+  print: route({
+    receipt: needsId(receipt),
+    statement: needsId(statement),
+    statements: needsId(statements),
+    minutes: needsId(minutes),
+  }),
+  records: (visit, id, part) => (id ? lenderRecord(visit, id, part) : associationPage(visit)),
   results,
   members,
   audit,

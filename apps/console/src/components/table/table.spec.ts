@@ -1,7 +1,7 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Table as Sheet } from '../../download';
-import { visitBy } from '../../pages/shown-pages.fixture';
+import { visitBy } from '../../shown-pages.fixture';
 import { withAllSelected } from '../../rows';
 import { VisitContext } from '../../visit';
 import type { TableProps } from './list';

@@ -6,7 +6,8 @@ import type { Page } from '../../page';
 import { isStaff, type MemberVisit } from '../../visit';
 import { inputsOf, type Input } from './declaration';
 import { Inputs } from './inputs';
-import { parties, partsOf, type Named, type Subject } from './pickers';
+import { parties, type Named } from '../../parts/pickers/parties';
+import { partsOf, type Subject } from './pickers';
 import { subjectDocument } from './subject.query';
 
 /** The page of each kind, and the field that takes its id. */

@@ -1,18 +1,12 @@
 // What people choose from where a command needs an id.
 import type { ResultOf } from 'gql.tada';
-import { allOf } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import type { MemberVisit } from '../../visit';
-import { sortedByName } from '../parties/members-by-name';
-import { membersDocument, peopleDocument, suppliersDocument, type subjectDocument } from './subject.query';
+import type { Named } from '../../parts/pickers/parties';
+import type { subjectDocument } from './subject.query';
 
 export type Subject = Extract<NonNullable<ResultOf<typeof subjectDocument>['node']>, { viewerActions: unknown }>;
-
-export interface Named {
-  readonly id: string;
-  readonly name: string | null;
-}
 
 const named = <Part extends { readonly id: string }>(
   parts: () => readonly Part[] | null | undefined,
@@ -74,46 +68,3 @@ export function partsOf({ format }: MemberVisit, subject: Subject): Readonly<Rec
       return {};
   }
 }
-
-async function members(visit: MemberVisit): Promise<Named[]> {
-  const all = await allOf(async (after) => {
-    const data = await visit.query(membersDocument, { after });
-    return unlessWithheld(() => data.enterprises);
-  });
-  return sortedByName(visit, all);
-}
-
-async function suppliers(visit: MemberVisit): Promise<Named[]> {
-  const all = await allOf(async (after) => (await visit.query(suppliersDocument, { after })).suppliers);
-  return all.filter(({ status }) => status === 'ACTIVE');
-}
-
-/** Officers, and the people who act for members. */
-async function people(visit: MemberVisit): Promise<Named[]> {
-  const officers: (Named | null)[] = [];
-  const firms = await allOf(async (after) => {
-    const { association, enterprises } = await visit.query(peopleDocument, { after });
-    officers.push(...(association?.roles.map(({ person }) => person) ?? []));
-    return enterprises;
-  });
-  const delegates = firms.flatMap(({ mandates }) => mandates.filter((one) => !one.endedAt).map(({ person }) => person));
-  return [officers, delegates].flatMap((all) =>
-    sortedByName(
-      visit,
-      all.filter((one) => one !== null),
-    ),
-  );
-}
-
-/** Parties of the association, by the name of the field that takes their id. */
-export const parties: Readonly<Record<string, (visit: MemberVisit) => Promise<Named[]>>> = {
-  absent: members,
-  buyerId: members,
-  enterpriseId: members,
-  relatedId: members,
-  to: members,
-  grantorId: suppliers,
-  supplierId: suppliers,
-  partyId: async (visit) => [...(await members(visit)), ...(await suppliers(visit))],
-  custodians: people,
-};

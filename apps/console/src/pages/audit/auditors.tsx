@@ -2,8 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, EmptyState, Form, LinkButton, Table } from '../../components';
-import { keepsBooks } from '../../visit';
-import { isCoordinator } from '../parties/tabs';
+import { keepsBooks, isCoordinator } from '../../visit';
 import { momentOf, nameOf, sentenceOf } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
 import { entriesDocument } from './history';

@@ -4,8 +4,8 @@ import { groupBy } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { groupName } from '../account/year/group-name';
-import { labelOf, valuesInWords, type Value } from '../change-words';
+import { groupName } from '../../parts/money/group-name';
+import { labelOf, valuesInWords, type Value } from '../../parts/approvals/change-words';
 
 const valueFields = graphql(`
   fragment RecordedValueFields on ChangeValue {

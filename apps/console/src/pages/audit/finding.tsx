@@ -3,7 +3,8 @@ import { graphql } from '../../api/graphql';
 import { Card, Columns, Form, LongTextField, Notice, PageHeader, Stack, Task, Tasks, Timeline } from '../../components';
 import { keepsBooks } from '../../visit';
 import { entryFields, linkToEntry, Papers, peopleOf, sentenceOf, type Entry } from './entry-parts';
-import { findingFields, findingInWords, Notes, SplitBars, Status, type Finding } from './finding-words';
+import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
+import { Notes, SplitBars, Status } from './finding-parts';
 import type { AuditVisit } from './frame';
 
 const oneDocument = graphql(

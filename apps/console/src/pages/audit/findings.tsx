@@ -3,7 +3,8 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, EmptyState, Notice, Table, Task, Tasks } from '../../components';
 import { oneFinding } from './finding';
-import { findingFields, findingInWords, Status } from './finding-words';
+import { findingFields, findingInWords } from '../../parts/approvals/findings';
+import { Status } from './finding-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
 
 const allDocument = graphql(

@@ -12,8 +12,8 @@ import {
   Tabs,
 } from '../../components';
 import type { PageContent } from '../../frame';
-import { currentMandates } from '../parties/current-mandates';
-import { Search } from '../parties/search';
+import { currentMandates } from '../../parts/members/current-mandates';
+import { Search } from '../../parts/pickers/search';
 import { linkWith, type AuditVisit } from './frame';
 import { optionsOf, subjectsFor, type Subjects } from './subjects';
 

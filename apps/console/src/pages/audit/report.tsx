@@ -2,9 +2,10 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Checks, Facts, PrintSheet, Stack } from '../../components';
-import { Seal, sealFields } from '../print/seal';
+import { Seal, sealFields } from '../../parts/print/seal';
 import { logCheckFields, ServerCheck } from './export';
-import { findingInWords, Notes } from './finding-words';
+import { findingInWords } from '../../parts/approvals/findings';
+import { Notes } from './finding-parts';
 import { findingsOf, type Findings } from './findings';
 import { inAuditFrame, lastMomentBefore, type AuditPage, type AuditVisit } from './frame';
 import { comparisonOf } from './savings';

@@ -1,12 +1,12 @@
 import type { Page } from '../../page';
 import { isStaff } from '../../visit';
-import { jointActionList } from '../joint-actions/list';
-import { handOut } from './hand-out';
-import { memberPurchase } from './member';
-import { onPaper } from './on-paper';
+import { handOut } from './staff/hand-out';
+import { memberPurchase } from './member/member';
+import { onPaper } from './paper/on-paper';
 import { openAgain, openPurchase } from './open';
-import { listToSign } from './list-to-sign';
-import { staffPurchase } from './staff';
+import { listToSign } from './paper/list-to-sign';
+import { staffPurchase } from './staff/staff';
+import { purchaseList } from './list';
 
 /** The pages below a purchase, by the last part of their path. */
 const parts = new Map([
@@ -18,7 +18,7 @@ const parts = new Map([
 
 /** `/purchases`: all purchases, or one. */
 export const purchase: Page = async (visit, id, part) => {
-  if (id === undefined) return jointActionList(visit, 'purchases');
+  if (id === undefined) return purchaseList(visit);
   if (id === 'new') return openPurchase(visit);
   if (part) return parts.get(part)?.(visit, id);
   const { firm } = visit;

@@ -2,7 +2,7 @@ import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import type { MemberVisit } from '../../visit';
-import { provenSaving, stageFields } from '../gain';
+import { provenSaving, stageFields } from '../../parts/money/gain';
 import type { Phase } from './stage';
 
 const savingsDocument = graphql(

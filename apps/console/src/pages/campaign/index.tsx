@@ -1,25 +1,25 @@
 import { Badge, Columns, MoreActions, PageHeader, Stack, Stat, Stats, Steps } from '../../components';
 import type { Page } from '../../page';
-import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
-import { proposalsAbout, ProposalsToDecide } from '../decisions';
-import { Contribution } from '../funding/contribution';
-import { Contributors, Raised } from '../funding/raised';
-import { FundingSteps, isOpen, membersToPledgeFor } from '../funding/steps';
-import { Gain, provenSaving } from '../gain';
-import { jointActionList } from '../joint-actions/list';
-import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
-import { RejectedPapers } from '../rejected-papers';
+import { isStaff, useVisit, isCoordinator, type Firm, type MemberVisit } from '../../visit';
+import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { Contribution } from '../../parts/funding/contribution';
+import { Contributors, Raised } from '../../parts/funding/raised';
+import { FundingSteps, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
+import { Gain, provenSaving } from '../../parts/money/gain';
+import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
+import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Budget, spentOn, sumIn } from './budget';
 import { campaignDocument, type Campaign, type CampaignData } from './query';
 import { Costs, Sales, SalesReport } from './records';
 import { campaignProgress } from './stage';
 import { startCampaign } from './start';
 import { CampaignSteps, isOver, needsMoney } from './steps';
+import { campaignList } from './list';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign: Page = async (visit, id) => {
-  if (id === undefined) return jointActionList(visit, 'campaigns');
-  if (id === 'new') return visit.who.me?.roles.includes('COORDINATOR') ? startCampaign(visit) : undefined;
+  if (id === undefined) return campaignList(visit);
+  if (id === 'new') return isCoordinator(visit) ? startCampaign(visit) : undefined;
   // The member whose own part the page shows. Officers see only the campaign as a whole.
   const firm = isStaff(visit) ? undefined : visit.firm;
   const data = await visit.query(campaignDocument, {

@@ -1,9 +1,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { proposalFields } from '../decisions';
-import { stageFields } from '../gain';
-import { fundingFields } from '../funding/query';
-import { rejectedPaperFields } from '../rejected-papers';
+import { proposalFields } from '../../parts/approvals/decisions';
+import { stageFields } from '../../parts/money/gain';
+import { fundingFields } from '../../parts/funding/query';
+import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 
 const budgetFields = graphql(`
   fragment BudgetFields on CampaignBudget {

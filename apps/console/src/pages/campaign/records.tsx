@@ -2,7 +2,7 @@
 import { maySend } from '../../api/mutations';
 import { Badge, Card, Form, MoneyField, Table } from '../../components';
 import { useVisit, type Firm } from '../../visit';
-import { PartLink } from '../funding/part-link';
+import { PartLink } from '../../parts/funding/part-link';
 import type { Campaign } from './query';
 
 export function Costs({ campaign }: { readonly campaign: Campaign }) {

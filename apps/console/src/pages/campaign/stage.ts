@@ -1,4 +1,4 @@
-import type { StageProgress } from '../joint-actions/progress';
+import type { StageProgress } from '../../parts/joint-actions/progress';
 import type { Visit } from '../../visit';
 
 /** The position of each phase among the four stages that people see; 4 is after all of them, and -1 is none. */

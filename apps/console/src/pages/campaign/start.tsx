@@ -1,7 +1,7 @@
 import { Card, Field, Form, LongTextField, PageHeader, SelectByName, Steps } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { clustersDocument } from '../bulk-purchase/open';
+import { clustersDocument } from '../../parts/pickers/clusters';
 import { campaignProgress } from './stage';
 
 /** Starts a campaign. Its own page then asks for the budget, and for the money. */

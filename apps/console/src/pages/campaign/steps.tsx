@@ -1,9 +1,9 @@
 import { maySend } from '../../api/mutations';
 import { Checkbox, EvidenceField, Field, MoneyField, SelectByName, Stack } from '../../components';
 import { useVisit } from '../../visit';
-import { CreditorField } from '../funding/creditor';
-import { isFunded, isOpen, offered } from '../funding/steps';
-import { NextSteps } from '../next-steps';
+import { CreditorField } from '../../parts/funding/creditor';
+import { isFunded, isOpen, offered } from '../../parts/funding/steps';
+import { NextSteps } from '../../parts/tasks/next-steps';
 import { BudgetFields } from './budget';
 import type { Campaign, CampaignData } from './query';
 

@@ -2,7 +2,7 @@ import { maySend } from '../../api/mutations';
 import { Card, DateTimeField, Field, FoldedForm, Form, PageHeader, RadioField, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
+import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Agenda } from './agenda';
 import { callDocument } from './call.query';
 import { MotionField, motionsIn } from './motion-fields';

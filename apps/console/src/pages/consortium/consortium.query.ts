@@ -1,9 +1,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { balanceFields } from '../balance';
-import { proposalFields } from '../decisions';
-import { fundingFields } from '../funding/query';
-import { rejectedPaperFields } from '../rejected-papers';
+import { balanceFields } from '../../parts/money/balance';
+import { proposalFields } from '../../parts/approvals/decisions';
+import { fundingFields } from '../../parts/funding/query';
+import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { foundingFields } from './founding';
 
 // The book of a consortium has the same id as the consortium. `$firm` is used in `FoundingFields`.

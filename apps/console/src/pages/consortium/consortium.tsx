@@ -19,26 +19,24 @@ import {
 } from '../../components';
 import type { Page } from '../../page';
 import type { MemberVisit } from '../../visit';
-import { books } from '../account/books';
-import { Balance } from '../balance';
-import { proposalsAbout, ProposalsToDecide } from '../decisions';
-import { Contribution } from '../funding/contribution';
-import { Raised } from '../funding/raised';
-import { isOpen } from '../funding/steps';
-import { jointActionList } from '../joint-actions/list';
-import { RejectedPapers } from '../rejected-papers';
+import { Balance } from '../../parts/money/balance';
+import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { Contribution } from '../../parts/funding/contribution';
+import { Raised } from '../../parts/funding/raised';
+import { isOpen } from '../../parts/funding/steps';
+import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { callMeeting, decideAsOfficer } from './call';
 import { consortiumDocument, type Consortium } from './consortium.query';
 import { FoundingStages, FoundingSteps, signersFor } from './founding';
 import { proposeConsortium } from './propose';
 import { Statutes } from './statutes';
+import { consortiumList } from './list';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium: Page = async (visit, id, part) => {
   const { firm, who } = visit;
-  if (id === undefined) return jointActionList(visit, 'consortia');
+  if (id === undefined) return consortiumList(visit);
   if (id === 'new') return who.me?.roles.includes('COORDINATOR') ? proposeConsortium(visit) : undefined;
-  if (part === 'money') return books(visit, id);
   if (part === 'decide') return decideAsOfficer(visit, id);
   if (part !== undefined) return part === 'call' ? callMeeting(visit, id) : undefined;
   const data = await visit.query(consortiumDocument, { id, firm: firm?.id ?? null });

@@ -1,4 +1,4 @@
-import { shown, visitBy } from '../shown-pages.fixture';
+import { shown, visitBy } from '../../shown-pages.fixture';
 
 it('A member who has not signed is not told that nobody has, since it does not see who did', async () => {
   const consortium = {

@@ -2,8 +2,8 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Card, EvidenceField, Facts, Field, Form, NumberField, SelectByName, Steps } from '../../components';
-import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
-import { membersByName } from '../parties/members-by-name';
+import { keepsBooks, useVisit, isCoordinator, type MemberVisit } from '../../visit';
+import { membersByName } from '../../parts/pickers/members-by-name';
 
 export const foundingFields = graphql(`
   fragment FoundingFields on Consortium {
@@ -51,7 +51,7 @@ type Members = Awaited<ReturnType<typeof membersByName>>;
  * acts for an enterprise, which is `visit.firm`.
  */
 export const signersFor = async (visit: MemberVisit, { phase }: Founding): Promise<Members> =>
-  isSigning(phase) && !visit.firm && visit.who.me?.roles.includes('COORDINATOR') ? membersByName(visit) : [];
+  isSigning(phase) && !visit.firm && isCoordinator(visit) ? membersByName(visit) : [];
 
 const isSigning = (phase: Founding['phase']): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
 

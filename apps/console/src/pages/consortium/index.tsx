@@ -1,7 +1,7 @@
 import { Badge, Card, LinkButton, Notice, PageHeader, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
 import { useVisit, type Firm, type MemberVisit } from '../../visit';
-import { proposalsAbout, ProposalsToDecide } from '../decisions';
+import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { questionOf } from './motion';
 import { SignedList, Why } from './outcome';
 import { meetingDocument, waitsForOthers, type Item, type Meeting } from './query';

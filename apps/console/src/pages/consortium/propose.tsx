@@ -16,8 +16,8 @@ import {
 } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
-import { clustersDocument } from '../bulk-purchase/open';
-import { Exchange } from '../exchange';
+import { clustersDocument } from '../../parts/pickers/clusters';
+import { Exchange } from '../../parts/money/exchange';
 
 const document = graphql(`
   query Laws {

@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { proposalFields } from '../decisions';
+import { proposalFields } from '../../parts/approvals/decisions';
 
 /**
  * A meeting with its agenda, the current counts, and the viewer's actions. The `standing` of an item is the presence

@@ -1,7 +1,7 @@
 import { maySend } from '../../api/mutations';
 import { Card, Facts, FoldedForm } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { Rate, rateOf } from '../exchange';
+import { Rate, rateOf } from '../../parts/money/exchange';
 import type { Founding } from './founding';
 
 type Rule = Pick<Founding['rules'][number], 'rule' | 'value'>;

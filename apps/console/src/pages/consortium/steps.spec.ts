@@ -1,4 +1,4 @@
-import { shown, visitBy } from '../shown-pages.fixture';
+import { shown, visitBy } from '../../shown-pages.fixture';
 
 /** The page of a meeting, for somebody who can call meetings. */
 const pageOf = (found: object, more: object = {}): Promise<string> => {

@@ -1,7 +1,7 @@
 import { maySend } from '../../api/mutations';
 import { EvidenceField, Hidden, Notice, NumberField, Row } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { NextSteps } from '../next-steps';
+import { NextSteps } from '../../parts/tasks/next-steps';
 import { MeetingTimes } from './call';
 import { questionOf } from './motion';
 import type { Meeting } from './query';

@@ -3,9 +3,8 @@ import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Stat, Stats } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { KeptChart, TookPartChart } from '../results/members';
-import { lastTwelveMonths, monthNames } from '../results/period';
-import { basisText, SavingsChart, wordsFor } from '../results/savings';
+import { KeptChart, TookPartChart, basisText, SavingsChart, wordsFor } from '../../parts/results/charts';
+import { lastTwelveMonths, monthNames } from '../../parts/results/months';
 
 const document = graphql(`
   query Achievements($start: DateTime!, $end: DateTime!) {

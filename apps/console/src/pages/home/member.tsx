@@ -5,11 +5,11 @@ import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure, LinkButton, Meter, PageHeader, Row } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Firm, MemberVisit } from '../../visit';
-import { cashierFields, PayTo } from '../account/pay-to';
-import { isOtherGain, provenSaving, savingsIn, stageFields } from '../gain';
-import { RecordCard, recordOf } from '../parties/record';
-import { ownTasks } from '../tasks/own';
-import type { ToDo, Waiting } from '../to-do';
+import { cashierFields, PayTo } from '../../parts/money/pay-to';
+import { isOtherGain, provenSaving, savingsIn, stageFields } from '../../parts/money/gain';
+import { RecordCard, recordOf } from '../../parts/members/record';
+import { ownTasks } from '../../parts/tasks/own';
+import type { ToDo, Waiting } from '../../parts/tasks/to-do';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 

@@ -18,9 +18,9 @@ import {
 } from '../../components';
 import type { PageContent } from '../../frame';
 import { keepsBooks, type MemberVisit } from '../../visit';
-import { balanceFields } from '../balance';
-import { folders } from '../results/folders';
-import { ownTasks } from '../tasks/own';
+import { balanceFields } from '../../parts/money/balance';
+import { folders } from '../../parts/joint-actions/folders';
+import { ownTasks } from '../../parts/tasks/own';
 import { Achievements, achievementsOf } from './achievements';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';

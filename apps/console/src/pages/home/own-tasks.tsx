@@ -1,7 +1,7 @@
 import { Card, EmptyState } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { ToDos } from '../tasks/rows';
-import type { ToDo } from '../to-do';
+import { ToDos } from '../../parts/tasks/rows';
+import type { ToDo } from '../../parts/tasks/to-do';
 
 const mostShown = 8;
 

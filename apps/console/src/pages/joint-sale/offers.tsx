@@ -1,6 +1,6 @@
 import { Badge, present, Table, type Column } from '../../components';
 import type { Money } from '../../texts/formatter';
-import { rateOf } from '../exchange';
+import { rateOf } from '../../parts/money/exchange';
 import type { GradePrice, OfSale, StaffSale } from './staff.query';
 
 interface Row {

@@ -1,7 +1,9 @@
 import { Field, FieldGroup, Form, PercentField, QuantityField } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { clustersDocument, formPage, ItemFields } from '../bulk-purchase/open';
+import { clustersDocument } from '../../parts/pickers/clusters';
+import { formPage } from '../../parts/form-page';
+import { ItemFields } from '../../parts/joint-actions/item-fields';
 
 /** Opens a joint sale. Fields that are not in the form have the defaults of the API. */
 export async function openSale(visit: MemberVisit): Promise<PageContent> {

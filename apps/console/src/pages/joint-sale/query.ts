@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { proposalFields } from '../decisions';
-import { stageFields } from '../gain';
+import { proposalFields } from '../../parts/approvals/decisions';
+import { stageFields } from '../../parts/money/gain';
 
 /**
  * A joint sale with the part of one member, `firm`, and its gain. Gate prices are those that traders pay a member that

@@ -1,11 +1,11 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { proposalFields } from '../decisions';
-import { rejectedPaperFields } from '../rejected-papers';
+import { proposalFields } from '../../parts/approvals/decisions';
+import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { allOf } from '../../api/all';
 import type { MemberVisit } from '../../visit';
-import { searchedSupplier } from '../parties/find-supplier';
-import { membersByName } from '../parties/members-by-name';
+import { searchedSupplier } from '../../parts/pickers/find-supplier';
+import { membersByName } from '../../parts/pickers/members-by-name';
 
 const priceFields = graphql(`
   fragment PriceFields on GradePrice {

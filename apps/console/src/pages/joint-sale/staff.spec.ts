@@ -1,4 +1,4 @@
-import { noMore, shown, visitBy, type Asked } from '../shown-pages.fixture';
+import { noMore, shown, visitBy, type Asked } from '../../shown-pages.fixture';
 
 const kg = (value: string) => ({ value, unit: 'kg' });
 const sale = {

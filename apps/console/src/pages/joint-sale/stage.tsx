@@ -1,5 +1,5 @@
 import { Notice, Steps } from '../../components';
-import type { StageProgress } from '../joint-actions/progress';
+import type { StageProgress } from '../../parts/joint-actions/progress';
 import { useVisit, type Visit } from '../../visit';
 
 /** The position of each phase among the four stages that people see; 4 is after all of them, and -1 marks none. */

@@ -13,8 +13,8 @@ import {
   FieldGroup,
 } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { Exchange, Rate } from '../exchange';
-import { NextSteps, type StepIn } from '../next-steps';
+import { Exchange, Rate } from '../../parts/money/exchange';
+import { NextSteps, type StepIn } from '../../parts/tasks/next-steps';
 import type { StaffData, StaffSale } from './staff.query';
 
 interface StepProps {

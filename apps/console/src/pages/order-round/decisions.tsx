@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Notice } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { proposalFields, ProposalsToDecide } from '../decisions';
+import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { nameOf } from './words';
 
 export const waitingFields = graphql(

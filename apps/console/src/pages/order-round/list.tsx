@@ -7,7 +7,8 @@ import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
 import { allAgreements } from './prices/agreement.query';
 import { OpenAsUsual } from './prices/open';
 import { PhaseBadge } from './progress';
-import { dotted, momentOf, nameOf } from './words';
+import { dotted } from '../../texts/join-with-commas';
+import { momentOf, nameOf } from './words';
 
 const document = graphql(`
   query OrderRounds($first: Int!, $after: String, $agreementId: ID, $phases: [OrderRoundPhase!]) {

@@ -1,15 +1,10 @@
 // How the pages of order rounds write articles, prices and moments.
 import { Temporal } from 'temporal-polyfill';
-import { currencyDigits } from '@jointly/kernel';
 import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
 import type { Article } from './fields.query';
-
-/** A price with at least the decimals of its currency. It is never rounded. */
-export function priced({ amount, currency }: Money): Money {
-  const [whole, decimals = ''] = amount.split('.');
-  return { amount: [whole, decimals.padEnd(currencyDigits(currency), '0')].filter(Boolean).join('.'), currency };
-}
+import { priced } from '../../parts/money/amounts';
+import { dotted } from '../../texts/join-with-commas';
 
 export const listPriceOf = ({ tiers }: Pick<Article, 'tiers'>): Money => priced(tiers[0]!.unitPrice);
 
@@ -17,9 +12,6 @@ export const quantityOf = (value: string | null, { unit }: Pick<Article, 'unit'>
   value === null ? undefined : { value, unit };
 
 export const isPositive = (value: string | null | undefined): boolean => Number(value) > 0;
-
-export const dotted = (...parts: readonly (string | false | null | undefined)[]): string =>
-  parts.filter(Boolean).join(' · ');
 
 type Packed = Pick<Article, 'code' | 'unit' | 'step' | 'caseSize'>;
 export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(caseSize) > Number(step);

@@ -1,10 +1,10 @@
 import { Badge, Card, Checks, Task, Tasks } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { folders } from '../results/folders';
+import { folders } from '../../parts/joint-actions/folders';
 import type { Action, Cluster, Plan, Training } from './query';
 import { Ready } from './ready';
 import { TrainingRow } from './training';
-import { dotted } from '../order-round/words';
+import { dotted } from '../../texts/join-with-commas';
 
 interface ActivitiesProps {
   readonly visit: MemberVisit;

@@ -1,7 +1,7 @@
 // The parts of a study that are lists of rows: what buyers ask for, and what support institutions can do.
 import { Facts, Field, showsNextRow } from '../../components';
 import { useVisit } from '../../visit';
-import { dotted } from '../order-round/words';
+import { dotted } from '../../texts/join-with-commas';
 import type { Cluster } from './query';
 import { withEmptyRows } from './text-rows';
 

@@ -15,7 +15,7 @@ import { useVisit, type MemberVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
 import { withEmptyRows } from './text-rows';
-import { stakeholdersIn } from './stakeholders';
+import { stakeholdersIn } from '../../parts/members/stakeholders';
 
 interface BodiesProps {
   readonly visit: MemberVisit;

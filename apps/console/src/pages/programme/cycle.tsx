@@ -3,8 +3,8 @@ import { graphql } from '../../api/graphql';
 import { Card, Checks, Columns, LineChart } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { PeriodForm, periodIn } from '../print/period';
-import { Network, tieFields } from '../results/network';
+import { PeriodForm, periodIn } from '../../parts/pickers/period';
+import { Network, tieFields } from '../../parts/results/network';
 import { ClusterHeader, type Chosen } from './header';
 import { monthEndingAt, monthsBefore } from './months';
 

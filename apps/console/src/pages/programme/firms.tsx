@@ -15,9 +15,8 @@ import {
   Tabs,
 } from '../../components';
 import type { PageContent } from '../../frame';
-import { useVisit, withParameter, type MemberVisit } from '../../visit';
-import { membersByName } from '../parties/members-by-name';
-import { isCoordinator } from '../parties/tabs';
+import { useVisit, withParameter, isCoordinator, type MemberVisit } from '../../visit';
+import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
 import { ClusterHeader, isPlannerIn, type Chosen } from './header';
 

@@ -1,8 +1,8 @@
 import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
 import { withParameter, type MemberVisit } from '../../visit';
-import { parties, type Named } from '../actions/pickers';
-import { FindSupplier, searchedSupplier } from '../parties/find-supplier';
+import { parties, type Named } from '../../parts/pickers/parties';
+import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Activities } from './activities';
 import { overviewPage } from './all/overview';
 import { selectionPage } from './all/selection';

@@ -1,6 +1,6 @@
 import { DateField, Field, FieldGroup, FoldedForm, LongTextField, SelectField, showsNextRow } from '../../components';
 import type { MemberVisit } from '../../visit';
-import type { Named } from '../actions/pickers';
+import type { Named } from '../../parts/pickers/parties';
 import type { Action, Plan } from './query';
 import { TargetFields } from './target-fields';
 import { TextRows, withEmptyRows } from './text-rows';

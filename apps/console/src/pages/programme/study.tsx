@@ -1,7 +1,7 @@
 // Where a cluster stands: the section of its page, and the form for a study.
 import { Card, Checkbox, EvidenceField, FoldedForm } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
-import { declineReasonsIn } from '../bulk-purchase/decline-reasons';
+import { declineReasonsIn } from '../../parts/joint-actions/decline-reasons';
 import { AssessmentFields, Assessments } from './assessments';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';

@@ -1,7 +1,7 @@
 // The fields of a plan's targets.
 import { Field, FieldGroup, Hidden, NumberField, SelectField, showsNextRow } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
-import type { Named } from '../actions/pickers';
+import type { Named } from '../../parts/pickers/parties';
 import type { Plan, Target } from './query';
 import { levels, unitOf } from './targets';
 import { withEmptyRows } from './text-rows';

@@ -1,6 +1,6 @@
 import { Card, Meter } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { dotted } from '../order-round/words';
+import { dotted } from '../../texts/join-with-commas';
 import type { Cluster, Target } from './query';
 
 interface TargetsProps {

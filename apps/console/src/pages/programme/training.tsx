@@ -18,8 +18,8 @@ import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { GuestFields, trainedPeople } from './guests';
 import type { Attendance, Training } from './query';
-import { membersByName } from '../parties/members-by-name';
-import { dotted } from '../order-round/words';
+import { membersByName } from '../../parts/pickers/members-by-name';
+import { dotted } from '../../texts/join-with-commas';
 
 /** Counts with their words, such as "Members: 12, Women: 7". Groups of which nobody came are left out. */
 export const attendanceIn = ({ t, format }: MemberVisit, came: Attendance): string =>

@@ -1,4 +1,5 @@
 // A cluster's partner clusters, and what came of the partnerships.
+import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import {
   Card,
@@ -11,9 +12,8 @@ import {
   SelectField,
 } from '../../components';
 import { useVisit } from '../../visit';
-import { dotted } from '../order-round/words';
+import { dotted } from '../../texts/join-with-commas';
 import { PaperLink } from './paper-link';
-import type { ResultOf } from 'gql.tada';
 
 export const twinFields = graphql(`
   fragment TwinFields on TwinCluster {

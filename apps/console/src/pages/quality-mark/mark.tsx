@@ -3,8 +3,8 @@ import { Badge, EmptyState, LinkButton, MoreActions, PageHeader, Row, Table } fr
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import { useVisit, type MemberVisit } from '../../visit';
-import { proposalsAbout, ProposalsToDecide } from '../decisions';
-import { membersByName } from '../parties/members-by-name';
+import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { membersByName } from '../../parts/pickers/members-by-name';
 import { Apply } from './apply';
 import { Audit } from './audit';
 import { markDocument, type Holder, type Mark } from './query';

@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { proposalFields } from '../decisions';
+import { proposalFields } from '../../parts/approvals/decisions';
 
 /**
  * A quality mark with its holders and applicants, and what the viewer can do with it for the member `firm`. `standing`

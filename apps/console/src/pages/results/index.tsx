@@ -3,12 +3,13 @@ import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Notice, PageHeader, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
 import { keepsBooks, withParameter, type MemberVisit } from '../../visit';
-import { openItems, plus } from '../account/owed';
-import { priced } from '../order-round/words';
-import { AssociationRecord, associationRecord } from '../records/association';
+import { openItems } from './open-items.query';
+import { plus, priced } from '../../parts/money/amounts';
+import { AssociationRecord, associationRecord } from './association-record';
 import { Participation, Trust } from './members';
-import { Network, networkDocument } from './network';
-import { Choice, chosenPeriod, lastTwelveMonths, monthNames, type Period } from './period';
+import { Network, networkDocument } from '../../parts/results/network';
+import { Choice, chosenPeriod } from './period';
+import { lastTwelveMonths, monthNames, type Period } from '../../parts/results/months';
 import { choicesDocument, resultsDocument, type Clusters, type Results } from './query';
 import { ByAction, ByMember, ByMonth, sheetOf, Totals, type Unpaid } from './savings';
 

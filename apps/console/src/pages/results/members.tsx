@@ -1,16 +1,12 @@
 // How many members take part, and how well they keep their commitments.
-import { Card, Columns, Facts, LineChart, Meter, Stack, Table } from '../../components';
+import { Card, Columns, Facts, Meter, Stack, Table } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
-import { monthNames } from './period';
 import type { Results } from './query';
+import { TookPartChart, KeptChart } from '../../parts/results/charts';
 
 interface Props {
   readonly visit: MemberVisit;
   readonly of: Results;
-}
-
-interface ChartProps extends Pick<Results, 'months'> {
-  readonly isSmall?: boolean;
 }
 
 function Share({ label, k, n }: { readonly label: string; readonly k: number; readonly n: number }) {
@@ -21,41 +17,6 @@ function Share({ label, k, n }: { readonly label: string; readonly k: number; re
       </p>
       <Meter value={k} of={n} isThick />
     </div>
-  );
-}
-
-export function TookPartChart({ months, ...look }: ChartProps) {
-  const visit = useVisit();
-  const label = visit.t('results.takenPart');
-  const series = { label, values: months.map(({ tookPart }) => tookPart) };
-  return (
-    <LineChart
-      title={label}
-      across={visit.t('results.month')}
-      labels={monthNames(visit, months)}
-      series={[series]}
-      {...look}
-    />
-  );
-}
-
-export function KeptChart({ months, ...look }: ChartProps) {
-  const visit = useVisit();
-  const { t } = visit;
-  const series = {
-    label: t('results.trust.kept'),
-    values: months.map(({ kept: { k, n } }) => (n ? k / n : null)),
-    texts: months.map(({ kept }) => (kept.n ? t('results.share', kept) : '–')),
-  };
-  return (
-    <LineChart
-      title={series.label}
-      across={t('results.month')}
-      labels={monthNames(visit, months)}
-      series={[series]}
-      isShare
-      {...look}
-    />
   );
 }
 

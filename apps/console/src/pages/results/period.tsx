@@ -1,25 +1,9 @@
 // The period and the cluster whose results are shown. Both are part of the address.
-import { Temporal } from 'temporal-polyfill';
+import type { MemberVisit } from '../../visit';
+import { periodIn, PeriodForm } from '../../parts/pickers/period';
+import { dayOf, lastTwelveMonths, type Period } from '../../parts/results/months';
 import { SelectField, Tabs } from '../../components';
-import type { MemberVisit, Visit } from '../../visit';
-import { PeriodForm, periodIn } from '../print/period';
 import type { Clusters } from './query';
-
-/** From `start` until before `end`. */
-export interface Period {
-  readonly start: string;
-  readonly end: string;
-}
-
-const dayOf = ({ format }: Visit, at: string) =>
-  Temporal.Instant.from(at).toZonedDateTimeISO(format.timeZone).startOfDay();
-const moment = (at: Temporal.ZonedDateTime): string => new Date(at.epochMilliseconds).toISOString();
-
-/** This month and the eleven before it, up to the end of today. */
-export function lastTwelveMonths(visit: Visit): Period {
-  const today = dayOf(visit, visit.format.now);
-  return { start: moment(today.with({ day: 1 }).subtract({ months: 11 })), end: moment(today.add({ days: 1 })) };
-}
 
 /** The days that the address names, as far as they lie between the founding and today. Undefined if none does. */
 export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | undefined {
@@ -29,13 +13,6 @@ export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | un
   const end = Math.min(Date.parse(asked.end ?? usual.end), Date.parse(usual.end));
   return start < end ? { start: new Date(start).toISOString(), end: new Date(end).toISOString() } : undefined;
 }
-
-/** "Feb", or "Feb 2026" where a month comes twice. */
-export const monthNames = ({ format }: Visit, months: readonly { readonly endsAt: string }[]): string[] =>
-  months.map(({ endsAt }) => {
-    const at = new Date(Date.parse(endsAt) - 1).toISOString();
-    return months.length > 12 ? `${format.month(at)} ${format.field(at).slice(0, 4)}` : format.month(at);
-  });
 
 interface ChoiceProps {
   readonly visit: MemberVisit;

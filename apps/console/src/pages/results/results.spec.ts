@@ -1,7 +1,6 @@
 import { pages } from '..';
-import { progressOf } from '../programme/targets';
 import { regularPairs } from '../../components/links';
-import { noMore, shown, visitBy } from '../shown-pages.fixture';
+import { noMore, shown, visitBy } from '../../shown-pages.fixture';
 
 /** The savings on one basis. Each joint action has its title, and its amounts alone, together and the difference. */
 function savings(basis: string, actions: readonly (readonly string[])[], { currency = 'USD', kind = 'HARD' } = {}) {
@@ -112,12 +111,4 @@ it('The picture of the network links only the most regular partners, if all pair
   const everybody = Array.from({ length: 30 }, (_, place) => new Set(place < 3 ? [0, 1] : [0]));
   expect(regularPairs(everybody)).toMatchObject({ least: 2, pairs: { length: 3 } });
   expect(regularPairs(everybody.slice(0, 5))).toMatchObject({ least: 1, pairs: { length: 10 } });
-});
-
-it('A target is drawn by the way from its first figure, also if it is below that', () => {
-  expect([progressOf('312', '312', '400'), progressOf('312', '356', '400'), progressOf('20', '15', '10')]).toEqual([
-    0, 0.5, 0.5,
-  ]);
-  // More is better for a computed figure, also if it began above its target.
-  expect([progressOf('100', '100', '80', 'KEPT'), progressOf('100', '40', '80', 'KEPT')]).toEqual([1.25, 0.5]);
 });

@@ -1,12 +1,13 @@
 // What joint actions saved. Each basis and each currency has a total of its own.
 import { Decimal } from 'decimal.js';
 import { gatePrice } from '@jointly/kernel';
-import { BarChart, Card, Stat, Stats, Table } from '../../components';
+import { Card, Stat, Stats, Table } from '../../components';
 import type { Table as Sheet } from '../../download';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
-import { folders } from './folders';
+import { folders } from '../../parts/joint-actions/folders';
 import type { Savings } from './query';
+import { basisText, wordsFor, SavingsChart, type MonthsProps } from '../../parts/results/charts';
 
 export interface SavingsProps {
   readonly visit: MemberVisit;
@@ -15,12 +16,6 @@ export interface SavingsProps {
 
 /** What members owe for a joint action now, in this currency. */
 export type Unpaid = (actionId: string | undefined, currency: string) => Money;
-
-export const basisText = ({ t }: Visit, basis: string): string | undefined => t.optional(`results.bases.${basis}`);
-
-/** The amounts of a sale are income, not costs. */
-export const wordsFor = ({ t }: Visit, { basis }: { readonly basis: string }) =>
-  t.labels(basis === gatePrice ? 'results.sale' : 'results', ['saved', 'alone', 'together', 'saving']);
 
 const percent = ({ format }: Visit, rate: string | null): string =>
   rate === null ? '–' : format.number(rate, { style: 'percent', minimumFractionDigits: 1, maximumFractionDigits: 1 });
@@ -51,30 +46,6 @@ export function Totals({ visit, of, hardShare }: SavingsProps & { readonly hardS
         />
       )}
     </Stats>
-  );
-}
-
-interface MonthsProps {
-  readonly of: Pick<Savings, 'basis' | 'saving' | 'byMonth'>;
-  readonly months: readonly string[];
-  /** The last month is not over. */
-  readonly isUnfinished: boolean;
-  readonly isSmall?: boolean;
-}
-
-export function SavingsChart({ of, months, ...look }: MonthsProps) {
-  const visit = useVisit();
-  const { t } = visit;
-  const label = `${wordsFor(visit, of).saving} (${of.saving.currency})`;
-  const series = { label, values: of.byMonth.map(({ amount }) => Number(amount)) };
-  return (
-    <BarChart
-      title={t('results.byMonth', { what: label })}
-      across={t('results.month')}
-      labels={months}
-      series={series}
-      {...look}
-    />
   );
 }
 

@@ -12,7 +12,7 @@ import {
 } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
-import { clustersDocument } from '../bulk-purchase/open';
+import { clustersDocument } from '../../parts/pickers/clusters';
 import { otherRules, RulesFields, usualRules } from './rules';
 
 const document = graphql(`

@@ -1,10 +1,10 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
-import { fundingFields } from '../funding/query';
-import { proposalFields } from '../decisions';
-import { stageFields } from '../gain';
-import { rejectedPaperFields } from '../rejected-papers';
+import { fundingFields } from '../../parts/funding/query';
+import { proposalFields } from '../../parts/approvals/decisions';
+import { stageFields } from '../../parts/money/gain';
+import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { exchangeFields } from './exchanges';
 
 const weekFields = graphql(`

@@ -1,7 +1,7 @@
 import type { PageContent } from '../../frame';
 import { Formatter } from '../../texts/formatter';
 import { firmShown, isStaff, type MemberVisit } from '../../visit';
-import { proposalsAbout, ProposalsToDecide } from '../decisions';
+import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { assetDocument } from './asset.query';
 import { bookingsTab } from './bookings-tab';
 import { financesTab } from './finances';

@@ -12,10 +12,9 @@ import {
   Task,
   Tasks,
 } from '../../components';
-import { isStaff, type MemberVisit } from '../../visit';
+import { isStaff, isCoordinator, type MemberVisit } from '../../visit';
 import { bookingsDocument, type Asset, type AssetProps, type Booking } from './asset.query';
 import { choiceIn } from './hours';
-import { isCoordinator } from './on-behalf';
 import { Times } from './times';
 
 export const comingBookings = ({ visit, asset: { id } }: AssetProps): Promise<Booking[]> =>

@@ -1,8 +1,8 @@
 import { Columns, Stack } from '../../components';
-import { isStaff } from '../../visit';
-import { Contribution } from '../funding/contribution';
-import { Gain, provenSaving } from '../gain';
-import { RejectedPapers } from '../rejected-papers';
+import { isStaff, isCoordinator } from '../../visit';
+import { Contribution } from '../../parts/funding/contribution';
+import { Gain, provenSaving } from '../../parts/money/gain';
+import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import type { AssetData, AssetProps } from './asset.query';
 import { Booked, comingBookings, Displaced } from './booked';
 import { Days } from './days';
@@ -10,7 +10,7 @@ import { Downtime } from './downtime';
 import { HandOversAndReturns } from './exchanges';
 import { Figures, statementOf } from './finances';
 import { Missed } from './missed';
-import { ChooseMember, isCoordinator, memberIn, membersToBookFor, WaitingOnPaper } from './on-behalf';
+import { ChooseMember, memberIn, membersToBookFor, WaitingOnPaper } from './on-behalf';
 import { AssetSteps } from './steps';
 import { Prices } from './tariff';
 

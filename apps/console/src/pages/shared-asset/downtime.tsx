@@ -1,7 +1,7 @@
 import { maySend } from '../../api/mutations';
 import { DateField, DateTimeField, Field, Notice, SelectField } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { NextSteps } from '../next-steps';
+import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset } from './asset.query';
 import { canSayWhen, WhenField } from './exchanges';
 

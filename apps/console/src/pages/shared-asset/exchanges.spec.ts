@@ -1,7 +1,7 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { VisitContext } from '../../visit';
-import { visitBy } from '../shown-pages.fixture';
+import { visitBy } from '../../shown-pages.fixture';
 import { Displaced } from './booked';
 import { Downtime, OutOfService } from './downtime';
 import { HandOversAndReturns } from './exchanges';

@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { DateTimeField, SelectField, Field, NumberField } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { NextSteps } from '../next-steps';
+import { NextSteps } from '../../parts/tasks/next-steps';
 
 /** What is shown of a booking when the asset is handed over or comes back. Both are exchanges. */
 export const exchangeFields = graphql(`

@@ -19,9 +19,9 @@ import {
   Table,
 } from '../../components';
 import { useVisit } from '../../visit';
-import { CreditorField, type Suppliers } from '../funding/creditor';
-import { PartLink } from '../funding/part-link';
-import { FindSupplier } from '../parties/find-supplier';
+import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
+import { PartLink } from '../../parts/funding/part-link';
+import { FindSupplier } from '../../parts/pickers/find-supplier';
 import type { AssetProps } from './asset.query';
 import { costsDocument, statementDocument, type Cost, type Statement } from './finances.query';
 import { suppliersFor } from './set-up';

@@ -5,7 +5,7 @@ import type { Page } from '../../page';
 import { addMachine } from './add';
 import { asset } from './asset';
 import { PhaseBadge, phaseOf } from './header';
-import { isCoordinator } from './on-behalf';
+import { isCoordinator } from '../../visit';
 import { currentTariff, rateInWords } from './tariff';
 
 const document = graphql(`

@@ -2,10 +2,9 @@ import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../../api/mutations';
 import { Card, FoldedForm, ReasonField } from '../../components';
 import { joinWithCommas } from '../../texts/join-with-commas';
-import type { MemberVisit } from '../../visit';
+import { isCoordinator, type MemberVisit } from '../../visit';
 import type { Asset } from './asset.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
-import { isCoordinator } from './on-behalf';
 
 interface MissedProps {
   readonly visit: MemberVisit;

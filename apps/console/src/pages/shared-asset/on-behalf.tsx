@@ -1,7 +1,7 @@
 import { Badge, Card, LinkButton, Row, SelectByName, Task, Tasks } from '../../components';
-import { withParameter, type Firm, type MemberVisit } from '../../visit';
-import { termsInWords } from '../decisions';
-import { membersByName } from '../parties/members-by-name';
+import { withParameter, isCoordinator, type Firm, type MemberVisit } from '../../visit';
+import { termsInWords } from '../../parts/approvals/decisions';
+import { membersByName } from '../../parts/pickers/members-by-name';
 import type { Asset } from './asset.query';
 
 interface ChoiceProps {
@@ -21,8 +21,6 @@ export function memberIn({ visit, members }: ChoiceProps): Firm | undefined {
   const found = members?.find(({ id }) => id === visit.address.searchParams.get('member'));
   return found && { id: found.id, name: found.name ?? visit.t('common.erasedName') };
 }
-
-export const isCoordinator = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('COORDINATOR'));
 
 /** Chooses a member without a phone, for which the coordinator then books a free time from a signed paper. */
 export function ChooseMember({ visit, members }: ChoiceProps) {

@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Badge, EmptyState, LinkButton, pageOf, Row, Table } from '../../components';
-import { PartLink } from '../funding/part-link';
+import { PartLink } from '../../parts/funding/part-link';
 import type { AssetProps } from './asset.query';
 
 const document = graphql(`

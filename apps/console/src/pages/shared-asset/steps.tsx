@@ -8,13 +8,12 @@ import {
   ReasonField,
   SelectField,
 } from '../../components';
-import { useVisit, type MemberVisit } from '../../visit';
-import { CreditorField, type Suppliers } from '../funding/creditor';
-import { isOpen, offered } from '../funding/steps';
-import { NextSteps } from '../next-steps';
+import { useVisit, isCoordinator, type MemberVisit } from '../../visit';
+import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
+import { isOpen, offered } from '../../parts/funding/steps';
+import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset, AssetProps } from './asset.query';
 import { canSayWhen } from './exchanges';
-import { isCoordinator } from './on-behalf';
 import { otherRules, RulesFields } from './rules';
 import { HirePriceFields, TariffFields } from './tariff';
 

@@ -18,7 +18,7 @@ import {
   Table,
   Timeline,
 } from '../../components';
-import { PartLink } from '../funding/part-link';
+import { PartLink } from '../../parts/funding/part-link';
 import type { AssetProps } from './asset.query';
 import { WhenField } from './exchanges';
 

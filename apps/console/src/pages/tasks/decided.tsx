@@ -3,9 +3,9 @@ import { graphql } from '../../api/graphql';
 import { Badge, pageOf, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import type { MemberVisit } from '../../visit';
-import { questionOf } from '../decisions';
-import { pathOf, titleAbout } from '../to-do';
-import { proposalTaskFields } from '../to-do.query';
+import { questionOf } from '../../parts/approvals/decisions';
+import { pathOf, titleAbout } from '../../parts/tasks/to-do';
+import { proposalTaskFields } from '../../parts/tasks/to-do.query';
 
 const document = graphql(
   `

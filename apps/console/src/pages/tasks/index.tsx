@@ -6,14 +6,14 @@ import { Card, EmptyState, Facts, LinkButton, PageHeader, Tabs } from '../../com
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
 import { useVisit, type MemberVisit } from '../../visit';
-import { proposalFields, ProposalsToDecide } from '../decisions';
-import { ApproveCodes, sheetFields } from '../parties/approve-codes';
-import { ApprovePeople, isAboutPerson } from '../parties/approve-people';
-import { pathOf, titleAbout, type Waiting } from '../to-do';
+import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { ApproveCodes, sheetFields } from '../../parts/approvals/approve-codes';
+import { ApprovePeople, isAboutPerson } from './approve-people';
+import { pathOf, titleAbout, type Waiting } from '../../parts/tasks/to-do';
 import { decidedRequests } from './decided';
 import { othersTaskFields, OthersTasks, othersTasksIn } from './of-others';
-import { hasCard, ownTasks } from './own';
-import { ToDos } from './rows';
+import { hasCard, ownTasks } from '../../parts/tasks/own';
+import { ToDos } from '../../parts/tasks/rows';
 
 const document = graphql(
   `

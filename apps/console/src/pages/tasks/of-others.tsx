@@ -4,8 +4,8 @@ import { graphql } from '../../api/graphql';
 import { EmptyState, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
-import { toDosOf } from '../to-do';
-import { toDoFields } from '../to-do.query';
+import { toDosOf } from '../../parts/tasks/to-do';
+import { toDoFields } from '../../parts/tasks/to-do.query';
 
 export const othersTaskFields = graphql(
   `

@@ -18,7 +18,9 @@ import { Checkout, Product, updateButtonId } from '../../../components/checkout'
 import { useVisit, VisitContext, type MemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
 import { tiersOf } from '../prices/changes';
-import { comesInCases, dotted, isPositive, listPriceOf, packOf, priced } from '../words';
+import { comesInCases, isPositive, listPriceOf, packOf } from '../words';
+import { dotted } from '../../../texts/join-with-commas';
+import { priced } from '../../../parts/money/amounts';
 import type { Editing } from './editor.query';
 
 type Props = { readonly editing: Editing };

@@ -1,7 +1,8 @@
 import { Table } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
-import { priced, quantityOf } from '../words';
+import { priced } from '../../../parts/money/amounts';
+import { quantityOf } from '../words';
 
 interface LinesProps {
   readonly lines: Basket['lines'];

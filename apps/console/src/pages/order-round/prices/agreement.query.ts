@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
-import { proposalFields } from '../../decisions';
+import { proposalFields } from '../../../parts/approvals/decisions';
 import { termsFields } from '../fields.query';
 
 const agreementFields = graphql(

@@ -15,9 +15,10 @@ import {
 } from '../../../components';
 import type { Page } from '../../../page';
 import { useVisit } from '../../../visit';
-import { ProposalsToDecide } from '../../decisions';
+import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { isCoordinator, roundsTable } from '../list';
-import { dotted, nameOf } from '../words';
+import { dotted } from '../../../texts/join-with-commas';
+import { nameOf } from '../words';
 import { agreementDocument, versionWith, type Agreement } from './agreement.query';
 import { changesOf, changesTable, ChangeSummary } from './changes';
 import { Interests, type AgreementProps } from './interests';

@@ -4,7 +4,9 @@ import { graphql } from '../../../api/graphql';
 import { Badge, BeforeAndAfter, pageOf, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
-import { dotted, listPriceOf, packOf, priced } from '../words';
+import { dotted } from '../../../texts/join-with-commas';
+import { listPriceOf, packOf } from '../words';
+import { priced } from '../../../parts/money/amounts';
 
 const summaryDocument = graphql(`
   query PriceChanges($id: ID!) {

@@ -3,7 +3,8 @@ import { graphql } from '../../../api/graphql';
 import { Badge, Card, Checkbox, Notice, PageHeader, Row, SelectField, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
-import { dotted, momentOf, nameOf } from '../words';
+import { dotted } from '../../../texts/join-with-commas';
+import { momentOf, nameOf } from '../words';
 import { allPriceLists } from './list';
 
 const roundsDocument = graphql(`

@@ -18,8 +18,8 @@ import {
   SelectByName,
 } from '../../../components';
 import { textIn } from '../../../form-text';
-import { fieldsOf } from '../../../lists/choices';
-import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../lists/preview';
+import { fieldsOf } from '../../../parts/lists/choices';
+import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { inputOf, previewOf, type Preview } from './preview';

@@ -2,7 +2,7 @@
 import { priceListMeanings, type Hidden } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
 import { textIn } from '../../../form-text';
-import { understood, type Understood } from '../../../lists/choices';
+import { understood, type Understood } from '../../../parts/lists/choices';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 
 const document = graphql(`

@@ -3,7 +3,7 @@ import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
 import { Badge, Card, EmptyState, Table, type Column } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { Send } from '../../parties/send';
+import { Send } from '../../../parts/members/send';
 import { momentOf, nameOf } from '../words';
 import { partOf, tabOf } from './head';
 import { PlaceOrder } from './place-order';

@@ -4,7 +4,8 @@ import { maySend, type Mutation } from '../../../api/mutations';
 import { LinkButton, Menu, PageHeader, present, Stat, Stats, Tabs } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isCalledOff, Progress } from '../progress';
-import { dotted, isPositive, nameOf } from '../words';
+import { dotted } from '../../../texts/join-with-commas';
+import { isPositive, nameOf } from '../words';
 import type { StaffProps } from './query';
 
 function Figures({ visit: { t, format }, round: { order, billing, orderedAt, terms, billedAt } }: StaffProps) {

@@ -15,7 +15,8 @@ import {
   Table,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { isPositive, priced } from '../words';
+import { isPositive } from '../words';
+import { priced } from '../../../parts/money/amounts';
 import { partOf } from './head';
 import type { OrderLine, StaffProps } from './query';
 

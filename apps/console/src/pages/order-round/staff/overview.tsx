@@ -15,7 +15,8 @@ import {
 import type { PageContent } from '../../../frame';
 import { useVisit } from '../../../visit';
 import { RoundDecisions } from '../decisions';
-import { comesInCases, isPositive, nameOf, packOf, priced, quantityOf, typedMoment } from '../words';
+import { comesInCases, isPositive, nameOf, packOf, quantityOf, typedMoment } from '../words';
+import { priced } from '../../../parts/money/amounts';
 import { BillingCard } from './billing';
 import { isViewersStep, tabOf } from './head';
 import { InvoiceForm } from './invoice';

@@ -1,0 +1,127 @@
+// The form of a member's answer to a purchase, with its button. Its fields are in `quantity.tsx`.
+import type { ComponentChildren } from 'preact';
+import { maySend } from '../../../api/mutations';
+import { MutationForm, Notice } from '../../../components';
+import { useVisit } from '../../../visit';
+import type { MyPurchase, Parts } from './member.query';
+
+export const formId = 'answer';
+
+/**
+ * The mutation for the member's answer now: its demand at first, and its commitment after the award. Undefined while the
+ * member can't answer.
+ */
+export const answerMutation = (purchase: MyPurchase) =>
+  (['makeCommitment', 'registerDemand'] as const).find((one) => maySend(purchase, one));
+
+/** The quantity that the member is committed to or, before that, the one that it asked for. */
+export const answeredQuantity = ({ part }: MyPurchase) =>
+  (part?.commitment?.status === 'BINDING' ? part.commitment : part?.demand)?.quantity;
+
+/** Members who did not pay were left out, and the price rose. Only then can a member answer after the deadline. */
+const isAskedAgain = ({ visit, purchase }: Parts): boolean =>
+  answerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
+
+/** The member's order, unless the page offers another one in its place. */
+function standingOrder(parts: Parts) {
+  const { purchase, quantity } = parts;
+  const order = purchase.part?.commitment;
+  if (order?.status !== 'BINDING') return undefined;
+  const isUnchanged = order.counts && order.quantity.value === quantity?.value && !isAskedAgain(parts);
+  return isUnchanged || !answerMutation(purchase) ? order : undefined;
+}
+
+/** The most that the member pays for a unit: what it agreed to or, for a new order, what it would agree to. */
+export const highestPrice = (parts: Parts) =>
+  standingOrder(parts)?.maximumLandedUnitPrice ?? parts.quote?.highest.unitPrice;
+
+/** Whether the member answered that it takes no part. It can still change its mind while members answer. */
+export const isDeclined = ({ part }: MyPurchase): boolean => part?.response === 'DECLINED';
+
+/** Whether the member ordered, and then took its order back without declining. */
+const isTakenBack = (purchase: MyPurchase): boolean =>
+  purchase.part?.commitment?.status === 'WITHDRAWN' && !isDeclined(purchase);
+
+/** Whether the page shows the answer that is saved, so that there is nothing to send. */
+export function isAnswered(parts: Parts): boolean {
+  const { purchase, quantity } = parts;
+  if (answerMutation(purchase) === 'makeCommitment') return standingOrder(parts) !== undefined;
+  return quantity !== undefined && answeredQuantity(purchase)?.value === quantity.value;
+}
+
+function valuesOf({ visit: { format }, firm, purchase, quantity, quote }: Parts) {
+  const { id, termsVersion, item, currency } = purchase;
+  const always = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
+  if (answerMutation(purchase) === 'registerDemand')
+    return { ...always, 'flexibleMaximum.unit': item.unit, 'maximumUnitPrice.currency': currency };
+  // The member agrees to pay this price at most.
+  const price = quote?.highest.unitPrice;
+  return {
+    ...always,
+    // The quantity that the button names. If the field contains another one by then, the form is refused.
+    'said.quantity.value': price && quantity && format.typed(quantity.value),
+    'maximumLandedUnitPrice.amount': price && format.typed(price.amount),
+    'maximumLandedUnitPrice.currency': price?.currency,
+  };
+}
+
+/** The saved answer, or the one button of the page. Both say until when the answer can be changed. */
+export function AnswerForm(parts: Parts) {
+  const { visit, purchase, quantity } = parts;
+  const { t, format } = visit;
+  const mutation = answerMutation(purchase);
+  if (!mutation) return null;
+  const isOrder = mutation === 'makeCommitment';
+  const form = { mutation, id: formId, values: valuesOf(parts) };
+  const day = format.lastDay(isOrder ? purchase.commitmentsCloseAt : purchase.demandClosesAt);
+  const until = isAskedAgain(parts)
+    ? t('purchase.prepayment.priceRose')
+    : (t.rich(isOrder ? 'purchase.answer.changeUntilConfirmed' : 'purchase.answer.changeUntilClosed', {
+        day,
+        b: (content) => <b>{content}</b>,
+      }) as ComponentChildren);
+  if (isAnswered(parts))
+    return (
+      <MutationForm {...form}>
+        <Notice
+          tone="good"
+          title={t(isOrder ? 'purchase.answer.currentOrder' : 'purchase.answer.currentDemand', {
+            amount: format.quantity(quantity!),
+          })}
+        >
+          {until}
+        </Notice>
+        {/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
+        <noscript>
+          <PriceButton />
+        </noscript>
+      </MutationForm>
+    );
+  return (
+    <MutationForm {...form} class="checkout">
+      <small>
+        {isDeclined(purchase) && <b>{t('purchase.answer.declined')} </b>}
+        {isOrder && isTakenBack(purchase) && <b>{t('purchase.myOrder.withdrawn')} </b>}
+        {until}
+      </small>
+      <SendButton {...parts} />
+    </MutationForm>
+  );
+}
+
+/** It says how much is ordered, and for which firm. An order needs its price first. */
+function SendButton({ visit: { t, format }, firm, purchase, quantity, quote }: Parts) {
+  if (answerMutation(purchase) === 'registerDemand')
+    return <button class="primary">{t('purchase.answer.submitDemand', { firm: firm.name })}</button>;
+  if (!quote || !quantity) return <PriceButton />;
+  const text =
+    purchase.part?.commitment?.status === 'BINDING' ? 'purchase.answer.submitChange' : 'purchase.answer.submitOrder';
+  return <button class="primary">{t(text, { amount: format.quantity(quantity), firm: firm.name })}</button>;
+}
+
+/** Shows the price of the quantity in the field. A form that is sent with the button `ask` changes nothing. */
+const PriceButton = () => (
+  <button name="ask" value="price">
+    {useVisit().t('purchase.answer.showPrice')}
+  </button>
+);

@@ -1,0 +1,196 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import type { Quantity } from '../../../texts/formatter';
+import type { Firm, MemberVisit } from '../../../visit';
+import { proposalFields } from '../../../parts/approvals/decisions';
+
+/** A purchase with one member's part, and the price for the member. */
+export const memberDocument = graphql(
+  `
+    query MyPurchase($id: ID!, $firm: ID!, $quantity: Decimal) {
+      association {
+        rules {
+          paymentDueDays
+          salesTax
+        }
+      }
+      bulkPurchase(id: $id) {
+        id
+        title
+        phase
+        endReason
+        termsVersion
+        currency
+        demandClosesAt
+        commitmentsCloseAt
+        collection
+        progress
+        item {
+          name
+          unit
+          unitDecimals
+        }
+        packSize
+        terms {
+          prepayment {
+            share
+            dueAt
+            waivedForGoodRecord
+          }
+        }
+        threshold {
+          quantity {
+            value
+            unit
+          }
+          members
+        }
+        part(enterpriseId: $firm) {
+          response
+          isHandedOut
+          demand {
+            flexibleMaximum {
+              value
+              unit
+            }
+            maximumUnitPrice {
+              amount
+              currency
+            }
+            quantity {
+              value
+              unit
+            }
+          }
+          commitment {
+            status
+            counts
+            maximumLandedUnitPrice {
+              amount
+              currency
+            }
+            quantity {
+              value
+              unit
+            }
+          }
+          prepayment {
+            settled
+            amount {
+              amount
+              currency
+            }
+          }
+          acceptedQuantity {
+            value
+            unit
+          }
+          allocations {
+            settled
+            dueAt
+            charge {
+              id
+              open {
+                amount
+                currency
+              }
+            }
+            amount {
+              amount
+              currency
+            }
+          }
+        }
+        viewerActions(enterpriseId: $firm) {
+          command
+          refusal {
+            code
+          }
+        }
+      }
+      whatWillIPay(purchaseId: $id, enterpriseId: $firm, quantity: $quantity) {
+        quantity {
+          value
+          unit
+        }
+        present {
+          total {
+            amount
+            currency
+          }
+          unitPrice {
+            amount
+            currency
+          }
+        }
+        highest {
+          unitPrice {
+            amount
+            currency
+          }
+        }
+        alone {
+          total {
+            amount
+            currency
+          }
+          unitPrice {
+            amount
+            currency
+          }
+        }
+        saving {
+          amount
+          currency
+        }
+        prepayment {
+          dueAt
+          amount {
+            amount
+            currency
+          }
+          allowance {
+            amount
+            currency
+          }
+        }
+        atNextTier {
+          from {
+            value
+            unit
+          }
+          unitPrice {
+            amount
+            currency
+          }
+        }
+      }
+      proposals {
+        ...ProposalFields
+      }
+    }
+  `,
+  [proposalFields],
+);
+
+type Data = ResultOf<typeof memberDocument>;
+export type MyPurchase = NonNullable<Data['bulkPurchase']>;
+export type Quote = Data['whatWillIPay'];
+
+/** What each part of a member's page gets. */
+export interface Parts {
+  readonly visit: MemberVisit;
+  /** The member that the page is for. The visitor acts for it. */
+  readonly firm: Firm;
+  readonly purchase: MyPurchase;
+  /**
+   * The quantity in the field: typed, or from the member's last answer. Undefined if there is none, or if the text is
+   * no quantity.
+   */
+  readonly quantity: Quantity | undefined;
+  /** The price of that quantity. */
+  readonly quote: Quote;
+  /** Why the quantity has no price. */
+  readonly problem: string | undefined;
+  readonly rules: NonNullable<Data['association']>['rules'] | undefined;
+}

@@ -1,0 +1,149 @@
+import { maySend } from '../../../api/mutations';
+import { Card, Checks, FoldedForm, FormWithReason, Notice, PageHeader, SelectField } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { QueryFailed, type Firm, type MemberVisit } from '../../../visit';
+import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
+import { answeredQuantity, AnswerForm, answerMutation, highestPrice, isAnswered, isDeclined } from './answer';
+import { declineReasonsIn } from '../../../parts/joint-actions/decline-reasons';
+import { Ended } from '../ended';
+import { FinalQuantity, finalQuantity, isBuyer } from './final-quantity';
+import { memberDocument, type MyPurchase, type Parts } from './member.query';
+import { invoicesOf } from '../outcome.query';
+import { Bill, Prepayment, prepaymentTerms } from './payment';
+import { Pool } from './pool';
+import { Price } from './price';
+import { Quantity, quantityIn, Wishes } from './quantity';
+import { PurchaseStages } from '../stage';
+
+/** A purchase for a member: the price, the time to change the answer, and whether the purchase goes ahead. */
+export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
+  const loaded = await load(visit, firm, id);
+  if (!loaded) return undefined;
+  const { parts, proposals } = loaded;
+  const { purchase } = parts;
+  const invoices = await invoicesOf(visit, purchase, firm.id);
+  // A payment in advance is for what was ordered, so it is not shown beside the price of another quantity.
+  const showsOther = parts.quantity && Number(parts.quantity.value) !== Number(knownQuantity(purchase)?.value);
+  const body = (
+    <>
+      <PageHeader
+        back={[visit.linkTo('purchases'), visit.t('navigation.to.purchases')]}
+        title={purchase.title}
+        note={purchase.item.name}
+      />
+      <PurchaseStages of={purchase} />
+      <Ended purchase={purchase} />
+      <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
+      <MaximumTooLow {...parts} />
+      <Bill {...parts} invoices={invoices} />
+      {answerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
+      {isAnswered(parts) && <AnswerForm {...parts} />}
+      <Price {...parts} />
+      {!showsOther && <Prepayment {...parts} />}
+      <Collection {...parts} />
+      <Pool {...parts} />
+      <Terms {...parts} />
+      <Wishes {...parts} />
+      <Decline {...parts} />
+      {/* The button comes last, so that it stays in view. */}
+      {!isAnswered(parts) && <AnswerForm {...parts} />}
+    </>
+  );
+  return { title: purchase.title, body, isNarrow: true };
+}
+
+/** The quantity of the member's last answer or, when it can't answer any more, what it gets. */
+const knownQuantity = (purchase: MyPurchase) =>
+  answerMutation(purchase) ? answeredQuantity(purchase) : finalQuantity(purchase);
+
+/** Loads the purchase, with the price of the typed quantity or of the member's last answer. */
+async function load(visit: MemberVisit, firm: Firm, id: string) {
+  const typedQuantity = quantityIn(visit);
+  const isUnclear = typeof typedQuantity === 'object';
+  const clearQuantity = isUnclear ? null : (typedQuantity ?? null);
+  const ask = (quantity: string | null) => visit.query(memberDocument, { id, firm: firm.id, quantity });
+  // The API refuses a quantity that has no price, such as half a package. Then the page shows the reason beside the
+  // field, and the purchase without a price.
+  const answer = await ask(clearQuantity).catch((error: unknown) => {
+    if (error instanceof QueryFailed && clearQuantity) return error;
+    throw error;
+  });
+  const isRefused = answer instanceof QueryFailed;
+  const { bulkPurchase: purchase, whatWillIPay, association, proposals } = isRefused ? await ask(null) : answer;
+  if (!purchase) return undefined;
+  const { unit } = purchase.item;
+  const hasPrice = !isRefused && !isUnclear;
+  const reason = isUnclear ? visit.t.refusal(typedQuantity) : isRefused ? answer.errors[0]!.message : undefined;
+  const parts: Parts = {
+    visit,
+    firm,
+    purchase,
+    quantity: hasPrice ? (clearQuantity ? { value: clearQuantity, unit } : knownQuantity(purchase)) : undefined,
+    quote: hasPrice ? whatWillIPay : null,
+    // After a refused form, the frame of the page shows the reason already.
+    problem: visit.refused ? undefined : reason,
+    rules: association?.rules,
+  };
+  return { parts, proposals };
+}
+
+/** Warns a member whose order would not count at the present price. */
+function MaximumTooLow({ visit: { t, format }, purchase: { part, phase, currency } }: Parts) {
+  const order = part?.commitment;
+  if (phase !== 'COMMITTING' || order?.status !== 'BINDING' || order.counts) return null;
+  const maximum = `${format.price(order.maximumLandedUnitPrice)} ${currency}`;
+  return <Notice tone="bad">{t('purchase.myOrder.maximumTooLow', { maximum })}</Notice>;
+}
+
+/** Where and when members collect their goods. */
+function Collection({ visit: { t }, purchase }: Parts) {
+  const { collection } = purchase;
+  if (!collection || !isBuyer(purchase)) return null;
+  return <Card title={t('purchase.collection.title')}>{collection}</Card>;
+}
+
+/** What the member agrees to by its order, in a few sentences. */
+function Terms(parts: Parts) {
+  const {
+    visit: { t, format },
+    purchase,
+    quote,
+    rules,
+  } = parts;
+  if (answerMutation(purchase) !== 'makeCommitment' || !quote) return null;
+  const { threshold, commitmentsCloseAt } = purchase;
+  const { currency, item } = purchase;
+  const sentences = [
+    t('purchase.terms.threshold', {
+      threshold: format.quantity(threshold.quantity),
+      members: threshold.members,
+      mine: format.quantity(quote.quantity),
+    }),
+    t('purchase.terms.price', { price: `${format.price(highestPrice(parts)!)} ${currency}`, unit: item.unit }),
+    t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 }),
+    t('purchase.terms.shortfall'),
+    t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) }),
+    ...prepaymentTerms(parts.visit, quote.prepayment),
+  ];
+  return (
+    <Card title={t('purchase.terms.title')}>
+      <Checks of={sentences.map((text) => text && { tone: 'good', text })} />
+    </Card>
+  );
+}
+
+/** Takes the member's answer back or, if it is not bound by one, declines. */
+function Decline({ visit: { t }, firm, purchase }: Parts) {
+  const values = { purchaseId: purchase.id, enterpriseId: firm.id };
+  if (maySend(purchase, 'withdrawFromPurchase'))
+    return <FormWithReason title={t('purchase.answer.withdraw')} mutation="withdrawFromPurchase" values={values} />;
+  // While the member can change its mind, the form for its answer says this.
+  if (isDeclined(purchase) && !answerMutation(purchase)) return <Notice>{t('purchase.answer.declined')}</Notice>;
+  if (!maySend(purchase, 'declineInvitation') || isDeclined(purchase)) return null;
+  const title = t('purchase.answer.decline');
+  return (
+    <FoldedForm title={title} submit={title} look="plain" mutation="declineInvitation" values={values}>
+      <SelectField name="reason" label={t('common.reason')} options={declineReasonsIn(t)} />
+    </FoldedForm>
+  );
+}

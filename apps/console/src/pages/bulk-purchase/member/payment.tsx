@@ -1,0 +1,60 @@
+// What a member has to pay for a purchase.
+import { Badge, Card, Figure, Row } from '../../../components';
+import { InvoiceLinks } from '../invoice-links';
+import type { Parts } from './member.query';
+import type { MemberInvoice } from '../outcome.query';
+
+/** What the member pays before the goods are ordered. */
+export function Prepayment({ visit: { t, format }, purchase: { part, terms } }: Parts) {
+  if (!part?.prepayment || !terms.prepayment) return null;
+  const { settled, amount } = part.prepayment;
+  const due = t('purchase.due', { day: format.lastDay(terms.prepayment.dueAt) });
+  return (
+    <Card
+      title={t('purchase.prepayment.title')}
+      action={<Badge tone={settled ? 'good' : 'wait'}>{settled ? t('purchase.status.paid') : due}</Badge>}
+    >
+      <Figure value={amount} />
+    </Card>
+  );
+}
+
+/** What the member would pay ahead by its order, and what its record has to do with that. */
+export function prepaymentTerms(
+  { t, format }: Parts['visit'],
+  quoted: NonNullable<Parts['quote']>['prepayment'],
+): string[] {
+  if (!quoted) return [];
+  const { amount, allowance, dueAt } = quoted;
+  const asked = t('purchase.prepayment.forMember', { amount: format.money(amount), day: format.lastDay(dueAt) });
+  if (!allowance) return [asked];
+  if (Number(allowance.amount) === 0) return [asked, t('purchase.prepayment.noAllowance')];
+  const waived = t('purchase.prepayment.allowance', { amount: format.money(allowance) });
+  return Number(amount.amount) > 0 ? [waived, asked] : [waived];
+}
+
+/** What the member owes after the costs are shared: the exact amount, the due date, and its invoices. */
+export function Bill({ visit, firm, purchase, invoices }: Parts & { readonly invoices: readonly MemberInvoice[] }) {
+  const { t, format, linkAs } = visit;
+  const bills = purchase.part?.allocations ?? [];
+  const openBills = bills.filter(({ settled }) => !settled);
+  const latestBill = bills.at(-1);
+  if (!latestBill) return null;
+  const footer = (
+    <>
+      <a href={linkAs(firm.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>
+      {latestBill.charge && <a href={linkAs(firm.id, 'disputes', latestBill.charge.id)}>{t('dispute.title')}</a>}
+    </>
+  );
+  return (
+    <Card title={t(openBills.length > 0 ? 'purchase.toPay' : 'purchase.allPaid')} footer={footer}>
+      {openBills.map(({ amount, charge, dueAt }) => (
+        <Row>
+          <Figure value={charge?.open ?? amount} />
+          <Badge tone={dueAt > format.now ? 'wait' : 'bad'}>{t('purchase.due', { day: format.lastDay(dueAt) })}</Badge>
+        </Row>
+      ))}
+      <InvoiceLinks visit={visit} of={invoices} />
+    </Card>
+  );
+}

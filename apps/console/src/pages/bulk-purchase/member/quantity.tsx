@@ -1,0 +1,132 @@
+// The fields of a member's answer. They belong to the form in `answer.tsx`, although they stand apart from it.
+import Decimal from 'decimal.js';
+import { Card, Icon, Notice, NumberField, Row, Stack } from '../../../components';
+import type { Unclear } from '@jointly/console-contract';
+import { useVisit, type MemberVisit } from '../../../visit';
+import { answerMutation, formId } from './answer';
+import type { MyPurchase, Parts } from './member.query';
+import { termsToNote } from '../terms-to-note';
+
+/** What was typed last. It is in the form that was sent or, after a click on + or −, in the address. */
+const typedQuantity = ({ form, address }: MemberVisit): string =>
+  (form?.get('quantity.value') as string | null) ?? address.searchParams.get('quantity') ?? '';
+
+/** The quantity that was typed, as the API takes it, or why it is unclear; undefined if nothing was typed. */
+export function quantityIn(visit: MemberVisit): string | Unclear | undefined {
+  const unit = visit.form?.get('quantity.unit') as string | null | undefined;
+  const text = typedQuantity(visit);
+  return text === '' ? undefined : visit.format.read(text, unit ? { unit } : {});
+}
+
+/** The largest figure up to `most` that is 1, 2 or 5 with zeros. */
+function roundFigure(most: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, most)));
+  return [5, 2, 1].map((digit) => digit * power).find((step) => step <= most) ?? 1;
+}
+
+/**
+ * How much − and + change: one package or, without packages, about a tenth. From an empty field, + goes to about what
+ * each member has to take if the purchase just reaches its threshold.
+ */
+function stepOf(value: number, { item, threshold, packSize }: MyPurchase): number {
+  if (packSize !== null) return Number(packSize);
+  if (value === 0) return roundFigure(Number(threshold.quantity.value) / threshold.members);
+  return item.unitDecimals > 0 && value < 10 ? 0.5 : roundFigure(value / 10);
+}
+
+interface StepButtonProps {
+  readonly id: 'less' | 'more';
+  /** The quantity after the step. */
+  readonly value: number;
+  readonly label: string;
+}
+
+/** A link to this page with another quantity, so that it also works without a script. */
+function StepButton({ id, value, label }: StepButtonProps) {
+  const { format, firm } = useVisit() as MemberVisit;
+  const parameters = new URLSearchParams({ quantity: format.typed(value.toFixed(6)), for: firm!.id });
+  return (
+    <a class="btn" id={id} href={`?${parameters}`} aria-label={label}>
+      <Icon name={id === 'less' ? 'less' : 'add'} />
+    </a>
+  );
+}
+
+/** The field for the quantity, with − and +, while the member can answer. */
+export function Quantity(parts: Parts) {
+  const { visit, purchase, quantity, problem } = parts;
+  const { t, format } = visit;
+  const { unit } = purchase.item;
+  const value = Number(quantity?.value ?? 0);
+  const step = stepOf(value, purchase);
+  // From a quantity that is no whole packages, the steps lead to the nearest ones that are.
+  const packs = purchase.packSize === null ? undefined : new Decimal(value).div(step);
+  const [lower = 0, higher = 0] = packs
+    ? [packs.ceil().minus(1), packs.floor().plus(1)].map((count) => count.times(step).toNumber())
+    : [value - step, value + step];
+  const stepInWords = format.quantity({ value: `${step}`, unit });
+  return (
+    <>
+      <Card
+        title={<label for="quantity">{t('purchase.fields.quantity', { unit })}</label>}
+        note={termsToNote(visit, purchase).join(' ')}
+        action={
+          <div class="stepper wide">
+            {value > step && (
+              <StepButton id="less" value={lower} label={t('purchase.answer.decrease', { step: stepInWords })} />
+            )}
+            <input
+              id="quantity"
+              name="quantity.value"
+              form={formId}
+              // The script presses the button `ask` once the quantity was changed.
+              data-now="ask"
+              inputMode="decimal"
+              autocomplete="off"
+              value={quantity ? format.typed(quantity.value) : typedQuantity(visit)}
+              required
+            />
+            <StepButton id="more" value={higher} label={t('purchase.answer.increase', { step: stepInWords })} />
+          </div>
+        }
+      />
+      <button id="ask" class="hide" name="ask" value="price" form={formId}>
+        {t('purchase.answer.showPrice')}
+      </button>
+      {problem && (
+        <Notice tone="bad" role="alert">
+          {problem}
+        </Notice>
+      )}
+    </>
+  );
+}
+
+/** What a member can add to its request. A new request replaces the whole of the earlier one, so they are filled in. */
+export function Wishes({ visit: { t, format, form }, purchase }: Parts) {
+  if (answerMutation(purchase) !== 'registerDemand') return null;
+  const { currency, item, part } = purchase;
+  const fields = [
+    ['flexibleMaximum.value', 'flexibleMaximum', part?.demand?.flexibleMaximum?.value],
+    ['maximumUnitPrice.amount', 'maximumPrice', part?.demand?.maximumUnitPrice?.amount],
+  ] as const;
+  const values = fields.map(([name, , saved]) => (form?.get(name) as string | null) ?? (saved && format.typed(saved)));
+  return (
+    <details open={values.some(Boolean)}>
+      <summary>{t('purchase.wishes.title')}</summary>
+      <Stack>
+        {fields.map(([name, text], place) => (
+          <NumberField
+            name={name}
+            form={formId}
+            label={t(`purchase.wishes.${text}`, { currency, unit: item.unit })}
+            value={values[place]}
+          />
+        ))}
+        <Row>
+          <button form={formId}>{t('purchase.wishes.submit')}</button>
+        </Row>
+      </Stack>
+    </details>
+  );
+}

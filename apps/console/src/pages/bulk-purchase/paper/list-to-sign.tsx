@@ -1,0 +1,66 @@
+import { PageHeader, present, PrintSheet, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { MemberVisit } from '../../../visit';
+import { perUnit } from '../../../parts/money/amounts';
+import { priceToSign } from '../staff/held-back';
+import { membersCanAnswer } from '../stage';
+import { byName, staffDataOf, type Participant } from '../staff/data';
+import { termsToNote } from '../terms-to-note';
+
+/**
+ * The list on which members sign for their answers at a meeting or, after the delivery, for their goods. Each row says
+ * what its member signs, so that the list can be cut into slips if members shall not see what others buy.
+ */
+export async function listToSign(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, format, linkTo, who } = visit;
+  const purchase = (await staffDataOf(visit, id))?.purchase;
+  if (!purchase) return undefined;
+  const { title, item, phase } = purchase;
+  const isHandOut = !membersCanAnswer(purchase);
+  const rows = byName(visit, purchase).filter(({ acceptedQuantity }) => !isHandOut || acceptedQuantity);
+  const signedFor = ({ enterprise, acceptedQuantity, demand }: Participant): string => {
+    const price = phase === 'COMMITTING' && priceToSign(purchase, enterprise?.id);
+    const most = price && `${t('purchase.price.maximum')} ${perUnit(visit, price, item.unit)}`;
+    const quantity = isHandOut ? acceptedQuantity : demand?.quantity;
+    const known =
+      quantity &&
+      `${t(isHandOut ? 'purchase.handOut.share' : 'purchase.status.requested')} ${format.quantity(quantity)}`;
+    return present([title, item.name, format.dayAndYear(format.now), known, most]).join(' · ');
+  };
+  const body = (
+    <>
+      <div class="no-print">
+        <PageHeader
+          back={[linkTo('purchases', id), title]}
+          title={t('purchase.listToSign.title')}
+          note={t('purchase.listToSign.help')}
+        />
+      </div>
+      <PrintSheet
+        from={purchase.book?.title ?? who.association?.name}
+        title={title}
+        details={!isHandOut && termsToNote(visit, purchase).join(' · ')}
+      >
+        <Table
+          name={title}
+          isBare
+          rows={rows}
+          pageSize={Infinity}
+          columns={{
+            name: {
+              label: t('purchase.fields.member'),
+              value: ({ name }) => name,
+              note: signedFor,
+            },
+            quantity: {
+              label: t(isHandOut ? 'purchase.handOut.taken' : 'purchase.fields.quantity', { unit: item.unit }),
+              place: 'sign',
+            },
+            signature: { label: t('purchase.onPaper.signature'), place: 'sign' },
+          }}
+        />
+      </PrintSheet>
+    </>
+  );
+  return { title, body };
+}

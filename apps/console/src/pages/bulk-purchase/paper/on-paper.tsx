@@ -1,0 +1,190 @@
+import {
+  Checkbox,
+  Hidden,
+  LinkButton,
+  MoneyField,
+  Notice,
+  PageHeader,
+  QuantityField,
+  rowsPerForm,
+  Stack,
+  Table,
+} from '../../../components';
+import type { PageContent } from '../../../frame';
+import { VisitContext, type MemberVisit } from '../../../visit';
+import { termsInWords } from '../../../parts/approvals/decisions';
+import { priceToAgree, priceToSign } from '../staff/held-back';
+import { answersIn, refusedRows, typedRowsIn, type PaperAnswers, type TypedRow } from './answers';
+import { PaperPreview } from './preview';
+import { membersCanAnswer } from '../stage';
+import { byName, staffDataOf, waitingAnswers, type OfPurchase, type Participant } from '../staff/data';
+import { termsToNote } from '../terms-to-note';
+
+/**
+ * Enters the answers that members without a phone gave at a meeting. They are typed into one table, shown again in
+ * words, and saved with the photos of the signed list.
+ */
+export async function onPaper(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, linkTo, address, form, refused } = visit;
+  const found = (await staffDataOf(visit, id))?.purchase;
+  if (!found || !membersCanAnswer(found)) return undefined;
+  const purchase = { ...found, participants: byName(visit, found) };
+  const typedRows = typedRowsIn(form);
+  const rows = refused ? refusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
+  const { answers, unclear } = answersIn(visit, purchase, rows);
+  const isPreview = !refused && answers.length > 0 && unclear.size === 0;
+  const table = <AnswerTable visit={visit} purchase={purchase} rows={rows} unclear={unclear} />;
+  const title = t('purchase.onPaper.title');
+  const then = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('purchases', id), purchase.title]}
+        title={title}
+        note={!isPreview && [t('purchase.onPaper.help'), ...termsToNote(visit, purchase)].join(' ')}
+        actions={
+          <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
+            {t('purchase.listToSign.open')}
+          </LinkButton>
+        }
+      />
+      {form && !refused && answers.length + unclear.size === 0 && (
+        <Notice tone="bad" role="alert">
+          {t('purchase.onPaper.noAnswers')}
+        </Notice>
+      )}
+      {isPreview && <PaperPreview purchase={purchase} answers={answers} then={then} />}
+      {isPreview ? (
+        <details>
+          <summary>{t('purchase.onPaper.edit')}</summary>
+          {table}
+        </details>
+      ) : (
+        table
+      )}
+    </>
+  );
+  return { title, body, table: sheetOf({ visit, purchase }) };
+}
+
+/** A long list is typed in and saved page by page. */
+const isLong = ({ participants }: OfPurchase['purchase']): boolean => participants.length > rowsPerForm;
+
+const sheetOf = ({ visit: { t }, purchase: { title, item, participants } }: OfPurchase) => ({
+  name: title,
+  head: [
+    t('purchase.fields.member'),
+    t('purchase.fields.quantity', { unit: item.unit }),
+    t('purchase.onPaper.signature'),
+  ],
+  rows: participants.map(({ enterprise, commitment, demand }) => {
+    const quantity = (commitment ?? demand)?.quantity;
+    return [enterprise?.name, quantity && Number(quantity.value), null];
+  }),
+});
+
+interface TableProps extends OfPurchase {
+  readonly rows: ReadonlyMap<string, TypedRow>;
+  readonly unclear: PaperAnswers['unclear'];
+}
+
+function rowsOf({ visit, purchase, rows, unclear }: TableProps) {
+  return purchase.participants.map((member, place) => {
+    const { id = '', name } = member.enterprise ?? {};
+    const known = knownAnswer({ visit, purchase }, member);
+    const isOrdering = purchase.phase === 'COMMITTING';
+    return {
+      ...{ id, name: name ?? visit.t('common.erasedName'), field: `each..${place}`, known },
+      asked: isOrdering && known === undefined ? member.demand?.quantity : undefined,
+      price: isOrdering ? priceToSign(purchase, id) : undefined,
+      typed: rows.get(id),
+      problem: unclear.get(id),
+    };
+  });
+}
+
+/** The table to type into. Its button saves nothing: it shows the answers in words first. */
+function AnswerTable(props: TableProps) {
+  const { visit, purchase } = props;
+  const { t, format } = visit;
+  const { currency, item, phase } = purchase;
+  const quantity = t('purchase.fields.quantity', { unit: item.unit });
+  const maximum = t('purchase.fields.maximumPrice', { currency, unit: item.unit });
+  return (
+    // The rows have their own values after a refusal, since those that were saved are empty again.
+    <VisitContext.Provider value={{ ...visit, refused: undefined }}>
+      <Table
+        name={t('purchase.onPaper.title')}
+        rows={rowsOf(props)}
+        pageSize={rowsPerForm}
+        {...(isLong(purchase) && { hasSearch: true, title: t('people.members.title'), note: t('table.saveEachPage') })}
+        buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
+        columns={{
+          name: { label: t('purchase.fields.member'), value: ({ name }) => name, note: ({ known }) => known },
+          quantity: {
+            label: quantity,
+            cell: (row) => <Quantity {...props} row={row} label={quantity} />,
+            place: 'full',
+          },
+          price: phase === 'COMMITTING' && {
+            label: maximum,
+            place: 'full',
+            cell: ({ field, price, typed }) =>
+              price && (
+                <MoneyField
+                  name={`${field}.maximumLandedUnitPrice`}
+                  label={maximum}
+                  isLabelHidden
+                  currency={currency}
+                  value={typed?.price ?? format.typed(price.amount)}
+                />
+              ),
+          },
+        }}
+      />
+    </VisitContext.Provider>
+  );
+}
+
+/** The fields for a member's new or corrected quantity. */
+function Quantity({
+  visit: { t, format },
+  purchase,
+  row,
+  label,
+}: OfPurchase & { row: ReturnType<typeof rowsOf>[number]; label: string }) {
+  const { id, name, field, asked, typed, problem } = row;
+  return (
+    <Stack isTight>
+      <Hidden values={{ [`${field}.enterpriseId`]: id }} />
+      <QuantityField
+        name={`${field}.quantity`}
+        label={`${name}: ${label}`}
+        isLabelHidden
+        unit={purchase.item.unit}
+        value={typed?.quantity}
+      />
+      {asked && (
+        <Checkbox name={`${field}.asAsked`} checked={typed?.isAsAsked ?? false}>
+          {t('purchase.onPaper.asAsked', { quantity: format.quantity(asked) })}
+        </Checkbox>
+      )}
+      {problem && (
+        <Notice tone="bad" role="alert">
+          {problem}
+        </Notice>
+      )}
+    </Stack>
+  );
+}
+
+/** The member's answer so far, in words. An order that does not count at the present price has to be given again. */
+function knownAnswer({ visit, purchase }: OfPurchase, { enterprise, demand, commitment, response }: Participant) {
+  const { t, format } = visit;
+  const unconfirmed = waitingAnswers(purchase).find((one) => one.enterprise?.id === enterprise?.id);
+  if (unconfirmed) return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmed.terms) });
+  const counts = commitment?.status === 'BINDING' && !priceToAgree(purchase, enterprise?.id)?.holdsBack;
+  const answer = purchase.phase === 'OPEN' ? demand : counts && commitment;
+  if (answer) return format.quantity(answer.quantity);
+  return response === 'DECLINED' ? t('purchase.onPaper.declined') : undefined;
+}

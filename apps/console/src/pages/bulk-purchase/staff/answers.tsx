@@ -1,0 +1,129 @@
+// The members of a purchase, with their answers and payments.
+import { groupBy } from '@jointly/kernel';
+import { Badge, Table, type Tone } from '../../../components';
+import { plus } from '../../../parts/money/amounts';
+import { InvoiceLinks } from '../invoice-links';
+import type { MemberInvoice } from '../outcome.query';
+import type { OfPurchase, Participant, StaffPurchase } from './data';
+
+const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
+
+/** Whether it may still order what it asked for. */
+const asksOnly = (one: Participant): boolean => Boolean(one.demand) && !isBound(one) && one.response !== 'DECLINED';
+
+/** What members asked for who have not ordered. Whoever sees only the totals gets their difference. */
+export function askedNotOrdered({ participants, demanded, committed }: StaffPurchase): number {
+  if (participants.some(({ demand }) => demand))
+    return Number(participants.filter(asksOnly).reduce((sum, { demand }) => plus(sum, demand!.quantity.value), '0'));
+  return Math.max(0, Number(demanded?.quantity.value) - Number(committed?.quantity.value));
+}
+
+/** What the member has to pay: the payment before the order, or else all its open bills. */
+function dueFrom(one: Participant) {
+  if (isBound(one) && one.prepayment?.settled === false) return one.prepayment.amount;
+  const [first, ...others] = one.allocations
+    .filter(({ settled, amount }) => !settled && Number(amount.amount) > 0)
+    .map(({ charge, amount }) => charge?.open ?? amount);
+  return first && others.reduce((sum, { amount }) => ({ ...sum, amount: plus(sum.amount, amount) }), first);
+}
+
+/** The members that an officer has to call come first. */
+const tones = {
+  unpaid: 'wait',
+  notOrdered: 'wait',
+  noAnswer: 'wait',
+  requested: 'good',
+  ordered: 'good',
+  paid: 'good',
+  declined: undefined,
+} as const satisfies Record<string, Tone | undefined>;
+type Status = keyof typeof tones;
+const statuses = Object.keys(tones) as Status[];
+
+function statusOf(one: Participant, { phase }: StaffPurchase): Status {
+  if (dueFrom(one)) return 'unpaid';
+  if (one.allocations.length > 0) return 'paid';
+  if (isBound(one)) return 'ordered';
+  if (asksOnly(one)) return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
+  return one.response === 'NONE' ? 'noAnswer' : 'declined';
+}
+
+/** What the member gets, once that is shared out; until then what it wants. */
+const quantityOf = (one: Participant) =>
+  one.acceptedQuantity ?? (isBound(one) ? one.commitment : asksOnly(one) ? one.demand : undefined)?.quantity;
+
+/** After the order, only those who buy are listed. The largest quantities come first. */
+function rowsOf(purchase: StaffPurchase) {
+  const isOrdered = ['ORDERED', 'DELIVERING', 'SETTLING', 'CLOSED'].includes(purchase.phase);
+  return purchase.participants
+    .filter((one) => !isOrdered || isBound(one) || one.allocations.length > 0)
+    .map((one) => ({ ...one, status: statusOf(one, purchase), quantity: quantityOf(one), due: dueFrom(one) }))
+    .sort(
+      (a, b) =>
+        statuses.indexOf(a.status) - statuses.indexOf(b.status) ||
+        Number(b.quantity?.value ?? 0) - Number(a.quantity?.value ?? 0),
+    );
+}
+type Row = ReturnType<typeof rowsOf>[number];
+
+export function Answers({ visit, purchase, invoices }: OfPurchase & { readonly invoices: readonly MemberInvoice[] }) {
+  const { t, format, linkTo } = visit;
+  const rows = rowsOf(purchase);
+  if (rows.length === 0) return null;
+  const invoicesByMember = groupBy(invoices, ({ enterprise }) => enterprise?.id ?? '');
+  const filters = [...groupBy(rows, ({ status }) => status)].map(([status, { length }]) => {
+    const label = `${t(`purchase.status.${status as Status}`)} (${format.number(length)})`;
+    return [status, { label, keeps: (row: Row) => row.status === status }] as const;
+  });
+  return (
+    <Table
+      id="members"
+      name={t('purchase.figures.members')}
+      title={t('purchase.figures.members')}
+      note={filters.map(([, { label }]) => label).join(' · ')}
+      action={
+        invoices.length > 0 && <a href={`${linkTo('invoices')}?action=${purchase.id}`}>{t('purchase.allInvoices')}</a>
+      }
+      rows={rows}
+      {...(rows.length > 8 && {
+        hasSearch: true,
+        filters: { all: { label: t('jointActions.all') }, ...Object.fromEntries(filters) },
+      })}
+      hasDownload
+      pageSize={25}
+      columns={{
+        name: {
+          label: t('purchase.fields.member'),
+          value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
+          href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
+          note: ({ declineReason: why }) => why && why !== 'OTHER' && t(`purchase.declineReasons.${why}`),
+        },
+        status: {
+          label: t('purchase.status.label'),
+          value: ({ status }) => t(`purchase.status.${status}`),
+          cell: ({ status }) => <Badge tone={tones[status]}>{t(`purchase.status.${status}`)}</Badge>,
+          place: 'key',
+        },
+        invoices: invoices.length > 0 && {
+          label: t('purchase.invoices'),
+          cell: ({ enterprise }) => (
+            <InvoiceLinks visit={visit} of={invoicesByMember.get(enterprise?.id ?? '') ?? []} />
+          ),
+          place: 'brief',
+        },
+        quantity: {
+          label: t(rows.some((row) => row.acceptedQuantity) ? 'purchase.handOut.share' : 'purchase.quantity'),
+          value: (row) => row.quantity,
+          total: true,
+          place: 'brief',
+        },
+        due: rows.some(({ due }) => due) && {
+          label: t('purchase.toPay'),
+          value: ({ due }) => due,
+          total: true,
+          place: 'brief',
+        },
+      }}
+    />
+  );
+}

@@ -1,0 +1,18 @@
+import { maySend } from '../../../api/mutations';
+import { FormWithReason, Notice } from '../../../components';
+import type { OfPurchase } from './data';
+
+/** The officers who do not take part in the award because of a conflict of interest. Another officer can end this. */
+export const Conflicts = ({ visit: { t, who }, purchase }: OfPurchase) =>
+  purchase.conflictsOfInterest.map(({ person }) => (
+    <>
+      <Notice>{t('purchase.conflict.notice', { name: person?.name ?? t('common.erasedName') })}</Notice>
+      {person && person.id !== who.me?.person?.id && maySend(purchase, 'endConflictOfInterest') && (
+        <FormWithReason
+          title={t('purchase.conflict.withdraw')}
+          mutation="endConflictOfInterest"
+          values={{ purchaseId: purchase.id, personId: person.id }}
+        />
+      )}
+    </>
+  ));

@@ -1,0 +1,42 @@
+import type { MemberVisit, Visit } from '../../../visit';
+import { searchedSupplier } from '../../../parts/pickers/find-supplier';
+import { membersByName } from '../../../parts/pickers/members-by-name';
+import { participantsOf } from './participants.query';
+import { staffDocument } from './staff.query';
+
+/** Everything that officers see of a purchase. Undefined if the purchase does not exist. */
+export async function staffDataOf(visit: MemberVisit, id: string) {
+  const data = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
+  if (!data.bulkPurchase) return undefined;
+  const [participants, members] = await Promise.all([participantsOf(visit, id), membersByName(visit)]);
+  const suppliers = data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
+  return {
+    ...data,
+    // The search needs the whole answer, which says whether there are more suppliers. Forms offer only the active ones.
+    foundSuppliers: data.suppliers,
+    suppliers,
+    members,
+    purchase: { ...data.bulkPurchase, participants },
+  };
+}
+
+export type StaffData = NonNullable<Awaited<ReturnType<typeof staffDataOf>>>;
+export type StaffPurchase = StaffData['purchase'];
+export type Participant = StaffPurchase['participants'][number];
+
+/** What the parts of the officers' pages get. */
+export interface OfPurchase {
+  readonly visit: MemberVisit;
+  readonly purchase: StaffPurchase;
+}
+
+/** Answers from a signed paper, which count only once a second person has approved them. */
+export const waitingAnswers = ({ waiting }: StaffPurchase) => waiting.filter(({ kind }) => kind === 'WORD');
+
+/** The invited members in the order of their names, as on a list to sign. */
+export function byName({ t, format }: Visit, { participants }: StaffPurchase) {
+  const { compare } = new Intl.Collator(format.language, { numeric: true });
+  return participants
+    .map((one) => ({ ...one, name: one.enterprise?.name ?? t('common.erasedName') }))
+    .sort((a, b) => compare(a.name, b.name));
+}

@@ -1,0 +1,74 @@
+// The figures at the top of a purchase's page for officers.
+import Decimal from 'decimal.js';
+import { Meter, Stat, Stats } from '../../../components';
+import type { Money } from '../../../texts/formatter';
+import { keepsBooks } from '../../../visit';
+import { perUnit } from '../../../parts/money/amounts';
+import { askedNotOrdered } from './answers';
+import { isOver } from '../stage';
+import type { OfPurchase } from './data';
+
+export const Figures = (props: OfPurchase & { readonly saving: Money | undefined }) =>
+  props.purchase.confirmation ? <AfterOrder {...props} /> : <BeforeOrder {...props} />;
+
+/** How far the purchase is from its minimum. Until members can order, their requests count. */
+function BeforeOrder({ visit: { t, format }, purchase }: OfPurchase) {
+  const { threshold, committed, demanded, item, phase, participants } = purchase;
+  const isOrdering = phase === 'COMMITTING';
+  const reached = isOrdering ? committed : demanded;
+  if (!reached || phase === 'DRAFT' || isOver(phase)) return null;
+  const inUnits = (value: Decimal.Value) => format.quantity({ value: new Decimal(value).toFixed(), unit: item.unit });
+  const [value, minimum] = [Number(reached.quantity.value), Number(threshold.quantity.value)];
+  const missing = new Decimal(threshold.quantity.value).minus(reached.quantity.value);
+  const missingMembers = threshold.members - reached.members;
+  const unanswered = participants.filter(({ response }) => response === 'NONE').length;
+  return (
+    <Stats>
+      <Stat
+        label={t(isOrdering ? 'purchase.figures.ordered' : 'purchase.figures.requested')}
+        value={format.quantity(reached.quantity)}
+        note={t(missing.gt(0) ? 'purchase.figures.missing' : 'purchase.figures.reached', {
+          missing: inUnits(missing),
+          minimum: inUnits(minimum),
+        })}
+      >
+        <Meter value={value} of={Math.max(value, minimum)} tone="gold" />
+      </Stat>
+      {isOrdering && <Stat label={t('purchase.figures.notOrderedYet')} value={inUnits(askedNotOrdered(purchase))} />}
+      <Stat
+        label={t('purchase.figures.members')}
+        value={reached.members}
+        unit={
+          participants.length >= reached.members && t('common.ofTotal', { figure: format.number(participants.length) })
+        }
+        note={missingMembers > 0 && t('purchase.figures.missingMembers', { count: missingMembers })}
+      />
+      {unanswered > 0 && <Stat label={t('purchase.status.noAnswer')} value={unanswered} />}
+    </Stats>
+  );
+}
+
+/** What was saved, what was ordered, and what it costs. */
+function AfterOrder({ visit, purchase, saving }: Parameters<typeof Figures>[0]) {
+  const { t, format, linkTo } = visit;
+  const { confirmation, acceptedQuantity, award, item } = purchase;
+  const { quantity, landedCost, unitPrice } = confirmation!;
+  if (!quantity) return null;
+  return (
+    <Stats>
+      {saving && Number(saving.amount) > 0 && (
+        <Stat
+          label={t('purchase.figures.saved')}
+          value={saving}
+          isSaved
+          href={keepsBooks(visit) ? linkTo('results') : undefined}
+        />
+      )}
+      <Stat label={t('purchase.figures.ordered')} value={format.quantity(quantity)} note={award?.supplier?.name} />
+      {acceptedQuantity && <Stat label={t('purchase.figures.accepted')} value={format.quantity(acceptedQuantity)} />}
+      {landedCost && (
+        <Stat label={t('purchase.figures.cost')} value={landedCost} note={perUnit(visit, unitPrice, item.unit)} />
+      )}
+    </Stats>
+  );
+}

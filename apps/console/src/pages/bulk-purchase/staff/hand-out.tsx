@@ -1,0 +1,133 @@
+import { maySend } from '../../../api/mutations';
+import {
+  EvidenceField,
+  Form,
+  Hidden,
+  LinkButton,
+  Notice,
+  PageHeader,
+  QuantityField,
+  rowsPerForm,
+  SelectField,
+  Table,
+} from '../../../components';
+import { textIn } from '../../../form-text';
+import type { PageContent } from '../../../frame';
+import { useVisit, type MemberVisit } from '../../../visit';
+import { byName, staffDataOf, type OfPurchase } from './data';
+
+/** Records what members really took, where it differs from their share. Their bills follow once it is approved. */
+export async function handOut(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, linkTo } = visit;
+  const purchase = (await staffDataOf(visit, id))?.purchase;
+  if (!purchase || !(maySend(purchase, 'recordHandOut') || visit.refused)) return undefined;
+  const [title, back] = [t('purchase.handOut.title'), linkTo('purchases', id)];
+  const body = (
+    <>
+      <PageHeader
+        back={[back, purchase.title]}
+        title={title}
+        note={t('purchase.handOut.help')}
+        actions={
+          <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
+            {t('purchase.listToSign.open')}
+          </LinkButton>
+        }
+      />
+      {purchase.waiting.some(({ kind }) => kind === 'HAND_OUT') && (
+        <Notice tone="wait">{t('purchase.handOut.replaces')}</Notice>
+      )}
+      {/* Members can't open the photo of a signed list, since it shows what the others took. */}
+      <Form
+        mutation="recordHandOut"
+        values={{ purchaseId: id, isSignedList: 'true' }}
+        submit={t('purchase.handOut.submit')}
+        then={back}
+        cancel={back}
+      >
+        <Taken visit={visit} purchase={purchase} />
+        <EvidenceField label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} />
+      </Form>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}
+
+/** A hand-out replaces the earlier one, so the quantities of that one are filled in. */
+function rowsOf({ visit, purchase }: OfPurchase) {
+  const { form, format } = visit;
+  return byName(visit, purchase)
+    .filter(({ acceptedQuantity }) => acceptedQuantity)
+    .map(({ name, enterprise, acceptedQuantity, isHandedOut }, place) => {
+      const field = `members.${place}`;
+      const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
+      const typed = form ? textIn(form, `${field}.quantity.value`) : earlier;
+      return { name, id: enterprise?.id, share: acceptedQuantity, field, typed };
+    });
+}
+
+type Row = ReturnType<typeof rowsOf>[number];
+
+/** A hand-out is saved as a whole. So its pages are turned inside the form, which carries what was typed on the others. */
+function Taken({ visit, purchase }: OfPurchase) {
+  const { t, form } = visit;
+  const { unit } = purchase.item;
+  const rows = rowsOf({ visit, purchase });
+  const pages = Array.from({ length: Math.ceil(rows.length / rowsPerForm) }, (_, page) =>
+    rows.slice(page * rowsPerForm, (page + 1) * rowsPerForm),
+  );
+  const shown = pages[Number(form?.get('page'))] ?? pages[0] ?? [];
+  const carried = ({ field, id, typed }: Row) => ({
+    [`${field}.enterpriseId`]: id,
+    [`${field}.quantity.value`]: typed,
+    [`${field}.quantity.unit`]: unit,
+  });
+  return (
+    <>
+      {pages.length > 1 && <TurnPage pages={pages} shown={pages.indexOf(shown)} />}
+      {rows.map((row) => row.typed && !shown.includes(row) && <Hidden values={carried(row)} />)}
+      <Table
+        name={t('purchase.handOut.title')}
+        rows={shown}
+        pageSize={Infinity}
+        columns={{
+          name: { label: t('purchase.fields.member'), value: ({ name }) => name },
+          share: { label: t('purchase.handOut.share'), value: ({ share }) => share, total: true, place: 'key' },
+          taken: {
+            label: t('purchase.handOut.taken', { unit }),
+            place: 'full',
+            cell: ({ field, name, id, typed }) => (
+              <>
+                <Hidden values={{ [`${field}.enterpriseId`]: id }} />
+                <QuantityField
+                  name={`${field}.quantity`}
+                  label={`${name}: ${t('purchase.handOut.taken', { unit })}`}
+                  isLabelHidden
+                  unit={unit}
+                  value={typed}
+                />
+              </>
+            ),
+          },
+        }}
+      />
+    </>
+  );
+}
+
+function TurnPage({ pages, shown }: { readonly pages: readonly (readonly Row[])[]; readonly shown: number }) {
+  const { t } = useVisit();
+  const options = Object.fromEntries(pages.map((rows, page) => [page, `${rows[0]!.name} – ${rows.at(-1)!.name}`]));
+  return (
+    <div class="inline">
+      <SelectField
+        name="page"
+        label={t('people.members.title')}
+        hint={t('purchase.handOut.pagesHelp')}
+        options={options}
+        value={String(shown)}
+      />
+      <button name="ask">{t('purchase.handOut.showPage')}</button>
+    </div>
+  );
+}

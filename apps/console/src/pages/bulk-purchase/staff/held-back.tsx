@@ -1,0 +1,54 @@
+import Decimal from 'decimal.js';
+import { Notice } from '../../../components';
+import { useVisit } from '../../../visit';
+import { perUnit } from '../../../parts/money/amounts';
+import type { StaffPurchase } from './data';
+
+/** The price to which a member has to agree, so that its order counts as soon as the threshold is reached. */
+export const priceToAgree = ({ orderPrices }: StaffPurchase, enterpriseId: string | undefined) =>
+  orderPrices?.find(({ enterprise }) => enterprise?.id === enterpriseId);
+
+/** That price as it is printed for a member without a phone: with two decimals, rounded up. */
+export function priceToSign(purchase: StaffPurchase, enterpriseId: string | undefined) {
+  const price = priceToAgree(purchase, enterpriseId)?.unitPrice;
+  return price && { ...price, amount: new Decimal(price.amount).toFixed(2, Decimal.ROUND_UP) };
+}
+
+/** The members whose maximum prices are too low for a purchase of which enough is ordered. */
+const membersHoldingBack = (purchase: StaffPurchase) =>
+  purchase.participants.filter(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.holdsBack);
+
+const highest = (amounts: readonly (string | undefined)[]): string =>
+  Decimal.max(0, ...amounts.map((amount) => amount ?? 0)).toFixed();
+
+/** Says that members' maximum prices keep a purchase from going ahead, whose they are, and what to do. */
+export function HeldBack({ purchase }: { readonly purchase: StaffPurchase }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { phase, committed, currency, item } = purchase;
+  const members = membersHoldingBack(purchase);
+  if (!committed || members.length === 0 || (phase !== 'COMMITTING' && phase !== 'FAILED')) return null;
+  const inWords = (amount: string): string => perUnit(visit, { amount, currency }, item.unit);
+  const most = inWords(highest(members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount)));
+  const price = inWords(
+    highest(members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount)),
+  );
+  return (
+    <Notice tone="bad">
+      <p>
+        {t('purchase.heldBack.explanation', {
+          members: committed.members,
+          quantity: format.quantity(committed.quantity),
+          tooLow: members.length,
+          most,
+        })}
+      </p>
+      <p>
+        {phase === 'FAILED'
+          ? t('purchase.heldBack.adviceAfterFailure', { price })
+          : t('purchase.heldBack.adviceWhileOpen', { price })}
+      </p>
+      <small>{members.map(({ enterprise }) => enterprise?.name ?? t('common.erasedName')).join(', ')}</small>
+    </Notice>
+  );
+}

@@ -1,0 +1,81 @@
+import {
+  DateField,
+  EvidenceField,
+  Field,
+  FieldGroup,
+  Hidden,
+  MoneyField,
+  ReasonField,
+  SelectByName,
+  SelectField,
+} from '../../../components';
+import { useVisit } from '../../../visit';
+import { Currencies } from '../../../parts/money/exchange';
+import type { StaffData, StaffPurchase } from './data';
+
+interface FieldsProps {
+  readonly data: StaffData;
+}
+
+/** The fields of the supplier's invoice, or of a credit note for an earlier one. */
+export function NewInvoice({ data }: FieldsProps) {
+  const { currency: own, award, offers } = data.purchase;
+  const { t, address } = useVisit();
+  // An invoice is usually in the currency of the offer.
+  const quoted = offers?.find(({ id }) => id === award?.offerId)?.tiers?.[0]?.unitPrice.currency ?? own;
+  const currency = address.searchParams.get('currency') === own ? own : quoted;
+  const earlier = validInvoices(data.purchase)
+    .filter(({ creditsId }) => !creditsId)
+    .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
+  return (
+    <>
+      <Hidden
+        values={{
+          supplierId: award?.supplier?.id,
+          'lines.0.kind': 'GOODS',
+          'lines.1.kind': 'FREIGHT',
+          'lines.2.kind': 'OTHER',
+        }}
+      />
+      {quoted !== own && <Currencies all={[quoted, own]} named={currency} />}
+      <Field name="number" label={t('purchase.fields.invoiceNumber')} required />
+      <DateField name="invoicedAt" sentMoment="start" label={t('purchase.fields.invoiceDate')} />
+      <FieldGroup label={t('purchase.fields.amounts')}>
+        <MoneyField
+          name="lines.0.amount"
+          label={t('purchase.fields.goods', { currency })}
+          currency={currency}
+          required={earlier.length === 0}
+        />
+        <MoneyField name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
+        <MoneyField name="lines.2.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
+      </FieldGroup>
+      {earlier.length > 0 && (
+        <SelectField
+          name="credits"
+          label={t('purchase.fields.credits')}
+          options={{ '': t('purchase.fields.creditsNothing'), ...Object.fromEntries(earlier) }}
+        />
+      )}
+      <EvidenceField required />
+    </>
+  );
+}
+
+/** The invoices that were not taken back. */
+export const validInvoices = ({ invoices }: StaffPurchase) => (invoices ?? []).filter(({ voided }) => !voided);
+
+/** The fields that take back an invoice that was recorded wrongly. */
+export function WrongInvoice({ data: { purchase } }: FieldsProps) {
+  const { t, format } = useVisit();
+  const invoices = validInvoices(purchase).map(({ id, number, total }) => ({
+    id,
+    name: `${number}, ${format.exact(total)}`,
+  }));
+  return (
+    <>
+      <SelectByName name="invoiceId" label={t('purchase.fields.invoiceNumber')} of={invoices} />
+      <ReasonField />
+    </>
+  );
+}

@@ -1,0 +1,172 @@
+// Suppliers' offers as a table, beside what members would pay alone.
+import Decimal from 'decimal.js';
+import { Badge, Notice, present, Table, type Tone } from '../../../components';
+import type { Money } from '../../../texts/formatter';
+import { useVisit } from '../../../visit';
+import { comparesOffers } from '../stage';
+import type { OfPurchase, StaffPurchase } from './data';
+
+type Offer = StaffPurchase['offers'][number];
+type Cost = NonNullable<StaffPurchase['offerComparison']>['offers'][number];
+
+/** The valid offers with their suppliers, the cheapest in total first. */
+export const offersByCost = ({ offerComparison, offers }: StaffPurchase) =>
+  (offerComparison?.offers ?? []).map((one) => ({
+    ...one,
+    supplier: offers.find(({ id }) => id === one.offerId)?.supplier?.name,
+  }));
+
+interface Row {
+  readonly name: string;
+  readonly note?: string;
+  readonly tiers?: Offer['tiers'] | null;
+  readonly terms?: readonly string[];
+  readonly badge?: readonly [text: string, tone: Tone | undefined] | undefined;
+  readonly paper?: string | null | undefined;
+  /** What the quantity that members requested would cost. */
+  readonly cost?: { readonly [Name in keyof Cost]?: Cost[Name] | null } | undefined;
+}
+
+/** Until an offer is chosen, the table says what each one costs in total, the cheapest first. */
+export function Offers({ visit, purchase }: OfPurchase) {
+  const { t, format } = visit;
+  const { currency, item, phase } = purchase;
+  // Null for viewers who may not see how much all members want.
+  const compared = comparesOffers(phase) && purchase.offers.length > 0 ? purchase.offerComparison : null;
+  const rows = [...offerRows({ visit, purchase }, compared), ...aloneRows({ visit, purchase }, compared)].sort(byCost);
+  if (rows.length === 0) return null;
+  return (
+    <>
+      {phase === 'AWARDED' && warningsOf({ visit, purchase }).map((warning) => <Notice tone="bad">{warning}</Notice>)}
+      <Table
+        name={t('purchase.offers.title')}
+        title={t('purchase.offers.title')}
+        note={compared && t('purchase.offers.compared', { quantity: format.quantity(compared.quantity) })}
+        rows={rows}
+        pageSize={Infinity}
+        columns={{
+          supplier: { label: t('purchase.fields.supplier'), cell: (row) => <Name {...row} />, note: (row) => row.note },
+          prices: {
+            label: t('purchase.offers.priceList', { unit: item.unit }),
+            cell: (row) => <Tiers of={row.tiers} unit={item.unit} />,
+            place: 'full',
+          },
+          terms: rows.some(({ terms }) => terms) && {
+            label: t('purchase.offers.terms'),
+            cell: (row) => <Terms {...row} />,
+            place: 'full',
+          },
+          unitPrice: !!compared && {
+            label: t('purchase.offers.allIn', { currency, unit: item.unit }),
+            value: ({ cost }) => (cost?.canBeOrdered && cost.unitPrice ? Number(cost.unitPrice.amount) : undefined),
+            cell: ({ cost }) => cost && <UnitPrices {...cost} />,
+            place: 'full',
+          },
+          total: !!compared && { label: t('table.total'), value: ({ cost }) => cost?.total, place: 'key' },
+        }}
+      />
+    </>
+  );
+}
+
+/** What can't be ordered, because members want less than the smallest order, comes last. */
+const byCost = ({ cost: a }: Row, { cost: b }: Row): number =>
+  Number(b?.canBeOrdered ?? 0) - Number(a?.canBeOrdered ?? 0) ||
+  Number(a?.total?.amount ?? 0) - Number(b?.total?.amount ?? 0);
+
+function offerRows({ visit: { t, format }, purchase }: OfPurchase, compared: StaffPurchase['offerComparison']): Row[] {
+  const { offers, award, phase } = purchase;
+  const cheapest = (compared?.offers.length ?? 0) > 1 ? compared!.offers.find((one) => one.canBeOrdered) : undefined;
+  const badgeOf = (id: string): Row['badge'] => {
+    if (id !== award?.offerId) return id === cheapest?.offerId ? [t('purchase.offers.lowest'), 'good'] : undefined;
+    return phase === 'AWARDED' ? [t('purchase.offers.proposed'), 'wait'] : [t('purchase.offers.chosen'), 'good'];
+  };
+  return offers
+    .filter(({ expired }) => !expired)
+    .map(({ id, supplier, tiers, expiresAt, paper, evidence, charges, deliveryDays, minimumOrder, payment }) => ({
+      name: supplier?.name ?? t('common.erasedName'),
+      note: t('purchase.offers.validUntil', { day: format.lastDay(expiresAt) }),
+      tiers,
+      terms: present([
+        ...charges.map(({ kind, amount }) => `${t(`saving.costKinds.${kind}`)}: ${format.money(amount)}`),
+        minimumOrder && t('purchase.offers.minimumOrder', { quantity: format.quantity(minimumOrder) }),
+        deliveryDays ? t('purchase.offers.deliveryDays', { count: deliveryDays }) : undefined,
+        payment && t('purchase.offers.payment', { when: t(`tender.bid.paymentTerms.${payment}`) }),
+      ]),
+      badge: badgeOf(id),
+      // The signed offer is the `paper` if it came with a sealed bid, and the `evidence` otherwise.
+      paper: (paper ?? evidence)?.path,
+      cost: compared?.offers.find(({ offerId }) => offerId === id),
+    }));
+}
+
+/** A baseline is a price list for members that buy alone. The cost of several has a row of its own. */
+function aloneRows({ visit: { t }, purchase }: OfPurchase, compared: StaffPurchase['offerComparison']): Row[] {
+  const name = t('purchase.offers.alone');
+  const rows = purchase.baselines.map(({ schedule, source, status }): Row => {
+    const badge = [t(`purchase.offers.baseline.${status}`), status === 'VERIFIED' ? undefined : 'wait'] as const;
+    return { name, note: source, tiers: schedule, badge };
+  });
+  if (!compared?.alone) return rows;
+  const cost = { total: compared.alone, unitPrice: compared.aloneUnitPrice, canBeOrdered: true };
+  return rows.length === 1 ? [{ ...rows[0]!, cost }] : [...rows, { name, cost }];
+}
+
+const Name = ({ name, badge }: Row) => (
+  <>
+    {name} {badge && <Badge tone={badge[1]}>{badge[0]}</Badge>}
+  </>
+);
+
+function Tiers({ of, unit }: { readonly of: Row['tiers']; readonly unit: string }) {
+  const { t, format } = useVisit();
+  return of?.map(({ from, unitPrice }) => {
+    const price = `${format.quoted(unitPrice)} ${unitPrice.currency}`;
+    const quantity = format.quantity({ value: from, unit });
+    return <p>{Number(from) > 0 ? t('purchase.offers.tier', { price, quantity }) : price}</p>;
+  });
+}
+
+const Terms = ({ terms, paper }: Row) => (
+  <>
+    {terms?.map((term) => (
+      <small>{term}</small>
+    ))}
+    {paper && <a href={paper}>{useVisit().t('purchase.offers.paper')}</a>}
+  </>
+);
+
+/** The price of one unit with all charges, and how it changes if members take half or double the quantity. */
+function UnitPrices({ canBeOrdered, unitPrice, atHalf, atDouble }: NonNullable<Row['cost']>) {
+  const { t, format } = useVisit();
+  return (
+    <>
+      {canBeOrdered ? unitPrice && format.price(unitPrice) : <Badge tone="bad">{t('purchase.offers.tooLittle')}</Badge>}
+      {atHalf && <small>{t('purchase.offers.atHalf', { price: format.price(atHalf) })}</small>}
+      {atDouble && <small>{t('purchase.offers.atDouble', { price: format.price(atDouble) })}</small>}
+    </>
+  );
+}
+
+/** Why the proposed offer may be the wrong one: another offer costs less, or buying alone does. */
+function warningsOf({ visit: { t, format }, purchase }: OfPurchase): string[] {
+  const { offerComparison, award } = purchase;
+  const offers = offersByCost(purchase);
+  const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);
+  if (!chosenOffer) return [];
+  const chosen = chosenOffer.supplier ?? t('common.erasedName');
+  const [cheapest] = offers;
+  const warnIfDearer = (alternative: Money | null | undefined, warning: (more: string) => string): string[] => {
+    if (!alternative) return [];
+    const extraCost = new Decimal(chosenOffer.total.amount).minus(alternative.amount);
+    if (extraCost.lte(0)) return [];
+    const { currency } = alternative;
+    return [warning(`${format.whole({ amount: extraCost.toFixed(), currency }, 'ceil')} ${currency}`)];
+  };
+  return [
+    ...warnIfDearer(cheapest!.canBeOrdered ? cheapest!.total : undefined, (more) =>
+      t('purchase.offers.dearerThan', { chosen, more, other: cheapest!.supplier ?? t('common.erasedName') }),
+    ),
+    ...warnIfDearer(offerComparison?.alone, (more) => t('purchase.offers.dearerThanAlone', { chosen, more })),
+  ];
+}

@@ -1,0 +1,49 @@
+import { Card } from '../../../components';
+import { keepsBooks, type MemberVisit } from '../../../visit';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import { perUnit } from '../../../parts/money/amounts';
+import { TextToCopy } from './group-message';
+import { Send } from '../../../parts/members/send';
+import type { OfPurchase, StaffPurchase } from './data';
+
+/** The order as a text for the supplier, until the first delivery. An officer has to send it. */
+export function Order({ visit, purchase }: OfPurchase) {
+  const { t, who } = visit;
+  const { phase, title, award, book } = purchase;
+  if (phase !== 'ORDERED' || !award || !keepsBooks(visit)) return null;
+  const supplier = award.supplier?.name ?? t('common.erasedName');
+  const text = t('purchase.order.message', {
+    supplier,
+    association: book?.title ?? who.association?.name ?? '',
+    goods: goodsIn(visit, purchase),
+  });
+  return (
+    <Card title={t('purchase.order.title', { supplier })} note={t('purchase.order.help')}>
+      <TextToCopy label={t('purchase.order.textLabel')} text={text} />
+      <Send to={award.supplier} text={text} subject={title} />
+    </Card>
+  );
+}
+
+/**
+ * What is ordered, how much, the price of the highest tier that this quantity reaches, and the agreed freight, other
+ * charges and time of delivery.
+ */
+function goodsIn(visit: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
+  const { t, format } = visit;
+  const quantity = confirmation?.quantity;
+  const offer = offers.find(({ id }) => id === award?.offerId);
+  const tiers = offer?.tiers ?? [];
+  const price = tiers.findLast(({ from }) => Number(from) <= Number(quantity?.value))?.unitPrice;
+  const goods = joinWithCommas(
+    item.name,
+    quantity && format.quantity(quantity),
+    price && perUnit(visit, price, item.unit),
+  );
+  const charges = (offer?.charges ?? []).map(({ kind, amount }) => {
+    const label = kind === 'FREIGHT' ? 'purchase.fields.freight' : 'tender.bid.otherCharges';
+    return `${t(label, { currency: amount.currency })}: ${format.exact(amount)}`;
+  });
+  const days = offer?.deliveryDays;
+  return [goods, ...charges, ...(days ? [`${t('tender.bid.deliveryDays')}: ${format.number(days)}`] : [])].join('\n');
+}

@@ -1,0 +1,81 @@
+import { allOf } from '../../../api/all';
+import { graphql } from '../../../api/graphql';
+import type { MemberVisit } from '../../../visit';
+
+const participantsDocument = graphql(`
+  query Participants($id: ID!, $after: String) {
+    bulkPurchase(id: $id) {
+      participants(first: 100, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          response
+          declineReason
+          enterprise {
+            id
+            name
+          }
+          isHandedOut
+          demand {
+            flexibleMaximum {
+              value
+              unit
+            }
+            maximumUnitPrice {
+              amount
+              currency
+            }
+            quantity {
+              value
+              unit
+            }
+          }
+          commitment {
+            status
+            maximumLandedUnitPrice {
+              amount
+              currency
+            }
+            quantity {
+              value
+              unit
+            }
+          }
+          acceptedQuantity {
+            value
+            unit
+          }
+          prepayment {
+            settled
+            amount {
+              amount
+              currency
+            }
+          }
+          allocations {
+            settled
+            amount {
+              amount
+              currency
+            }
+            charge {
+              open {
+                amount
+                currency
+              }
+            }
+          }
+        }
+      }
+    }
+  }
+`);
+
+/**
+ * All members that were invited to a purchase, with what officers see of their part. An allocation is a member's part
+ * of the costs.
+ */
+export const participantsOf = (visit: MemberVisit, id: string) =>
+  allOf(async (after) => (await visit.query(participantsDocument, { id, after })).bulkPurchase?.participants);

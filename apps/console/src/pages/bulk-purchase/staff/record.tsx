@@ -1,0 +1,35 @@
+import { Card, Timeline } from '../../../components';
+import type { OfPurchase } from './data';
+
+/** The supplier's invoices, the deliveries, the order and the opening of a purchase, the latest first. */
+export function PurchaseRecord({ visit, purchase }: OfPurchase) {
+  const { t, format, linkTo } = visit;
+  const { invoices, deliveries, confirmation, award, openedAt, previous } = purchase;
+  const supplier = award?.supplier?.name ?? t('common.erasedName');
+  const billed = (invoices ?? [])
+    .filter(({ voided }) => !voided)
+    .map(({ number, total, allocationId, awaitsApproval, creditsId }) => ({
+      text: `${t(creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice', { number })}: ${format.money(total)}`,
+      note: awaitsApproval
+        ? t('common.awaitingApproval')
+        : t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared'),
+    }));
+  const delivered = (deliveries ?? []).map(({ quantity, recordedAt, inspection }) => ({
+    text: t('purchase.history.delivered', { quantity: format.quantity(quantity) }),
+    at: recordedAt,
+    note: inspection
+      ? t('purchase.history.accepted', { amount: format.quantity(inspection.accepted) })
+      : t('purchase.history.notInspected'),
+  }));
+  const opened = {
+    text: t('purchase.history.opened'),
+    at: openedAt,
+    note: previous?.purchase && <a href={linkTo('purchases', previous.purchase.id)}>{t('purchase.history.repeats')}</a>,
+  };
+  const ordered = confirmation && { text: t('purchase.history.ordered', { supplier }) };
+  return (
+    <Card title={t('purchase.history.title')}>
+      <Timeline entries={[opened, ordered, ...delivered, ...billed].reverse()} />
+    </Card>
+  );
+}

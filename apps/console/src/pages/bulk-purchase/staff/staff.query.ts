@@ -1,0 +1,285 @@
+import { graphql } from '../../../api/graphql';
+import { proposalFields } from '../../../parts/approvals/decisions';
+import { rejectedPaperFields } from '../../../parts/approvals/rejected-papers';
+
+/**
+ * A purchase with everything that officers need, and the actions that they can take now.
+ * `atHalf` and `atDouble` are an offer's prices if members took half or double the quantity.
+ * `waiting` are the proposals that a second person still has to decide on.
+ */
+export const staffDocument = graphql(
+  `
+    query Purchase($id: ID!, $supplier: String) {
+      bulkPurchase(id: $id) {
+        id
+        title
+        phase
+        book {
+          title
+        }
+        openedAt
+        previous {
+          purchase {
+            id
+          }
+          supplier {
+            id
+          }
+        }
+        acceptedQuantity {
+          value
+          unit
+        }
+        endReason
+        termsVersion
+        currency
+        demandClosesAt
+        commitmentsCloseAt
+        item {
+          name
+          unit
+        }
+        packSize
+        terms {
+          prepayment {
+            share
+            dueAt
+            waivedForGoodRecord
+          }
+        }
+        threshold {
+          members
+          quantity {
+            value
+            unit
+          }
+        }
+        demanded {
+          members
+          quantity {
+            value
+            unit
+          }
+        }
+        committed {
+          members
+          quantity {
+            value
+            unit
+          }
+        }
+        baselines {
+          status
+          source
+          schedule {
+            from
+            unitPrice {
+              amount
+              currency
+            }
+          }
+        }
+        offers {
+          id
+          expired
+          expiresAt
+          deliveryDays
+          payment
+          minimumOrder {
+            value
+            unit
+          }
+          charges {
+            kind
+            amount {
+              amount
+              currency
+            }
+          }
+          supplier {
+            id
+            name
+          }
+          evidence {
+            path
+          }
+          paper {
+            path
+          }
+          tiers {
+            from
+            unitPrice {
+              amount
+              currency
+            }
+          }
+        }
+        offerComparison {
+          quantity {
+            value
+            unit
+          }
+          alone {
+            amount
+            currency
+          }
+          aloneUnitPrice {
+            amount
+            currency
+          }
+          offers {
+            offerId
+            canBeOrdered
+            unitPrice {
+              amount
+              currency
+            }
+            atHalf {
+              amount
+              currency
+            }
+            atDouble {
+              amount
+              currency
+            }
+            total {
+              amount
+              currency
+            }
+          }
+        }
+        tender {
+          closesAt
+          isSealed
+          restoredAt
+          approvedBy {
+            id
+          }
+          openedBy {
+            name
+          }
+          linksToBeSentBy {
+            id
+            name
+          }
+          answers {
+            question
+            answer
+          }
+          invited {
+            link
+            phone
+            email
+            supplier {
+              id
+              name
+            }
+          }
+        }
+        orderPrices {
+          holdsBack
+          enterprise {
+            id
+          }
+          unitPrice {
+            amount
+            currency
+          }
+        }
+        conflictsOfInterest {
+          person {
+            id
+            name
+          }
+        }
+        award {
+          supplier {
+            id
+            name
+            phone
+            email
+          }
+          offerId
+        }
+        confirmation {
+          unitPrice {
+            amount
+            currency
+          }
+          quantity {
+            value
+            unit
+          }
+          landedCost {
+            amount
+            currency
+          }
+        }
+        deliveries {
+          id
+          recordedAt
+          quantity {
+            value
+            unit
+          }
+          inspection {
+            accepted {
+              value
+              unit
+            }
+          }
+        }
+        invoices {
+          id
+          number
+          voided
+          creditsId
+          awaitsApproval
+          allocationId
+          total {
+            amount
+            currency
+          }
+        }
+        waiting: proposals {
+          kind
+          enterprise {
+            id
+          }
+          terms {
+            field
+            value
+          }
+        }
+        ...RejectedPapers
+        viewerActions {
+          command
+          refusal {
+            code
+            values {
+              name
+              money {
+                amount
+                currency
+              }
+            }
+          }
+        }
+      }
+      proposals {
+        ...ProposalFields
+      }
+      suppliers(first: 100, search: $supplier) {
+        pageInfo {
+          hasNextPage
+        }
+        nodes {
+          id
+          name
+          status
+        }
+      }
+    }
+  `,
+  [proposalFields, rejectedPaperFields],
+);

@@ -1,0 +1,115 @@
+import { maySend } from '../../../api/mutations';
+import { LinkButton, MoreActions, Notice, PageHeader } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { useVisit, isCoordinator, type MemberVisit } from '../../../visit';
+import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
+import { FindSupplier } from '../../../parts/pickers/find-supplier';
+import { GroupMessage } from './group-message';
+import { RejectedPapers } from '../../../parts/approvals/rejected-papers';
+import { Invited } from '../tender/invited';
+import { Answers } from './answers';
+import { Conflicts } from './conflicts';
+import { Ended } from '../ended';
+import { Figures } from './figures';
+import { HeldBack } from './held-back';
+import { Offers } from './offers';
+import { Order } from './order';
+import { outcomeOf } from '../outcome.query';
+import { PurchaseRecord } from './record';
+import { comparesOffers, isOver, membersCanAnswer, PurchaseStages } from '../stage';
+import { staffDataOf, waitingAnswers, type OfPurchase } from './data';
+import { Steps } from './steps';
+import { termsToNote } from '../terms-to-note';
+
+/** A purchase for officers: where it stands, the next step, and whom to call. */
+export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const data = await staffDataOf(visit, id);
+  if (!data) return undefined;
+  const { t, linkTo } = visit;
+  const { purchase } = data;
+  const { title, item, phase } = purchase;
+  const { saving, invoices } = await outcomeOf(visit, purchase);
+  const parts = { visit, purchase };
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('purchases'), t('navigation.to.purchases')]}
+        title={title}
+        note={[item.name, ...(isOver(phase) ? [] : termsToNote(visit, purchase))].join(' · ')}
+        actions={<Actions {...parts} />}
+      />
+      <PurchaseStages of={purchase} />
+      <Ended purchase={purchase} />
+      <HeldBack purchase={purchase} />
+      <Waiting {...parts} />
+      <Figures {...parts} saving={saving} />
+      <Conflicts {...parts} />
+      {comparesOffers(phase) && <Offers {...parts} />}
+      <ProposalsToDecide visit={visit} all={proposalsAbout(id, data.proposals)} />
+      <RejectedPapers visit={visit} of={purchase} />
+      <Invited {...parts} />
+      {(phase === 'POOLED' || phase === 'TENDERING') && <FindSupplier visit={visit} of={data.foundSuppliers} />}
+      <Order {...parts} />
+      <Steps visit={visit} data={data} />
+      <ForGroup {...parts} />
+      <Answers {...parts} invoices={invoices} />
+      {!comparesOffers(phase) && <Offers {...parts} />}
+      <PurchaseRecord {...parts} />
+      <Steps visit={visit} data={data} areRare />
+    </>
+  );
+  return { title, body };
+}
+
+/** What has a page of its own. */
+function Actions({ visit, purchase }: OfPurchase) {
+  const { t, linkTo } = visit;
+  const to = (part: string): string => linkTo('purchases', purchase.id, part);
+  return (
+    <>
+      {membersCanAnswer(purchase) && isCoordinator(visit) && (
+        <LinkButton href={to('answers')} icon="paper">
+          {t('purchase.onPaper.title')}
+        </LinkButton>
+      )}
+      {maySend(purchase, 'recordHandOut') && (
+        <LinkButton href={to('hand-out')}>{t('purchase.handOut.title')}</LinkButton>
+      )}
+      {(isOver(purchase.phase) || purchase.phase === 'SETTLING') && isCoordinator(visit) && (
+        <LinkButton href={to('again')} icon="add">
+          {t('purchase.again.title')}
+        </LinkButton>
+      )}
+      <MoreActions of={purchase} />
+    </>
+  );
+}
+
+/** Says what was entered and counts only once a second person has approved it. */
+function Waiting({ purchase }: OfPurchase) {
+  const { t } = useVisit();
+  const count = waitingAnswers(purchase).length;
+  return (
+    <>
+      {count > 0 && membersCanAnswer(purchase) && (
+        <Notice tone="wait">{t('purchase.onPaper.waiting', { count })}</Notice>
+      )}
+      {purchase.waiting.some(({ kind }) => kind === 'HAND_OUT') && (
+        <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>
+      )}
+    </>
+  );
+}
+
+/** A message for the members' group while they can answer, with a link to this page. */
+function ForGroup({ visit, purchase }: OfPurchase) {
+  const { t, format, address } = visit;
+  const { title, phase, demandClosesAt, commitmentsCloseAt } = purchase;
+  if (!membersCanAnswer(purchase)) return null;
+  const link = `${address.origin}${address.pathname}`;
+  const text =
+    phase === 'OPEN'
+      ? t('people.groupMessage.askForDemand', { title, day: format.lastDay(demandClosesAt), link })
+      : t('people.groupMessage.askForOrders', { title, day: format.lastDay(commitmentsCloseAt), link });
+  return <GroupMessage visit={visit} text={text} />;
+}

@@ -1,0 +1,212 @@
+// The fields of the forms by which officers move a purchase on.
+import Decimal from 'decimal.js';
+import {
+  Checkbox,
+  FieldGroup,
+  Hidden,
+  Notice,
+  SelectField,
+  DateField,
+  Field,
+  SelectByName,
+  EvidenceField,
+  QuantityField,
+  ReasonField,
+} from '../../../components';
+import { useVisit } from '../../../visit';
+import { Exchange } from '../../../parts/money/exchange';
+import { Invite } from '../tender/invite';
+import { NewInvoice, WrongInvoice } from './invoices';
+import { offersByCost } from './offers';
+import { OfferFields } from '../offer-fields';
+import { Prices } from '../prices';
+import { waitingAnswers, type StaffData, type StaffPurchase } from './data';
+
+export interface StepProps {
+  readonly data: StaffData;
+}
+
+export const uninspectedDelivery = ({ deliveries }: StaffPurchase) => deliveries?.find(({ inspection }) => !inspection);
+
+export const uninvitedMembers = ({ purchase, members }: StaffData) => {
+  const invited = new Set(purchase.participants.map(({ enterprise }) => enterprise?.id));
+  return members.filter(({ id }) => !invited.has(id));
+};
+
+/**
+ * The amounts to show if the free reserve is too small for the costs above the members’ maximum prices. The association
+ * can then still book these costs as its loss.
+ */
+export const amountsAboveReserve = ({ viewerActions }: StaffPurchase) =>
+  viewerActions.find(({ command, refusal }) => command === 'absorbExcessCost' && refusal?.code === 'RESERVE_SHORT')
+    ?.refusal?.values;
+
+/** A list with more names than this is folded. */
+const mostUnfolded = 12;
+
+/** The fields of each step. A step without fields is only a button. */
+export const fields = {
+  inviteEnterprises: ({ data }: StepProps) => {
+    const { t } = useVisit();
+    const all = uninvitedMembers(data);
+    return (
+      <details open={all.length <= mostUnfolded}>
+        <summary>{t('purchase.notInvitedCount', { count: all.length })}</summary>
+        {all.map(({ id, name }, place) => (
+          // `requestsIn` makes the list `enterpriseIds` from the ticked members. "=" marks a plain value.
+          <Checkbox name={`each.enterpriseIds.${place}.`} value={`=${id}`} checked>
+            {name ?? t('common.erasedName')}
+          </Checkbox>
+        ))}
+      </details>
+    );
+  },
+  registerSupplier: () => <Field name="name" label={useVisit().t('purchase.fields.supplier')} required />,
+  declareBaseline: ({ data }: StepProps) => {
+    const { currency, item } = data.purchase;
+    const { t, format } = useVisit();
+    return (
+      <>
+        {/* What a member would pay if it bought alone. */}
+        <Hidden values={{ basis: 'STANDALONE' }} />
+        <Prices name="schedule" rows={3} currency={currency} unit={item.unit} />
+        <Field name="source" label={t('purchase.fields.priceSource')} required />
+        <DateField
+          name="quotedAt"
+          sentMoment="start"
+          label={t('purchase.fields.quotedOn')}
+          value={format.field(format.now)}
+          required
+        />
+        <EvidenceField required />
+      </>
+    );
+  },
+  recordOffer: ({ data }: StepProps) => {
+    const { t, address } = useVisit();
+    const { currency: ownCurrency, item, previous } = data.purchase;
+    const currency = address.searchParams.get('currency') ?? ownCurrency;
+    return (
+      <>
+        <SelectByName
+          name="supplierId"
+          label={t('purchase.fields.supplier')}
+          of={data.suppliers}
+          value={previous?.supplier?.id}
+        />
+        <Exchange of={ownCurrency} named={currency} />
+        <OfferFields currency={currency} unit={item.unit} />
+        <EvidenceField required />
+      </>
+    );
+  },
+  awardDirectly: ({ data }: StepProps) => {
+    const { t, format } = useVisit();
+    const validOffers = offersByCost(data.purchase).map(({ offerId, supplier, total }) => ({
+      id: offerId,
+      name: `${supplier ?? t('common.erasedName')}: ${format.money(total)}`,
+    }));
+    return (
+      <>
+        <SelectByName name="offerId" label={t('purchase.fields.offer')} of={validOffers} />
+        <Field name="reason" label={t('common.reason')} hint={t('purchase.fields.awardReason')} />
+      </>
+    );
+  },
+  confirmPurchase: ({ data: { purchase } }: StepProps) => {
+    const count = waitingAnswers(purchase).length;
+    return count > 0 && <Notice tone="bad">{useVisit().t('purchase.unconfirmedAnswers', { count })}</Notice>;
+  },
+  withdrawAward: ReasonField,
+  stateConflictOfInterest: ReasonField,
+  inviteSuppliers: Invite,
+  answerBidder: () => {
+    const { t } = useVisit();
+    return (
+      <>
+        <Field name="question" label={t('tender.question')} required />
+        <Field name="answer" label={t('tender.answer')} required />
+      </>
+    );
+  },
+  withdrawInvitation: ReasonField,
+  recordDelivery: ({ data }: StepProps) => {
+    const { item, confirmation, deliveries } = data.purchase;
+    const { t, format } = useVisit();
+    const missingQuantity = (deliveries ?? []).reduce(
+      (rest, { quantity, inspection }) => rest.minus((inspection?.accepted ?? quantity).value),
+      new Decimal(confirmation?.quantity?.value ?? 0),
+    );
+    return (
+      <>
+        <QuantityField
+          required
+          name="quantity"
+          label={t('purchase.fields.delivered', { unit: item.unit })}
+          unit={item.unit}
+          value={missingQuantity.gt(0) ? format.typed(missingQuantity.toFixed()) : undefined}
+        />
+        <Field name="reference" label={t('purchase.fields.deliveryNote')} />
+        <Field name="collection" label={t('purchase.collection.label')} />
+        <EvidenceField />
+      </>
+    );
+  },
+  inspectDelivery: ({ data: { purchase } }: StepProps) => {
+    const { t, format } = useVisit();
+    const { unit } = purchase.item;
+    const delivery = uninspectedDelivery(purchase);
+    return (
+      <>
+        <Hidden values={{ deliveryId: delivery?.id }} />
+        <FieldGroup label={t('purchase.quantity')}>
+          <QuantityField
+            required
+            name="accepted"
+            label={t('purchase.fields.accepted', { unit })}
+            unit={unit}
+            value={delivery && format.typed(delivery.quantity.value)}
+          />
+          <QuantityField
+            required
+            name="rejected"
+            label={t('purchase.fields.rejected', { unit })}
+            unit={unit}
+            value="0"
+          />
+        </FieldGroup>
+        <SelectField
+          name="rejectionReason"
+          label={t('purchase.fields.rejectionReason')}
+          options={{
+            '': '',
+            ...t.labels('purchase.rejectionReasons', [
+              'DAMAGED',
+              'WRONG_SPECIFICATION',
+              'QUALITY',
+              'SHORT_WEIGHT',
+              'OTHER',
+            ]),
+          }}
+        />
+      </>
+    );
+  },
+  recordInvoice: NewInvoice,
+  voidInvoice: WrongInvoice,
+  absorbExcessCost: ({ data: { purchase } }: StepProps) => {
+    const { t, format } = useVisit();
+    const amounts = amountsAboveReserve(purchase);
+    if (!amounts) return null;
+    const [excess, reserve] = ['excess', 'reserve'].map((named) =>
+      format.money(amounts.find(({ name }) => name === named)!.money!),
+    );
+    return (
+      <>
+        <Hidden values={{ asLoss: 'true' }} />
+        <Notice tone="bad">{t('purchase.aboveReserve', { excess: excess!, reserve: reserve! })}</Notice>
+      </>
+    );
+  },
+  cancelBulkPurchase: ReasonField,
+} as const;

@@ -1,0 +1,95 @@
+// Which steps an officer can take in a purchase, and which of them is the next one.
+import type { ComponentChildren } from 'preact';
+import { maySend } from '../../../api/mutations';
+import { isCoordinator, type MemberVisit } from '../../../visit';
+import { NextSteps, type StepIn } from '../../../parts/tasks/next-steps';
+import { validInvoices } from './invoices';
+import { isEnoughAskedFor, type Phase } from '../stage';
+import type { StaffData } from './data';
+import { amountsAboveReserve, fields, uninspectedDelivery, uninvitedMembers, type StepProps } from './step-fields';
+
+/** The steps of each phase in their usual order. The first possible one is the next step. */
+const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
+  DRAFT: ['inviteEnterprises'],
+  OPEN: ['declareBaseline', 'closeDemand', 'inviteEnterprises'],
+  POOLED: [
+    ...(['recordLinksSent', 'remindSuppliers', 'openBids', 'recordOffer'] as const),
+    ...(['inviteSuppliers', 'answerBidder', 'declareBaseline'] as const),
+    ...(['registerSupplier', 'withdrawInvitation', 'stateConflictOfInterest'] as const),
+  ],
+  TENDERING: [
+    'remindSuppliers',
+    'openBids',
+    'awardDirectly',
+    'recordOffer',
+    'registerSupplier',
+    'stateConflictOfInterest',
+  ],
+  COMMITTING: ['confirmPurchase', 'leaveOutUnpaid', 'inviteEnterprises', 'withdrawAward'],
+  // Some suppliers want their money before they deliver. They can be paid once their invoice is recorded.
+  ORDERED: ['recordDelivery', 'recordInvoice', 'voidInvoice'],
+  DELIVERING: ['inspectDelivery', 'recordDelivery', 'declareDeliveryComplete', 'recordInvoice', 'voidInvoice'],
+  SETTLING: ['recordInvoice', 'recordDelivery', 'absorbExcessCost', 'voidInvoice'],
+  CLOSED: ['voidInvoice'],
+};
+
+type Step = StepIn<'purchase.steps'>;
+
+/** What only some purchases need, or what also happens by itself. It is never the next step. */
+const ifNeeded: readonly Step[] = [
+  ...(['answerBidder', 'withdrawInvitation', 'withdrawAward'] as const),
+  ...(['stateConflictOfInterest', 'voidInvoice', 'cancelBulkPurchase'] as const),
+];
+
+interface StepsProps extends StepProps {
+  readonly visit: MemberVisit;
+  /** Only the steps that few purchases need. They come last on the page. */
+  readonly areRare?: boolean;
+}
+
+/** Whether the step is done already or needed only sometimes. It is then listed below the next steps. */
+function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
+  const { phase, baselines, tender } = purchase;
+  return (
+    ifNeeded.includes(step) ||
+    (step === 'closeDemand' && !isEnoughAskedFor(purchase)) ||
+    // After the first invoice, members pay. Most purchases have only one.
+    (step === 'recordInvoice' && (phase !== 'SETTLING' || validInvoices(purchase).length > 0)) ||
+    (step === 'recordDelivery' && (phase === 'SETTLING' || uninspectedDelivery(purchase) !== undefined)) ||
+    (step === 'declareBaseline' && baselines.length > 0) ||
+    (step === 'recordOffer' && tender?.isSealed === true) ||
+    (step === 'registerSupplier' && suppliers.length > 0)
+  );
+}
+
+function isOffered(step: Step, { visit, data }: StepsProps): boolean {
+  const { purchase } = data;
+  if (step === 'inviteEnterprises' && uninvitedMembers(data).length === 0) return false;
+  if (step === 'voidInvoice' && validInvoices(purchase).length === 0) return false;
+  // Suppliers belong to the association, so the purchase's `viewerActions` don't contain this step.
+  if (step === 'registerSupplier') return isCoordinator(visit);
+  if ((step === 'recordOffer' || step === 'inviteSuppliers') && data.suppliers.length === 0) return false;
+  // It is refused without `asLoss`, which its form sends.
+  if (step === 'absorbExcessCost' && amountsAboveReserve(purchase)) return true;
+  return maySend(purchase, step);
+}
+
+export function Steps(props: StepsProps) {
+  const { data, areRare = false } = props;
+  const { id, phase } = data.purchase;
+  const all = [...(stepsByPhase[phase] ?? []), 'cancelBulkPurchase' as const].filter(
+    (step) => ifNeeded.includes(step) === areRare && isOffered(step, props),
+  );
+  return (
+    <NextSteps
+      steps={all.filter((step) => !comesLater(step, data))}
+      also={all.filter((step) => comesLater(step, data))}
+      textsAt="purchase.steps"
+      values={{ purchaseId: id }}
+      fieldsOf={(step) => {
+        const Fields = (fields as Partial<Record<Step, (props: StepProps) => ComponentChildren>>)[step];
+        return Fields && <Fields data={data} />;
+      }}
+    />
+  );
+}

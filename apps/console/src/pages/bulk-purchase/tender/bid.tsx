@@ -1,0 +1,148 @@
+import type { Refusal, Server, Invitation, Receipt } from '@jointly/console-contract';
+import { Card, EvidenceField, Facts, Field, Hidden, Notice, PageHeader, Task, Tasks } from '../../../components';
+import { renderPage, type PageContent } from '../../../frame';
+import { Formatter } from '../../../texts/formatter';
+import { useVisit, type Visit } from '../../../visit';
+import { perUnit } from '../../../parts/money/amounts';
+import { OfferFields } from '../offer-fields';
+import { Currencies } from '../../../parts/money/exchange';
+import { halvesIn } from './link';
+import { Restored } from './restored';
+
+/**
+ * The page of a supplier without an account: what is wanted, and a form that shows no earlier bid. Two people each sent
+ * the supplier a link with one half of a secret, and `half` is the one in this address.
+ */
+export async function bidPage(
+  request: Request,
+  asked: Visit,
+  server: Server,
+  [association = '', purchaseId = '', half = '']: readonly string[],
+  form: FormData | undefined,
+): Promise<Response> {
+  const { halves, cookie } = halvesIn(asked.address, half, request.headers.get('cookie'));
+  const link = { association, purchaseId, halves };
+  const invitation = await server.invitation(link);
+  // A supplier reads times in the association's time zone.
+  const format = new Formatter(asked.format.language, invitation?.timeZone ?? 'UTC', server.now);
+  // Without a form, the server withdraws the bid.
+  const answer =
+    invitation && form && (await server.bid(link, form.has('withdraw') ? undefined : form, format.reading));
+  const [reasons, receipt] = Array.isArray(answer) ? [answer as readonly Refusal[]] : [undefined, answer as Receipt];
+  const visit = { ...asked, format, refused: reasons && { form: form!, reasons } };
+  const content = invitation ? invitationPage(visit, invitation, receipt) : otherHalfPage(visit);
+  // The server's metrics count answers by status. So all have the same one, and nobody learns whether a bid was taken.
+  const page = renderPage(visit, content);
+  page.headers.append('set-cookie', cookie);
+  return page;
+}
+
+/**
+ * Asks for the other half of the secret, since one alone opens nothing. The hidden field `of` is the end of the
+ * supplier's id, since several suppliers may share a phone.
+ */
+const otherHalfPage = ({ t, address }: Visit): PageContent => ({
+  title: t('tender.bid.title'),
+  body: (
+    <>
+      <PageHeader title={t('tender.bid.openSecondLink')} note={t('tender.bid.twoLinks')} />
+      <Card>
+        <form class="form">
+          <Hidden values={{ of: address.searchParams.get('of') ?? '' }} />
+          <Field name="other" label={t('tender.bid.pasteSecondLink')} required />
+          <button class="primary">{t('tender.bid.continue')}</button>
+        </form>
+      </Card>
+    </>
+  ),
+});
+
+/** What is wanted, and the form for a bid as long as the server `takes` bids. Afterwards it says what became of them. */
+function invitationPage(visit: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
+  const { t, format } = visit;
+  const { title, item, association, restoredAt, answers, takes, result, winningPrice } = invitation;
+  const body = (
+    <>
+      <PageHeader title={title} note={t('tender.bid.invitedBy', { association })} />
+      {restoredAt && !receipt && (
+        <Restored at={restoredAt} says="tender.restored.supplier" then={takes && 'tender.restored.bidAgain'} />
+      )}
+      {receipt && (
+        <Notice tone="good" role="status" title={t(receipt.code ? 'tender.bid.sealed' : 'tender.bid.withdrawn')}>
+          {t('tender.bid.receivedAt', { time: `${format.day(receipt.at)}, ${format.time(receipt.at)}` })}
+          {receipt.code && ` ${t('tender.bid.receiptCode', { code: receipt.code })}`}
+        </Notice>
+      )}
+      {!takes && (
+        <Notice tone={result === 'WON' ? 'good' : undefined} title={t(`tender.results.${result}`)}>
+          {winningPrice && t('tender.winningPrice', { price: perUnit(visit, winningPrice, item.unit) })}
+        </Notice>
+      )}
+      <Wanted invitation={invitation} />
+      {answers.length > 0 && <Answers all={answers} />}
+      {takes && <Bid invitation={invitation} />}
+    </>
+  );
+  return { title, body };
+}
+
+/** `about` is the approximate quantity, and `tellsPrice` whether all suppliers are told the winning price. */
+function Wanted({ invitation }: { readonly invitation: Invitation }) {
+  const { t, format } = useVisit();
+  const { item, about, packSize, specification, delivery, closesAt, takes, tellsPrice } = invitation;
+  const inUnits = (value: string): string => format.quantity({ value, unit: item.unit });
+  return (
+    <Card
+      title={item.name}
+      note={takes && t('tender.deadline', { time: `${format.day(closesAt)}, ${format.time(closesAt)}` })}
+    >
+      <Facts
+        of={[
+          [t('purchase.quantity'), t('tender.bid.approximateQuantity', { quantity: inUnits(about) })],
+          [t('purchase.open.packSize'), packSize && inUnits(packSize)],
+          [t('tender.invite.specification'), specification],
+          [t('purchase.stages.delivery'), delivery],
+        ]}
+      />
+      {takes && (
+        <small>
+          {t('tender.bid.rules')} {tellsPrice && t('tender.bid.priceIsTold')}
+        </small>
+      )}
+    </Card>
+  );
+}
+
+export const Answers = ({ all }: { readonly all: Invitation['answers'] }) => (
+  <Card title={useVisit().t('tender.questions')} isFlush>
+    <Tasks>
+      {all.map(({ question, answer }) => (
+        <Task title={question} note={answer} />
+      ))}
+    </Tasks>
+  </Card>
+);
+
+function Bid({ invitation: { currency: buyersCurrency, currencies = [], item } }: { readonly invitation: Invitation }) {
+  const { t, address } = useVisit();
+  const chosenCurrency = address.searchParams.get('currency');
+  const all = [buyersCurrency, ...currencies.map((one) => one.currency)];
+  const currency = all.find((one) => one === chosenCurrency) ?? buyersCurrency;
+  const withdraw = (
+    <form method="post" encType="multipart/form-data">
+      <button class="danger" name="withdraw" value="true">
+        {t('tender.bid.withdraw')}
+      </button>
+    </form>
+  );
+  return (
+    <Card title={t('tender.bid.title')} note={t('tender.bid.replaceHelp')} footer={withdraw}>
+      {currencies.length > 0 && <Currencies all={all} named={currency} />}
+      <form method="post" encType="multipart/form-data" class="form">
+        <OfferFields currency={currency} unit={item.unit} />
+        <EvidenceField label={t('tender.bid.paper')} />
+        <button class="primary">{t('tender.bid.submit')}</button>
+      </form>
+    </Card>
+  );
+}

@@ -1,0 +1,42 @@
+import { DateField, Field, NumberField, DateTimeField, Checkbox, Stack } from '../../../components';
+import { useVisit } from '../../../visit';
+
+interface InviteProps {
+  readonly data: {
+    readonly purchase: { readonly currency: string };
+    readonly suppliers: readonly { readonly id: string; readonly name: string | null }[];
+  };
+}
+
+/** The fields of an invitation to sealed bids. */
+export function Invite({ data: { purchase, suppliers } }: InviteProps) {
+  const { t, refused } = useVisit();
+  return (
+    <>
+      <fieldset>
+        <legend>{t('tender.invite.suppliers')}</legend>
+        {suppliers.map(({ id, name }) => (
+          <Checkbox name="supplierIds" value={id}>
+            {name ?? t('common.erasedName')}
+          </Checkbox>
+        ))}
+      </fieldset>
+      <Field name="specification" label={t('tender.invite.specification')} />
+      <Field name="delivery" label={t('tender.invite.delivery')} required />
+      <DateTimeField name="closesAt" label={t('tender.invite.closesAt')} required />
+      <Checkbox name="tellsPrice">{t('tender.invite.tellsPrice')}</Checkbox>
+      <details open={Boolean(refused?.form.get('currencies.0.currency'))}>
+        <summary>{t('tender.invite.allowCurrency')}</summary>
+        <Stack>
+          <Field name="currencies.0.currency" label={t('tender.invite.currencyCode')} />
+          <NumberField
+            name="currencies.0.rate"
+            label={t('tender.invite.exchangeRate', { currency: purchase.currency })}
+          />
+          <Field name="currencies.0.source" label={t('purchase.exchange.source')} />
+          <DateField name="currencies.0.publishedAt" sentMoment="start" label={t('purchase.exchange.date')} />
+        </Stack>
+      </details>
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+import { maySend } from '../../../api/mutations';
+import { Card, Notice, Task, Tasks } from '../../../components';
+import type { OfPurchase } from '../staff/data';
+import { Send } from '../../../parts/members/send';
+import { Answers } from './bid';
+import { Restored } from './restored';
+
+/**
+ * While bids are sealed: who is invited, and the viewer's half of each link to send. Another person sends the other
+ * half, and suppliers need both to bid. Afterwards: who sent no bid.
+ */
+export function Invited({ visit, purchase }: OfPurchase) {
+  const { tender, title } = purchase;
+  const { t, format, address, who } = visit;
+  if (!tender) return null;
+  const nameOf = (one: { readonly name: string | null } | null): string => one?.name ?? t('common.erasedName');
+  if (!tender.isSealed) {
+    const bidders = purchase.offers.map(({ supplier }) => supplier?.id);
+    const others = tender.invited.filter(({ supplier }) => !bidders.includes(supplier?.id));
+    return others.length > 0 ? (
+      <Notice>{t('tender.noBid', { names: format.list(others.map(({ supplier }) => nameOf(supplier))) })}</Notice>
+    ) : null;
+  }
+  const otherSenders = tender.linksToBeSentBy.filter(({ id }) => id !== who.me?.person?.id);
+  const closes = `${format.day(tender.closesAt)}, ${format.time(tender.closesAt)}`;
+  const about = { association: who.association?.name ?? '', title, time: closes };
+  const canSendLinks = tender.closesAt > format.now && tender.invited.some(({ link }) => link);
+  const message = maySend(purchase, 'remindSuppliers') ? 'tender.reminderMessage' : 'tender.invitationMessage';
+  return (
+    <>
+      {tender.restoredAt && (
+        <Restored
+          at={tender.restoredAt}
+          says="tender.restored.officers"
+          then={tender.closesAt <= format.now && 'tender.restored.pastDeadline'}
+        />
+      )}
+      {tender.openedBy.map((one) => (
+        <Notice tone="wait">{t('tender.awaitingSecondOpener', { name: nameOf(one) })}</Notice>
+      ))}
+      {otherSenders.length > 0 && (
+        <Notice tone="wait">{t('tender.linksNotSent', { names: format.list(otherSenders.map(nameOf)) })}</Notice>
+      )}
+      <Card
+        title={tender.approvedBy ? t('tender.deadline', { time: closes }) : t('tender.awaitingApproval')}
+        note={canSendLinks && `${t('tender.sendLinksHelp')} ${t('tender.biddersHidden')}`}
+        isFlush
+      >
+        <Tasks>
+          {tender.invited.map(({ supplier, link, ...contacts }) => (
+            <Task title={nameOf(supplier)}>
+              {canSendLinks && link && (
+                <Send
+                  to={contacts}
+                  text={`${t(tender.restoredAt ? 'tender.restored.message' : message, about)} ${address.origin}${link}`}
+                  subject={title}
+                />
+              )}
+            </Task>
+          ))}
+        </Tasks>
+      </Card>
+      {tender.answers.length > 0 && <Answers all={tender.answers} />}
+    </>
+  );
+}

@@ -1,0 +1,30 @@
+import { graphql } from '../../api/graphql';
+import { allOf } from '../../api/all';
+import type { PageContent } from '../../frame';
+import { jointActionList, listed } from '../../parts/joint-actions/list';
+import type { MemberVisit } from '../../visit';
+import { campaignProgress } from './stage';
+
+const document = graphql(`
+  query ListCampaigns($after: String) {
+    campaigns(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        title
+        phase
+        openedAt
+        dueAt
+      }
+    }
+  }
+`);
+
+export async function campaignList(visit: MemberVisit): Promise<PageContent> {
+  const all = await allOf(async (after) => (await visit.query(document, { after })).campaigns);
+  const rows = all.map((one) => listed(visit, one, campaignProgress(one, visit)));
+  return jointActionList(visit, 'campaigns', 'campaign', rows);
+}

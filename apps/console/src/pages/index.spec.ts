@@ -1,0 +1,259 @@
+import { translatorFor } from '@jointly/languages';
+import { readTable } from '@jointly/tables';
+import { Formatter } from '../texts/formatter';
+import { downloaded, noMore, shown, visitBy, type Asked } from '../shown-pages.fixture';
+import { pages } from '.';
+
+describe('The pages for lists that somebody brings', () => {
+  it.each([
+    ['money', 'bank'],
+    ['members', 'import'],
+  ])('are only for people who can use them: /%s/%s', async (name, part) => {
+    expect(await pages[name]!(visitBy([]), part)).toBeUndefined();
+  });
+
+  it('refuse more members than can be entered at once, before any of them is read', async () => {
+    const form = new FormData();
+    form.set('cells', `Name\tVillage\n${'Mill\tAmbo\n'.repeat(2_200)}`);
+    const answer = () => ({ association: { timeZone: 'UTC', locale: null }, clusters: { totalCount: 1 } });
+    expect(await shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import')).toContain(
+      'The list is too long.',
+    );
+  });
+
+  it('name the columns that are not taken', async () => {
+    const form = new FormData();
+    form.set('cells', 'Name\tVillage\tAge\t\nMill\tAmbo\t45\tx');
+    const answer = () => ({
+      association: { timeZone: 'UTC', locale: null },
+      clusters: { totalCount: 1 },
+      memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [] }],
+    });
+    const html = await shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import');
+    const chosen = [...html.matchAll(/Column ([^<"]*) contains[^]*?<option[^>]* selected[^>]*>([^<]*)/g)];
+    const unused = chosen.filter(([, , meaning]) => meaning === 'Not used').map(([, column]) => column);
+    expect(unused).toEqual(['C: Age', 'D']);
+  });
+
+  async function previewOf(length: number): Promise<string> {
+    const form = new FormData();
+    form.set('cells', ['Name\tVillage', ...Array.from({ length }, (_, n) => `Mill ${n}\tAmbo`)].join('\n'));
+    const memberListChanges = Array.from({ length }, () => ({ outcome: 'NEW', enterprises: [], differences: [] }));
+    const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
+    return shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import');
+  }
+
+  it('have the button that imports members before the rows', async () => {
+    const inOrder = ['2 members found', 'Import 2 members', '>Mill 1<'];
+    expect((await previewOf(2)).match(new RegExp(inOrder.join('|'), 'g'))).toEqual(inOrder);
+  });
+
+  it('write thousands of members in one way', async () => {
+    expect((await previewOf(1_000)).match(/1,?000 (members found|new)/g)).toEqual(['1,000 members found', '1,000 new']);
+  });
+});
+
+it('The page of sign-in codes says that it selects only the people on this page', async () => {
+  const mandates = [{ end: null, endedAt: null, person: { id: 'person_1', name: 'Abebe' } }];
+  const enterprises = { nodes: [{ name: 'Mill', mandates }], pageInfo: { hasNextPage: true, endCursor: 'next' } };
+  const html = await shown(
+    visitBy(['COORDINATOR'], () => ({ enterprises })),
+    'people',
+    'codes',
+  );
+  expect(/Select the [^<]*/.exec(html)?.[0]).toBe('Select the 1 person on this page who has not signed in');
+});
+
+it('A list of members is downloaded whole, and not only its first page', async () => {
+  const member = { id: 'enterprise_1', name: 'Mill', village: 'Ambo', mandates: [] };
+  const answer = ({ after }: Asked) => ({
+    enterprises: { nodes: [member], pageInfo: after ? noMore : { hasNextPage: true, endCursor: 'next' } },
+  });
+  const rows = await downloaded(visitBy(['COORDINATOR'], answer), 'members');
+  expect(rows).toEqual([1, 2].map(() => ['Mill', '', 'Ambo', '', '']));
+});
+
+it('An installation that sends no messages says so once, and not beside each person', async () => {
+  const person = (name: string) => ({ obstacle: 'NO_SERVICE', person: { name }, subjects: [] });
+  const answer = () => ({ messages: ['Sara', 'Hawi'].map(person) });
+  const page = await shown(visitBy(['COORDINATOR'], answer), 'people', 'messages');
+  expect(page.match(/Sara|sends no messages|Hawi/g)).toEqual(['sends no messages', 'Sara', 'Hawi']);
+});
+
+it('Officers, suppliers and disputes can be downloaded', async () => {
+  const officer = {
+    role: 'TREASURER',
+    clusters: [],
+    actions: [],
+    person: { id: 'person_1', name: 'Sara', phone: '+251911' },
+  };
+  const dispute = {
+    openedAt: '2026-02-01T08:00:00Z',
+    reason: 'OTHER',
+    status: 'OPENED',
+    amount: { amount: '5.00', currency: 'ETB' },
+  };
+  const answer = () => ({
+    association: { roles: [officer] },
+    suppliers: { nodes: [{ name: 'Union', status: 'ACTIVE', record: null }], pageInfo: noMore },
+    jointActions: { nodes: [{ title: 'Press', disputes: [dispute] }], pageInfo: noMore },
+  });
+  const rowsOf = (name: string, part?: string) => downloaded(visitBy([], answer), name, part);
+  expect(await rowsOf('people')).toEqual([['Sara', 'treasurer', '+251911']]);
+  expect(await rowsOf('people', 'suppliers')).toEqual([['Union', '', '–', '–', '–']]);
+  expect(await rowsOf('disputes')).toEqual([
+    ['Press', '', { day: '2026-02-01' }, 'Something else', { amount: '5.00' }, 'waiting for a mediator'],
+  ]);
+});
+
+it.each(['purchases', 'sales'])('A form writes the steps of quantities as the language does: /%s/new', async (name) => {
+  const format = new Formatter('fr-FR', 'UTC', '2026-03-01T08:00:00Z');
+  const t = translatorFor('fr');
+  expect(await shown(visitBy(['COORDINATOR'], undefined, { t, format }), name, 'new')).toContain('>0,001<');
+});
+
+it('The page about messages says why they do not reach somebody', async () => {
+  const answer = () => ({ messages: [{ obstacle: 'STOPPED', person: { name: 'Sara' }, subjects: [] }] });
+  expect(await shown(visitBy(['COORDINATOR'], answer), 'people', 'messages')).toContain('wants no more messages');
+});
+
+describe('The page of a purchase for officers', () => {
+  const kg = { members: 2, quantity: { value: '500', unit: 'kg' } };
+  const committing = {
+    ...{
+      id: 'purchase_1',
+      title: 'Seed',
+      phase: 'COMMITTING',
+      item: { name: 'Seed, 95% clean', unit: 'kg' },
+      currency: 'ETB',
+    },
+    ...{ demandClosesAt: '2026-03-01T00:00:00Z', commitmentsCloseAt: '2026-03-09T00:00:00Z' },
+    ...{
+      packSize: null,
+      terms: { prepayment: null },
+      threshold: kg,
+      demanded: kg,
+      committed: kg,
+      openedAt: '2026-02-01T08:00:00Z',
+    },
+    ...{ baselines: [], offers: [], offerComparison: null, tender: null, conflictsOfInterest: [], award: null },
+    ...{ confirmation: null, deliveries: [], invoices: [], participants: { nodes: [], pageInfo: noMore } },
+    ...{ waiting: [], rejectedPapers: [], viewerActions: [] },
+  };
+  const pageOf = (more: object) => {
+    const answer = () => ({
+      bulkPurchase: { ...committing, ...more },
+      enterprises: { nodes: [], pageInfo: noMore },
+    });
+    return shown(visitBy(['COORDINATOR'], answer), 'purchases', 'purchase_1');
+  };
+
+  it('names the end of the answers as the next step once enough is asked for', async () => {
+    const viewerActions = [{ command: 'closeDemand', refusal: null }];
+    const nextStep = /Close requests[^]*>Next step</;
+    const little = { members: 1, quantity: { value: '100', unit: 'kg' } };
+    expect(await pageOf({ phase: 'OPEN', viewerActions, demanded: little })).not.toMatch(nextStep);
+    expect(await pageOf({ phase: 'OPEN', viewerActions })).toMatch(nextStep);
+  });
+
+  it('says what exactly is bought', async () => {
+    expect(await pageOf({})).toContain('Seed, 95% clean');
+  });
+
+  it('has the agreed freight and time of delivery in the order', async () => {
+    const charges = [{ kind: 'FREIGHT', amount: { amount: '1200.00', currency: 'ETB' } }];
+    const supplier = { id: 'supplier_1', name: 'Union' };
+    const offer = { id: 'offer_1', supplier, tiers: [], charges, deliveryDays: 14, expiresAt: '2026-04-01T00:00:00Z' };
+    const html = await pageOf({ phase: 'ORDERED', offers: [offer], award: { supplier, offerId: offer.id } });
+    expect(html).toContain('Freight (ETB): 1,200.00\nDelivery time (days): 14');
+  });
+
+  it('tells whoever confirms it of answers on paper that would be left out', async () => {
+    const viewerActions = [{ command: 'confirmPurchase', refusal: null }];
+    expect(await pageOf({ waiting: [{ kind: 'WORD' }], viewerActions })).toContain(
+      '1 answer on paper is still waiting for approval.',
+    );
+  });
+
+  it.each([
+    ['COMMITTING', 'Ask them whether they agree to at most 55.64 ETB per kg.'],
+    ['FAILED', 'you can open the purchase again'],
+  ])('says whose maximum prices keep it from going ahead, and what to do: %s', async (phase, advice) => {
+    const price = (amount: string) => ({ amount, currency: 'ETB' });
+    const commitment = { status: 'BINDING', quantity: kg.quantity, maximumLandedUnitPrice: price('55.5') };
+    const enterprise = { id: 'enterprise_1', name: 'Mill' };
+    const participants = { nodes: [{ enterprise, commitment, allocations: [] }], pageInfo: noMore };
+    const orderPrices = [{ enterprise, unitPrice: price('55.64'), holdsBack: true }];
+    const html = await pageOf({ phase, participants, orderPrices });
+    expect(html).toContain('2 members ordered 500 kg, but 1 of them pays at most 55.50 ETB per kg.');
+    expect(html).toContain(advice);
+  });
+});
+
+it('The home page sends only members who bought something to collect it', async () => {
+  const purchase = (title: string, status: string) => ({
+    id: title,
+    title,
+    collection: 'Store 4',
+    part: { commitment: { status } },
+  });
+  const nodes = [purchase('Seed', 'BINDING'), purchase('Salt', 'WITHDRAWN')];
+  const firm = { id: 'enterprise_1', name: 'Mill' };
+  const html = await shown(
+    visitBy([], () => ({ bulkPurchases: { nodes } }), { firm }),
+    'home',
+  );
+  expect([html.includes('Seed'), html.includes('Salt')]).toEqual([true, false]);
+});
+
+it('The home page shows equal tasks once, with their number', async () => {
+  const subject = { __typename: 'Proposal', kind: 'WORD', terms: [], purchase: { id: 'purchase_1', title: 'Seed' } };
+  const toDo = [subject, subject].map((one) => ({ command: 'decide', dueAt: null, enterprise: null, subject: one }));
+  const home = await shown(
+    visitBy(['TREASURER'], () => ({ me: { toDo } })),
+    'home',
+  );
+  expect(home.match(/Does this match the paper\?[^<]*/g)).toEqual(['Does this match the paper? (2)']);
+});
+
+it('The home page shows each bill of a supplier as a task of its own, and refunds together', async () => {
+  const item = (__typename: string, name: string) => ({
+    ...{ __typename: 'AccountItem', party: { __typename, name }, action: { title: 'Seed' } },
+    open: { amount: '100.00', currency: 'ETB' },
+  });
+  const task = { command: 'enterPayments', enterprise: null };
+  const toDo = [
+    { ...task, dueAt: '2026-03-29T00:00:00Z', subject: item('Supplier', 'Seed Union') },
+    { ...task, dueAt: null, subject: item('Enterprise', 'Mill') },
+    { ...task, dueAt: null, subject: { ...item('Supplier', ''), party: { __typename: 'Supplier', name: null } } },
+  ];
+  const home = await shown(
+    visitBy(['TREASURER'], () => ({ me: { toDo } })),
+    'home',
+  );
+  expect(home.match(/Pay [^<]*/g)).toEqual([
+    'Pay 100.00 ETB to Seed Union',
+    'Pay a cost of 100.00 ETB',
+    'Pay 1 refund',
+  ]);
+  expect(home).toContain('Due Mar 28');
+});
+
+it('The home page asks to send codes only while somebody has not signed in', async () => {
+  const home = (...used: boolean[]) => {
+    const codes = used.map((isUsed) => ({ half: 'ABCDE', isUsed }));
+    const answer = () => ({ signInSheets: [{ expiresAt: '2026-03-04T08:00:00Z', codes }] });
+    return shown(visitBy(['TREASURER'], answer), 'home');
+  };
+  expect(await home(true, false)).toContain('Send your half of each code');
+  expect(await home(true, true)).not.toContain('Send your half of each code');
+});
+
+it('Officers are asked for new codes for a week when they ran out before people signed in', async () => {
+  const expiredSignInCodes = { expiredAt: '2026-02-25T08:00:00Z', persons: [{ id: 'person_1' }, { id: 'person_2' }] };
+  const visit = visitBy(['TREASURER'], () => ({ expiredSignInCodes }));
+  expect(await shown(visit, 'home')).toContain('Make new codes for 2 people');
+  expect(await shown(visit, 'people', 'codes')).toContain('The codes of 2 people expired on February 25');
+  expiredSignInCodes.expiredAt = '2026-02-20T08:00:00Z';
+  expect(await shown(visit, 'home')).not.toContain('Make new codes');
+});

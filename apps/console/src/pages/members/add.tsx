@@ -1,0 +1,58 @@
+import { Card, EvidenceField, Field, Form, PageHeader, SelectField } from '../../components';
+import type { PageContent } from '../../frame';
+import { useVisit, type MemberVisit } from '../../visit';
+import { allClusters } from '../../parts/pickers/clusters';
+
+/** Adds one member by hand. */
+export async function addMember(visit: MemberVisit): Promise<PageContent> {
+  const { t, linkTo } = visit;
+  const clusters = await allClusters(visit);
+  const title = t('people.members.add');
+  const body = (
+    <>
+      <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
+      <Card>
+        <Form
+          mutation="registerEnterprises"
+          then={linkTo('members')}
+          cancel={linkTo('members')}
+          submit={t('common.save')}
+          done={t('people.members.added')}
+        >
+          <Field name="members.0.name" label={t('people.name')} size={32} required />
+          <Field name="members.0.village" label={t('people.village')} size={20} />
+          <Field
+            name="members.0.registrationNumber"
+            label={t('people.members.registrationNumber')}
+            hint={t('people.members.registrationNumberHelp')}
+            size={20}
+          />
+          {/* The first member's sector is also that of the first cluster. */}
+          {clusters.length === 0 && <Field name="sector" label={t('people.members.sector')} size={32} required />}
+          {clusters.length > 1 && (
+            <SelectField
+              name="clusterId"
+              label={t('change.field.clusterId')}
+              options={{ '': '–', ...Object.fromEntries(clusters.map(({ id, name }) => [id, name])) }}
+              required
+            />
+          )}
+          <DelegateFields />
+        </Form>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}
+
+/** The fields for the person who represents the member, with the paper that says so. */
+export function DelegateFields() {
+  const { t } = useVisit();
+  return (
+    <>
+      <Field name="members.0.person" label={t('people.members.delegate')} size={32} required />
+      <Field name="members.0.phones" type="tel" label={t('people.phone')} size={20} autocomplete="off" />
+      <EvidenceField label={t('people.members.paper')} required />
+    </>
+  );
+}

@@ -1,0 +1,194 @@
+// Joins a member or a contact person that was entered twice to the entry that stays, and takes that back.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Card, Facts, Field, Form, PageHeader, SelectByName, Stack } from '../../components';
+import type { PageContent } from '../../frame';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { useVisit, type MemberVisit } from '../../visit';
+import { currentMandates } from '../../parts/members/current-mandates';
+
+const entryFields = graphql(`
+  fragment EntryFields on Enterprise {
+    id
+    name
+    village
+    memberNumber
+    mandates {
+      end
+      endedAt
+      person {
+        id
+        name
+        phone
+      }
+    }
+  }
+`);
+
+const ownDocument = graphql(
+  `
+    query Duplicate($id: ID!) {
+      enterprise(id: $id) {
+        ...EntryFields
+        duplicates {
+          id
+          ... on Enterprise {
+            name
+          }
+        }
+        delegates: mandates {
+          person {
+            duplicates {
+              id
+              ... on Person {
+                name
+              }
+            }
+          }
+        }
+      }
+    }
+  `,
+  [entryFields],
+);
+
+const othersDocument = graphql(
+  `
+    query Originals($search: String) {
+      enterprises(first: 20, byName: true, search: $search) {
+        nodes {
+          ...EntryFields
+        }
+      }
+    }
+  `,
+  [entryFields],
+);
+
+type Entry = ResultOf<typeof entryFields>;
+interface Option {
+  readonly id: string;
+  readonly name: string | null;
+}
+
+/** The member's page, to which each form leads back. */
+interface Then {
+  readonly then: string;
+}
+
+const nothing: Option = { id: '', name: '–' };
+
+export async function duplicate(visit: MemberVisit): Promise<PageContent | undefined> {
+  const { t, linkTo, address } = visit;
+  const asked = address.searchParams.get('member') ?? '';
+  if (!/^enterprise_[\w-]{1,64}$/.test(asked)) return undefined;
+  const { enterprise } = await visit.query(ownDocument, { id: asked });
+  if (!enterprise) return undefined;
+  const { id, name, duplicates, delegates } = enterprise;
+  const search = address.searchParams.get('q')?.trim() ?? name?.split(' ')[0] ?? '';
+  const found = (await visit.query(othersDocument, { search })).enterprises?.nodes ?? [];
+  const others = found.filter((other) => other.id !== id);
+  const [ownPeople, people] = [peopleOf(visit, [enterprise]), peopleOf(visit, [enterprise, ...others])];
+  const joined = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
+  const [title, then] = [t('people.join.title'), linkTo('members', id)];
+  const body = (
+    <>
+      <PageHeader back={[then, name ?? '']} title={title} note={t('people.join.help')} />
+      <Card>
+        <form class="inline" role="search">
+          <input type="hidden" name="member" value={id} />
+          <Field name="q" label={t('people.join.find')} value={search} />
+          <button>{t('table.search')}</button>
+        </form>
+      </Card>
+      <SameMember
+        then={then}
+        own={optionOf(visit, enterprise)}
+        others={others.map((other) => optionOf(visit, other))}
+      />
+      {ownPeople.length > 0 && people.length > 1 && <SamePerson then={then} own={ownPeople} all={people} />}
+      {joined.length > 0 && <Joined then={then} entries={joined.map((one) => ({ name: null, ...one }))} />}
+    </>
+  );
+  return { title, body, isNarrow: true };
+}
+
+/** The two entries often have one name, so each option says more. */
+const optionOf = (visit: MemberVisit, entry: Entry): Option => ({
+  id: entry.id,
+  name: joinWithCommas(
+    entry.name,
+    entry.memberNumber,
+    entry.village,
+    ...currentMandates(visit, entry).map(({ person }) => person?.name),
+  ),
+});
+
+const peopleOf = (visit: MemberVisit, entries: readonly Entry[]): Option[] =>
+  entries.flatMap((entry) =>
+    currentMandates(visit, entry).flatMap(({ person }) =>
+      person ? [{ id: person.id, name: joinWithCommas(person.name, person.phone, entry.name) }] : [],
+    ),
+  );
+
+function SameMember({ own, others, then }: Then & { readonly own: Option; readonly others: readonly Option[] }) {
+  const { t } = useVisit();
+  return (
+    <Card title={t('people.join.member')} note={t('people.join.memberHelp', { name: own.name ?? '' })}>
+      {others.length === 0 ? (
+        <p>{t('people.join.noOther')}</p>
+      ) : (
+        <Form
+          mutation="joinEntries"
+          values={{ duplicateId: own.id }}
+          submit={t('people.join.submitMembers')}
+          then={then}
+          done={t('people.join.done')}
+        >
+          <SelectByName name="originalId" label={t('change.field.originalId')} of={[nothing, ...others]} required />
+        </Form>
+      )}
+    </Card>
+  );
+}
+
+function SamePerson({ own, all, then }: Then & { readonly own: readonly Option[]; readonly all: readonly Option[] }) {
+  const { t } = useVisit();
+  return (
+    <Card title={t('people.join.person')} note={t('people.join.personHelp')}>
+      <Form
+        mutation="joinEntries"
+        values={{ form: 'people' }}
+        submit={t('people.join.submitPeople')}
+        then={then}
+        done={t('people.join.done')}
+        look="plain"
+      >
+        <SelectByName name="duplicateId" label={t('change.field.duplicateId')} of={[nothing, ...own]} required />
+        <SelectByName name="originalId" label={t('people.join.personStays')} of={[nothing, ...all]} required />
+      </Form>
+    </Card>
+  );
+}
+
+function Joined({ entries, then }: Then & { readonly entries: readonly Option[] }) {
+  const { t } = useVisit();
+  const separate = (duplicateId: string) => (
+    <Form
+      mutation="separateEntries"
+      values={{ duplicateId }}
+      submit={t('people.join.separate')}
+      then={then}
+      done={t('people.join.separated')}
+      look="plain"
+    />
+  );
+  const names = new Map(entries.map(({ id, name }) => [id, name ?? t('common.erasedName')]));
+  return (
+    <Card title={t('people.join.joined')} note={t('people.join.separateHelp')}>
+      <Stack>
+        <Facts of={[...names].map(([id, name]) => [name, separate(id)])} />
+      </Stack>
+    </Card>
+  );
+}

@@ -1,0 +1,130 @@
+// What a coordinator can change about a member and its contact persons.
+import { Card, Field, FoldedForm, Form, Notice, Row, SelectField, Stack } from '../../components';
+import { useVisit, type MemberVisit } from '../../visit';
+import { DelegateFields } from './add';
+import { currentMandates } from '../../parts/members/current-mandates';
+import type { Enterprise } from './firm.query';
+import { OfficerSpeaks } from './officer-speaks';
+
+type Person = Enterprise['mandates'][number]['person'];
+
+interface FirmProps {
+  readonly visit: MemberVisit;
+  readonly enterprise: Enterprise;
+  readonly officers: Parameters<typeof OfficerSpeaks>[0]['officers'];
+}
+
+export function EditFirm({ visit, enterprise, officers }: FirmProps) {
+  const { t } = visit;
+  const { id, name, village, membership } = enterprise;
+  const speaking = currentMandates(visit, enterprise).map(({ person }) => person?.id);
+  const formers = enterprise.mandates.flatMap(({ person }) =>
+    person && !speaking.includes(person.id) ? [person] : [],
+  );
+  return (
+    <Card title={t('people.members.manage')}>
+      <FoldedForm title={t('people.members.edit')} mutation="correctEntry" values={{ id }} submit={t('common.save')}>
+        <Field name="name" label={t('people.name')} value={name ?? ''} size={32} required />
+        <Field name="village" label={t('people.village')} value={village ?? ''} size={20} />
+      </FoldedForm>
+      {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
+      <FoldedForm
+        title={t('people.members.addDelegate')}
+        mutation="registerEnterprises"
+        values={{ 'members.0.id': id, 'members.0.name': name ?? undefined }}
+        submit={t('common.save')}
+      >
+        <DelegateFields />
+      </FoldedForm>
+      <OfficerSpeaks enterpriseId={id} officers={officers} speaking={speaking} />
+      {membership === 'MEMBER' ? (
+        <FoldedForm
+          title={t('people.members.endMembership')}
+          mutation="endMembership"
+          values={{ enterpriseId: id }}
+          submit={t('people.members.endMembership')}
+          look="danger"
+        >
+          <Field
+            name="reason"
+            label={t('common.reason')}
+            hint={t('people.members.endMembershipHelp')}
+            size={32}
+            required
+          />
+        </FoldedForm>
+      ) : (
+        <Form mutation="admitMember" values={{ enterpriseId: id }} submit={t('people.members.readmit')} look="plain" />
+      )}
+      <a href={`${visit.linkTo('members', 'duplicate')}?member=${id}`}>{t('people.join.title')}</a>
+      <Erase of={[...(membership === 'MEMBER' ? [] : [enterprise]), ...formers]} />
+    </Card>
+  );
+}
+
+const erasureReasons = ['NO_LONGER_NEEDED', 'CONSENT_WITHDRAWN', 'OBJECTION', 'LEGAL_OBLIGATION', 'UNLAWFUL'] as const;
+
+/** Erases the personal data of a former member or contact person. */
+function Erase({ of }: { readonly of: readonly { readonly id: string; readonly name: string | null }[] }) {
+  const { t } = useVisit();
+  const names = of.flatMap(({ id, name }) => (name ? [[id, name] as const] : []));
+  if (names.length === 0) return null;
+  return (
+    <FoldedForm title={t('people.erase.title')} mutation="eraseEntry" submit={t('people.erase.submit')} look="danger">
+      <Notice tone="bad">{t('people.erase.warning')}</Notice>
+      <SelectField name="id" label={t('people.name')} options={{ '': '–', ...Object.fromEntries(names) }} required />
+      <SelectField
+        name="reason"
+        label={t('common.reason')}
+        options={t.labels('people.erase.reasons', erasureReasons)}
+      />
+    </FoldedForm>
+  );
+}
+
+interface PersonProps {
+  readonly person: Person;
+  readonly mandate: { readonly enterpriseId: string; readonly mandateId: string };
+}
+
+/** Each detail has a form of its own, since a second person approves each by itself. */
+export function EditPerson({ person, mandate }: PersonProps) {
+  const { t, refused } = useVisit();
+  const remove = (
+    <Form mutation="endMandate" values={mandate} submit={t('people.members.removeDelegate')} look="danger" />
+  );
+  if (!person) return remove;
+  const { id, name, phone, email } = person;
+  const fields = {
+    name: <Field name="name" label={t('people.name')} value={name ?? ''} size={32} required />,
+    phone: <Field name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
+    email: <Field name="email" label={t('people.email')} value={email ?? ''} size={24} required />,
+  };
+  return (
+    <details open={refused?.form.get('id') === id}>
+      <summary>{t('people.members.editPerson')}</summary>
+      <Stack>
+        <small>{t('people.members.contactHelp')}</small>
+        {Object.values(fields).map((field) => (
+          <Form mutation="correctEntry" class="inline" values={{ id }} submit={t('common.save')} look="plain">
+            {field}
+          </Form>
+        ))}
+        <Row>
+          {Object.entries({ PHONE: phone, EMAIL: email }).map(
+            ([removes, contact]) =>
+              contact && (
+                <Form
+                  mutation="correctEntry"
+                  values={{ id, removes }}
+                  submit={t('people.members.removeContact', { contact })}
+                  look="plain"
+                />
+              ),
+          )}
+          {remove}
+        </Row>
+      </Stack>
+    </details>
+  );
+}

@@ -1,0 +1,34 @@
+import { shown, visitBy } from '../../shown-pages.fixture';
+
+it('The page of a member lets a coordinator end the mandate of somebody who no longer acts for it', async () => {
+  const mandate = { id: 'mandate_1', endedAt: null, given: 'DELEGATE', person: { id: 'person_1', name: 'Sara' } };
+  const enterprise = {
+    id: 'enterprise_1',
+    name: 'Mill',
+    membership: 'MEMBER',
+    plots: [],
+    savings: null,
+    participation: null,
+  };
+  const answer = () => ({ enterprise: { ...enterprise, mandates: [mandate] }, association: { roles: [] } });
+  const shownTo = (...roles: string[]) => shown(visitBy(roles, answer), 'members', 'enterprise_1');
+  expect(await shownTo('COORDINATOR')).toContain('name="mandateId" value="mandate_1"');
+  expect(await shownTo('INSPECTOR')).not.toContain('mandate_1');
+});
+
+it('The page of a member leaves out people whose mandate has ended', async () => {
+  const shownWith = (end: string) => {
+    const mandate = {
+      id: 'mandate_1',
+      end,
+      endedAt: null,
+      given: 'DELEGATE',
+      person: { id: 'person_1', name: 'Sara' },
+    };
+    const enterprise = { id: 'enterprise_1', name: 'Mill', plots: [], mandates: [mandate] };
+    const answer = () => ({ enterprise, association: { roles: [] } });
+    return shown(visitBy(['INSPECTOR'], answer), 'members', 'enterprise_1');
+  };
+  expect(await shownWith('2026-03-02T00:00:00Z')).toContain('Sara');
+  expect(await shownWith('2026-02-28T00:00:00Z')).not.toContain('Sara');
+});

@@ -1,0 +1,181 @@
+// A member: its figures, its record, its contact persons and its plots.
+import { unlessWithheld } from '../../api/withheld';
+import {
+  Badge,
+  Card,
+  Columns,
+  Facts,
+  Field,
+  FoldedForm,
+  Form,
+  LinkButton,
+  Notice,
+  PageHeader,
+  Row,
+  Stack,
+  Stat,
+  Stats,
+} from '../../components';
+import type { PageContent } from '../../frame';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { savingsIn } from '../../parts/money/gain';
+import { currentMandates } from '../../parts/members/current-mandates';
+import { EditFirm, EditPerson } from './edit-firm';
+import { firmDocument, type Enterprise } from './firm.query';
+import { RecordCard, recordOf } from '../../parts/members/record';
+import { Phone } from '../../parts/members/phone';
+
+interface Parts {
+  readonly visit: MemberVisit;
+  readonly enterprise: Enterprise;
+}
+
+export async function firm(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, linkTo } = visit;
+  const { enterprise, association } = await visit.query(firmDocument, { id });
+  if (!enterprise) return undefined;
+  const { memberNumber, village, sector, membership } = enterprise;
+  const title = enterprise.name ?? t('common.erasedName');
+  const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
+  const parts = { visit, enterprise };
+  // Whoever may see the savings may also see the account.
+  const seesAccount = unlessWithheld(() => enterprise.savings);
+  const record = seesAccount ? await recordOf(visit, id, { hasTrend: true }) : undefined;
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('members'), t('people.members.title')]}
+        title={title}
+        badge={membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>}
+        note={joinWithCommas(number, sector, village)}
+        actions={
+          seesAccount && (
+            <LinkButton href={linkTo('print', 'statement', id)} icon="paper">
+              {t('print.statementTitle')}
+            </LinkButton>
+          )
+        }
+      />
+      {enterprise.original && (
+        <Notice>
+          <a href={linkTo('members', enterprise.original.id)}>{t('people.join.isDuplicate')}</a>
+        </Notice>
+      )}
+      <Figures {...parts} kept={record?.kept} />
+      <Columns hasAside={Boolean(record)}>
+        {record && (
+          <Stack>
+            <RecordCard visit={visit} of={record}>
+              <a href={linkTo('records', id)}>{t('record.lender.title')}</a>
+            </RecordCard>
+          </Stack>
+        )}
+        <Stack>
+          {currentMandates(visit, enterprise).map((mandate) => (
+            <Contact {...parts} mandate={mandate} />
+          ))}
+          <Plots {...parts} />
+          {isCoordinator(visit) && !enterprise.original && (
+            <EditFirm {...parts} officers={(association?.roles ?? []).map(({ person }) => person)} />
+          )}
+        </Stack>
+      </Columns>
+    </>
+  );
+  return { title, body };
+}
+
+/** Figures that the viewer may not see are left out. */
+function Figures({
+  visit: { t, format },
+  enterprise,
+  kept,
+}: Parts & { readonly kept: { readonly k: number; readonly n: number } | undefined }) {
+  const [owed, part] = [unlessWithheld(() => enterprise.owed), unlessWithheld(() => enterprise.participation)];
+  const { total, others } = savingsIn(
+    t,
+    unlessWithheld(() => enterprise.savings),
+  );
+  if (!owed && !part) return null;
+  const overdue =
+    owed && Number(owed.overdue.amount) > 0 && t('people.members.overdue', { amount: format.exact(owed.overdue) });
+  return (
+    <Stats>
+      {owed && <Stat label={t('people.members.owes')} value={owed.open} note={overdue} />}
+      {total && <Stat label={t('people.members.saved')} value={total} isSaved />}
+      {others.map(({ what, saving }) => (
+        <Stat label={what} value={saving} />
+      ))}
+      {part && (
+        <Stat
+          label={t('people.members.tookPart')}
+          value={part.tookPart}
+          unit={t('people.members.ofActions', { all: part.invited })}
+        />
+      )}
+      {kept && kept.n > 0 && (
+        <Stat label={t('people.members.record')} value={kept.k} unit={t('home.commitmentsKept', { all: kept.n })} />
+      )}
+    </Stats>
+  );
+}
+
+function Contact({
+  visit,
+  enterprise,
+  mandate: { id, person, given },
+}: Parts & { readonly mandate: Enterprise['mandates'][number] }) {
+  const { t } = visit;
+  const phones = [person?.phone, ...(person?.otherPhones?.split(' ') ?? [])];
+  return (
+    <Card
+      title={person?.name ?? t('common.erasedName')}
+      note={t('people.members.delegate')}
+      // A coordinator entered the person, and no second person has approved it yet.
+      action={given === 'RECORDED_ON_BEHALF' && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>}
+    >
+      <Facts
+        of={[
+          ...phones.map((phone) => (phone ? ([t('people.phone'), <Phone number={phone} />] as const) : false)),
+          person?.email && [t('people.email'), <a href={`mailto:${person.email}`}>{person.email}</a>],
+        ]}
+      />
+      {[person?.newPhone, person?.newEmail].map(
+        (contact) => contact && <Notice tone="wait">{t('people.newContact', { contact })}</Notice>,
+      )}
+      {isCoordinator(visit) && <EditPerson person={person} mandate={{ enterpriseId: enterprise.id, mandateId: id }} />}
+    </Card>
+  );
+}
+
+/** Where the member's harvest grows. The mutation removes a plot if it gets no coordinates. */
+function Plots({ visit: { t, who }, enterprise: { id: enterpriseId, plots } }: Parts) {
+  const mayLocate = who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'INSPECTOR');
+  if (!mayLocate && plots.length === 0) return null;
+  const place = ({ plot, latitude, longitude }: Enterprise['plots'][number]) => (
+    <Row>
+      {latitude ? `${latitude}, ${longitude}` : t('common.erasedName')}
+      {mayLocate && (
+        <Form mutation="locatePlot" values={{ enterpriseId, plot }} submit={t('people.plots.remove')} look="plain" />
+      )}
+    </Row>
+  );
+  return (
+    <Card title={t('people.plots.title')}>
+      {plots.length > 0 && <Facts of={plots.map((one) => [one.plot, place(one)])} />}
+      {mayLocate && (
+        <FoldedForm
+          title={t('people.plots.add')}
+          mutation="locatePlot"
+          values={{ enterpriseId }}
+          submit={t('people.plots.submit')}
+        >
+          <Field name="plot" label={t('people.plots.code')} size={8} required />
+          <Field name="latitude" label={t('people.plots.latitude')} size={12} required />
+          <Field name="longitude" label={t('people.plots.longitude')} size={12} required />
+        </FoldedForm>
+      )}
+    </Card>
+  );
+}

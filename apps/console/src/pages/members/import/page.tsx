@@ -1,0 +1,192 @@
+// Imports members from the association's own list: upload or paste it, check what it changes, and enter it.
+import { countryOf } from '@jointly/contacts';
+import { tabbed, type Rows, type UnreadableReason } from '@jointly/tables';
+import { graphql } from '../../../api/graphql';
+import {
+  Card,
+  Columns,
+  EvidenceField,
+  Field,
+  Form,
+  LongTextField,
+  Notice,
+  PageHeader,
+  Row,
+  Stack,
+} from '../../../components';
+import { textIn } from '../../../form-text';
+import { fieldsOf, understood } from '../../../parts/lists/choices';
+import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
+import type { Page } from '../../../page';
+import type { MemberVisit } from '../../../visit';
+import { answerField, compared, type Compared } from './changes';
+import { Group, Questions } from './groups';
+import { meanings, membersIn, type MemberList } from './member-list';
+import { codesForAll, importProgress, latestImport, progressOf } from './progress';
+
+const document = graphql(`
+  query BeforeImport {
+    association {
+      timeZone
+      locale
+    }
+    clusters(first: 1) {
+      totalCount
+    }
+  }
+`);
+
+/** The API takes 2,000 members at once. There may be a title and empty rows above them. */
+const [mostMembers, mostRows] = [2_000, 2_100];
+
+/** A list of up to so many members is imported before the next page is shown. */
+const mostWithoutProgress = 100;
+
+export const importMembers: Page = async (visit, step) => {
+  const { t, linkTo } = visit;
+  const latest = visit.form ? null : await latestImport(visit);
+  // Whoever comes back sees the import that is running, and not the form to start it again.
+  if (step === 'progress' || latest?.status === 'RUNNING') return importProgress(visit, latest);
+  const table = await tableIn(visit);
+  const content = typeof table === 'object' ? await preview(visit, table) : table;
+  const isPreview = typeof content === 'object';
+  const title = t('people.import.title');
+  const body = (
+    <>
+      <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
+      {latest?.status === 'STOPPED' && <Notice tone="bad">{t('people.import.progress.stopped')}</Notice>}
+      {isPreview ? content : <ListForm visit={visit} fault={content} />}
+    </>
+  );
+  return { title, body, isNarrow: !isPreview };
+};
+
+/** The rows of an uploaded file or of pasted cells. The preview sends them again with each form, so nothing is stored. */
+async function tableIn({ form, tableOf }: MemberVisit): Promise<Rows | UnreadableReason | undefined> {
+  const file = form?.get('file');
+  const content = file instanceof File && file.size > 0 ? file : form && textIn(form, 'cells');
+  if (!content) return undefined;
+  const table = await tableOf(content);
+  if ('reason' in table) return table.reason as UnreadableReason;
+  return table.rows.length > mostRows ? 'TOO_MANY_ROWS' : table;
+}
+
+function ListForm({
+  visit: { t },
+  fault,
+}: {
+  readonly visit: MemberVisit;
+  readonly fault: UnreadableReason | undefined;
+}) {
+  return (
+    <>
+      {fault && (
+        <Notice tone="bad" role="alert">
+          {t(`list.unreadable.${fault}`)}
+        </Notice>
+      )}
+      <Card>
+        <PreviewForm>
+          <Field
+            type="file"
+            name="file"
+            label={t('people.import.file')}
+            hint={t('people.import.help')}
+            accept=".xlsx,.xls,.csv,.txt,.tsv"
+          />
+          <LongTextField name="cells" label={t('people.import.paste')} required={false} />
+          <Row>
+            <button class="primary">{t('people.import.preview')}</button>
+          </Row>
+        </PreviewForm>
+      </Card>
+    </>
+  );
+}
+
+async function preview(visit: MemberVisit, { rows, ...notRead }: Rows) {
+  const { t } = visit;
+  const { association, clusters } = await visit.query(document, {});
+  const country = countryOf(association!);
+  const chosen = await understood(visit, meanings, (choices) => membersIn(rows, country, choices).columns);
+  const { members, wrong } = membersIn(rows, country, chosen.choices);
+  if (members.length > mostMembers) return 'TOO_MANY_ROWS';
+  const changes = await compared(visit, members);
+  const cells = `sep=\t\n${tabbed(rows)}`;
+  return (
+    <Columns hasAside isAsideFirst>
+      <Stack>
+        <Summary
+          visit={visit}
+          rows={changes}
+          values={{ cells, ...fieldsOf(chosen) }}
+          isFirst={clusters?.totalCount === 0}
+        />
+      </Stack>
+      <PreviewForm values={{ cells }}>
+        <NotRead {...notRead} />
+        {members.length === 0 && <Notice tone="wait">{t('people.import.noNames')}</Notice>}
+        <Questions rows={changes} />
+        <ListColumns of={chosen} meanings={t.labels('people.import.meanings', meanings)} />
+        <ListCells of={chosen} wrong={problemsOf(visit, wrong)} />
+        {(['CHANGED', 'NEW', 'LEFT', 'UNCHANGED'] as const).map((outcome) => (
+          <Group rows={changes} outcome={outcome} />
+        ))}
+      </PreviewForm>
+    </Columns>
+  );
+}
+
+/** A member without a registration number gets a member number, so that is no problem. */
+const problemsOf = ({ t }: MemberVisit, wrong: MemberList['wrong']) =>
+  wrong.flatMap(({ cell, holds, why, sameAs }) => {
+    if (why === 'NO_NUMBER') return [];
+    const seeRow = sameAs === undefined ? '' : ` ${t('people.import.seeRow', { row: sameAs })}`;
+    return { cell, holds, problem: t(`people.import.problems.${why}`) + seeRow };
+  });
+
+interface SummaryProps {
+  readonly visit: MemberVisit;
+  readonly rows: readonly Compared[];
+  /** What shows the same preview again if the API refuses the list. */
+  readonly values: Readonly<Record<string, string>>;
+  /** Whether the association has no members yet. The form then asks for their sector. */
+  readonly isFirst: boolean;
+}
+
+/** What the list would change, and the form that enters it. */
+function Summary({ visit, rows, values, isFirst }: SummaryProps) {
+  const { t, linkTo } = visit;
+  const count = (outcome: Compared['outcome']) => rows.filter((one) => one.outcome === outcome).length;
+  const toEnter = rows.filter(({ outcome }) => outcome === 'NEW' || outcome === 'CHANGED').map(({ input }) => input);
+  const answers = Object.fromEntries(rows.map(({ member, answer }) => [answerField(member), answer || undefined]));
+  const isLong = toEnter.length > mostWithoutProgress;
+  const another = <a href={linkTo('members', 'import')}>{t('people.import.chooseAnother')}</a>;
+  return (
+    <Card title={t('people.import.foundCount', { count: rows.length })} footer={another}>
+      <p>
+        {t('people.import.summary', { added: count('NEW'), changed: count('CHANGED'), unchanged: count('UNCHANGED') })}
+      </p>
+      {count('UNCLEAR') > 0 && (
+        <Notice tone="wait">{t('people.import.unanswered', { count: count('UNCLEAR') })}</Notice>
+      )}
+      {toEnter.length > 0 && (
+        <Form
+          mutation="registerEnterprises"
+          then={isLong ? progressOf(visit, toEnter.length) : codesForAll(visit)}
+          done={isLong ? t('people.import.progress.started') : undefined}
+          values={{
+            ...values,
+            ...answers,
+            'packed.members': JSON.stringify(toEnter),
+            ...(isLong && { showsProgress: 'true' }),
+          }}
+          submit={t('people.import.submit', { count: toEnter.length })}
+        >
+          {isFirst && <Field name="sector" label={t('people.members.sector')} required />}
+          <EvidenceField label={t('people.import.paper')} hint={t('people.import.paperHelp')} required />
+        </Form>
+      )}
+    </Card>
+  );
+}

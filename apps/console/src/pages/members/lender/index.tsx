@@ -1,0 +1,87 @@
+// A member's record for a lender, at /records/<member>.
+import { Card, Columns, EmptyState, Field, Form, LinkButton, PageHeader, SelectField } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { useVisit, type MemberVisit } from '../../../visit';
+import { LenderSheet } from './sheet';
+import { fileDocument, recordDocument, type PaymentRecord } from './lender.query';
+
+interface Props {
+  readonly enterpriseId: string;
+  readonly record: PaymentRecord | null;
+  readonly consortia: readonly { readonly id: string; readonly title: string }[];
+}
+
+function OwnForms({ enterpriseId, record, consortia }: Props) {
+  const { t } = useVisit();
+  const options = {
+    '': t('record.lender.nobody'),
+    ...Object.fromEntries(consortia.map(({ id, title }) => [id, title])),
+  };
+  return (
+    <Columns>
+      <Card title={t(record ? 'record.lender.issueAgain' : 'record.lender.issue')} note={t('record.lender.about')}>
+        <Form
+          mutation="issuePaymentRecord"
+          values={{ enterpriseId }}
+          submit={t('record.lender.issue')}
+          look={record ? 'plain' : 'primary'}
+        >
+          <Field name="registrationNumber" label={t('record.lender.number')} hint={t('record.lender.numberHelp')} />
+        </Form>
+      </Card>
+      {record && consortia.length > 0 && (
+        <Card title={t('record.lender.show')} note={t('record.lender.showHelp')}>
+          <Form
+            mutation="showPaymentRecord"
+            values={{ enterpriseId }}
+            submit={t('record.lender.saveChoice')}
+            look="plain"
+          >
+            <SelectField
+              name="consortiumId"
+              label={t('record.lender.shownTo')}
+              options={options}
+              value={record.consortium?.id ?? ''}
+            />
+          </Form>
+        </Card>
+      )}
+    </Columns>
+  );
+}
+
+async function lenderPage(visit: MemberVisit, id: string): Promise<PageContent> {
+  const { t, linkTo, query, who } = visit;
+  const { paymentRecord: record, consortia } = await query(recordDocument, { id });
+  const isOwn = who.me?.enterprises.some((firm) => firm.id === id);
+  const title = t('record.lender.title');
+  const actions = record && (
+    <LinkButton href={linkTo('records', id, 'file')} look="primary" icon="download">
+      {t('record.lender.download')}
+    </LinkButton>
+  );
+  const body = (
+    <>
+      <div class="no-print stack">
+        <PageHeader title={title} actions={actions} />
+        {!isOwn && !record && <EmptyState icon="paper" title={t('record.lender.notShown')} />}
+      </div>
+      {record && <LenderSheet record={record} />}
+      {isOwn && (
+        <div class="no-print">
+          <OwnForms enterpriseId={id} record={record} consortia={consortia?.nodes ?? []} />
+        </div>
+      )}
+    </>
+  );
+  return { title, body };
+}
+
+export async function lenderRecord(visit: MemberVisit, id: string, part?: string): Promise<PageContent | undefined> {
+  if (part !== 'file') return lenderPage(visit, id);
+  const { paymentRecordFile } = await visit.query(fileDocument, { id });
+  const title = visit.t('record.lender.title');
+  return paymentRecordFile
+    ? { title, body: null, file: { name: title, extension: 'json', text: paymentRecordFile.text } }
+    : undefined;
+}

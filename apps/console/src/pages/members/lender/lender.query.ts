@@ -1,0 +1,68 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+
+export const recordDocument = graphql(`
+  query PaymentRecord($id: ID!) {
+    consortia(first: 100) {
+      nodes {
+        id
+        title
+      }
+    }
+    paymentRecord(enterpriseId: $id) {
+      association
+      member
+      registrationNumber
+      memberNumber
+      sequence
+      memberships {
+        startsAt
+        endsAt
+      }
+      consortium {
+        id
+        title
+      }
+      figures {
+        currency
+        startsAt
+        issuedAt
+        billed
+        highestBalance
+        owed
+        arrearsTo30
+        arrearsTo60
+        arrearsTo90
+        arrearsOver90
+        daysLate
+        reliability
+        formulaVersion
+        bills {
+          dueAt
+          amount
+          unpaid
+          daysPastDue
+          isPrepaid
+          isWrittenOff
+          isPaidByOthers
+          isDisputed
+          isExcused
+          payments {
+            paidAt
+            recordedAt
+            hasEvidence
+          }
+        }
+      }
+    }
+  }
+`);
+export type PaymentRecord = NonNullable<ResultOf<typeof recordDocument>['paymentRecord']>;
+
+export const fileDocument = graphql(`
+  query PaymentRecordFile($id: ID!) {
+    paymentRecordFile(enterpriseId: $id) {
+      text
+    }
+  }
+`);

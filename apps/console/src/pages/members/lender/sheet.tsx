@@ -1,0 +1,101 @@
+// A member's record for a lender, as it is printed.
+import { Columns, Facts, PrintSheet, Table } from '../../../components';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import { useVisit } from '../../../visit';
+import { lastDayOf } from '../../../parts/money/bill';
+import type { PaymentRecord } from './lender.query';
+
+type Figures = PaymentRecord['figures'];
+
+const marks = ['isPrepaid', 'isWrittenOff', 'isPaidByOthers', 'isDisputed', 'isExcused'] as const;
+
+function Bills({ bills, currency }: Figures) {
+  const { t, format } = useVisit();
+  const paid = ({ paidAt, recordedAt, hasEvidence }: Figures['bills'][number]['payments'][number]) => {
+    const days = { paid: format.dayAndYear(paidAt), recorded: format.dayAndYear(recordedAt) };
+    if (days.paid === days.recorded)
+      return t(hasEvidence ? 'record.lender.sameDayWithPaper' : 'record.lender.sameDay', { paid: days.paid });
+    return t(hasEvidence ? 'record.lender.paidWithPaper' : 'record.lender.paid', days);
+  };
+  return (
+    <Table
+      name={t('record.lender.bills')}
+      rows={bills}
+      pageSize={Infinity}
+      isBare
+      columns={{
+        due: {
+          label: t('invoices.due'),
+          value: ({ dueAt }) => format.dayAndYear(lastDayOf(dueAt)),
+          note: (bill) => joinWithCommas(...marks.map((mark) => (bill[mark] ? t(`record.marks.${mark}`) : null))),
+        },
+        payments: {
+          label: t('record.lender.payments'),
+          value: (bill) => bill.payments.map(paid).join('; '),
+          place: 'full',
+        },
+        late: { label: t('record.lender.daysPastDue'), value: (bill) => bill.daysPastDue },
+        unpaid: { label: t('record.lender.unpaid'), value: ({ unpaid: amount }) => ({ amount, currency }) },
+        amount: { label: t('round.amount'), value: ({ amount }) => ({ amount, currency }), place: 'key' },
+      }}
+      empty={<p>{t('record.lender.noBills')}</p>}
+    />
+  );
+}
+
+function Totals(figures: Figures) {
+  const { t, format } = useVisit();
+  const { currency, daysLate, reliability, formulaVersion: version } = figures;
+  const amountOf = (name: 'billed' | 'highestBalance' | 'owed' | `arrears${'To30' | 'To60' | 'To90' | 'Over90'}`) =>
+    [t(`record.totals.${name}`), format.money({ amount: figures[name], currency })] as const;
+  return (
+    <Columns>
+      <Facts
+        of={[
+          ...(['billed', 'highestBalance'] as const).map(amountOf),
+          [t('record.lender.daysLate'), format.number(Number(daysLate))],
+          [
+            t('record.lender.reliability', { version }),
+            reliability
+              ? format.number(reliability, { maximumFractionDigits: 2, roundingMode: 'floor' })
+              : t('record.lender.tooFew'),
+          ],
+        ]}
+      />
+      <Facts
+        of={(['arrearsTo30', 'arrearsTo60', 'arrearsTo90', 'arrearsOver90'] as const).map(amountOf)}
+        total={amountOf('owed')}
+      />
+    </Columns>
+  );
+}
+
+export function LenderSheet({ record }: { readonly record: PaymentRecord }) {
+  const { t, format } = useVisit();
+  const { association, member, registrationNumber, memberNumber, memberships, figures, sequence } = record;
+  const period = (start: string, end: string) => `${format.dayAndYear(start)} – ${format.dayAndYear(end)}`;
+  const spans = memberships.map(({ startsAt, endsAt }) =>
+    endsAt ? period(startsAt, endsAt) : t('record.lender.since', { day: format.dayAndYear(startsAt) }),
+  );
+  return (
+    <PrintSheet
+      from={association}
+      title={t('record.lender.of', { member })}
+      details={period(figures.startsAt, figures.issuedAt)}
+      footer={
+        <small>
+          {t('record.lender.howToCheck')} {sequence && t('print.entryNumber', { entry: format.number(sequence) })}
+        </small>
+      }
+    >
+      <Facts
+        of={[
+          [t('record.lender.number'), registrationNumber ?? memberNumber],
+          [t('record.lender.membership'), spans.join('; ')],
+        ]}
+      />
+      <Totals {...figures} />
+      <Bills {...figures} />
+    </PrintSheet>
+  );
+}

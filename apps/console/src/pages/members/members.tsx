@@ -1,0 +1,243 @@
+// All members: their contact persons, how they take part, their record, what they saved and what they owe.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import { Badge, EmptyState, LinkButton, Meter, pageOf, Table, Ticks, type Column } from '../../components';
+import { sumOf } from '../../components/table/columns';
+import type { PageContent } from '../../frame';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { keepsBooks, isCoordinator, type MemberVisit } from '../../visit';
+import { currentMandates } from '../../parts/members/current-mandates';
+import { ticksOf } from '../../parts/members/record-in-brief';
+import { MembersHeader } from './header';
+import { Phone } from '../../parts/members/phone';
+
+/** The size of a page is fixed, since 100 members with all their figures would cost more than a request may. */
+const document = graphql(`
+  query Members(
+    $after: String
+    $search: String
+    $membership: Membership
+    $only: EnterpriseFilter
+    $orderBy: EnterpriseOrder
+    $descending: Boolean
+    $hasFigures: Boolean!
+  ) {
+    enterprises(
+      first: 50
+      after: $after
+      search: $search
+      membership: $membership
+      only: $only
+      orderBy: $orderBy
+      descending: $descending
+    ) {
+      totalCount
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+        memberNumber
+        village
+        mandates {
+          end
+          endedAt
+          given
+          person {
+            name
+            phone
+          }
+        }
+        participation @include(if: $hasFigures) {
+          invited
+          tookPart
+        }
+        record @include(if: $hasFigures) {
+          kept {
+            k
+            n
+          }
+          entries {
+            result
+          }
+        }
+        savings @include(if: $hasFigures) {
+          class
+          realised {
+            saving {
+              amount
+              currency
+            }
+          }
+        }
+        owed @include(if: $hasFigures) {
+          open {
+            amount
+            currency
+          }
+          overdue {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  }
+`);
+
+type Member = NonNullable<ResultOf<typeof document>['enterprises']>['nodes'][number];
+type Columns = Readonly<Record<string, Column<Member>>>;
+
+const orders = { name: 'NAME', tookPart: 'TOOK_PART', record: 'RELIABILITY', saved: 'SAVED', owed: 'OWED' } as const;
+const selections = ['OWING', 'OVERDUE', 'NOT_TAKEN_PART'] as const;
+
+export async function members(visit: MemberVisit): Promise<PageContent> {
+  const { t, linkTo, address } = visit;
+  // The file has plain columns and no figures, so that it can be imported again.
+  const isFile = address.searchParams.has('download');
+  const seesFigures = keepsBooks(visit);
+  const sortable = seesFigures ? (Object.keys(orders) as (keyof typeof orders)[]) : (['name'] as const);
+  const offered = seesFigures ? selections : [];
+  const rows = await pageOf(visit, async ({ after, search }, { show, sort }) => {
+    const order = sortable.find((one) => one === sort?.replace(/^-/, ''));
+    const { enterprises } = await visit.query(document, {
+      after,
+      search,
+      membership: show === 'FORMER' ? 'FORMER' : 'MEMBER',
+      only: offered.find((one) => one === show) ?? null,
+      orderBy: orders[order ?? 'name'],
+      descending: Boolean(order && sort?.startsWith('-')),
+      hasFigures: seesFigures && !isFile,
+    });
+    return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
+  });
+  const filters = (['ALL', ...offered, 'FORMER'] as const).map(
+    (one) => [one, { label: t(`people.members.filters.${one}`) }] as const,
+  );
+  const isNew = rows.nodes.length === 0 && address.search === '';
+  const actions = isCoordinator(visit) && (
+    <>
+      <LinkButton href={linkTo('members', 'import')} look={isNew ? 'primary' : undefined}>
+        {t('people.members.import')}
+      </LinkButton>
+      <LinkButton href={linkTo('members', 'new')} look={isNew ? undefined : 'primary'} icon="add">
+        {t('people.members.add')}
+      </LinkButton>
+    </>
+  );
+  const title = t('people.members.title');
+  const body = (
+    <>
+      <MembersHeader
+        visit={visit}
+        title={title}
+        note={t('people.members.count', { count: rows.totalCount ?? 0 })}
+        actions={actions}
+      />
+      <Table
+        name={title}
+        rows={rows}
+        hasSearch
+        hasDownload
+        {...(!isNew && { filters: Object.fromEntries(filters) })}
+        sort="name"
+        sortable={sortable}
+        columns={isFile ? fileColumns(visit) : { ...contactColumns(visit), ...(seesFigures && figureColumns(visit)) }}
+        empty={<EmptyState icon="people" title={t('people.members.empty')} />}
+      />
+    </>
+  );
+  return { title, body };
+}
+
+/** A role that is limited to a cluster shows the figures of its members only. */
+function withVisibleFigures(one: Member): Member {
+  const { id, name, memberNumber, village, mandates } = one;
+  const figure = <Name extends keyof Member>(field: Name) => unlessWithheld(() => one[field]) ?? null;
+  const figures = { participation: figure('participation'), record: figure('record'), savings: figure('savings') };
+  return { id, name, memberNumber, village, mandates, ...figures, owed: figure('owed') };
+}
+
+function contactColumns(visit: MemberVisit): Columns {
+  const { t, linkTo } = visit;
+  const note = (one: Member) => {
+    const mandates = currentMandates(visit, one);
+    // A coordinator entered the contact person, and no second person has approved it yet.
+    const isWaiting = mandates[0]?.given === 'RECORDED_ON_BEHALF';
+    const names = mandates.map(({ person }) => person?.name ?? t('common.erasedName'));
+    return joinWithCommas(...names, one.village, isWaiting && t('people.awaitingApproval'));
+  };
+  return {
+    name: {
+      label: t('people.name'),
+      value: (one) => one.name ?? t('common.erasedName'),
+      href: (one) => linkTo('members', one.id),
+      note,
+    },
+    phone: {
+      label: t('people.phone'),
+      cell: (one) => <Phone number={currentMandates(visit, one)[0]?.person?.phone} />,
+      place: 'full',
+    },
+  };
+}
+
+/** All that a member saved or gained against hard baselines, which is what the API orders by. */
+function savedBy({ savings }: Member, currency: string) {
+  const hard = (savings ?? []).flatMap((one) => (one.class === 'HARD' && one.realised ? [one.realised.saving] : []));
+  return sumOf(hard.filter((saving) => saving.currency === currency)) ?? '–';
+}
+
+const figureColumns = ({ t, format, who }: MemberVisit): Columns => ({
+  tookPart: {
+    label: t('people.members.tookPart'),
+    cell: ({ participation: part }) =>
+      part?.invited ? (
+        <>
+          {t('home.countOf', { count: part.tookPart, all: part.invited })}
+          <Meter value={part.tookPart} of={part.invited} />
+        </>
+      ) : (
+        '–'
+      ),
+  },
+  record: {
+    label: t('people.members.record'),
+    cell: ({ record }) =>
+      record ? (
+        <>
+          {t('people.members.kept', { count: record.kept.k, all: record.kept.n })}
+          <Ticks kept={ticksOf(record.entries)} />
+        </>
+      ) : (
+        '–'
+      ),
+  },
+  saved: { label: t('audit.savings.saving'), value: (one) => savedBy(one, who.association!.currency) },
+  owed: {
+    label: t('people.members.owes'),
+    value: ({ owed }) => owed?.open ?? '–',
+    note: ({ owed }) =>
+      owed &&
+      Number(owed.overdue.amount) > 0 && (
+        <Badge tone="bad">{t('people.members.overdue', { amount: format.exact(owed.overdue) })}</Badge>
+      ),
+    place: 'key',
+  },
+});
+
+function fileColumns(visit: MemberVisit): Columns {
+  const { t } = visit;
+  const ofPeople = (field: 'name' | 'phone') => (one: Member) =>
+    joinWithCommas(...currentMandates(visit, one).map(({ person }) => person?.[field]));
+  return {
+    name: { label: t('people.name'), value: (one) => one.name },
+    number: { label: t('people.members.number'), value: (one) => one.memberNumber },
+    village: { label: t('people.village'), value: (one) => one.village },
+    person: { label: t('people.members.delegate'), value: ofPeople('name') },
+    phone: { label: t('people.phone'), value: ofPeople('phone') },
+  };
+}

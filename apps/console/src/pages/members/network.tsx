@@ -1,0 +1,172 @@
+// One network: its members and its leader. A coordinator enters both from signed papers.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import {
+  Card,
+  Checkbox,
+  DateField,
+  EmptyState,
+  EvidenceField,
+  FieldGroup,
+  FoldedForm,
+  MoneyField,
+  PageHeader,
+  SelectByName,
+  SelectField,
+  Table,
+} from '../../components';
+import type { PageContent } from '../../frame';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { currentMandates } from '../../parts/members/current-mandates';
+import { membersByName } from '../../parts/pickers/members-by-name';
+import { allNetworks, hasLeader, leadershipOf, type Network } from './networks';
+
+const document = graphql(`
+  query NetworkMembers($id: ID!) {
+    network(id: $id) {
+      enterprises {
+        id
+        name
+        mandates {
+          end
+          endedAt
+          person {
+            id
+            name
+          }
+        }
+      }
+    }
+  }
+`);
+
+type Members = NonNullable<ResultOf<typeof document>['network']>['enterprises'];
+
+export async function network(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, linkTo } = visit;
+  const all = await allNetworks(visit);
+  const found = all.find((one) => one.id === id);
+  if (!found) return undefined;
+  const members = (await visit.query(document, { id })).network?.enterprises ?? [];
+  const branches = all.filter(({ parent }) => parent?.id === id);
+  const candidates = isCoordinator(visit) ? await membersByName(visit) : [];
+  const others = candidates.filter((one) => !members.some((member) => member.id === one.id));
+  const body = (
+    <>
+      <PageHeader
+        back={[linkTo('members', 'networks'), t('people.networks.title')]}
+        title={found.name}
+        note={leadershipOf(visit, found)}
+      />
+      <Table
+        id="members"
+        name={t('people.members.title')}
+        title={t('people.members.count', { count: found.members })}
+        rows={members}
+        columns={{
+          name: {
+            label: t('people.name'),
+            value: (one) => one.name ?? t('common.erasedName'),
+            href: (one) => linkTo('members', one.id),
+          },
+        }}
+        empty={<EmptyState icon="people" title={t('people.members.empty')} />}
+      />
+      {isCoordinator(visit) && members.length + branches.length > 0 && (
+        <Changes visit={visit} of={found} members={members} branches={branches} />
+      )}
+      {others.length > 0 && (
+        <Table
+          id="others"
+          name={t('people.networks.addMembers')}
+          title={t('people.networks.addMembers')}
+          rows={others}
+          hasSearch
+          columns={{ name: { label: t('people.name'), value: (one) => one.name ?? t('common.erasedName') } }}
+          select={{ name: 'each..*.', value: (one) => `enterpriseId=${one.id}` }}
+          form={{ mutation: 'joinNetwork', values: { networkId: id } }}
+          buttons={
+            <>
+              <EvidenceField label={t('approval.signedList')} required />
+              <button class="primary">{t('people.networks.addSelected')}</button>
+            </>
+          }
+        />
+      )}
+    </>
+  );
+  return { title: found.name, body };
+}
+
+interface ChangesProps {
+  readonly visit: MemberVisit;
+  readonly of: Network;
+  readonly members: Members;
+  readonly branches: readonly Network[];
+}
+
+/** The leader is a contact person of one of its members, or leads one of its smaller networks. */
+function Changes({ visit, of, members, branches }: ChangesProps) {
+  const { t, who } = visit;
+  const { currency } = who.association!;
+  const values = { networkId: of.id };
+  const people = [
+    ...members.flatMap((one) => currentMandates(visit, one).map(({ person }) => person)),
+    ...branches.map(({ leader }) => leader),
+  ];
+  const names = Object.fromEntries(people.flatMap((one) => (one?.name ? [[one.id, one.name]] : [])));
+  return (
+    <Card>
+      <FoldedForm
+        title={t('people.networks.elect')}
+        mutation="electLeader"
+        values={values}
+        submit={t('people.networks.electSubmit')}
+        isOpen={!hasLeader(visit, of)}
+      >
+        <SelectField
+          name="personId"
+          label={t('change.field.leader_personId')}
+          options={{ '': '–', ...names }}
+          required
+        />
+        <FieldGroup label={t('people.networks.scopes')}>
+          {(['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'] as const).map((scope) => (
+            <Checkbox name="scopes" value={scope} checked={scope === 'COMMIT'}>
+              {t(`approval.scopes.${scope}`)}
+            </Checkbox>
+          ))}
+        </FieldGroup>
+        <MoneyField
+          name="most"
+          label={t('people.networks.most', { currency })}
+          hint={t('people.networks.mostHelp')}
+          currency={currency}
+        />
+        <DateField name="end" sentMoment="end" label={t('people.networks.termEnds')} required />
+        <EvidenceField label={t('people.networks.minutes')} required />
+      </FoldedForm>
+      {hasLeader(visit, of) && (
+        <FoldedForm
+          title={t('people.networks.dismiss')}
+          mutation="dismissLeader"
+          values={values}
+          submit={t('people.networks.dismiss')}
+          look="danger"
+        />
+      )}
+      {members.length > 0 && (
+        <FoldedForm
+          title={t('people.networks.leave')}
+          mutation="leaveNetwork"
+          values={values}
+          submit={t('people.networks.leave')}
+          look="danger"
+        >
+          <SelectByName name="enterpriseId" label={t('change.field.enterpriseId')} of={members} />
+          <EvidenceField label={t('people.members.paper')} required />
+        </FoldedForm>
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,89 @@
+// The networks of members that act through an elected leader.
+import { allOf } from '../../api/all';
+import { graphql } from '../../api/graphql';
+import { Card, EmptyState, Field, Form, SelectField, Table } from '../../components';
+import type { PageContent } from '../../frame';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { MembersHeader } from './header';
+
+const document = graphql(`
+  query Networks($after: String) {
+    networks(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+        members
+        leadershipEndsAt
+        leader {
+          id
+          name
+        }
+        parent {
+          id
+          name
+        }
+      }
+    }
+  }
+`);
+
+export const allNetworks = ({ query }: MemberVisit) =>
+  allOf(async (after) => (await query(document, { after })).networks);
+
+export type Network = Awaited<ReturnType<typeof allNetworks>>[number];
+
+export const hasLeader = ({ format }: MemberVisit, { leadershipEndsAt }: Network): boolean =>
+  (leadershipEndsAt ?? '') > format.now;
+
+export const leadershipOf = (visit: MemberVisit, one: Network): string =>
+  hasLeader(visit, one)
+    ? visit.t('people.networks.leader', {
+        name: one.leader?.name ?? visit.t('common.erasedName'),
+        day: visit.format.lastDay(one.leadershipEndsAt!),
+      })
+    : visit.t('people.networks.noLeader');
+
+export async function networks(visit: MemberVisit): Promise<PageContent> {
+  const { t, linkTo } = visit;
+  const all = await allNetworks(visit);
+  const title = t('people.networks.title');
+  const body = (
+    <>
+      <MembersHeader visit={visit} title={title} note={t('people.networks.help')} />
+      <Table
+        name={title}
+        rows={all}
+        columns={{
+          name: {
+            label: t('people.name'),
+            value: (one) => one.name,
+            href: (one) => linkTo('members', one.id),
+            note: ({ parent }) => parent && t('people.networks.parent', { name: parent.name }),
+          },
+          leader: { label: t('change.field.leader_personId'), value: (one) => leadershipOf(visit, one), place: 'full' },
+          members: { label: t('people.members.title'), value: (one) => one.members, place: 'key' },
+        }}
+        empty={<EmptyState icon="people" title={t('people.networks.empty')} />}
+      />
+      {isCoordinator(visit) && (
+        <Card title={t('people.networks.new')}>
+          <Form mutation="formNetwork" submit={t('people.networks.add')}>
+            <Field name="name" label={t('people.name')} size={32} required />
+            {all.length > 0 && (
+              <SelectField
+                name="parentId"
+                label={t('change.field.parentId')}
+                options={{ '': '–', ...Object.fromEntries(all.map(({ id, name }) => [id, name])) }}
+              />
+            )}
+          </Form>
+        </Card>
+      )}
+    </>
+  );
+  return { title, body };
+}

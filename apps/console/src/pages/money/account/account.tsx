@@ -1,0 +1,244 @@
+// A member's own page: what it has to pay, where, and what happened on its account.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { Card, EmptyState, Figure, LinkButton, Notice, PageHeader, Table } from '../../../components';
+import { sumOf } from '../../../components/table/columns';
+import type { PageContent } from '../../../frame';
+import type { Money } from '../../../texts/formatter';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { Firm, MemberVisit } from '../../../visit';
+import { billFor } from '../../../parts/money/bill';
+import { countedFrom, daysOf, entryName, withJoinedSteps } from '../items/entry-name';
+import { DueBadge } from '../items/item-words';
+import { noticeFields } from './notice.query';
+import { cashierFields, PayTo } from '../../../parts/money/pay-to';
+import { ReportPayments } from './report-payment';
+
+const document = graphql(
+  `
+    query MyMoney($firm: ID!, $first: Int!, $after: String) {
+      association {
+        ...CashierFields
+      }
+      myObligations {
+        id
+        party {
+          id
+        }
+        dueAt
+        standing
+        dispute {
+          id
+        }
+        open {
+          amount
+          currency
+        }
+        kind
+        paymentReference
+        paymentNotice {
+          ...NoticeFields
+        }
+        purpose
+        invoiceNumber
+        booking {
+          start
+          end
+        }
+        action {
+          id
+          title
+          ... on SharedAsset {
+            timeZone
+          }
+        }
+        book {
+          id
+        }
+      }
+      latest: memberStatement(partyId: $firm, first: 1, byDate: true, latestFirst: true) {
+        nodes {
+          balance {
+            amount
+            currency
+          }
+        }
+      }
+      memberStatement(partyId: $firm, first: $first, after: $after, byDate: true, latestFirst: true) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          at
+          datedAt
+          belongsAt
+          kind
+          item {
+            id
+            paidAt
+            countedAt
+            isPrepayment
+            amount {
+              amount
+            }
+            purpose
+            invoiceNumber
+            booking {
+              start
+              end
+            }
+          }
+          action {
+            id
+            title
+            ... on SharedAsset {
+              timeZone
+            }
+          }
+          amount {
+            amount
+            currency
+          }
+          balance {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  `,
+  [cashierFields, noticeFields],
+);
+
+type Bill = NonNullable<ResultOf<typeof document>['myObligations']>[number];
+type Entry = NonNullable<ResultOf<typeof document>['memberStatement']>['nodes'][number];
+
+export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
+  const { t, linkAs, address } = visit;
+  const asked = { firm: firm.id, first: 25, after: address.searchParams.get('after') || null };
+  const { association, myObligations, latest, memberStatement } = await visit.query(document, asked);
+  // The API answers with the bills of all firms for which the person acts.
+  const bills = myObligations?.filter(({ party }) => party?.id === firm.id) ?? [];
+  // A bill with a book is from a consortium, which has a bank account of its own.
+  const billsOfAssociation = bills.filter(({ book }) => !book);
+  const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
+  const papers = (
+    <>
+      <LinkButton href={linkAs(firm.id, 'invoices')}>{t('money.invoices')}</LinkButton>
+      <LinkButton href={linkAs(firm.id, 'print', 'statement', firm.id)}>{t('print.statementTitle')}</LinkButton>
+    </>
+  );
+  const body = (
+    <>
+      <PageHeader title={t('money.title')} note={firm.name} actions={papers} />
+      {nodes
+        .filter((entry) => isCreditWrittenOff(visit, entry))
+        .map(({ amount, at }) => (
+          <Notice tone="wait">
+            {t('money.creditWrittenOff', { amount: visit.format.money(amount), day: visit.format.day(at) })}
+          </Notice>
+        ))}
+      {bills.length > 0 ? (
+        <Bills visit={visit} firm={firm} bills={bills} />
+      ) : (
+        <NothingToPay visit={visit} balance={latest?.nodes[0]?.balance} />
+      )}
+      {billsOfAssociation.length > 0 && <PayTo visit={visit} bills={billsOfAssociation} association={association} />}
+      {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: billName(visit, bill) }))} />}
+      {memberStatement && nodes.length > 0 && (
+        <Table
+          name={t('money.history')}
+          title={t('money.history')}
+          rows={{ ...memberStatement, nodes }}
+          columns={historyColumns(visit, firm)}
+        />
+      )}
+    </>
+  );
+  return { title: t('money.title'), body, isNarrow: true };
+}
+
+/** Whether money that the member was owed was written off in the last 90 days, and this was not reversed. */
+const isCreditWrittenOff = ({ format }: MemberVisit, { kind, amount, item, at }: Entry): boolean =>
+  kind === 'WRITE_OFF' &&
+  Number(amount.amount) > 0 &&
+  Number(item?.amount.amount) > 0 &&
+  Date.parse(format.now) - Date.parse(at) < 90 * 86_400_000;
+
+/** Dues are known by their title. A joining fee and an opening balance also say what they are. */
+const billName = (visit: MemberVisit, { kind, ...bill }: Bill): string =>
+  joinWithCommas(
+    (kind === 'JOINING_FEE' || kind === 'OPENING') && visit.t(`money.entryKinds.${kind}`),
+    billFor(visit, bill),
+  ) || visit.t('money.entryKinds.CHARGE');
+
+/** The sum, and below it the bills with the earliest due date first. */
+function Bills({ visit, firm, bills }: { visit: MemberVisit; firm: Firm; bills: readonly Bill[] }) {
+  const { t, linkAs } = visit;
+  const total = sumOf(bills.map(({ open }) => open)) as Money;
+  const report = ({ id, dispute }: Bill) => (
+    <LinkButton href={linkAs(firm.id, 'disputes', id)} look="quiet">
+      {t(dispute ? 'money.viewDispute' : 'money.reportProblem')}
+    </LinkButton>
+  );
+  return (
+    <Card title={t('money.youOwe')} action={<Figure value={total} />} isFlush>
+      <Table
+        id="bills"
+        name={t('money.youOwe')}
+        rows={bills}
+        isBare
+        columns={{
+          bill: {
+            label: t('money.entryKinds.CHARGE'),
+            value: (bill) => billName(visit, bill),
+            note: (bill) => <DueBadge of={bill} />,
+          },
+          open: { label: t('money.columns.open'), value: ({ open }) => open, place: 'key' },
+          report: { label: t('money.reportProblem'), cell: report, place: 'end' },
+        }}
+      />
+    </Card>
+  );
+}
+
+/** A balance below zero is what the member still gets. */
+const NothingToPay = ({ visit: { t, format }, balance }: { visit: MemberVisit; balance: Money | undefined }) => (
+  <Card isFlush>
+    <EmptyState icon="check" title={t('money.empty.payables')}>
+      {balance?.amount.startsWith('-') &&
+        t('money.myCredit', { amount: format.money({ ...balance, amount: balance.amount.slice(1) }) })}
+    </EmptyState>
+  </Card>
+);
+
+function historyColumns(visit: MemberVisit, firm: Firm): Parameters<typeof Table<Entry>>[0]['columns'] {
+  const { t, linkAs } = visit;
+  // A payment has a receipt unless it was reversed. A bill leads to the invoices of its joint action, if it has one.
+  const pageOf = ({ item, action }: Entry) => {
+    if (!item?.paidAt) return item?.invoiceNumber && action ? linkAs(firm.id, 'invoices', 'for', action.id) : undefined;
+    return Number(item.amount.amount) === 0 ? undefined : linkAs(firm.id, 'print', 'receipt', item.id);
+  };
+  return {
+    what: {
+      label: t('money.columns.details'),
+      value: (entry) => entryName(t, entry),
+      note: (entry) =>
+        joinWithCommas(
+          daysOf(visit, entry),
+          countedFrom(visit, entry.item),
+          billFor(visit, { ...entry.item, action: entry.action }),
+        ),
+      href: pageOf,
+    },
+    amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+    balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
+    report: {
+      label: t('money.reportProblem'),
+      cell: ({ item }) =>
+        item && !item.paidAt && <a href={linkAs(firm.id, 'disputes', item.id)}>{t('money.reportProblem')}</a>,
+      place: 'end',
+    },
+  };
+}

@@ -1,0 +1,86 @@
+// "I have paid": a member tells the treasurer of a payment that is not booked yet.
+import {
+  Card,
+  DateField,
+  EvidenceField,
+  Field,
+  FoldedForm,
+  Form,
+  MoneyField,
+  Notice,
+  Stack,
+} from '../../../components';
+import type { Money } from '../../../texts/formatter';
+import { useVisit } from '../../../visit';
+import type { PaymentNotice } from './notice.query';
+import { TillField } from '../till';
+
+interface Bill {
+  readonly id: string;
+  readonly name: string;
+  readonly open: Money;
+  readonly paymentNotice: PaymentNotice | null;
+}
+
+export function ReportPayments({ bills }: { readonly bills: readonly Bill[] }) {
+  const { t } = useVisit();
+  return (
+    <Card title={t('money.notice.title')} note={t('money.notice.help')}>
+      <Stack>
+        {bills.map((bill) => (
+          <OfBill {...bill} />
+        ))}
+      </Stack>
+    </Card>
+  );
+}
+
+function OfBill(bill: Bill) {
+  const { t, format } = useVisit();
+  const { id: itemId, name, paymentNotice: notice } = bill;
+  if (!notice || notice.status === 'CONFIRMED' || notice.status === 'WITHDRAWN') return <ReportForm {...bill} />;
+  const values = { bill: name, amount: format.exact(notice.amount), reason: notice.reason ?? '' };
+  return (
+    <>
+      <Notice tone={notice.status === 'DISMISSED' ? 'bad' : 'wait'}>
+        {t(`money.notice.status.${notice.status}`, values)}
+      </Notice>
+      {notice.status === 'DISMISSED' && <ReportForm {...bill} />}
+      {notice.status === 'OPEN' && (
+        <Form
+          mutation="withdrawPaymentNotice"
+          values={{ itemId }}
+          submit={t('money.notice.withdraw')}
+          done={t('money.notice.withdrawn')}
+          look="plain"
+        />
+      )}
+    </>
+  );
+}
+
+function ReportForm({ id: itemId, name, open: { amount, currency }, paymentNotice }: Bill) {
+  const { t, format } = useVisit();
+  return (
+    <FoldedForm
+      mutation="reportPayment"
+      title={t('money.notice.iHavePaid', { bill: name })}
+      values={{ itemId }}
+      submit={t('money.notice.submit')}
+      done={t(paymentNotice ? 'money.notice.doneAgain' : 'money.notice.done')}
+    >
+      <MoneyField
+        name="amount"
+        label={t('money.amount', { currency })}
+        currency={currency}
+        value={format.typed(amount)}
+        size={14}
+        required
+      />
+      <DateField name="paidAt" sentMoment="start" label={t('money.paidOn')} value={format.field(format.now)} required />
+      <TillField name="through" />
+      <Field name="reference" label={t('money.referenceIfAny')} size={24} />
+      <EvidenceField label={t('money.evidence.receipt')} />
+    </FoldedForm>
+  );
+}

@@ -1,0 +1,181 @@
+// Loads the account of a member or supplier for the book and the period that the address names.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import type { MemberVisit } from '../../../visit';
+import { entryName, withJoinedSteps } from '../items/entry-name';
+import { less } from '../../../parts/money/amounts';
+import { periodIn } from '../../../parts/pickers/period';
+import { sealFields } from '../../../parts/print/seal';
+
+const pageFields = graphql(`
+  fragment StatementPage on StatementLineConnection {
+    pageInfo {
+      hasNextPage
+      endCursor
+    }
+    nodes {
+      at
+      datedAt
+      belongsAt
+      kind
+      item {
+        id
+        paidAt
+        countedAt
+        amount {
+          amount
+        }
+        isPrepayment
+        purpose
+        invoiceNumber
+        booking {
+          start
+          end
+        }
+        standing
+        paymentReference
+      }
+      action {
+        title
+        ... on SharedAsset {
+          timeZone
+        }
+      }
+      amount {
+        amount
+        currency
+      }
+      balance {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
+/** A request is charged for the most lines that it could return, so the first one for each account is a short one. */
+const startDocument = graphql(
+  `
+    query StatementStart($id: ID!, $book: ID, $start: DateTime, $end: DateTime, $after: String, $hasStart: Boolean!) {
+      node(id: $id) {
+        ... on Enterprise {
+          name
+        }
+        ... on Supplier {
+          name
+        }
+      }
+      memberStatement(
+        partyId: $id
+        book: $book
+        first: 20
+        byDate: true
+        periodStartsAt: $start
+        periodEndsAt: $end
+        after: $after
+      ) {
+        ...StatementPage
+      }
+      before: memberStatement(partyId: $id, book: $book, first: 1, latestFirst: true, periodEndsAt: $start)
+        @include(if: $hasStart) {
+        nodes {
+          balance {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  `,
+  [pageFields],
+);
+
+const moreDocument = graphql(
+  `
+    query StatementContinued($id: ID!, $book: ID, $start: DateTime, $end: DateTime, $after: String) {
+      memberStatement(
+        partyId: $id
+        book: $book
+        first: 80
+        byDate: true
+        periodStartsAt: $start
+        periodEndsAt: $end
+        after: $after
+      ) {
+        ...StatementPage
+      }
+    }
+  `,
+  [pageFields],
+);
+
+/** The lines that the requests for a statement of this length are charged for. */
+export const linesAskedFor = (lines: number): number => 20 + 80 * Math.ceil(Math.max(0, lines - 20) / 80);
+
+type StatementLine = ResultOf<typeof pageFields>['nodes'][number];
+
+/** The first row has only the balance brought forward. */
+export type Row = Partial<StatementLine> & Pick<StatementLine, 'datedAt' | 'balance'> & { readonly what: string };
+
+const issuerDocument = graphql(
+  `
+    query StatementIssuer($book: ID!, $isConsortium: Boolean!) {
+      owner: node(id: $book) @include(if: $isConsortium) {
+        ... on Consortium {
+          title
+        }
+      }
+      checkpoint {
+        ...SealFields
+      }
+    }
+  `,
+  [sealFields],
+);
+
+/** The consortium whose book it is; null for the association's own. */
+export const bookIn = ({ address }: MemberVisit): string | null => address.searchParams.get('book') || null;
+
+export type Issuer = Awaited<ReturnType<typeof issuerOf>>;
+
+/** The name of the book's owner, and the checkpoint that seals its statements. */
+export async function issuerOf(visit: MemberVisit) {
+  const book = bookIn(visit);
+  const { owner, checkpoint } = await visit.query(issuerDocument, { book: book ?? '-', isConsortium: book !== null });
+  return { name: owner && 'title' in owner ? owner.title : visit.who.association?.name, checkpoint };
+}
+
+export type Statement = NonNullable<Awaited<ReturnType<typeof statementOf>>>;
+
+/**
+ * The balance brought forward, and the lines after it. Undefined if the viewer may not see the account.
+ * @param page where to begin a page of 100 lines; absent for all lines
+ */
+export async function statementOf(visit: MemberVisit, id: string, page?: { readonly after: string | null }) {
+  const { t, format, who } = visit;
+  const { start, end } = periodIn(visit);
+  const asked = { id, book: bookIn(visit), start, end };
+  const { node, memberStatement, before } = await visit.query(startDocument, {
+    ...asked,
+    after: page?.after ?? null,
+    hasStart: start !== null,
+  });
+  if (!memberStatement) return undefined;
+  const pages = [memberStatement];
+  while (pages.at(-1)!.pageInfo.hasNextPage && (!page || pages.length < 2)) {
+    const after = pages.at(-1)!.pageInfo.endCursor;
+    pages.push((await visit.query(moreDocument, { ...asked, after })).memberStatement!);
+  }
+  const lines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
+  const [first] = lines;
+  const balance = first
+    ? { ...first.balance, amount: less(first.balance.amount, first.amount.amount) }
+    : (before?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });
+  const datedAt = (!page?.after && start) || (first?.datedAt ?? format.now);
+  const nodes: Row[] = [
+    { what: t('print.broughtForward'), balance, datedAt },
+    ...lines.map((line) => ({ ...line, what: entryName(t, line) })),
+  ];
+  const name = (node && 'name' in node && node.name) || t('common.erasedName');
+  return { name, nodes, pageInfo: pages.at(-1)!.pageInfo };
+}

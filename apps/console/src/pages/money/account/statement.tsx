@@ -1,0 +1,106 @@
+import { PageHeader, PrintSheet, Table } from '../../../components';
+import { Download } from '../../../components/table/controls';
+import type { PageContent } from '../../../frame';
+import type { Money } from '../../../texts/formatter';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import { withParameter, type MemberVisit } from '../../../visit';
+import { billFor, lastDayOf } from '../../../parts/money/bill';
+import { countedFrom } from '../items/entry-name';
+import { isDownload } from '../items/items.query';
+import { PeriodForm, periodIn } from '../../../parts/pickers/period';
+import { Seal } from '../../../parts/print/seal';
+import { bookIn, issuerOf, statementOf, type Issuer, type Row, type Statement } from './statement.query';
+
+/** The account of a member or supplier for a period, to print. A sheet has 100 lines, and the next one continues it. */
+export async function statement(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, address } = visit;
+  const page = isDownload(visit) ? undefined : { after: address.searchParams.get('after') || null };
+  const [found, issuer] = await Promise.all([statementOf(visit, id, page), issuerOf(visit)]);
+  if (!found) return undefined;
+  const body = (
+    <>
+      <div class="no-print">
+        <PageHeader
+          back={backToBook(visit)}
+          title={found.name}
+          actions={<Download link={(type) => withParameter(visit, 'download', type)} />}
+        />
+      </div>
+      <PeriodForm visit={visit} />
+      <StatementSheet visit={visit} of={found} issuer={issuer} />
+    </>
+  );
+  return { title: t('print.statementTitle'), body };
+}
+
+export function backToBook(visit: MemberVisit) {
+  const book = bookIn(visit);
+  return [visit.linkTo('money', ...(book ? [book] : [])), visit.t('money.title')] as const;
+}
+
+export function StatementSheet({ visit, of, issuer }: { visit: MemberVisit; of: Statement; issuer: Issuer }) {
+  const { t, format } = visit;
+  const { start, end } = periodIn(visit);
+  const title = t('print.statementTitle');
+  const until = format.dayAndYear(end ? lastDayOf(end) : format.now);
+  const period = start ? t('print.period', { from: format.dayAndYear(start), until }) : t('print.upTo', { until });
+  return (
+    <PrintSheet
+      from={issuer.name}
+      title={title}
+      details={
+        <>
+          <b>{of.name}</b>
+          <p>{period}</p>
+        </>
+      }
+      footer={issuer.checkpoint && <Seal checkpoint={issuer.checkpoint} />}
+    >
+      <Table name={title} rows={of} columns={columnsOf(visit)} hasDownload={isDownload(visit)} isBare />
+      <p>
+        <b>{closingOf(visit, of.name, of.nodes.at(-1)!.balance, of.pageInfo.hasNextPage)}</b>
+      </p>
+    </PrintSheet>
+  );
+}
+
+/** Says who owes whom after the last line. */
+function closingOf({ t, format }: MemberVisit, name: string, balance: Money, isContinued: boolean): string {
+  if (isContinued) return t('print.carriedForward', { amount: format.money(balance) });
+  const amount = format.money({ ...balance, amount: balance.amount.replace('-', '') });
+  if (Number(balance.amount) === 0) return t('print.closing.settled');
+  return t(Number(balance.amount) > 0 ? 'print.closing.owes' : 'print.closing.isOwed', { name, amount });
+}
+
+function columnsOf(visit: MemberVisit): Parameters<typeof Table<Row>>[0]['columns'] {
+  const { t, format, linkTo } = visit;
+  const isSheet = isDownload(visit);
+  const purposeOf = ({ item, action = null }: Row) => billFor(visit, { ...item, action });
+  const noteOf = ({ item, at, datedAt, ...row }: Row) =>
+    joinWithCommas(
+      purposeOf({ ...row, datedAt, item: item ?? null }),
+      item?.paymentReference &&
+        item.standing !== 'SETTLED' &&
+        t('print.reference', { reference: item.paymentReference }),
+      row.belongsAt && t('year.belongsTo', { day: format.dayAndYear(row.belongsAt) }),
+      countedFrom(visit, item ?? null),
+      at && format.field(at) !== format.field(datedAt) && t('print.recordedOn', { day: format.shortDay(at) }),
+    );
+  // Nothing is left of a payment that was reversed, and it has no receipt.
+  const receiptOf = ({ item }: Row) =>
+    item?.paidAt && Number(item.amount.amount) !== 0 ? linkTo('print', 'receipt', item.id) : undefined;
+  return {
+    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }) },
+    what: {
+      label: t('money.columns.details'),
+      value: ({ what }) => what,
+      note: noteOf,
+      href: receiptOf,
+      place: 'full',
+    },
+    purpose: isSheet && { label: t('money.columns.purpose'), value: purposeOf },
+    amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+    balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
+    recorded: isSheet && { label: t('print.columns.recorded'), value: ({ at }) => at && { at } },
+  };
+}

@@ -1,0 +1,75 @@
+// The statements of all members, to print in one go. Each begins a new sheet.
+import { graphql } from '../../../api/graphql';
+import { Withheld } from '../../../api/withheld';
+import { EmptyState, LinkButton, PageHeader } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { withParameter, type MemberVisit } from '../../../visit';
+import { PeriodForm } from '../../../parts/pickers/period';
+import { backToBook, StatementSheet } from './statement';
+import { bookIn, issuerOf, linesAskedFor, statementOf, type Statement } from './statement.query';
+
+const document = graphql(`
+  query AccountsOfMembers($book: ID) {
+    trialBalance(book: $book) {
+      account
+    }
+  }
+`);
+
+/**
+ * The lines that one print may ask for: 600 members with 20 lines each, and two thirds of the work budget that a person
+ * can save up. A link leads to the next members.
+ */
+const mostLines = 12_000;
+
+/** A member without a line in the period and without a balance gets no sheet. */
+const saysSomething = ({ nodes }: Statement): boolean => nodes.length > 1 || Number(nodes[0]!.balance.amount) !== 0;
+
+/** The members that have an account in the book, also those that left. */
+async function membersOf(visit: MemberVisit): Promise<string[]> {
+  const { trialBalance } = await visit.query(document, { book: bookIn(visit) });
+  if (!trialBalance) throw new Withheld();
+  return trialBalance.flatMap(({ account }) => /^party:(enterprise_.+)/.exec(account)?.[1] ?? []);
+}
+
+/** The statements from the member at `start` on, and the place of the first member that did not fit. */
+async function sheetsOf(visit: MemberVisit, members: readonly string[], start: number) {
+  const sheets: Statement[] = [];
+  let end = start;
+  for (let lines = 0; end < members.length && lines < mostLines; end++) {
+    const found = await statementOf(visit, members[end]!);
+    lines += linesAskedFor((found?.nodes.length ?? 1) - 1);
+    if (found && saysSomething(found)) sheets.push(found);
+  }
+  return { sheets, end };
+}
+
+export async function statements(visit: MemberVisit): Promise<PageContent> {
+  const { t, format, address } = visit;
+  const [members, issuer] = await Promise.all([membersOf(visit), issuerOf(visit)]);
+  const skipped = Math.max(0, Math.trunc(Number(address.searchParams.get('skip'))) || 0);
+  const { sheets, end } = await sheetsOf(visit, members, skipped);
+  const { compare } = new Intl.Collator(format.language, { numeric: true });
+  const next = end < members.length && withParameter(visit, 'skip', `${end}`);
+  const title = t('print.allStatements');
+  const body = (
+    <>
+      <div class="no-print">
+        <PageHeader
+          back={backToBook(visit)}
+          title={title}
+          note={t('print.statementCount', { count: sheets.length })}
+          actions={next && <LinkButton href={next}>{t('print.nextMembers')}</LinkButton>}
+        />
+      </div>
+      <PeriodForm visit={visit} />
+      {sheets.length === 0 && <EmptyState title={t('table.empty')} />}
+      {sheets
+        .sort((one, other) => compare(one.name, other.name))
+        .map((one) => (
+          <StatementSheet visit={visit} of={one} issuer={issuer} />
+        ))}
+    </>
+  );
+  return { title, body };
+}

@@ -1,0 +1,99 @@
+// Compares a bank's list with the cash book, through the API.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { textIn } from '../../../form-text';
+import { QueryFailed, type MemberVisit } from '../../../visit';
+import type { argumentsOf } from './bank.query';
+import { itemFields } from '../items/items.query';
+import { tills } from '../till';
+
+const document = graphql(
+  `
+    query BankComparison(
+      $text: String!
+      $book: ID
+      $dayOrder: DayOrder
+      $decimalMark: DecimalMark
+      $choices: ListChoicesInput
+      $account: MoneyAccount
+      $closingBalance: Decimal
+    ) {
+      bankComparison(
+        text: $text
+        book: $book
+        choices: $choices
+        dayOrder: $dayOrder
+        decimalMark: $decimalMark
+        account: $account
+        closingBalance: $closingBalance
+      ) {
+        account
+        firstDay
+        lastDay
+        listBalance {
+          amount
+          currency
+        }
+        bookBalance {
+          amount
+          currency
+        }
+        difference {
+          amount
+          currency
+        }
+        earlier {
+          amount
+          currency
+        }
+        onlyInListTotal {
+          amount
+          currency
+        }
+        onlyInBookTotal {
+          amount
+          currency
+        }
+        onlyInList {
+          day
+          text
+          isWaiting
+          amount {
+            amount
+            currency
+          }
+        }
+        onlyInBook {
+          day
+          item {
+            ...ItemFields
+          }
+          amount {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  `,
+  [itemFields],
+);
+
+export type Compared = NonNullable<ResultOf<typeof document>['bankComparison']>;
+
+/** The comparison, and why a closing balance that the person typed was not used. Undefined if there is none. */
+export async function comparisonOf(visit: MemberVisit, list: ReturnType<typeof argumentsOf>) {
+  const { t, format, query, form, who } = visit;
+  const typed = textIn(form!, 'closingBalance').trim();
+  const size = typed && format.read(typed.replace(/^[-−]\s*/, ''), { currency: who.association!.currency });
+  const closingBalance = size && typeof size === 'string' ? `${/^[-−]/.test(typed) ? '-' : ''}${size}` : null;
+  const account = tills.find((till) => till === form!.get('account')) ?? null;
+  try {
+    const { bankComparison: of } = await query(document, { ...list, account, closingBalance } as never);
+    return of ? { of, typed, problem: typeof size === 'string' ? undefined : t.refusal(size) } : undefined;
+  } catch (error) {
+    // The rows can be entered also if the list is too long to compare.
+    if (error instanceof QueryFailed && error.errors[0]?.extensions?.['code'] === 'BAD_USER_INPUT') return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,96 @@
+// A bank list's closing balance beside the cash book's, and the rows that explain a difference.
+import { Card, Facts, FieldGroup, Notice, NumberField, Row as Buttons, Table } from '../../../components';
+import { PreviewForm } from '../../../parts/lists/preview';
+import type { Money } from '../../../texts/formatter';
+import type { MemberVisit } from '../../../visit';
+import type { Compared } from './comparison.query';
+import type { Book } from '../book';
+import { wordsFor } from '../items/item-words';
+import { TillField } from '../till';
+
+interface ComparisonProps {
+  readonly visit: MemberVisit;
+  readonly book: Book;
+  readonly of: Compared;
+  /** The list, and how to read it. */
+  readonly values: Readonly<Record<string, string | undefined>>;
+  /** The closing balance as the person typed it, and what is wrong with it. */
+  readonly typed: string;
+  readonly problem: string | undefined;
+}
+
+export function Comparison({ visit, book, of, values, typed, problem }: ComparisonProps) {
+  const { t, format } = visit;
+  const day = format.day(format.noonOf(of.lastDay));
+  const unlessZero = (amount: Money | null) => amount && Number(amount.amount) !== 0 && format.money(amount);
+  const difference = unlessZero(of.difference);
+  return (
+    <>
+      <Card title={t('money.compare.title')}>
+        <Notice tone={of.difference ? (difference ? 'wait' : 'good') : undefined}>
+          {difference
+            ? t('money.compare.differs', { day, amount: difference.replace(/[-−]/, '') })
+            : t(of.difference ? 'money.compare.agrees' : 'money.compare.noBalance', { day })}
+        </Notice>
+        <Facts
+          of={[
+            [t('money.compare.bookBalance', { day }), format.money(of.bookBalance)],
+            [t('money.compare.plusRows'), unlessZero(of.onlyInListTotal)],
+            [t('money.compare.lessLines'), unlessZero(of.onlyInBookTotal)],
+            [t('money.compare.earlier', { day: format.day(format.noonOf(of.firstDay)) }), unlessZero(of.earlier)],
+          ]}
+          total={of.listBalance ? [t('money.compare.listBalance'), format.money(of.listBalance)] : undefined}
+        />
+        <PreviewForm values={values}>
+          {problem && (
+            <Notice tone="bad" role="alert">
+              {problem}
+            </Notice>
+          )}
+          <FieldGroup label={t('money.compare.again')}>
+            <NumberField name="closingBalance" label={t('money.cashBook.closing')} value={typed} size={14} />
+            <TillField name="account" label={t('money.compare.account')} value={of.account} />
+          </FieldGroup>
+          <Buttons>
+            <button>{t('money.compare.submit')}</button>
+          </Buttons>
+        </PreviewForm>
+      </Card>
+      <Explanation visit={visit} book={book} of={of} />
+    </>
+  );
+}
+
+function Explanation({ visit, book, of }: Pick<ComparisonProps, 'visit' | 'book' | 'of'>) {
+  const { t, linkTo } = visit;
+  const rows = [
+    ...of.onlyInList.map(({ isWaiting, ...row }) => {
+      return { ...row, why: t(isWaiting ? 'money.show.waiting' : 'money.compare.notInBook'), href: undefined };
+    }),
+    ...of.onlyInBook.map(({ item, ...line }) => {
+      const href = item ? linkTo('money', 'items', item.id) : undefined;
+      return { ...line, text: item && wordsFor(visit, book, item).name, why: t('money.compare.notInList'), href };
+    }),
+  ];
+  const title = t('money.compare.rows');
+  if (rows.length === 0) return null;
+  return (
+    <Table
+      id="difference"
+      name={title}
+      title={title}
+      rows={rows}
+      pageSize={Infinity}
+      columns={{
+        text: { label: t('money.columns.details'), value: ({ text }) => text, href: ({ href }) => href },
+        date: {
+          label: t('money.columns.date'),
+          value: ({ day }) => ({ at: visit.format.noonOf(day) }),
+          place: 'brief',
+        },
+        why: { label: t('money.columns.status'), value: ({ why }) => why, place: 'brief' },
+        amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+      }}
+    />
+  );
+}

@@ -1,0 +1,163 @@
+import type { MemberVisit } from '../../../visit';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { Row } from './bank.query';
+import type { Book } from '../book';
+import { billFor } from '../../../parts/money/bill';
+import { categoriesOf } from '../payments/own-entries';
+import { partyKindOf } from '../payments/pay';
+
+// The form has many rows. `requestsIn` makes payments of them from these fields of a row:
+// - `with`: the payment without its party.
+// - the field without a name: the chosen party, and the item that is paid.
+// - `who`: the name of another party, if somebody typed one.
+// A row without a party is not entered.
+
+interface BankRowProps {
+  readonly visit: MemberVisit;
+  readonly book: Book;
+  readonly index: number;
+  readonly row: Row;
+}
+
+/** A row of the bank's list, with the party that it is from or for, or a choice of parties. */
+export function BankRow({ visit: { t, format, who }, book, index, row }: BankRowProps) {
+  const { day, text, amount, direction, certainty, items } = row;
+  // A payment can't settle an item in another currency.
+  const canBeEntered = certainty !== 'ENTERED' && items.every(({ open }) => open.currency === amount.currency);
+  return (
+    <tr>
+      <td class="date brief">{format.day(format.noonOf(day))}</td>
+      <th scope="row" class="lead">
+        {text}
+      </th>
+      <td class="num key">
+        {direction === 'OUT' && '−'}
+        {format.exact(amount)} {amount.currency !== who.association?.currency && amount.currency}
+      </td>
+      <td class="full">
+        {canBeEntered && <input type="hidden" name={fieldOf(index, 'with')} value={paymentOf(row, format, book)} />}
+        {canBeEntered && <input type="hidden" name={`same.${fieldOf(index, 'through')}`} value="through" />}
+        {certainty === 'SURE' && (
+          <>
+            <input type="hidden" name={fieldOf(index, '')} value={partyAndItem(book, row, ...items)} />
+            {nameOf(items[0]!, t)}
+            {items.length > 1 && <small>{t('money.bank.paysBills', { count: items.length })}</small>}
+          </>
+        )}
+        {certainty !== 'SURE' && canBeEntered && (
+          <PartyChoice t={t} format={format} book={book} index={index} row={row} />
+        )}
+      </td>
+    </tr>
+  );
+}
+
+const fieldOf = (index: number, name: string): string => `each.payments.${index}.${name}`;
+
+/** The fields of the payment, without its party. */
+const paymentOf = ({ day, amount, direction, reference }: Row, format: MemberVisit['format'], book: Book): string =>
+  new URLSearchParams({
+    ...(book.consortium && { book: book.consortium }),
+    direction,
+    reference,
+    'paidAt.start': day,
+    'amount.amount': format.typed(amount.amount),
+    'amount.currency': amount.currency,
+  }).toString();
+
+type Item = Row['items'][number];
+
+/** An item on the association's own account has no party, and is known by its joint action. */
+const nameOf = ({ party, action }: Item, t: MemberVisit['t']): string =>
+  (party ? party.name : action?.title) ?? t('common.erasedName');
+
+/** The party of the payment, and the items that it pays. Without an item, it is an advance payment. */
+function partyAndItem(book: Book, row: Row, ...[item, ...further]: readonly Item[]): string {
+  const party = item ? item.party : row.party;
+  return new URLSearchParams({
+    'party.kind': partyKindOf(party),
+    'party.id': party?.id ?? (row.direction === 'OUT' ? book.id : 'association'),
+    ...(item && { obligationId: item.id }),
+    ...Object.fromEntries(further.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
+  }).toString();
+}
+
+/** A choice between the items that the payment may be for, and a field for the name of another party. */
+function PartyChoice({ t, format, book, index, row }: Pick<MemberVisit, 't' | 'format'> & Omit<BankRowProps, 'visit'>) {
+  const { items, party } = row;
+  return (
+    <fieldset>
+      <legend class="hide">{t('money.bank.choosePayer')}</legend>
+      {items.map((item) => (
+        <label class="choice">
+          <input type="radio" name={fieldOf(index, '')} value={partyAndItem(book, row, item)} />
+          <span>
+            {nameOf(item, t)} <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
+          </span>
+        </label>
+      ))}
+      {party && (
+        <label class="choice">
+          <input type="radio" name={fieldOf(index, '')} value={partyAndItem(book, row)} />
+          <span>
+            {party.name ?? t('common.erasedName')} <small>{t('money.bank.advancePayment')}</small>
+          </span>
+        </label>
+      )}
+      <input
+        name={fieldOf(index, 'who')}
+        list="parties"
+        placeholder={t('money.bank.otherMember')}
+        aria-label={t('money.bank.otherMember')}
+      />
+      <CategoryChoice t={t} book={book} index={index} row={row} />
+    </fieldset>
+  );
+}
+
+/** A row that is no party's payment, such as a fee of the bank, is the book's own expense or income. */
+function CategoryChoice({ t, book, index, row }: Pick<MemberVisit, 't'> & Omit<BankRowProps, 'visit'>) {
+  const kind = row.direction === 'IN' ? 'income' : 'expense';
+  const label = t(kind === 'income' ? 'money.bank.asIncome' : 'money.bank.asExpense');
+  const choiceOf = (category: string) =>
+    new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [`${kind}Category`]: category }).toString();
+  return (
+    <select name={fieldOf(index, '')} aria-label={label}>
+      <option value="">{label}</option>
+      {Object.entries(categoriesOf(t, kind)).map(([category, name]) => (
+        <option value={choiceOf(category)}>{name}</option>
+      ))}
+    </select>
+  );
+}
+
+interface NotReadProps {
+  readonly visit: MemberVisit;
+  readonly rows: Row['notRead'];
+  /** The number of rows that are listed. The heading counts all. */
+  readonly most: number;
+}
+
+/** Rows that were not read as payments, each with the reason, so that none is left out unnoticed. */
+export function NotRead({ visit: { t }, rows, most }: NotReadProps) {
+  if (rows.length === 0) return null;
+  return (
+    <tbody>
+      <tr>
+        <th colSpan={4} scope="rowgroup" class="lead">
+          {t('money.bank.skippedCount', { count: rows.length })}
+        </th>
+      </tr>
+      {rows.slice(0, most).map(({ row, text, reason }) => (
+        <tr>
+          <td class="date brief">{row}</td>
+          <th scope="row" class="lead">
+            {text}
+          </th>
+          <td />
+          <td class="full">{t(`money.bank.skipReasons.${reason}`)}</td>
+        </tr>
+      ))}
+    </tbody>
+  );
+}

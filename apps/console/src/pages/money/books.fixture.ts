@@ -1,0 +1,35 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { pages } from '..';
+import type { Table } from '../../download';
+import { VisitContext, type MemberVisit } from '../../visit';
+import { noMore, visitBy } from '../../shown-pages.fixture';
+
+export const etb = (amount: string) => ({ amount, currency: 'ETB' });
+export const member = (name: string) => ({ __typename: 'Enterprise', id: name, name });
+export const union = { __typename: 'Supplier', id: 'supplier_1', name: 'Union' };
+
+/** An unpaid bill of 100.00, with these differences. */
+export const item = (differences: object) => ({
+  ...{ __typename: 'AccountItem', id: 'item_1', kind: 'CHARGE', status: 'POSTED', standing: 'DUE' },
+  ...{ purpose: null, incomeCategory: null, expenseCategory: null, batch: null },
+  ...{ inFavourOf: 'ASSOCIATION', party: member('Mill'), action: null, dueAt: null },
+  ...{ belongsAt: null, datedAt: '2026-02-01T08:00:00Z', recordedAt: '2026-02-01T08:00:00Z' },
+  ...{ amount: etb('100.00'), open: etb('100.00'), ...differences },
+});
+
+export const page = (nodes: readonly object[]) => ({ nodes, pageInfo: noMore });
+
+/** A treasurer at this address, to whom the API lists these items. */
+export const treasurerWith = (items: readonly object[], more: object = {}, query = '') =>
+  visitBy(['TREASURER'], () => ({ accountItems: page(items), ...more }), {
+    address: new URL(`http://localhost/village/money${query}`),
+  });
+
+/** The words of a page below `/money`, and the file that it gives. */
+export async function opened(visit: MemberVisit, ...path: string[]) {
+  let sheet: Table | undefined;
+  const value = { ...visit, onDownload: (table: Table) => void (sheet = table) };
+  const html = renderToString(h(VisitContext.Provider, { value }, (await pages['money']!(visit, ...path))!.body));
+  return { html, sheet, text: html.replaceAll(/(<[^>]*>|\s)+/g, ' ') };
+}

@@ -1,0 +1,73 @@
+import type { PageContent } from '../../frame';
+import type { MemberVisit } from '../../visit';
+import { ageing } from './open-items/ageing';
+import { bank } from './bank/bank';
+import { chargeDues } from './dues-and-opening-lists/charge-dues';
+import { dues } from './dues-and-opening-lists/dues';
+import { opening } from './dues-and-opening-lists/opening';
+import { bookOf, type Book } from './book';
+import { cash } from './payments/cash';
+import { cashBook } from './cash-book/cash-book';
+import { isDownload } from './items/items.query';
+import { lend } from './payments/lend';
+import { toPay, toReceive } from './open-items/open-items';
+import { openItemsFile } from './open-items/file';
+import { ownEntry } from './payments/own-entries';
+import { paymentDetails } from './payments/payment-account';
+import { asksForPayments, payments } from './payments/payments';
+import { transfer } from './payments/transfer';
+import { accountNumbers } from './year/account-numbers';
+import { closeYear } from './year/close';
+import { journal } from './year/journal';
+import { printedStatement } from './year/print';
+import { statementPage } from './year/statement';
+
+type BookPage = (visit: MemberVisit, book: Book) => PageContent | Promise<PageContent | undefined>;
+type BookPages = Readonly<Record<string, BookPage>>;
+
+/** The cash book. Programs download the open items at this address, and saved links filter the payments. */
+const firstPage: BookPage = (visit, book) =>
+  (isDownload(visit) ? openItemsFile : asksForPayments(visit) ? payments : cashBook)(visit, book);
+
+const lists: BookPages = {
+  '': firstPage,
+  cashbook: cashBook,
+  payments,
+  ageing,
+  receive: toReceive,
+  pay: toPay,
+  dues,
+  opening,
+};
+const years: BookPages = {
+  statement: statementPage,
+  'annual-statement': printedStatement,
+  'close-year': closeYear,
+  journal,
+};
+const forms: BookPages = {
+  bank,
+  'account-numbers': accountNumbers,
+  transfer: transfer('transfer'),
+  surplus: transfer('surplus'),
+  shortfall: ownEntry('shortfall'),
+  expense: ownEntry('expense'),
+  income: ownEntry('income'),
+  'charge-dues': chargeDues,
+};
+const ofConsortium: BookPages = { lend };
+const ofAssociation: BookPages = {
+  cash,
+  details: paymentDetails,
+};
+
+/** A page of the association's books, or of a consortium's. */
+export async function books(visit: MemberVisit, consortium?: string, part = ''): Promise<PageContent | undefined> {
+  const book = await bookOf(visit, consortium);
+  const pages = {
+    ...lists,
+    ...years,
+    ...(book.mayRecord && { ...forms, ...(consortium ? ofConsortium : ofAssociation) }),
+  };
+  return Object.hasOwn(pages, part) ? pages[part]!(visit, book) : undefined;
+}

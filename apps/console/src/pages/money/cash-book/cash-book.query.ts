@@ -1,0 +1,131 @@
+// Loads a book's cash book for the period and the account that the address names.
+import type { ResultOf } from 'gql.tada';
+import { Temporal } from 'temporal-polyfill';
+import { currencyDigits } from '@jointly/kernel';
+import { allOf } from '../../../api/all';
+import { graphql } from '../../../api/graphql';
+import { Withheld } from '../../../api/withheld';
+import { pageOf } from '../../../components';
+import type { Money } from '../../../texts/formatter';
+import type { MemberVisit } from '../../../visit';
+import { periodIn } from '../../../parts/pickers/period';
+import type { Book } from '../book';
+import { itemFields } from '../items/items.query';
+import { tills } from '../till';
+
+const latestDocument = graphql(`
+  query LatestInCashBook($book: ID) {
+    cashBook(book: $book, last: 1) {
+      nodes {
+        datedAt
+      }
+    }
+  }
+`);
+
+const balancesDocument = graphql(`
+  query MoneyOnHand($book: ID, $before: DateTime) {
+    trialBalance(book: $book, periodEndsAt: $before) {
+      account
+      balance {
+        amount
+      }
+    }
+  }
+`);
+
+const document = graphql(
+  `
+    query CashBook($book: ID, $account: MoneyAccount, $start: DateTime, $end: DateTime, $first: Int!, $after: String) {
+      cashBook(
+        book: $book
+        account: $account
+        periodStartsAt: $start
+        periodEndsAt: $end
+        first: $first
+        after: $after
+      ) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          at
+          datedAt
+          item {
+            ...ItemFields
+            settles {
+              purpose
+              invoiceNumber
+              action {
+                title
+              }
+            }
+            evidence {
+              path
+            }
+          }
+          movements {
+            account
+            amount {
+              amount
+              currency
+            }
+            balance {
+              amount
+              currency
+            }
+          }
+        }
+      }
+    }
+  `,
+  [itemFields],
+);
+
+export type Till = (typeof tills)[number];
+export type Balances = Readonly<Record<Till, Money>>;
+export type Line = NonNullable<ResultOf<typeof document>['cashBook']>['nodes'][number];
+
+/** What each account holds by the entries before a time or, without one, by all. */
+async function balancesOf({ query }: MemberVisit, book: Book, before: string | null): Promise<Balances> {
+  const { trialBalance } = await query(balancesDocument, { book: book.consortium ?? null, before });
+  if (!trialBalance) throw new Withheld();
+  const moneyIn = (till: Till) => {
+    const found = trialBalance.find(({ account }) => account === till.toLowerCase());
+    return { amount: found?.balance.amount ?? (0).toFixed(currencyDigits(book.currency)), currency: book.currency };
+  };
+  return { BANK: moneyIn('BANK'), CASH: moneyIn('CASH'), MOBILE: moneyIn('MOBILE') };
+}
+
+/** Without days in the address, the period is the month of the latest line. */
+export async function cashBookOf(visit: MemberVisit, book: Book) {
+  const { query, format, address } = visit;
+  const asked = { book: book.consortium ?? null };
+  const [onHand, { cashBook }] = await Promise.all([balancesOf(visit, book, null), query(latestDocument, asked)]);
+  const latest = cashBook?.nodes[0];
+  const day = Temporal.PlainDate.from(format.field(latest?.datedAt ?? format.now));
+  const usual = { from: day.with({ day: 1 }).toString(), until: day.with({ day: day.daysInMonth }).toString() };
+  const { start, end } = periodIn(visit, usual);
+  const account = tills.find((till) => till === address.searchParams.get('show')) ?? null;
+  const load = async ({ first, after }: { first: number; after: string | null }) =>
+    (await query(document, { ...asked, account, start, end, first, after })).cashBook;
+  // The table searches rows that it has, so a search loads the whole period.
+  const isSearch = Boolean(address.searchParams.get('q')?.trim());
+  const [lines, opening, closing] = await Promise.all([
+    isSearch ? allOf((after) => load({ first: 100, after })) : pageOf(visit, load),
+    balancesOf(visit, book, start ?? new Date(0).toISOString()),
+    end ? balancesOf(visit, book, end) : onHand,
+  ]);
+  return {
+    onHand,
+    isEmpty: !latest,
+    usual,
+    start,
+    end,
+    accounts: account ? [account] : tills,
+    lines,
+    opening,
+    closing,
+  };
+}

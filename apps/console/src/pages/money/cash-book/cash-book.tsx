@@ -1,0 +1,99 @@
+// The first tab of a book: the money on hand, and each movement with the balance after it.
+import { EmptyState, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { useVisit, type MemberVisit } from '../../../visit';
+import { NegativeBalance } from '../../../parts/money/balance';
+import { PeriodForm } from '../../../parts/pickers/period';
+import { BookHeader, type Book } from '../book';
+import { cashBookColumns, type Row } from './columns';
+import { cashBookOf, type Balances, type Line } from './cash-book.query';
+import { lastDayOf } from '../../../parts/money/bill';
+import { isDownload, latestWaiting } from '../items/items.query';
+import { plus } from '../../../parts/money/amounts';
+import { WaitingEntries } from '../payments/payments';
+import { tills } from '../till';
+
+export async function cashBook(visit: MemberVisit, book: Book): Promise<PageContent> {
+  const { t, who } = visit;
+  const [data, waiting] = await Promise.all([cashBookOf(visit, book), latestWaiting(visit, book)]);
+  const accounts = { all: t('money.cashBook.allAccounts'), ...t.labels('money.till', tills) };
+  const opening = book.mayRecord && data.isEmpty && (
+    <LinkButton href={book.linkTo('opening')}>{t('opening.enter')}</LinkButton>
+  );
+  const body = (
+    <>
+      <BookHeader book={book} tab="cashBook" />
+      {book.mayRecord && !book.consortium && !who.association?.paymentAccount && (
+        <Notice>
+          {t('money.paymentAccount.missing')} <a href={book.linkTo('details')}>{t('money.paymentAccount.add')}</a>
+        </Notice>
+      )}
+      <OnHand balances={data.onHand} />
+      {waiting.length > 0 && <WaitingEntries visit={visit} book={book} rows={waiting} />}
+      {!data.isEmpty && <PeriodForm visit={visit} usual={data.usual} />}
+      <Table
+        name={t('money.tabs.cashBook')}
+        rows={data.isEmpty ? [] : rowsOf(visit, data)}
+        columns={cashBookColumns(visit, book, isDownload(visit) ? data.accounts : accountsInUse(data))}
+        filters={Object.fromEntries(Object.entries(accounts).map(([name, label]) => [name, { label }]))}
+        sortable={[]}
+        hasSearch
+        hasDownload
+        downloadFrom={book.linkTo('cashbook')}
+        empty={
+          <EmptyState icon="money" title={t('money.empty.payments')} action={opening}>
+            {t('money.empty.paymentsHelp')}
+          </EmptyState>
+        }
+      />
+    </>
+  );
+  return { title: t('money.title'), body };
+}
+
+function OnHand({ balances }: { readonly balances: Balances }) {
+  const { t } = useVisit();
+  const total = { ...balances.BANK, amount: tills.map((till) => balances[till].amount).reduce(plus) };
+  return (
+    <>
+      <Stats>
+        <Stat label={t('money.onHand')} value={total} unit="" />
+        {tills.map((till) => (
+          <Stat label={t(`money.till.${till}`)} value={balances[till]} unit="" />
+        ))}
+      </Stats>
+      <NegativeBalance of={total} />
+    </>
+  );
+}
+
+type Loaded = Awaited<ReturnType<typeof cashBookOf>>;
+
+/** An account without money and without a line gets no column, unless that would leave none. */
+function accountsInUse({ accounts, lines, opening, closing }: Loaded) {
+  const movements = ('nodes' in lines ? lines.nodes : lines).flatMap((line) => line.movements);
+  const used = accounts.filter(
+    (till) =>
+      [opening, closing].some((balances) => Number(balances[till].amount) !== 0) ||
+      movements.some(({ account }) => account === till),
+  );
+  return used.length > 0 ? used : accounts;
+}
+
+const rowOf = (line: Line): Row => ({
+  line,
+  datedAt: line.datedAt,
+  balances: Object.fromEntries(line.movements.map(({ account, balance }) => [account, balance])),
+});
+
+/** The first page begins with the opening balances, and the last one ends with the closing balances. */
+function rowsOf({ t, format, address }: MemberVisit, data: Loaded) {
+  const { lines, start, end, opening, closing } = data;
+  const nodes = ('nodes' in lines ? lines.nodes : lines).map(rowOf);
+  const first: Row = { title: t('money.cashBook.opening'), datedAt: start, balances: opening };
+  const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastDayOf(end) : format.now;
+  const last: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
+  if (!('nodes' in lines)) return [first, ...nodes, last];
+  const [isFirst, isLast] = [!address.searchParams.get('after'), !lines.pageInfo.hasNextPage];
+  return { ...lines, nodes: [...(isFirst ? [first] : []), ...nodes, ...(isLast ? [last] : [])] };
+}

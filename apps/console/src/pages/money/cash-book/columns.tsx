@@ -1,0 +1,83 @@
+import type { Table } from '../../../components';
+import { sumOf } from '../../../components/table/columns';
+import type { Money } from '../../../texts/formatter';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import type { Balances, Line, Till } from './cash-book.query';
+import { billFor } from '../../../parts/money/bill';
+import { hasReceipt, wordsFor } from '../items/item-words';
+import { isDownload } from '../items/items.query';
+import { referenceOf } from '../payments/payments';
+
+/** A line of the cash book or, with a `title`, the opening or closing balances. */
+export interface Row {
+  readonly line?: Line;
+  readonly title?: string;
+  readonly datedAt: string | null;
+  /** Of the accounts that the line changed. */
+  readonly balances: Partial<Balances>;
+}
+
+type Columns = Parameters<typeof Table<Row>>[0]['columns'];
+
+/** What came in less what went out. It is zero for a transfer between two of the accounts shown. */
+const netOf = ({ line }: Row) => line && (sumOf(line.movements.map(({ amount }) => amount)) as Money);
+
+export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readonly Till[]): Columns {
+  const { t, linkTo } = visit;
+  const isSheet = isDownload(visit);
+  const nameOf = ({ line, title }: Row) => title ?? (line?.item && wordsFor(visit, book, line.item).name);
+  const purpose = (row: Row) => purposeOf(visit, book, row);
+  const balances = accounts.map((till): [string, Columns[string]] => [
+    till,
+    { label: t(`money.cashBook.balance.${till}`), value: (row) => row.balances[till], place: 'brief' },
+  ]);
+  return {
+    name: {
+      label: t('money.columns.details'),
+      value: nameOf,
+      cell: (row) => (row.title ? <b>{row.title}</b> : nameOf(row)),
+      note: purpose,
+      href: ({ line }) => (line?.item ? linkTo('money', 'items', line.item.id) : undefined),
+    },
+    purpose: isSheet && { label: t('money.columns.purpose'), value: purpose },
+    date: {
+      label: t('money.columns.date'),
+      value: ({ datedAt }) => datedAt && { at: datedAt },
+      cell: ({ datedAt }) => datedAt && visit.format.shortDay(datedAt).replaceAll(' ', '\u00a0'),
+      place: 'brief',
+    },
+    amount: { label: t('money.columns.amount'), value: netOf, cell: (row) => amountOf(visit, row), place: 'key' },
+    ...Object.fromEntries(balances),
+    paper: { label: t('money.cashBook.paper'), cell: (row) => paperOf(visit, row), place: 'end' },
+    recorded: isSheet && { label: t('print.columns.recorded'), value: ({ line }) => line && { at: line.at } },
+  };
+}
+
+/** The bill that a payment names or else its kind, with its reference and its reason. */
+function purposeOf(visit: MemberVisit, book: Book, { line }: Row): string | undefined {
+  if (!line?.item) return undefined;
+  const { item } = line;
+  const { name, kind, details } = wordsFor(visit, book, item);
+  const bill = item.settles ? billFor(visit, item.settles) : details;
+  const late = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
+  const isPlain = bill && item.kind.startsWith('PAYMENT');
+  return joinWithCommas(!isPlain && name !== kind && kind, bill !== name && bill, referenceOf(item), item.reason, late);
+}
+
+/** A transfer between the accounts has no sign. */
+function amountOf({ format }: MemberVisit, row: Row) {
+  const net = netOf(row);
+  if (!net) return undefined;
+  if (Number(net.amount) === 0) return format.exact(row.line!.movements.at(-1)!.amount);
+  const size = format.exact({ ...net, amount: net.amount.replace('-', '') });
+  return <bdi>{(Number(net.amount) > 0 ? '+' : '−') + size}</bdi>;
+}
+
+/** The paper that was entered with the line or, without one, its receipt. */
+function paperOf({ t, linkTo }: MemberVisit, { line }: Row) {
+  const item = line?.item;
+  if (item?.evidence?.path) return <a href={item.evidence.path}>{t('money.cashBook.paper')}</a>;
+  return item && hasReceipt(item) && <a href={linkTo('print', 'receipt', item.id)}>{t('print.receiptTitle')}</a>;
+}

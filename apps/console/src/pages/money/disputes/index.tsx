@@ -1,0 +1,83 @@
+import { maySend } from '../../../api/mutations';
+import { Card, Columns, Figure, Notice, PageHeader, Stack } from '../../../components';
+import type { Page } from '../../../page';
+import { seesMoney, type Firm, type MemberVisit } from '../../../visit';
+import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
+import { disputeDocument, type Dispute, type DisputeOrLine } from './query';
+import { disputes } from './list';
+import { Statements } from './statements';
+import { DisputeForm, Steps } from './steps';
+import { billFor } from '../../../parts/money/bill';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+
+/**
+ * `/disputes`: all disputes, or one of them, found by its own id or by that of the disputed line. A line is what a
+ * member can dispute: an item of its account, a booking or its part in a sale.
+ */
+export const dispute: Page = async (visit, id) => {
+  const { t, linkTo, firm } = visit;
+  if (id === undefined) return disputes(visit);
+  const isLine = !id.startsWith('dispute_') && firm !== undefined;
+  // The query requires an id for the firm, and uses it only if `isLine` is true. `lineActions` says whether the member
+  // can dispute the line now, or why not.
+  const { node, lineActions, proposals } = await visit.query(disputeDocument, { id, firm: firm?.id ?? '-', isLine });
+  if (!node) return undefined;
+  const found = disputeIn(node, id, firm);
+  const amount = found?.amount ?? (node.__typename === 'AccountItem' ? node.charged : null);
+  const title = titleOf(visit, node);
+  return {
+    title,
+    body: (
+      <>
+        <PageHeader
+          back={seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined}
+          title={title}
+          note={joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name)}
+        />
+        {found && <ProposalsToDecide visit={visit} all={proposalsAbout(found.id, proposals)} />}
+        <Columns>
+          <Stack>
+            {amount && (
+              <Card title={t('change.field.amount')}>
+                <Figure value={amount} />
+              </Card>
+            )}
+            {found && <Statements visit={visit} dispute={found} />}
+          </Stack>
+          <Stack>
+            {found && <Steps visit={visit} dispute={found} />}
+            {firm && lineActions && maySend({ viewerActions: lineActions }, 'openDispute') && (
+              <DisputeForm firm={firm} lineId={id} />
+            )}
+            {!found && lineActions?.length === 0 && <Notice>{t('dispute.nothingToDispute')}</Notice>}
+            {!found && lineActions?.map(({ refusal }) => refusal && <Notice>{t.refusal(refusal)}</Notice>)}
+          </Stack>
+        </Columns>
+      </>
+    ),
+  };
+};
+
+/** The dispute itself, or the latest one about this line. */
+function disputeIn(node: DisputeOrLine, id: string, firm: Firm | undefined): Dispute | undefined {
+  if (node.__typename === 'Dispute') return node;
+  if (node.__typename === 'AccountItem') return node.lastDispute ?? undefined;
+  const all =
+    node.__typename === 'Booking' ? node.asset?.disputes : node.__typename === 'JointSale' ? node.disputes : undefined;
+  return all?.findLast(({ subject, enterprise }) => subject?.id === id && (!firm || enterprise?.id === firm.id));
+}
+
+function titleOf({ t, format }: MemberVisit, node: DisputeOrLine): string {
+  switch (node.__typename) {
+    case 'AccountItem':
+      return t(`money.entryKinds.${node.kind}`);
+    case 'Booking':
+      return joinWithCommas(node.asset?.title, format.day(node.start));
+    case 'JointSale':
+      return node.title;
+    case 'Dispute':
+      return node.action?.title ?? t('dispute.title');
+    default:
+      return t('dispute.title');
+  }
+}

@@ -1,0 +1,130 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { proposalFields } from '../../../parts/approvals/decisions';
+
+const disputeFields = graphql(`
+  fragment DisputeFields on Dispute {
+    id
+    status
+    reason
+    endsAt
+    amount {
+      amount
+      currency
+    }
+    subject {
+      id
+    }
+    enterprise {
+      id
+      name
+    }
+    action {
+      title
+    }
+    mediators {
+      id
+    }
+    statements {
+      saidAt
+      statement
+      saidBy {
+        name
+      }
+      evidence {
+        path
+      }
+    }
+    outcomes {
+      id
+      status
+      excused
+      grounds
+      amount {
+        amount
+        currency
+      }
+      proposedBy {
+        name
+      }
+    }
+    viewerActions {
+      command
+      refusal {
+        code
+      }
+    }
+  }
+`);
+
+/**
+ * A dispute by its id, or a line with the disputes about it. A line is what a member can dispute, such as a charge, a
+ * booking or a sale. `lineActions` says whether the member can dispute it now, or why not.
+ */
+export const disputeDocument = graphql(
+  `
+    query Dispute($id: ID!, $firm: ID!, $isLine: Boolean!) {
+      node(id: $id) {
+        __typename
+        ... on Dispute {
+          ...DisputeFields
+        }
+        ... on AccountItem {
+          kind
+          charged: amount {
+            amount
+            currency
+          }
+          invoiceNumber
+          booking {
+            start
+            end
+          }
+          action {
+            title
+            ... on SharedAsset {
+              timeZone
+            }
+          }
+          purpose
+          lastDispute {
+            ...DisputeFields
+          }
+        }
+        ... on Booking {
+          start
+          asset {
+            title
+            disputes {
+              ...DisputeFields
+            }
+          }
+        }
+        ... on JointSale {
+          title
+          disputes {
+            ...DisputeFields
+          }
+        }
+      }
+      lineActions(id: $id, enterpriseId: $firm) @include(if: $isLine) {
+        command
+        refusal {
+          code
+          message
+          values {
+            name
+            text
+          }
+        }
+      }
+      proposals {
+        ...ProposalFields
+      }
+    }
+  `,
+  [disputeFields, proposalFields],
+);
+
+export type Dispute = ResultOf<typeof disputeFields>;
+export type DisputeOrLine = NonNullable<ResultOf<typeof disputeDocument>['node']>;

@@ -1,0 +1,54 @@
+import { Card, Notice, Timeline } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+import type { Dispute } from './query';
+
+interface StatementsProps {
+  readonly visit: MemberVisit;
+  readonly dispute: Dispute;
+}
+
+/** The status of a dispute, and all statements, the latest first. */
+export function Statements({ visit, dispute }: StatementsProps) {
+  const { t, format, linkTo, who } = visit;
+  const { status, reason, endsAt, statements, outcomes } = dispute;
+  // Without an amount or an excuse, the disputed item stays as it was.
+  const result = ({ amount, excused }: Dispute['outcomes'][number]): string =>
+    [
+      amount && t('dispute.correctedAmount', { amount: format.money(amount) }),
+      excused && t('dispute.excused'),
+      !amount && !excused && t('dispute.unchanged'),
+    ]
+      .filter(Boolean)
+      .join('. ');
+  const said = statements.map(({ saidAt, saidBy, statement, evidence }) => ({
+    text: statement ?? t('common.erasedName'),
+    at: saidAt,
+    note: (
+      <>
+        {saidBy?.name ?? t('common.erasedName')}{' '}
+        {evidence?.path && <a href={evidence.path}>{t('approval.viewPaper')}</a>}
+      </>
+    ),
+  }));
+  const proposed = outcomes.map((outcome) => ({
+    text: (
+      <>
+        <b>{result(outcome)}</b> {outcome.grounds}
+      </>
+    ),
+    note: `${outcome.proposedBy?.name ?? t('common.erasedName')}, ${t(`dispute.outcomes.${outcome.status}`)}`,
+  }));
+  return (
+    <Card
+      title={t(`dispute.reasons.${reason}`)}
+      note={t(`dispute.statuses.${status}`, { until: format.lastDay(endsAt) })}
+    >
+      {status === 'OPENED' && dispute.mediators.length === 0 && who.me?.roles.includes('COORDINATOR') && (
+        <Notice tone="bad">
+          {t('dispute.noMediators')} <a href={linkTo('people')}>{t('people.officers.title')}</a>
+        </Notice>
+      )}
+      <Timeline entries={[...said, ...proposed].reverse()} />
+    </Card>
+  );
+}

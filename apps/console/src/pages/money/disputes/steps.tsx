@@ -1,0 +1,76 @@
+import { maySend } from '../../../api/mutations';
+import { Card, Checkbox, EvidenceField, Form, LongTextField, MoneyField, SelectField } from '../../../components';
+import { useVisit, type Firm, type MemberVisit } from '../../../visit';
+import { NextSteps } from '../../../parts/tasks/next-steps';
+import type { Dispute } from './query';
+
+/** The form with which a member disputes an item on its account, or a booking, a run or a sale of its own. */
+export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly lineId: string }) {
+  const { t } = useVisit();
+  return (
+    <Card title={t('dispute.title')} note={t('dispute.help')}>
+      <Form
+        mutation="openDispute"
+        values={{ lineId, enterpriseId: firm.id }}
+        submit={t('dispute.submit', { firm: firm.name })}
+      >
+        <SelectField
+          name="reason"
+          label={t('common.reason')}
+          options={t.labels('dispute.reasons', ['WRONG_FIGURE', 'NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER'])}
+        />
+        <LongTextField name="statement" label={t('dispute.statementLabel')} />
+        <EvidenceField />
+      </Form>
+    </Card>
+  );
+}
+
+/**
+ * A person who is not involved proposes the outcome, the other side answers, and the member that opened the dispute can
+ * withdraw it.
+ */
+export function Steps({ visit, dispute }: { readonly visit: MemberVisit; readonly dispute: Dispute }) {
+  const { t } = visit;
+  const { id, amount, status } = dispute;
+  // Only the member that opened the dispute can withdraw it.
+  const isMine = maySend(dispute, 'withdrawDispute');
+  // That member waits for the others, and a closed dispute waits for nobody: then no step is the next one.
+  const isFolded = isMine || (status !== 'OPENED' && status !== 'MEDIATION');
+  const offeredSteps = (['proposeDisputeOutcome', 'addDisputeStatement', 'withdrawDispute'] as const).filter((step) =>
+    maySend(dispute, step),
+  );
+  return (
+    <NextSteps
+      steps={isFolded ? [] : offeredSteps}
+      also={isFolded ? offeredSteps : []}
+      textsAt="dispute.steps"
+      values={{ disputeId: id }}
+      fieldsOf={(step) => {
+        if (step === 'withdrawDispute') return null;
+        if (step === 'addDisputeStatement')
+          return (
+            <>
+              <LongTextField name="statement" label={t('dispute.statementLabel')} />
+              <EvidenceField />
+            </>
+          );
+        return (
+          <>
+            {amount && (
+              <MoneyField
+                name="amount"
+                label={t('dispute.newAmount', { currency: amount.currency })}
+                currency={amount.currency}
+              />
+            )}
+
+            <Checkbox name="excused">{t('dispute.excused')}</Checkbox>
+
+            <LongTextField name="grounds" label={t('common.reason')} />
+          </>
+        );
+      }}
+    />
+  );
+}

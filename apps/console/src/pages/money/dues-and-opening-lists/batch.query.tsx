@@ -1,0 +1,52 @@
+// What the lists and pages of dues and opening lists share.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { Badge } from '../../../components';
+import { useVisit, type MemberVisit } from '../../../visit';
+import { lastDayOf } from '../../../parts/money/bill';
+
+export const batchFields = graphql(`
+  fragment BatchFields on Batch {
+    id
+    status
+    datedAt
+    total {
+      amount
+      currency
+    }
+    open {
+      amount
+      currency
+    }
+    dues {
+      title
+      periodStartsAt
+      periodEndsAt
+      dueAt
+      joiningFee {
+        amount
+      }
+      joinedSinceAt
+      rates {
+        size
+        kind
+        cluster {
+          id
+        }
+        amount {
+          amount
+        }
+      }
+    }
+  }
+`);
+export type Batch = ResultOf<typeof batchFields>;
+
+export const periodOf = ({ t, format }: MemberVisit, { periodStartsAt, periodEndsAt }: NonNullable<Batch['dues']>) =>
+  t('dues.period', { start: format.dayAndYear(periodStartsAt), end: format.dayAndYear(lastDayOf(periodEndsAt)) });
+
+const tones = { PROPOSED: 'wait', APPROVED: 'good', REJECTED: 'bad', REVERSED: undefined } as const;
+
+export const BatchBadge = ({ of: { status } }: { readonly of: Batch }) => (
+  <Badge tone={tones[status]}>{useVisit().t(`batch.status.${status}`)}</Badge>
+);

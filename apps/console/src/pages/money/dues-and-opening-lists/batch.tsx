@@ -1,0 +1,229 @@
+// One run of dues or one opening list: its approval, its lines with what is open, and how to take it back.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import {
+  Badge,
+  Card,
+  Field,
+  FoldedForm,
+  Hidden,
+  LinkButton,
+  Notice,
+  PageHeader,
+  SelectField,
+  Stat,
+  Stats,
+  Table,
+} from '../../../components';
+import type { PageContent } from '../../../frame';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { MemberVisit } from '../../../visit';
+import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
+import { bookOf, withQuery, type Book } from '../book';
+import { DueBadge } from '../items/item-words';
+import { less } from '../../../parts/money/amounts';
+import { BatchBadge, batchFields, periodOf } from './batch.query';
+
+const document = graphql(
+  `
+    query Batch($id: ID!) {
+      node(id: $id) {
+        __typename
+        ... on Batch {
+          ...BatchFields
+          reason
+          proposal {
+            ...ProposalFields
+            waitsFor {
+              id
+            }
+          }
+          book {
+            id
+          }
+          proposedBy {
+            name
+          }
+          decidedBy {
+            name
+          }
+          evidence {
+            path
+          }
+          lines {
+            kind
+            document
+            isReversed
+            party {
+              id
+              name
+            }
+            amount {
+              amount
+              currency
+            }
+            item {
+              id
+              dueAt
+              standing
+              dispute {
+                id
+              }
+              open {
+                amount
+                currency
+              }
+            }
+          }
+        }
+      }
+    }
+  `,
+  [batchFields, proposalFields],
+);
+type Batch = Extract<ResultOf<typeof document>['node'], { __typename: 'Batch' }>;
+type Line = Batch['lines'][number];
+
+interface Props {
+  readonly visit: MemberVisit;
+  readonly book: Book;
+  readonly batch: Batch;
+}
+
+export async function batchPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, format } = visit;
+  const { node: batch } = await visit.query(document, { id });
+  if (batch?.__typename !== 'Batch') return undefined;
+  const props = { visit, batch, book: await bookOf(visit, batch.book?.id) };
+  const { dues, status, proposal, reason } = batch;
+  const toDecide = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ? [proposal] : [];
+  const title = dues?.title ?? t('opening.title');
+  const body = (
+    <>
+      <PageHeader
+        back={
+          dues ? [props.book.linkTo('dues'), t('money.tabs.dues')] : [props.book.linkTo('opening'), t('opening.page')]
+        }
+        title={title}
+        note={joinWithCommas(dues ? periodOf(visit, dues) : format.dayAndYear(batch.datedAt), ...peopleOf(props))}
+        badge={<BatchBadge of={batch} />}
+        actions={<Actions {...props} />}
+      />
+      <ProposalsToDecide visit={visit} all={toDecide} />
+      {proposal && toDecide.length === 0 && (
+        <Notice tone="wait">{t(status === 'PROPOSED' ? 'batch.waits' : 'batch.reversalWaits')}</Notice>
+      )}
+      {reason && (
+        <Notice>{t(status === 'REJECTED' ? 'batch.rejectedBecause' : 'batch.reversedBecause', { reason })}</Notice>
+      )}
+      {status === 'APPROVED' && <Totals {...props} />}
+      {!(status === 'PROPOSED' && toDecide.length > 0) && <Lines {...props} />}
+      {props.book.mayRecord && toDecide.length === 0 && <TakeBack {...props} />}
+    </>
+  );
+  return { title, body };
+}
+
+const peopleOf = ({ visit: { t }, batch: { proposedBy, decidedBy, status } }: Props) => [
+  t('batch.enteredBy', { name: proposedBy?.name ?? t('common.erasedName') }),
+  decidedBy &&
+    t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', {
+      name: decidedBy.name ?? t('common.erasedName'),
+    }),
+];
+
+function Actions({ visit: { t }, book, batch: { id, dues, status, evidence } }: Props) {
+  if (!dues) return evidence?.path ? <LinkButton href={evidence.path}>{t('decision.paper')}</LinkButton> : null;
+  const label = t(status === 'APPROVED' ? 'dues.chargeNew' : 'dues.chargeAgain');
+  return book.mayRecord && status !== 'PROPOSED' ? (
+    <LinkButton href={withQuery(book.linkTo('charge-dues'), 'like', id)}>{label}</LinkButton>
+  ) : null;
+}
+
+const Totals = ({ visit: { t }, batch: { dues, total, open } }: Props) => (
+  <Stats>
+    <Stat label={t(dues ? 'dues.charged' : 'opening.toReserve')} value={total} />
+    {dues && <Stat label={t('batch.settled')} value={{ ...total, amount: less(total.amount, open.amount) }} />}
+    <Stat label={t('batch.stillOwed')} value={open} />
+  </Stats>
+);
+
+const isOpen = ({ item }: Line): boolean => Number(item?.open.amount) > 0;
+
+const nameOf = ({ t }: MemberVisit, { party, kind }: Line): string =>
+  party ? (party.name ?? t('common.erasedName')) : t(`batch.lines.${kind}`);
+
+function Lines({ visit, batch: { lines, status, dues } }: Props) {
+  const { t, linkTo } = visit;
+  const statusOf = (line: Line) => {
+    if (line.isReversed) return <Badge>{t('batch.status.REVERSED')}</Badge>;
+    if (isOpen(line)) return <DueBadge of={line.item!} />;
+    return line.item?.dueAt && <Badge tone="good">{t('batch.settled')}</Badge>;
+  };
+  const counts = status === 'APPROVED';
+  return (
+    <Table
+      name={dues?.title ?? t('opening.title')}
+      rows={lines}
+      hasSearch
+      hasDownload
+      {...(counts && {
+        filters: { all: { label: t('batch.all') }, open: { label: t('money.columns.open'), keeps: isOpen } },
+      })}
+      columns={{
+        name: {
+          label: t('money.columns.details'),
+          value: (line) => nameOf(visit, line),
+          note: ({ party, kind, document }) =>
+            joinWithCommas(party && kind !== 'DUES' && t(`batch.lines.${kind}`), document),
+          href: ({ item }) => (item ? linkTo('money', 'items', item.id) : undefined),
+        },
+        kind: { label: t('money.columns.kind'), value: ({ kind }) => t(`batch.lines.${kind}`), place: 'wide-only' },
+        amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+        open: counts && {
+          label: t('money.columns.open'),
+          value: (line) => (isOpen(line) ? line.item!.open : null),
+          place: 'brief',
+        },
+        status: counts && { label: t('money.columns.status'), cell: statusOf, place: 'end' },
+      }}
+    />
+  );
+}
+
+/** What waits can be withdrawn. What counts can be taken back, for all or for one party. */
+function TakeBack({ visit, batch: { id, status, proposal, lines } }: Props) {
+  const { t } = visit;
+  if (proposal)
+    return (
+      <Card>
+        <RejectForm title={t('batch.withdraw')}>
+          <Hidden values={{ 'decisions.0.proposalId': proposal.id }} />
+        </RejectForm>
+      </Card>
+    );
+  if (status !== 'APPROVED') return null;
+  const parties = lines.flatMap((line) =>
+    line.party && !line.isReversed ? [[line.party.id, nameOf(visit, line)] as const] : [],
+  );
+  const options = {
+    '': t('batch.everything'),
+    ...Object.fromEntries(parties.toSorted(([, a], [, b]) => a.localeCompare(b))),
+  };
+  return (
+    <Card>
+      <FoldedForm
+        mutation="reverseBatch"
+        title={t('batch.takeBack')}
+        submit={t('batch.takeBack')}
+        look="danger"
+        values={{ batchId: id }}
+        done={t('batch.takenBack')}
+      >
+        <p>{t('batch.takeBackHelp')}</p>
+        <SelectField name="partyId" label={t('batch.whose')} options={options} />
+        <Field name="reason" label={t('money.reason')} required />
+      </FoldedForm>
+    </Card>
+  );
+}

@@ -1,0 +1,150 @@
+// Charges dues: fill in the run, see what each member would pay, and send it for approval.
+import type { ResultOf } from 'gql.tada';
+import { allOf } from '../../../api/all';
+import { graphql } from '../../../api/graphql';
+import { Card, Columns, Figure, Form, Notice, PageHeader, Row, Stack, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { PreviewForm } from '../../../parts/lists/preview';
+import { VisitContext, type MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { duesRunsIn } from './dues';
+import { classesOf, DuesFields, inputOf, termsIn, textsAfter, textsLike } from './dues-terms';
+import { Typed } from './typed';
+
+const clustersDocument = graphql(`
+  query ClustersForDues($after: String) {
+    clusters(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+      }
+    }
+  }
+`);
+
+const previewDocument = graphql(`
+  query DuesPreview($book: ID, $terms: DuesTermsInput!) {
+    duesPreview(book: $book, terms: $terms) {
+      total {
+        amount
+        currency
+      }
+      members {
+        enterprise {
+          name
+        }
+        dues {
+          amount
+          currency
+        }
+        joiningFee {
+          amount
+          currency
+        }
+        withoutDues
+      }
+    }
+  }
+`);
+type Preview = NonNullable<ResultOf<typeof previewDocument>['duesPreview']>;
+
+/** `?like=<id>` repeats a run. */
+async function firstTexts(visit: MemberVisit, book: Book) {
+  const runs = await duesRunsIn(visit, book);
+  const repeated = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;
+  const latest = runs.find(({ status }) => status === 'APPROVED')?.dues ?? undefined;
+  return repeated ? textsLike(visit, repeated) : textsAfter(visit, latest);
+}
+
+export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageContent> {
+  const { t, form, query } = visit;
+  const classes = classesOf(visit, await allOf(async (after) => (await query(clustersDocument, { after })).clusters));
+  const typed = form?.has('run.title') ? new Typed(visit, form, book.currency) : undefined;
+  const terms = typed && termsIn(typed, classes);
+  const preview = terms && (await query(previewDocument, { book: book.consortium ?? null, terms })).duesPreview;
+  const texts = typed?.fields('run.') ?? (await firstTexts(visit, book));
+  const fields = (
+    <Card>
+      <VisitContext.Provider value={{ ...visit, refused: typed?.refused }}>
+        <PreviewForm>
+          <DuesFields texts={texts} classes={classes} currency={book.currency} />
+          <Row>
+            <button class={preview ? undefined : 'primary'}>{t(preview ? 'list.update' : 'dues.preview')}</button>
+          </Row>
+        </PreviewForm>
+      </VisitContext.Provider>
+    </Card>
+  );
+  const title = t('dues.charge');
+  const body = (
+    <>
+      <PageHeader back={[book.linkTo('dues'), t('money.tabs.dues')]} title={title} note={t('dues.help')} />
+      {preview ? (
+        <Columns hasAside>
+          <Stack>
+            <Summary visit={visit} book={book} preview={preview} values={inputOf(visit, typed, terms)} />
+            <Members visit={visit} members={preview.members} />
+          </Stack>
+          {fields}
+        </Columns>
+      ) : (
+        fields
+      )}
+    </>
+  );
+  return { title, body, isNarrow: !preview };
+}
+
+interface SummaryProps {
+  readonly visit: MemberVisit;
+  readonly book: Book;
+  readonly preview: Preview;
+  readonly values: Readonly<Record<string, string>>;
+}
+
+function Summary({ visit: { t, linkTo }, book, preview: { total, members }, values }: SummaryProps) {
+  const count = members.filter(({ dues, joiningFee }) => dues ?? joiningFee).length;
+  if (count === 0) return <Notice tone="wait">{t('dues.nobody')}</Notice>;
+  return (
+    <Card title={t('dues.chargedCount', { count, all: members.length })}>
+      <Figure value={total} />
+      <Form
+        mutation="proposeDues"
+        submit={t('batch.submit')}
+        values={{ ...values, book: book.consortium }}
+        then={`${linkTo('money', 'batches')}/{id}`}
+        done={t('dues.done')}
+      />
+    </Card>
+  );
+}
+
+function Members({ visit: { t }, members }: { readonly visit: MemberVisit; readonly members: Preview['members'] }) {
+  const hasFees = members.some(({ joiningFee }) => joiningFee);
+  return (
+    <Table
+      name={t('people.members.title')}
+      rows={members}
+      pageSize={Infinity}
+      sort="name"
+      columns={{
+        name: {
+          label: t('money.member'),
+          value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
+          note: ({ withoutDues }) => withoutDues && t(`dues.without.${withoutDues}`),
+        },
+        dues: { label: t('money.entryKinds.DUES'), value: ({ dues }) => dues, total: true, place: 'key' },
+        fee: hasFees && {
+          label: t('money.entryKinds.JOINING_FEE'),
+          value: ({ joiningFee }) => joiningFee,
+          total: true,
+          place: 'brief',
+        },
+      }}
+    />
+  );
+}

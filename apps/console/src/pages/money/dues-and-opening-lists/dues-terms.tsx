@@ -1,0 +1,132 @@
+// The fields of a run of dues: what they contain at first, and what they mean.
+import { Temporal } from 'temporal-polyfill';
+import { Field, FieldGroup, NumberField } from '../../../components';
+import { useVisit, type MemberVisit } from '../../../visit';
+import { lastDayOf } from '../../../parts/money/bill';
+import type { Batch } from './batch.query';
+import type { Typed } from './typed';
+
+type Texts = Readonly<Record<string, string>>;
+type Run = NonNullable<Batch['dues']>;
+
+/** The classes that can have an amount of their own. Of two that fit a member, the earlier one here counts. */
+export const classesOf = ({ t }: MemberVisit, clusters: readonly { readonly id: string; readonly name: string }[]) => ({
+  kind: t.labels('dues.kinds', ['FIRM', 'ARTISAN', 'FAMILY', 'CONSORTIUM'] as const),
+  size: t.labels('dues.sizes', ['MICRO', 'SMALL', 'MEDIUM'] as const),
+  clusterId: Object.fromEntries(clusters.length > 1 ? clusters.map(({ id, name }) => [id, name]) : []),
+});
+export type Classes = ReturnType<typeof classesOf>;
+
+const eachClass = (classes: Classes) =>
+  Object.entries(classes).flatMap(([by, names]) =>
+    Object.keys(names).map((value) => ({ by, value, field: `run.rate.${value}` })),
+  );
+
+/** The same run again, for members who joined since. */
+export function textsLike({ format }: MemberVisit, run: Run): Texts {
+  const rates = run.rates.map(({ kind, size, cluster, amount }) => {
+    const value = kind ?? size ?? cluster?.id;
+    return [value ? `run.rate.${value}` : 'run.amount', format.typed(amount.amount)] as const;
+  });
+  return {
+    ...Object.fromEntries(rates),
+    'run.title': run.title,
+    'run.first': format.field(run.periodStartsAt),
+    'run.last': format.field(lastDayOf(run.periodEndsAt)),
+    'run.due': run.dueAt > format.now ? format.field(lastDayOf(run.dueAt)) : inAMonth(format),
+    'run.fee': run.joiningFee ? format.typed(run.joiningFee.amount) : '',
+    'run.since': run.joinedSinceAt ? format.field(run.joinedSinceAt) : '',
+  };
+}
+
+const inAMonth = (format: MemberVisit['format']): string =>
+  Temporal.PlainDate.from(format.field(format.now)).add({ days: 30 }).toString();
+
+/** The period after the last run with its amounts, or else this year. */
+export function textsAfter(visit: MemberVisit, last: Run | undefined): Texts {
+  const { t, format } = visit;
+  const day = (at: string) => Temporal.PlainDate.from(format.field(at));
+  const first = last ? day(last.periodEndsAt) : day(format.now).with({ month: 1, day: 1 });
+  const length = last ? day(last.periodStartsAt).until(first, { largestUnit: 'months' }) : { years: 1 };
+  const lastDay = first.add(length).subtract({ days: 1 });
+  const isYear = first.dayOfYear === 1 && lastDay.dayOfYear === lastDay.daysInYear;
+  return {
+    ...(last && textsLike(visit, last)),
+    'run.title': isYear ? t('dues.titleOfYear', { year: `${first.year}` }) : '',
+    'run.first': first.toString(),
+    'run.last': lastDay.toString(),
+    'run.due': inAMonth(format),
+  };
+}
+
+/** The run for the API; undefined if a required field is empty or can't be read. */
+export function termsIn(typed: Typed, classes: Classes) {
+  const own = eachClass(classes).map(({ by, value, field }) => ({ [by]: value, amount: typed.money(field) }));
+  const rates = [...own, { amount: typed.money('run.amount') }].flatMap(({ amount, ...of }) =>
+    amount ? [{ ...of, amount }] : [],
+  );
+  const [periodStartsAt, periodEndsAt] = [typed.moment('run.first', 'start'), typed.moment('run.last', 'end')];
+  const [title, dueAt] = [typed.text('run.title'), typed.moment('run.due', 'end')];
+  const fee = { joiningFee: typed.money('run.fee') ?? null, joinedSinceAt: typed.moment('run.since', 'start') ?? null };
+  const isWhole = title && periodStartsAt && periodEndsAt && dueAt && typed.refused.reasons.length === 0;
+  return isWhole ? { title, periodStartsAt, periodEndsAt, dueAt, rates, ...fee } : undefined;
+}
+export type Terms = NonNullable<ReturnType<typeof termsIn>>;
+
+/** The run as the fields of the form that proposes it. */
+export function inputOf({ format }: MemberVisit, typed: Typed, { title, rates, joiningFee }: Terms) {
+  const money = (name: string, { amount, currency }: Terms['rates'][number]['amount']) => ({
+    [`${name}.amount`]: format.typed(amount),
+    [`${name}.currency`]: currency,
+  });
+  return {
+    ...typed.fields('run.'),
+    title,
+    'periodStartsAt.start': typed.text('run.first'),
+    'periodEndsAt.end': typed.text('run.last'),
+    'dueAt.end': typed.text('run.due'),
+    'packed.rates': JSON.stringify(rates.map(({ amount, ...of }) => ({ ...of, ...money('amount', amount) }))),
+    ...(joiningFee && { ...money('joiningFee', joiningFee), 'joinedSinceAt.start': typed.text('run.since') }),
+  };
+}
+
+interface FieldsProps {
+  readonly texts: Texts;
+  readonly classes: Classes;
+  readonly currency: string;
+}
+
+export function DuesFields({ texts, classes, currency }: FieldsProps) {
+  const { t } = useVisit();
+  const of = (name: string) => ({ name, value: texts[name] });
+  const day = { type: 'date', max: '9999-12-31' } as const;
+  return (
+    <>
+      <Field {...of('run.title')} label={t('dues.title')} hint={t('dues.titleHelp')} required />
+      <FieldGroup label={t('dues.periodLabel')}>
+        <Field {...of('run.first')} {...day} label={t('dues.firstDay')} required />
+        <Field {...of('run.last')} {...day} label={t('dues.lastDay')} required />
+      </FieldGroup>
+      <Field {...of('run.due')} {...day} label={t('dues.dueOn')} required />
+      <NumberField {...of('run.amount')} label={t('dues.amount', { currency })} size={14} />
+      <details open={eachClass(classes).some(({ field }) => texts[field])}>
+        <summary>{t('dues.byClass')}</summary>
+        <p>{t('dues.byClassHelp')}</p>
+        {(['kind', 'size', 'clusterId'] as const)
+          .filter((by) => Object.keys(classes[by]).length > 0)
+          .map((by) => (
+            <FieldGroup label={t(`dues.classes.${by}`)}>
+              {Object.entries(classes[by]).map(([value, label]) => (
+                <NumberField {...of(`run.rate.${value}`)} label={label} />
+              ))}
+            </FieldGroup>
+          ))}
+      </details>
+      <details open={Boolean(texts['run.fee'])}>
+        <summary>{t('dues.addFee')}</summary>
+        <NumberField {...of('run.fee')} label={t('dues.fee', { currency })} size={14} />
+        <Field {...of('run.since')} {...day} label={t('dues.since')} hint={t('dues.sinceHelp')} />
+      </details>
+    </>
+  );
+}

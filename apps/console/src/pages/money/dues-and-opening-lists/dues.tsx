@@ -1,0 +1,68 @@
+// The tab of a book with its runs of dues, and how much of each is still open.
+import { graphql } from '../../../api/graphql';
+import { EmptyState, LinkButton, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { MemberVisit } from '../../../visit';
+import { BookHeader, type Book } from '../book';
+import { lastDayOf } from '../../../parts/money/bill';
+import { BatchBadge, batchFields, periodOf } from './batch.query';
+
+const document = graphql(
+  `
+    query DuesRuns($book: ID) {
+      duesRuns(book: $book) {
+        ...BatchFields
+      }
+    }
+  `,
+  [batchFields],
+);
+
+export const duesRunsIn = async ({ query }: MemberVisit, book: Book) =>
+  (await query(document, { book: book.consortium ?? null })).duesRuns ?? [];
+
+export async function dues(visit: MemberVisit, book: Book): Promise<PageContent> {
+  const { t, linkTo } = visit;
+  const runs = await duesRunsIn(visit, book);
+  const charge = book.mayRecord && (
+    <LinkButton href={book.linkTo('charge-dues')} icon="add">
+      {t('dues.charge')}
+    </LinkButton>
+  );
+  const body = (
+    <>
+      <BookHeader book={book} tab="dues" />
+      <Table
+        name={t('money.tabs.dues')}
+        {...(runs.length > 0 && { title: t('money.tabs.dues'), action: charge })}
+        rows={runs}
+        columns={{
+          title: {
+            label: t('dues.title'),
+            value: (run) => run.dues!.title,
+            note: (run) => periodOf(visit, run.dues!),
+            href: ({ id }) => linkTo('money', 'batches', id),
+          },
+          due: { label: t('dues.dueOn'), value: (run) => ({ at: lastDayOf(run.dues!.dueAt) }), place: 'wide-only' },
+          total: {
+            label: t('dues.charged'),
+            value: (run) => (run.status === 'REJECTED' ? null : run.total),
+            place: 'key',
+          },
+          open: {
+            label: t('money.columns.open'),
+            value: (run) => (run.status === 'APPROVED' ? run.open : null),
+            place: 'brief',
+          },
+          status: { label: t('money.columns.status'), cell: (run) => <BatchBadge of={run} />, place: 'end' },
+        }}
+        empty={
+          <EmptyState icon="money" title={t('dues.empty')} action={charge}>
+            {t('dues.emptyHelp')}
+          </EmptyState>
+        }
+      />
+    </>
+  );
+  return { title: t('money.tabs.dues'), body };
+}

@@ -1,0 +1,112 @@
+// The name, address and tax number that invoices state for the seller or a buyer.
+import { graphql } from '../../../api/graphql';
+import { Card, Field, Form, LongTextField, PageHeader, Row, SelectByName } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { firmShown, type MemberVisit } from '../../../visit';
+import { membersByName } from '../../../parts/pickers/members-by-name';
+import type { Invoice } from './sheet';
+
+export const sellerDocument = graphql(`
+  query SellerDetails($book: ID) {
+    sellerDetails(book: $book) {
+      name
+      address
+      taxNumber
+    }
+  }
+`);
+
+const buyerDocument = graphql(`
+  query BuyerDetails($id: ID!) {
+    enterprise(id: $id) {
+      name
+      buyerDetails {
+        name
+        address
+        taxNumber
+      }
+    }
+  }
+`);
+
+interface DetailsProps {
+  readonly visit: MemberVisit;
+  readonly title: string;
+  readonly details: Invoice['seller'];
+  readonly form: Pick<Parameters<typeof Form>[0], 'mutation' | 'values'>;
+}
+
+const DetailsForm = ({ visit: { t, address }, title, details, form }: DetailsProps) => (
+  <Card title={title}>
+    <Form
+      {...form}
+      submit={t('invoices.details.submit')}
+      then={address.pathname + address.search}
+      done={t('invoices.details.done')}
+    >
+      <Field name="legalName" label={t('invoices.details.name')} value={details.name ?? undefined} />
+      <LongTextField
+        name="address"
+        label={t('invoices.details.address')}
+        value={details.address ?? undefined}
+        required={false}
+      />
+      <Field name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber ?? undefined} />
+    </Form>
+  </Card>
+);
+
+async function buyerForm(visit: MemberVisit, enterpriseId: string) {
+  const { enterprise } = await visit.query(buyerDocument, { id: enterpriseId });
+  if (!enterprise?.buyerDetails) return null;
+  const title = enterprise.name ?? visit.t('common.erasedName');
+  return (
+    <DetailsForm
+      visit={visit}
+      title={title}
+      details={enterprise.buyerDetails}
+      form={{ mutation: 'setBuyerDetails', values: { enterpriseId } }}
+    />
+  );
+}
+
+async function sellerForm(visit: MemberVisit, book: string | null) {
+  const { t } = visit;
+  const { sellerDetails } = await visit.query(sellerDocument, { book });
+  return (
+    <>
+      {sellerDetails && (
+        <DetailsForm
+          visit={visit}
+          title={t('invoices.details.seller')}
+          details={sellerDetails}
+          form={{ mutation: 'setSellerDetails', values: { book: book ?? undefined } }}
+        />
+      )}
+      {!book && (
+        <Card title={t('invoices.details.buyers')}>
+          <form class="form">
+            <SelectByName name="member" label={t('round.member')} of={await membersByName(visit)} />
+            <Row>
+              <button>{t('invoices.details.edit')}</button>
+            </Row>
+          </form>
+        </Card>
+      )}
+    </>
+  );
+}
+
+export async function detailsPage(visit: MemberVisit): Promise<PageContent> {
+  const { t, linkTo, address } = visit;
+  const book = address.searchParams.get('book');
+  const buyer = address.searchParams.get('member') ?? (book ? undefined : firmShown(visit)?.id);
+  const title = t('invoices.details.title');
+  const body = (
+    <>
+      <PageHeader title={title} note={t('invoices.details.about')} back={[linkTo('invoices'), t('invoices.title')]} />
+      {await (buyer ? buyerForm(visit, buyer) : sellerForm(visit, book))}
+    </>
+  );
+  return { title, body, isNarrow: true };
+}

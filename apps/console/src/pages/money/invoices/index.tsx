@@ -1,0 +1,136 @@
+// Members' invoices: the list, and one or many to print. See docs/domain/invoices.md.
+import { graphql } from '../../../api/graphql';
+import { EmptyState, LinkButton, PageHeader, pageOf, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { Page } from '../../../page';
+import { firmShown, withParameter, type MemberVisit } from '../../../visit';
+import { detailsPage } from './details';
+import { invoiceFields, InvoiceSheet, lastMomentOf, type Invoice } from './sheet';
+
+const listDocument = graphql(
+  `
+    query MemberInvoices($first: Int!, $after: String, $actionId: ID, $enterpriseId: ID, $book: ID) {
+      memberInvoices(first: $first, after: $after, actionId: $actionId, enterpriseId: $enterpriseId, book: $book) {
+        totalCount
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...MemberInvoiceFields
+        }
+      }
+    }
+  `,
+  [invoiceFields],
+);
+
+const document = graphql(
+  `
+    query MemberInvoice($id: ID!) {
+      node(id: $id) {
+        __typename
+        ...MemberInvoiceFields
+      }
+    }
+  `,
+  [invoiceFields],
+);
+
+function sheetsPage({ t, linkTo }: MemberVisit, title: string, all: readonly Invoice[], next?: string): PageContent {
+  const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
+  const body = (
+    <>
+      <div class="no-print">
+        <PageHeader title={title} back={[linkTo('invoices'), t('invoices.title')]} actions={actions} />
+      </div>
+      {all.map((invoice) => (
+        <InvoiceSheet invoice={invoice} />
+      ))}
+    </>
+  );
+  return { title, body };
+}
+
+/** The invoices of the viewer's firm, or all of a book. The address can name a consortium's book, or one member. */
+async function listPage(visit: MemberVisit, actionId: string | null): Promise<PageContent> {
+  const { t, linkTo, linkAs, address, query } = visit;
+  const book = address.searchParams.get('book');
+  const firm = book ? undefined : firmShown(visit);
+  const only = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
+  const rows = await pageOf(
+    visit,
+    async ({ first, after }) => (await query(listDocument, { first, after, ...only })).memberInvoices,
+  );
+  const { nodes, pageInfo } = rows;
+  const title = t('invoices.title');
+  if (
+    address.searchParams.has('print') ||
+    (firm && actionId && nodes.length > 0 && !address.searchParams.has('download'))
+  )
+    return sheetsPage(
+      visit,
+      title,
+      nodes,
+      pageInfo.hasNextPage ? withParameter(visit, 'after', pageInfo.endCursor!) : undefined,
+    );
+  const details = book
+    ? `${linkAs(undefined, 'invoices', 'details')}?${new URLSearchParams({ book })}`
+    : linkTo('invoices', 'details');
+  const actions = (
+    <>
+      <LinkButton href={details}>{t('invoices.details.title')}</LinkButton>
+      {nodes.length > 0 && (
+        <LinkButton href={withParameter(visit, 'print', '1')} icon="print">
+          {t('invoices.print', { count: nodes.length })}
+        </LinkButton>
+      )}
+    </>
+  );
+  const body = (
+    <>
+      <PageHeader title={title} note={actionId && nodes[0]?.action?.title} actions={actions} />
+      <Table
+        name={title}
+        rows={rows}
+        hasDownload
+        columns={{
+          number: {
+            label: t('invoices.number'),
+            value: (one) => `${t(`invoices.kind.${one.kind}`)} ${one.number}`,
+            href: (one) => linkTo('invoices', one.id),
+          },
+          member: !firm && {
+            label: t('round.member'),
+            value: (one) => one.buyer.name ?? t('common.erasedName'),
+            place: 'full',
+          },
+          action: { label: t('invoices.for'), value: (one) => one.action?.title, place: 'brief' },
+          issued: { label: t('invoices.issued'), value: (one) => ({ at: one.issuedAt }), place: 'brief' },
+          due: {
+            label: t('invoices.due'),
+            value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentOf(one.dueAt) } : null),
+            place: 'brief',
+          },
+          total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
+        }}
+        empty={
+          <EmptyState icon="paper" title={t('invoices.empty')}>
+            {t('invoices.about')}
+          </EmptyState>
+        }
+      />
+    </>
+  );
+  return { title, body };
+}
+
+/** `/invoices/for/<id>` has those of one joint action. */
+export const invoices: Page = async (visit, id, actionId) => {
+  if (!id || id === 'for') return listPage(visit, actionId ?? visit.address.searchParams.get('action'));
+  if (id === 'details') return detailsPage(visit);
+  const { node } = await visit.query(document, { id });
+  return node?.__typename === 'MemberInvoice'
+    ? sheetsPage(visit, `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`, [node])
+    : undefined;
+};

@@ -1,0 +1,135 @@
+// A member's invoice or credit note, as it is printed.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { Facts, PrintSheet, Table } from '../../../components';
+import { useVisit } from '../../../visit';
+import { priced } from '../../../parts/money/amounts';
+import { Party } from '../../../parts/print/party';
+
+export const invoiceFields = graphql(`
+  fragment MemberInvoiceFields on MemberInvoice {
+    id
+    kind
+    number
+    correctsNumber
+    issuedAt
+    deliveredAt
+    dueAt
+    action {
+      id
+      title
+    }
+    seller {
+      name
+      address
+      taxNumber
+    }
+    buyer {
+      name
+      address
+      taxNumber
+    }
+    lines {
+      kind
+      code
+      name
+      quantity
+      unit
+      unitPrice
+      taxRate
+      amount {
+        amount
+        currency
+      }
+    }
+    taxes {
+      rate
+      net {
+        amount
+        currency
+      }
+      tax {
+        amount
+        currency
+      }
+    }
+    total {
+      amount
+      currency
+    }
+    prepaid {
+      amount
+      currency
+    }
+  }
+`);
+export type Invoice = ResultOf<typeof invoiceFields>;
+
+function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice: Invoice }) {
+  const { t, format } = useVisit();
+  return (
+    <Table
+      name={number}
+      rows={lines}
+      pageSize={Infinity}
+      isBare
+      columns={{
+        name: {
+          label: t('invoices.description'),
+          value: ({ name, kind }) => name ?? t(`invoices.line.${kind}`),
+          note: (one) => one.code,
+        },
+        quantity: {
+          label: t('round.quantity'),
+          value: ({ quantity, unit }) => (quantity === null ? null : { value: quantity, unit: unit ?? '' }),
+          place: 'brief',
+        },
+        price: {
+          label: t('round.price'),
+          value: ({ unitPrice }) =>
+            unitPrice === null ? null : priced({ amount: unitPrice, currency: total.currency }),
+          place: 'brief',
+        },
+        tax: taxes.length > 0 && {
+          label: t('round.sum.tax'),
+          value: ({ taxRate }) => taxRate && format.percent(taxRate),
+          place: 'brief',
+        },
+        amount: { label: t('round.amount'), value: (one) => one.amount, place: 'key' },
+      }}
+    />
+  );
+}
+
+/** The deadline is the first moment after the day on which it is due. */
+export const lastMomentOf = (dueAt: string): string => new Date(Date.parse(dueAt) - 1).toISOString();
+
+export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
+  const { t, format } = useVisit();
+  const { kind, number, seller, buyer, issuedAt, deliveredAt, dueAt, correctsNumber, action, taxes, total, prepaid } =
+    invoice;
+  const taxLines = taxes.map(
+    ({ rate, net, tax }) =>
+      [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), format.money(tax)] as const,
+  );
+  return (
+    <PrintSheet
+      from={<Party of={seller} />}
+      title={`${t(`invoices.kind.${kind}`)} ${number}`}
+      details={<Party of={buyer} />}
+      footer={prepaid && t('invoices.prepaid', { amount: format.money(prepaid) })}
+    >
+      <Facts
+        of={[
+          [t('invoices.for'), action?.title],
+          [t('invoices.corrects'), correctsNumber],
+          [t('invoices.issued'), format.dayAndYear(issuedAt)],
+          [t('invoices.delivered'), format.dayAndYear(deliveredAt)],
+          kind === 'INVOICE' && [t('invoices.due'), format.dayAndYear(lastMomentOf(dueAt))],
+        ]}
+      />
+      <Lines invoice={invoice} />
+      <Facts of={taxLines} total={[t('round.sum.total'), format.money(total)]} />
+    </PrintSheet>
+  );
+}

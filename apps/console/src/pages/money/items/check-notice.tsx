@@ -1,0 +1,61 @@
+// An officer checks a payment that a member has reported, and records or dismisses it.
+import { Card, Facts, Field, FoldedForm, Form, PaperLink, Stack } from '../../../components';
+import type { ItemProps } from './item-forms';
+import type { PaymentNotice } from '../account/notice.query';
+import { noReference } from '../payments/pay';
+
+type NoticeProps = ItemProps & { readonly notice: PaymentNotice };
+
+export function CheckNotice(props: NoticeProps) {
+  const { visit, book, item, notice } = props;
+  const { t, format } = visit;
+  const { amount, paidAt, through, reference, evidence, reportedAt } = notice;
+  return (
+    <Card title={t('money.notice.check.title')} note={t('money.notice.check.help', { day: format.day(reportedAt) })}>
+      <Stack>
+        <Facts
+          of={[
+            [t('money.columns.amount'), format.exact(amount)],
+            [t('money.paidOn'), format.day(paidAt)],
+            [t('money.till.label'), t(`money.till.${through}`)],
+            [t('money.reference'), reference],
+          ]}
+        />
+        {evidence?.path && <PaperLink href={evidence.path}>{t('print.receiptTitle')}</PaperLink>}
+        {book.mayRecord && <RecordAsReported {...props} />}
+        {book.mayRecord && (
+          <FoldedForm
+            mutation="dismissPaymentNotice"
+            title={t('money.notice.check.notFound')}
+            values={{ itemId: item.id }}
+            submit={t('money.notice.check.dismiss')}
+            done={t('money.notice.check.dismissed')}
+            look="danger"
+          >
+            <Field name="reason" label={t('money.notice.check.reason')} size={40} required />
+          </FoldedForm>
+        )}
+      </Stack>
+    </Card>
+  );
+}
+
+/** The member's receipt becomes the evidence of the entry, so that the second officer sees it too. */
+function RecordAsReported({ visit: { t, format }, book, item, then, notice }: NoticeProps) {
+  const { amount, paidAt, through, reference, evidence } = notice;
+  const payment = {
+    ...{ 'party.kind': 'MEMBER', 'party.id': item.party?.id, book: book.consortium, obligationId: item.id },
+    ...{ direction: 'IN', paidAt, through, reference: reference ?? noReference },
+    ...{ 'amount.amount': format.typed(amount.amount), 'amount.currency': amount.currency },
+    ...(evidence?.uri && { 'evidence.uri': evidence.uri, 'evidence.sha256': evidence.sha256 }),
+  };
+  return (
+    <Form
+      mutation="enterPayments"
+      values={Object.fromEntries(Object.entries(payment).map(([name, value]) => [`payments.0.${name}`, value]))}
+      submit={t('money.notice.check.record', { amount: format.exact(amount) })}
+      then={then}
+      done={t('money.paymentRecorded')}
+    />
+  );
+}

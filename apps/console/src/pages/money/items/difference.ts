@@ -1,0 +1,37 @@
+// What a receipt and the page of an item say about another currency, and about the difference of a payment.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import type { Money } from '../../../texts/formatter';
+import type { MemberVisit } from '../../../visit';
+
+export const differenceFields = graphql(`
+  fragment DifferenceFields on AccountItem {
+    kind
+    inFavourOf
+    amount {
+      amount
+      currency
+    }
+  }
+`);
+
+interface WithDifference {
+  readonly foreignAmount: Money | null;
+  readonly difference: ResultOf<typeof differenceFields> | null;
+}
+
+const labels = {
+  SMALL_DIFFERENCE: { PARTY: 'money.difference.letGo', ASSOCIATION: 'money.difference.kept' },
+  EXCHANGE_DIFFERENCE: { PARTY: 'change.field.exchangeLoss', ASSOCIATION: 'change.field.exchangeGain' },
+} as const;
+
+export function factsOfDifference({ t, format }: MemberVisit, { foreignAmount, difference }: WithDifference) {
+  const facts: (readonly [string, string])[] = [];
+  if (foreignAmount) facts.push([t('change.field.foreignAmount'), format.money(foreignAmount)]);
+  // Nothing is left of a difference whose payment was reversed.
+  if (difference && Number(difference.amount.amount) !== 0) {
+    const { kind, inFavourOf, amount } = difference;
+    facts.push([t(labels[kind as keyof typeof labels][inFavourOf]), format.money(amount)]);
+  }
+  return facts;
+}

@@ -1,0 +1,57 @@
+import type { NameIn, Translate } from '@jointly/languages';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { MemberVisit } from '../../../visit';
+import { plus } from '../../../parts/money/amounts';
+
+interface Entry {
+  readonly at: string;
+  readonly kind: NameIn<'money.entryKinds'>;
+  readonly item: { readonly id: string; readonly isPrepayment: boolean } | null;
+  readonly amount: { readonly amount: string; readonly currency: string };
+}
+
+/**
+ * What an entry of an account is called. A payment before the order has a name of its own, since it is no bill. What a
+ * dispute took off a bill has the id of its outcome.
+ */
+export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'item'>): string {
+  if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
+  return kind === 'CORRECTION' && item?.id.startsWith('outcome_')
+    ? t('money.afterDispute')
+    : t(`money.entryKinds.${kind}`);
+}
+
+/** The day on which an entry counts, with the day in a closed year that it belongs to, or another day of recording. */
+export function daysOf(
+  { t, format }: Pick<MemberVisit, 't' | 'format'>,
+  { at, datedAt, belongsAt }: { readonly at: string; readonly datedAt: string; readonly belongsAt?: string | null },
+): string {
+  if (belongsAt) return joinWithCommas(format.day(datedAt), t('year.belongsTo', { day: format.dayAndYear(belongsAt) }));
+  const [day, recorded] = [format.day(datedAt), format.day(at)];
+  return day === recorded ? day : t('money.recordedLater', { day, recorded });
+}
+
+/** The second date of a payment that was entered late and without evidence. */
+export const countedFrom = (
+  { t, format }: Pick<MemberVisit, 't' | 'format'>,
+  item: { readonly countedAt: string | null } | null,
+) => item?.countedAt && t('money.evidence.countedFrom', { day: format.day(item.countedAt) });
+
+/** Whether both entries are steps of one correction. The ids of its steps differ only in the number at their end. */
+const isOneCorrection = (one: Entry, other: Entry): boolean =>
+  [one, other].every(({ kind }) => kind === 'CORRECTION') &&
+  one.at === other.at &&
+  one.item?.id.replace(/_\d+$/, '') === other.item?.id.replace(/_\d+$/, '');
+
+/** Shows the steps of a correction as one entry. @param entries the earliest first */
+export function withJoinedSteps<One extends Entry>(entries: readonly One[]): One[] {
+  const joined: One[] = [];
+  for (const entry of entries) {
+    const before = joined.at(-1);
+    if (before && isOneCorrection(before, entry)) {
+      const amount = { ...entry.amount, amount: plus(before.amount.amount, entry.amount.amount) };
+      joined.splice(-1, 1, { ...entry, item: before.item, amount });
+    } else joined.push(entry);
+  }
+  return joined;
+}

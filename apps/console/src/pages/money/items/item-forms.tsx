@@ -1,0 +1,94 @@
+// The forms on the page of an item. What they enter counts once a second person approves it.
+import { Card, Field, FoldedForm, Form } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import type { Item } from './items.query';
+import { isCredit, wordsFor } from './item-words';
+import { AccountingDate, partyKindOf, PaymentFields } from '../payments/pay';
+
+export interface ItemProps {
+  readonly visit: MemberVisit;
+  readonly book: Book;
+  readonly item: Item;
+  /** The list to which a form leads back. */
+  readonly then: string;
+}
+
+export function PayForm({ visit, book, item, then, amount }: ItemProps & { readonly amount: string }) {
+  const { t } = visit;
+  const { id, inFavourOf, party, open, undoes } = item;
+  const isOut = inFavourOf === 'PARTY';
+  // Without a party, it is a cost of the book itself or, if the money comes in, it is on the association's account.
+  const partyId = party?.id ?? (isOut ? book.id : 'association');
+  const isKept = isCredit(item) && party?.__typename === 'Enterprise' && !book.consortium;
+  return (
+    <Card
+      title={t(isCredit(item) ? 'money.item.refund' : 'money.cash.title')}
+      note={isKept && t('money.paidAheadHelp')}
+    >
+      <Form
+        mutation="enterPayments"
+        submit={t('money.submitPayment')}
+        then={then}
+        values={{
+          'payments.0.party.kind': partyKindOf(party),
+          'payments.0.party.id': partyId,
+          'payments.0.book': book.consortium,
+          'payments.0.direction': isOut ? 'OUT' : 'IN',
+          'payments.0.obligationId': isCredit(item) || undoes ? undefined : id,
+        }}
+        done={t('money.paymentRecorded')}
+      >
+        <PaymentFields
+          currency={open.currency}
+          amount={amount}
+          owed={isOut ? undefined : { [partyId]: [wordsFor(visit, book, item).name, amount] }}
+        />
+      </Form>
+    </Card>
+  );
+}
+
+export function WriteOffForm({ visit: { t, format }, item, then }: ItemProps) {
+  const { id, open, dueAt, dispute, inFavourOf } = item;
+  if (dispute) return <small>{t('money.writeOff.afterDispute')}</small>;
+  const isEarly = dueAt !== null && Date.parse(dueAt) > Date.parse(format.now);
+  const amount = format.money(open);
+  return (
+    <FoldedForm
+      mutation="writeOff"
+      title={t('money.writeOff.title')}
+      submit={t('money.writeOff.submit', { amount })}
+      look="danger"
+      values={{ itemId: id, beforeDue: isEarly ? 'true' : undefined }}
+      then={then}
+      done={t('money.writeOff.done', { amount })}
+    >
+      <p>
+        {isEarly && t('money.writeOff.notYet', { day: format.lastDay(dueAt) })} {t(`money.writeOff.help.${inFavourOf}`)}
+      </p>
+      <Field name="reason" label={t('money.reason')} required />
+      <AccountingDate />
+    </FoldedForm>
+  );
+}
+
+export function ReverseForm({ visit: { t, format, address }, book, item }: ItemProps) {
+  const amount = format.money(item.amount);
+  return (
+    <FoldedForm
+      mutation="reverseItem"
+      title={t(item.paidAt ? 'money.reversal.title' : 'money.reversal.ofEntry')}
+      submit={t('money.reversal.submit', { amount })}
+      look="danger"
+      isOpen={address.searchParams.has('reverse')}
+      values={{ itemId: item.id }}
+      then={book.linkTo()}
+      done={t('money.reversal.done', { amount })}
+    >
+      {item.paidAt && <p>{t('money.reversal.help')}</p>}
+      <Field name="reason" label={t('money.reason')} required />
+      <AccountingDate />
+    </FoldedForm>
+  );
+}

@@ -1,0 +1,67 @@
+// What lists and pages say about an item: who it concerns, what it is for, and where it stands.
+import { Badge } from '../../../components';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import { useVisit, type MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { billFor, lastDayOf } from '../../../parts/money/bill';
+import { entryName } from './entry-name';
+import type { Item } from './items.query';
+
+/** Money that a party paid above its debts. It is returned from the party's credit, and not as the payment of a debt. */
+export const isCredit = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
+
+/** In a consortium's book, an item without a party that is owed to the book is a debt of the association. */
+export const isOfAssociation = (book: Book, { party, kind }: Item): boolean =>
+  !party && Boolean(book.consortium) && kind === 'CHARGE';
+
+/** The member or supplier; undefined for an item on the book's own account. */
+export function partyOf({ t, who }: MemberVisit, book: Book, item: Item): string | undefined {
+  if (item.party) return item.party.name ?? t('common.erasedName');
+  return isOfAssociation(book, item) ? who.association?.name : undefined;
+}
+
+const categoryOf = ({ t }: MemberVisit, { incomeCategory, expenseCategory }: Item): string | undefined =>
+  incomeCategory
+    ? t(`money.incomeCategories.${incomeCategory}`)
+    : expenseCategory
+      ? t(`money.expenseCategories.${expenseCategory}`)
+      : undefined;
+
+/** The two lines that name an item. Without a party, the first is its joint action, its category or its kind. */
+export function wordsFor(visit: MemberVisit, book: Book, item: Item) {
+  const party = partyOf(visit, book, item);
+  const kind = entryName(visit.t, { kind: item.kind, item });
+  const purpose = joinWithCommas(billFor(visit, item), item.note);
+  if (party) return { name: party, details: purpose, purpose, kind };
+  const details = joinWithCommas(billFor(visit, { ...item, action: null }), item.note);
+  return { name: item.action?.title ?? categoryOf(visit, item) ?? kind, details, purpose, kind };
+}
+
+/** "Due 13 Nov", "25 days overdue" or "In dispute". */
+export function dueInWords(
+  { t, format }: Pick<MemberVisit, 't' | 'format'>,
+  { dueAt, standing, dispute }: Pick<Item, 'dueAt' | 'standing' | 'dispute'>,
+): string | undefined {
+  if (dispute) return t('money.inDispute');
+  if (!dueAt) return undefined;
+  if (standing !== 'OVERDUE') return t('money.due', { day: format.shortDay(lastDayOf(dueAt)) });
+  return t('money.overdue', { days: Math.ceil((Date.parse(format.now) - Date.parse(dueAt)) / 86_400_000) });
+}
+
+export function DueBadge({ of }: { readonly of: Parameters<typeof dueInWords>[1] }) {
+  const words = dueInWords(useVisit(), of);
+  return words ? (
+    <Badge tone={of.dispute ? 'wait' : of.standing === 'OVERDUE' ? 'bad' : undefined}>{words}</Badge>
+  ) : null;
+}
+
+/** Why an entry does not count; undefined if it does. Nothing is left of the amount of one that was reversed. */
+export function flawOf({ status, amount }: Item) {
+  if (status === 'ENTERED') return { key: 'money.status.waiting', tone: 'wait' } as const;
+  if (status === 'REJECTED') return { key: 'money.status.rejected', tone: 'bad' } as const;
+  return Number(amount.amount) === 0 ? ({ key: 'money.status.reversed', tone: undefined } as const) : undefined;
+}
+
+/** The book's own expense has the receipt that was entered with it. */
+export const hasReceipt = (item: Item): boolean =>
+  Boolean(item.paidAt) && item.kind !== 'EXPENSE' && item.kind !== 'INCOME' && !flawOf(item);

@@ -1,0 +1,195 @@
+// One bill, payment or correction, with what can be done about it.
+import { graphql } from '../../../api/graphql';
+import { Badge, Card, Facts, LinkButton, Notice, PageHeader } from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { Money } from '../../../texts/formatter';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { MemberVisit } from '../../../visit';
+import { bookOf, withQuery } from '../book';
+import { CheckNotice } from './check-notice';
+import { differenceFields, factsOfDifference } from './difference';
+import { daysOf } from './entry-name';
+import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
+import { PayForm, ReverseForm, WriteOffForm, type ItemProps } from './item-forms';
+import { DueBadge, flawOf, hasReceipt, isCredit, wordsFor } from './item-words';
+import { EvidenceForm } from './evidence-form';
+import { itemFields } from './items.query';
+import { noticeFields } from '../account/notice.query';
+import { less } from '../../../parts/money/amounts';
+import { withCostNotes } from './unnamed-costs';
+import { waitingFor, waitingIn, type Waiting } from './waiting';
+
+const document = graphql(
+  `
+    query Item($id: ID!) {
+      node(id: $id) {
+        __typename
+        ... on AccountItem {
+          ...ItemFields
+          paymentReference
+          countedAt
+          notice: paymentNotice {
+            ...NoticeFields
+          }
+          addedEvidence {
+            sha256
+          }
+          foreignAmount {
+            amount
+            currency
+          }
+          foreignOpen {
+            amount
+            currency
+          }
+          difference {
+            ...DifferenceFields
+          }
+          book {
+            id
+          }
+          enteredBy {
+            name
+          }
+          decidedBy {
+            name
+          }
+        }
+      }
+    }
+  `,
+  [itemFields, differenceFields, noticeFields],
+);
+
+export async function itemPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, format } = visit;
+  const { node } = await visit.query(document, { id });
+  if (node?.__typename !== 'AccountItem') return undefined;
+  const book = await bookOf(visit, node.book?.id);
+  const [item = node] = book.consortium ? [] : await withCostNotes(visit, [node]);
+  const waiting = waitingFor(item, await waitingIn(visit, book.id, item.party?.id ?? book.id));
+  const { name, kind, details } = wordsFor(visit, book, item);
+  const [flaw, isOpen] = [flawOf(item), Number(item.open.amount) > 0];
+  const list = item.inFavourOf === 'PARTY' ? (['pay', 'payables'] as const) : (['receive', 'receivables'] as const);
+  const back = isOpen
+    ? ([book.linkTo(list[0]), t(`money.tabs.${list[1]}`)] as const)
+    : ([book.linkTo(), t('money.title')] as const);
+  const personOf = (person: typeof node.enteredBy) => person && (person.name ?? t('common.erasedName'));
+  const props = { visit, book, item, then: back[0] };
+  const body = (
+    <>
+      <PageHeader
+        back={back}
+        title={name}
+        note={joinWithCommas(name !== kind && kind, details)}
+        badge={flaw ? <Badge tone={flaw.tone}>{t(flaw.key)}</Badge> : isOpen && <DueBadge of={item} />}
+        actions={<Papers {...props} />}
+      />
+      {waiting.map((entry) => (
+        <Notice tone="wait">
+          {t('money.item.waiting', { kind: t(`money.entryKinds.${entry.kind}`), amount: format.money(entry.amount) })}
+        </Notice>
+      ))}
+      <Card>
+        <Facts
+          of={[
+            [t('money.columns.date'), daysOf(visit, { ...item, at: item.recordedAt })],
+            [t('money.evidence.countedAt'), node.countedAt && format.day(node.countedAt)],
+            [t('money.reference'), item.reference ?? (isOpen && node.paymentReference)],
+            [t('money.reason'), item.reason],
+            [t('money.item.enteredBy'), personOf(node.enteredBy)],
+            [
+              t(item.status === 'REJECTED' ? 'money.item.rejectedBy' : 'money.item.approvedBy'),
+              personOf(node.decidedBy),
+            ],
+            [t('money.columns.amount'), format.money(item.amount)],
+            ...factsOfDifference(visit, node),
+          ]}
+          total={isOpen ? [t('money.columns.open'), format.money(item.open)] : undefined}
+        />
+      </Card>
+      {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}
+      {book.mayRecord && !flaw && node.countedAt && item.status === 'POSTED' && (
+        <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
+      )}
+      {book.mayRecord && !flaw && <Forms {...props} waiting={waiting} foreignOpen={node.foreignOpen} />}
+    </>
+  );
+  return { title: name, body, isNarrow: true };
+}
+
+const invoiced: readonly string[] = ['BulkPurchase', 'OrderRound'];
+
+function Papers({ visit: { t, linkTo }, book, item }: ItemProps) {
+  const { id, party, action, kind, dispute } = item;
+  const hasInvoice = kind === 'CHARGE' && !item.isPrepayment && action && invoiced.includes(action.__typename);
+  return (
+    <>
+      {hasReceipt(item) && <LinkButton href={linkTo('print', 'receipt', id)}>{t('print.receiptTitle')}</LinkButton>}
+      {party && (
+        <LinkButton href={withQuery(linkTo('print', 'statement', party.id), 'book', book.consortium)}>
+          {t('print.statementTitle')}
+        </LinkButton>
+      )}
+      {hasInvoice && (
+        <LinkButton
+          href={withQuery(
+            withQuery(linkTo('invoices', 'for', action.id), 'member', party?.id),
+            'book',
+            book.consortium,
+          )}
+        >
+          {t('money.invoices')}
+        </LinkButton>
+      )}
+      {item.batch && (
+        <LinkButton href={linkTo('money', 'batches', item.batch.id)}>{item.purpose ?? t('opening.title')}</LinkButton>
+      )}
+      {dispute && <LinkButton href={linkTo('disputes', id)}>{t('money.viewDispute')}</LinkButton>}
+    </>
+  );
+}
+
+interface FormsProps extends ItemProps {
+  readonly waiting: readonly Waiting[];
+  /** What is open of a bill in another currency, in that currency. */
+  readonly foreignOpen: Money | null;
+}
+
+/** Nothing is offered twice: a payment only for what no waiting entry covers, and a correction only if none waits. */
+function Forms({ waiting, foreignOpen, ...props }: FormsProps) {
+  const { visit, item } = props;
+  const rest = waiting.reduce(
+    (open, { amount, foreignAmount }) => less(open, foreignAmount ? open : amount.amount),
+    item.open.amount,
+  );
+  const isReserved = item.isReserved && isCredit(item);
+  // What a joint action posted is corrected there.
+  // A difference is reversed with its payment, and nobody enters it.
+  const canBeReversed =
+    Boolean(item.paidAt) ||
+    (['WRITE_OFF', 'REVERSAL'].includes(item.kind) && !item.id.endsWith('_diff') && !(item.batch && !item.party)) ||
+    (item.kind === 'TRANSFER' && !item.action);
+  const mayBeForeign = item.kind === 'INVOICE' && Number(rest) > 0;
+  const isForeign =
+    mayBeForeign && (visit.address.searchParams.get('paid') ?? (foreignOpen && 'foreign')) === 'foreign';
+  const canBeWrittenOff = Number(rest) > 0 && !isReserved && !item.undoes;
+  return (
+    <>
+      {Number(rest) > 0 &&
+        (isReserved ? (
+          <Notice>{visit.t('money.reservedFor', { action: item.action?.title ?? '' })}</Notice>
+        ) : (
+          !isForeign && <PayForm {...props} amount={rest} />
+        ))}
+      {isForeign && <ForeignPayForm {...props} open={foreignOpen} />}
+      {mayBeForeign && <CurrencyOfPayment {...props} isForeign={isForeign} />}
+      {waiting.length === 0 && (canBeWrittenOff || canBeReversed) && (
+        <Card>
+          {canBeWrittenOff && <WriteOffForm {...props} />}
+          {canBeReversed && <ReverseForm {...props} />}
+        </Card>
+      )}
+    </>
+  );
+}

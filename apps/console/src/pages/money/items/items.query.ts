@@ -1,0 +1,186 @@
+// Loads the items of a book page by page: bills, payments and corrections.
+import type { ResultOf, VariablesOf } from 'gql.tada';
+import { allOf } from '../../../api/all';
+import { graphql } from '../../../api/graphql';
+import { pageOf } from '../../../components';
+import { QueryFailed, type MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { withCostNotes } from './unnamed-costs';
+
+export const itemFields = graphql(`
+  fragment ItemFields on AccountItem {
+    id
+    kind
+    status
+    standing
+    inFavourOf
+    isPrepayment
+    isReserved
+    purpose
+    incomeCategory
+    expenseCategory
+    batch {
+      id
+    }
+    invoiceNumber
+    reference
+    reason
+    datedAt
+    belongsAt
+    recordedAt
+    dueAt
+    paidAt
+    party {
+      __typename
+      id
+      name
+    }
+    action {
+      __typename
+      id
+      title
+      ... on SharedAsset {
+        timeZone
+      }
+    }
+    booking {
+      start
+      end
+    }
+    paymentNotice {
+      status
+    }
+    dispute {
+      id
+    }
+    undoes {
+      id
+    }
+    amount {
+      amount
+      currency
+    }
+    open {
+      amount
+      currency
+    }
+  }
+`);
+
+const document = graphql(
+  `
+    query BookItems(
+      $book: ID!
+      $first: Int!
+      $after: String
+      $partyId: ID
+      $open: Boolean
+      $overdue: Boolean
+      $status: AccountItemStatus
+      $inFavourOf: AccountSide
+      $kinds: [AccountItemKind!]
+      $orderBy: AccountItemOrder
+      $descending: Boolean
+    ) {
+      accountItems(
+        book: $book
+        first: $first
+        after: $after
+        partyId: $partyId
+        open: $open
+        overdue: $overdue
+        status: $status
+        inFavourOf: $inFavourOf
+        kinds: $kinds
+        orderBy: $orderBy
+        descending: $descending
+      ) {
+        totalCount
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...ItemFields
+        }
+      }
+    }
+  `,
+  [itemFields],
+);
+
+const partiesDocument = graphql(`
+  query PartiesFound($search: String) {
+    enterprises(first: 10, search: $search) {
+      pageInfo {
+        hasNextPage
+      }
+      nodes {
+        id
+      }
+    }
+    suppliers(first: 10, search: $search) {
+      pageInfo {
+        hasNextPage
+      }
+      nodes {
+        id
+      }
+    }
+  }
+`);
+
+/** An item without a party has a note that says what it is. */
+export type Item = ResultOf<typeof itemFields> & { readonly note?: string };
+export type Selection = Omit<VariablesOf<typeof document>, 'book' | 'first' | 'after' | 'partyId'>;
+
+/** Why a list is not what was asked for. */
+type Limit = 'money.tooLongToSort' | 'money.tooManyNames';
+
+export const isDownload = ({ address }: MemberVisit): boolean => address.searchParams.has('download');
+
+/** The items that the address asks for: a page, all for a download, or all of the parties that a search finds. */
+export async function itemsOf(visit: MemberVisit, book: Book, selection: Selection) {
+  const search = visit.address.searchParams.get('q')?.trim();
+  const { rows, limit } = await (search ? found(visit, book, selection, search) : paged(visit, book, selection));
+  // In a consortium's book, an item without a party can also be owed by the association.
+  const nodes: readonly Item[] = book.consortium ? rows.nodes : await withCostNotes(visit, rows.nodes);
+  return { rows: { ...rows, nodes }, limit: limit satisfies Limit | undefined };
+}
+
+/** The API sorts a few thousand items. A longer list, and every download, is in the order of recording. */
+async function paged(visit: MemberVisit, book: Book, selection: Selection) {
+  const load = (order: Selection) =>
+    pageOf(visit, async ({ first, after }) => {
+      const asked = { ...selection, ...order, book: book.id, first, after };
+      return (await visit.query(document, asked)).accountItems;
+    });
+  if (isDownload(visit)) return { rows: await load({ orderBy: null, descending: null }), limit: undefined };
+  try {
+    return { rows: await load({}), limit: undefined };
+  } catch (error) {
+    if (!(error instanceof QueryFailed)) throw error;
+    return { rows: await load({ orderBy: 'RECORDED' }), limit: 'money.tooLongToSort' as const };
+  }
+}
+
+async function found({ query }: MemberVisit, book: Book, selection: Selection, search: string) {
+  const { enterprises, suppliers } = await query(partiesDocument, { search });
+  const parties = [enterprises, suppliers].flatMap((list) => list?.nodes ?? []);
+  const asked = { ...selection, orderBy: null, descending: null, book: book.id, first: 100 };
+  const lists = parties.map(({ id: partyId }) =>
+    allOf(async (after) => (await query(document, { ...asked, partyId, after })).accountItems),
+  );
+  const nodes = (await Promise.all(lists)).flat();
+  const hasMore = [enterprises, suppliers].some((list) => list?.pageInfo.hasNextPage);
+  return {
+    rows: { nodes, totalCount: nodes.length, pageInfo: { hasNextPage: false, endCursor: null } },
+    limit: hasMore ? ('money.tooManyNames' as const) : undefined,
+  };
+}
+
+/** The few items of a book that were entered last and wait for a second person. */
+export async function latestWaiting({ query }: MemberVisit, book: Book): Promise<readonly Item[]> {
+  const asked = { book: book.id, first: 5, status: 'ENTERED', orderBy: 'RECORDED', descending: true } as const;
+  return (await query(document, asked)).accountItems?.nodes ?? [];
+}

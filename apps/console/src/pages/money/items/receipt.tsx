@@ -1,0 +1,124 @@
+import { graphql } from '../../../api/graphql';
+import { Facts, Figure, LinkButton, PageHeader, PrintSheet } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { keepsBooks, type MemberVisit } from '../../../visit';
+import { withQuery } from '../book';
+import { differenceFields, factsOfDifference } from './difference';
+import { billFor } from '../../../parts/money/bill';
+import { noReference } from '../payments/pay';
+import { Seal, sealFields } from '../../../parts/print/seal';
+
+const document = graphql(
+  `
+    query Receipt($id: ID!) {
+      node(id: $id) {
+        __typename
+        ... on AccountItem {
+          kind
+          status
+          paidAt
+          reference
+          amount {
+            amount
+            currency
+          }
+          foreignAmount {
+            amount
+            currency
+          }
+          difference {
+            ...DifferenceFields
+          }
+          party {
+            id
+            name
+          }
+          book {
+            title
+          }
+          action {
+            title
+          }
+          settles {
+            purpose
+            invoiceNumber
+            action {
+              title
+            }
+          }
+          enteredBy {
+            name
+          }
+          decidedBy {
+            name
+          }
+        }
+      }
+      history(first: 100, id: $id) {
+        nodes {
+          sequence
+        }
+      }
+      checkpoint {
+        ...SealFields
+      }
+    }
+  `,
+  [sealFields, differenceFields],
+);
+
+/** The receipt of an approved payment, with the two people who recorded and approved it. */
+export async function receipt(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, format, linkTo, who } = visit;
+  const { node: item, history, checkpoint } = await visit.query(document, { id });
+  if (item?.__typename !== 'AccountItem' || item.status !== 'POSTED' || !item.paidAt) return undefined;
+  // The amount of a payment that was reversed is zero.
+  if (Number(item.amount.amount) === 0) return undefined;
+  const { party, amount, paidAt, kind, reference, action, settles, book, enteredBy, decidedBy } = item;
+  const nameOf = (one: { readonly name: string | null } | null) => one?.name ?? t('common.erasedName');
+  const isIn = kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
+  const message = t('money.cash.receiptMessage', {
+    who: nameOf(party),
+    amount: format.money(amount),
+    day: format.day(paidAt),
+  });
+  const actions = keepsBooks(visit) && (
+    <>
+      {isIn && party && (
+        <LinkButton href={`https://wa.me/?text=${encodeURIComponent(message)}`} icon="share">
+          {t('print.sendByWhatsApp')}
+        </LinkButton>
+      )}
+      <LinkButton href={withQuery(linkTo('money', 'items', id), 'reverse', '1')}>
+        {t('money.reversal.title')}
+      </LinkButton>
+    </>
+  );
+  const title = t('print.receiptTitle');
+  const body = (
+    <>
+      <div class="no-print">
+        <PageHeader back={[linkTo('money'), t('money.title')]} title={title} actions={actions} />
+      </div>
+      <PrintSheet
+        from={book?.title ?? who.association?.name}
+        title={t(`money.entryKinds.${kind}`)}
+        details={`${title}, ${format.dayAndYear(paidAt)}`}
+        footer={checkpoint && <Seal checkpoint={checkpoint} covers={history?.nodes.at(-1)?.sequence} />}
+      >
+        <Figure value={amount} />
+        <Facts
+          of={[
+            [t(isIn ? 'print.receivedFrom' : 'print.paidTo'), party && nameOf(party)],
+            [t('money.columns.purpose'), (settles && billFor(visit, settles)) || action?.title],
+            ...factsOfDifference(visit, item),
+            [t('money.reference'), reference !== noReference && reference],
+            [t('money.item.enteredBy'), nameOf(enteredBy)],
+            [t('money.item.approvedBy'), nameOf(decidedBy)],
+          ]}
+        />
+      </PrintSheet>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}

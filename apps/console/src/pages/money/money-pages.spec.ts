@@ -1,0 +1,136 @@
+import { translatorFor } from '@jointly/languages';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { Formatter } from '../../texts/formatter';
+import { VisitContext } from '../../visit';
+import { Balance } from '../../parts/money/balance';
+import { noMore, shown, visitBy } from '../../shown-pages.fixture';
+
+describe('The pages for money', () => {
+  const amount = { amount: '100.00', currency: 'ETB' };
+
+  it('lead to the account of a supplier that was paid, so that a wrong payment can be taken back', async () => {
+    const suppliers = { nodes: [{ id: 'supplier_1', name: 'Union', status: 'ACTIVE' }], pageInfo: noMore };
+    const treasurer = visitBy(['TREASURER'], () => ({
+      suppliers,
+      trialBalance: [],
+      cashBook: { nodes: [], pageInfo: noMore },
+      accountItems: { nodes: [], pageInfo: noMore },
+    }));
+    expect(await shown(treasurer, 'money')).toContain('href="people/suppliers"');
+    expect(await shown(treasurer, 'people', 'suppliers')).toContain('<a href="print/statement/supplier_1">Union</a>');
+  });
+
+  it('show whoever confirms cash what the member owes, and why a payment is taken back', async () => {
+    const proposal = {
+      kind: 'PAYMENT',
+      proposedAt: '2026-02-01T08:00:00Z',
+      enterprise: { name: 'Mill', owed: { open: { ...amount, amount: '30.50' } } },
+    };
+    const changes = [{ field: 'reason', before: [], after: [{ field: 'reason', type: 'TEXT', text: 'It was 10.' }] }];
+    const proposals = [
+      { ...proposal, id: 'proposal_item_1', amount, terms: [] },
+      { ...proposal, id: 'proposal_item_2', amount, terms: [{ field: 'kind', value: 'REVERSAL' }], changes },
+    ];
+    const html = await shown(
+      visitBy(['TREASURER'], () => ({ proposals })),
+      'money',
+      'confirm',
+    );
+    expect(html).toContain('<div>Reversal</div>');
+    expect(html.match(/Owes 30\.50|69\.50 more|It was 10\./g)).toEqual(['Owes 30.50', '69.50 more', 'It was 10.']);
+  });
+
+  it('say that the money of the association is in the bank and in cash', () => {
+    const of = { money: amount, receivables: amount, payables: amount };
+    const html = renderToString(h(VisitContext.Provider, { value: visitBy([]), children: h(Balance, { of }) }));
+    expect(html).toContain('In the bank and in cash');
+  });
+
+  it('say what to check if more was paid out than came in', () => {
+    const shownWith = (money: object) =>
+      renderToString(
+        h(VisitContext.Provider, {
+          value: visitBy([]),
+          children: h(Balance, { of: { money, receivables: amount, payables: amount } as never }),
+        }),
+      );
+    expect(shownWith({ amount: '-0.01', currency: 'ETB' })).toContain('more paid out than came in');
+    expect(shownWith({ amount: '0.00', currency: 'ETB' })).not.toContain('paid out');
+  });
+
+  it('add up what a bank’s list brings in and takes out, and name other currencies', async () => {
+    const form = new FormData();
+    form.set('rows', 'a list');
+    const row = (value: string, direction: string, certainty: string, currency = 'ETB') => ({
+      ...{ day: '2026-02-01', text: 'X', reference: 'X', direction, certainty, notRead: [], party: null },
+      amount: { amount: value, currency },
+      items: certainty === 'SURE' ? [{ id: 'item_1', party: { name: 'Mill' }, open: amount }] : [],
+    });
+    const bankRows = [row('100.00', 'IN', 'SURE'), row('30.00', 'OUT', 'SURE'), row('7.00', 'IN', 'UNKNOWN', 'USD')];
+    const answer = () => ({ bankRows, enterprises: { nodes: [], pageInfo: noMore } });
+    const html = await shown(visitBy(['TREASURER'], answer, { form }), 'money', 'bank');
+    expect(html).toContain('<b>70.00</b>');
+    expect(html).toContain('7.00 USD');
+  });
+
+  it('show whoever confirms a payment which way the money goes', async () => {
+    const payment = { id: 'proposal_1', kind: 'PAYMENT', proposedAt: '2026-02-01T08:00:00Z', reference: 'X', amount };
+    const terms = [{ field: 'direction', value: 'OUT' }];
+    const answer = () => ({ proposals: [{ ...payment, terms }] });
+    expect(await shown(visitBy(['TREASURER'], answer), 'money', 'confirm')).toContain('−100.00');
+  });
+
+  it.each([
+    ['en', 'BANK', '−100.00 in the bank, +100.00 in cash'],
+    ['es', 'BANK', '−100,00 en el banco, +100,00 en efectivo'],
+    ['fr', 'BANK', '−100,00 en banque, +100,00 en espèces'],
+    // Money that was not recorded before adds to the reserve as well.
+    ['en', 'RESERVE', '+100.00 in the reserve, +100.00 in cash'],
+  ])('show whoever confirms a transfer what it changes in both accounts: %s, %s', async (language, from, changes) => {
+    const terms = Object.entries({ kind: 'TRANSFER', from, to: 'CASH' }).map(([field, value]) => ({ field, value }));
+    const proposals = [{ id: 'proposal_1', kind: 'PAYMENT', proposedAt: '2026-02-01T08:00:00Z', amount, terms }];
+    const t = translatorFor(language);
+    const format = new Formatter(language, 'UTC', '2026-03-01T08:00:00Z');
+    expect(
+      await shown(
+        visitBy(['TREASURER'], () => ({ proposals }), { t, format }),
+        'money',
+        'confirm',
+      ),
+    ).toContain(changes);
+  });
+});
+
+describe('The page for a member’s money', () => {
+  const firm = { id: 'enterprise_1', name: 'Mill' };
+  const etb = (amount: string) => ({ amount, currency: 'ETB' });
+
+  it('shows only what this firm owes, and not another firm for which the same person acts', async () => {
+    const bill = (id: string, amount: string) => ({
+      ...{ id, party: { id }, open: etb(amount), dispute: null, book: { id: 'consortium_1' } },
+      ...{ dueAt: '2026-03-09T00:00:00Z', standing: 'DUE' },
+    });
+    const answer = () => ({ myObligations: [bill('enterprise_2', '77.00'), bill(firm.id, '55.00')] });
+    const html = await shown(visitBy([], answer, { firm }), 'money');
+    expect([html.includes('55.00'), html.includes('77.00')]).toEqual([true, false]);
+  });
+
+  it('shows the present balance and the lines, the latest first', async () => {
+    const line = (at: string, amount: string, balance: string) => ({
+      ...{
+        at: '2026-02-01T08:00:00.000Z',
+        datedAt: `${at}T08:00:00.000Z`,
+        kind: 'PAYMENT_IN',
+        item: null,
+        action: null,
+      },
+      ...{ amount: etb(amount), balance: etb(balance) },
+    });
+    const nodes = [line('2026-02-01', '-7.00', '-18.00'), line('2026-01-01', '-8.00', '-11.00')];
+    const answer = () => ({ latest: { nodes }, memberStatement: { nodes, pageInfo: noMore } });
+    const html = await shown(visitBy([], answer, { firm }), 'money');
+    expect(html.match(/18\.00|[78]\.00/g)).toEqual(['18.00', '7.00', '18.00', '8.00']);
+    expect(html.match(/\w+ 1 \(recorded [^)]+\)/g)).toEqual(['January 1 (recorded February 1)']);
+  });
+});

@@ -1,0 +1,114 @@
+import { visitBy, type Asked } from '../../../shown-pages.fixture';
+import { etb, item, member, opened, page, treasurerWith, union } from '../books.fixture';
+
+describe('The list “To receive”', () => {
+  const due = (name: string, standing: string, dueAt: string | null) => item({ party: member(name), standing, dueAt });
+
+  it('has overdue amounts first, the oldest at the top, and then the others by their due date', async () => {
+    const bills = [
+      due('No date', 'DUE', null),
+      due('In April', 'DUE', '2026-04-01T00:00:00Z'),
+      due('Disputed', 'DUE', '2026-01-01T00:00:00Z'),
+      due('Since February', 'OVERDUE', '2026-02-20T00:00:00Z'),
+      due('Since January', 'OVERDUE', '2026-01-20T00:00:00Z'),
+    ];
+    const { text } = await opened(treasurerWith(bills), 'receive');
+    const order = ['Since January', 'Since February', 'Disputed', 'In April', 'No date'];
+    expect(text.match(new RegExp(order.join('|'), 'g'))).toEqual(order);
+    expect(text).toMatch(/5 unpaid bills 200\.00 ETB is overdue.*February 10 days overdue.*Due Mar 31.*Total 500\.00/);
+  });
+
+  it('has amounts that are due on the same day by name', async () => {
+    const bills = ['Zewdu', 'Émile', 'Abebe', 'Fana'].map((name, n) => due(name, 'DUE', `2026-04-01T0${5 - n}:00:00Z`));
+    const { text } = await opened(treasurerWith(bills), 'receive');
+    expect(text.match(/Zewdu|Émile|Abebe|Fana/g)).toEqual(['Abebe', 'Émile', 'Fana', 'Zewdu']);
+  });
+
+  it.each([
+    ['first', '', true],
+    ['last', '?after=next', false],
+  ])('keeps the order of the whole list on the %s page of many', async (_, query, hasNextPage) => {
+    const nodes = ['Zewdu', 'Abebe'].map((name) => due(name, 'DUE', '2026-04-01T00:00:00Z'));
+    const accountItems = { nodes, pageInfo: { hasNextPage, endCursor: 'next' } };
+    const { text } = await opened(treasurerWith([], { accountItems }, query), 'receive');
+    expect(text.match(/Zewdu|Abebe/g)).toEqual(['Zewdu', 'Abebe']);
+  });
+
+  it('gives no total for one page of many, and all pages in the file', async () => {
+    const answer = ({ after }: Asked) => ({
+      accountItems: after
+        ? page([item({ party: member('Press') })])
+        : { nodes: [item({})], totalCount: 2, pageInfo: { hasNextPage: true, endCursor: 'next' } },
+    });
+    const at = (query: string) =>
+      opened(visitBy(['TREASURER'], answer, { address: new URL(`http://localhost/${query}`) }), 'receive');
+    expect((await at('')).text.match(/2 open items|Total|Next/g)).toEqual(['2 open items', 'Next']);
+    expect((await at('?download=csv')).sheet!.rows.map(([name]) => name)).toEqual(['Mill', 'Press']);
+  });
+});
+
+const invoice = (id: string) => item({ id, kind: 'INVOICE', inFavourOf: 'PARTY', party: union });
+const entered = { kind: 'PAYMENT_OUT', inFavourOf: 'ASSOCIATION', party: union, amount: etb('100.00') };
+const credit = (name: string, differences: object = {}) =>
+  item({ id: name, kind: 'PAYMENT_IN', inFavourOf: 'PARTY', party: member(name), ...differences });
+
+describe('The list “To pay”', () => {
+  it('offers the payment of each bill, also of two equal ones from one supplier', async () => {
+    const waiting = page([{ ...entered, settles: { id: 'item_2' }, furtherBills: [] }]);
+    const { text } = await opened(treasurerWith(['item_1', 'item_2'].map(invoice), { waiting }), 'pay');
+    expect(text).toMatch(/Union( [\d.]+){3} Record payment Union Waiting for approval( [\d.]+){3} Total/);
+  });
+
+  it('tells money that a bill will use from money to refund', async () => {
+    const toDo = [{ command: 'enterPayments', subject: { id: 'Late' } }];
+    const { text } = await opened(treasurerWith([credit('Early'), credit('Late')], { me: { toDo } }), 'pay');
+    expect(text).toMatch(/1 payment to make.*Late Refund due.*Total 100\.00 Paid in advance.*Early Kept for the next/);
+  });
+});
+
+describe('The page of an item', () => {
+  const pageOf = (node: object, more: object = {}) => opened(treasurerWith([], { node, ...more }), 'items', 'item_1');
+
+  it('offers no payment again that waits for a second person, however many wait', async () => {
+    const answer = ({ after }: Asked) => ({
+      node: invoice('item_1'),
+      waiting: after ? page([entered]) : { nodes: [], pageInfo: { hasNextPage: true, endCursor: 'next' } },
+    });
+    const { html } = await opened(visitBy(['TREASURER'], answer), 'items', 'item_1');
+    expect(html.match(/Waiting for approval|enterPayments|writeOff/g)).toEqual(['Waiting for approval']);
+  });
+
+  it('offers only the rest while a part payment waits', async () => {
+    const waiting = page([{ ...entered, settles: { id: 'item_1' }, furtherBills: [], amount: etb('30.00') }]);
+    const { html } = await pageOf(invoice('item_1'), { waiting });
+    expect(html.match(/<input[^>]*"payments\.0\.amount\.amount"[^>]*>/)![0]).toContain('value="70"');
+  });
+
+  it.each([union, member('Mill')])('says why a reserved deposit of $name can’t be refunded', async (party) => {
+    const deposit = (isReserved: boolean) =>
+      credit('', { kind: 'DEPOSIT', party, isReserved, action: { title: 'Seed' } });
+    const offered = async (isReserved: boolean) =>
+      (await pageOf(deposit(isReserved))).html.match(/enterPayments|paid for “Seed”/g);
+    expect([await offered(true), await offered(false)]).toEqual([['paid for “Seed”'], ['enterPayments']]);
+  });
+
+  it('returns a deposit from the party’s credit, and not as the payment of a debt', async () => {
+    const namesBill = async (kind: string) =>
+      (await pageOf({ ...invoice('item_1'), kind })).html.includes('obligationId');
+    expect([await namesBill('DEPOSIT'), await namesBill('INVOICE')]).toEqual([false, true]);
+  });
+
+  it('offers to write off a bill that is not due, and says when it is', async () => {
+    const { html } = await pageOf(item({ dueAt: '2026-04-01T00:00:00Z' }));
+    expect(html.match(/not due until March 31|beforeDue/g)).toEqual(['beforeDue', 'not due until March 31']);
+  });
+
+  it('has no forms for an auditor', async () => {
+    const { html } = await opened(
+      visitBy(['AUDITOR'], () => ({ node: item({}) })),
+      'items',
+      'item_1',
+    );
+    expect(html.match(/Outstanding|<form/g)).toEqual(['Outstanding']);
+  });
+});

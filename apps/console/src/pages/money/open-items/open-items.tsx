@@ -1,0 +1,198 @@
+// The tabs "To receive" and "To pay".
+import { graphql } from '../../../api/graphql';
+import { Badge, EmptyState, LinkButton, Notice, Table } from '../../../components';
+import { sumOf } from '../../../components/table/columns';
+import type { PageContent } from '../../../frame';
+import type { Money } from '../../../texts/formatter';
+import type { MemberVisit } from '../../../visit';
+import { BookHeader, type Book } from '../book';
+import { DueBadge, dueInWords, isCredit, partyOf, wordsFor } from '../items/item-words';
+import { lastDayOf } from '../../../parts/money/bill';
+import { isDownload, itemsOf, type Item, type Selection } from '../items/items.query';
+import { less } from '../../../parts/money/amounts';
+import { waitingFor, waitingIn } from '../items/waiting';
+
+/** What the viewer has to do includes the refunds that are due. */
+const refundsDocument = graphql(`
+  query RefundsDue {
+    me {
+      toDo {
+        command
+        subject {
+          id
+        }
+      }
+    }
+  }
+`);
+
+const orders: Readonly<Record<string, Selection['orderBy']>> = { name: 'PARTY', status: 'DUE', open: 'OPEN' };
+
+/** `advance` is kept for a member's next bill, and `reserved` for a joint action that is underway. */
+type Row = Item & { readonly state: 'waiting' | 'reported' | 'reserved' | 'advance' | 'refund' | undefined };
+type Side = 'receivables' | 'payables';
+
+export const toReceive = (visit: MemberVisit, book: Book) => openItems(visit, book, 'receivables');
+export const toPay = (visit: MemberVisit, book: Book) => openItems(visit, book, 'payables');
+
+async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
+  const { t, format, address } = visit;
+  const { rows, limit, isWhole } = await rowsOf(visit, book, side);
+  const held = isWhole && !isDownload(visit) ? rows.nodes.filter(isHeld) : [];
+  const nodes = rows.nodes.filter((row) => !held.includes(row));
+  const sum = (some: readonly Row[]) => sumOf(some.map(({ open }) => open)) as Money | undefined;
+  const overdue = isWhole && sum(nodes.filter(({ standing }) => standing === 'OVERDUE'));
+  const count = isWhole ? nodes.length : rows.totalCount;
+  const isNarrowed = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
+  const name = t(`money.tabs.${side}`);
+  const body = (
+    <>
+      <BookHeader book={book} tab={side} />
+      {limit && <Notice>{t(limit)}</Notice>}
+      <Table
+        name={name}
+        title={count ? t(isWhole ? `money.count.${side}` : 'money.count.open', { count }) : undefined}
+        action={
+          side === 'receivables' && count ? (
+            <LinkButton href={book.linkTo('ageing')}>{t('money.ageing.title')}</LinkButton>
+          ) : undefined
+        }
+        note={overdue && t('money.overdueTotal', { amount: format.money(overdue) })}
+        rows={nodes.length > 0 || isNarrowed ? { ...rows, nodes } : []}
+        columns={
+          isDownload(visit) ? sheetColumns(visit, book) : columnsOf(visit, book, isWhole ? sum(nodes) : undefined)
+        }
+        filters={{ all: { label: t('money.show.all') }, overdue: { label: t('money.show.overdue') } }}
+        sortable={address.searchParams.get('q') ? [] : Object.keys(orders)}
+        hasSearch
+        hasDownload
+        empty={
+          <EmptyState icon="check" title={t(`money.empty.${side}`)}>
+            {t(`money.empty.${side}Help`)}
+          </EmptyState>
+        }
+      />
+      {held.length > 0 && <PaidInAdvance visit={visit} book={book} rows={held} />}
+    </>
+  );
+  return { title: name, body };
+}
+
+const isHeld = ({ state }: Row): boolean => state === 'reserved' || state === 'advance';
+
+async function rowsOf(visit: MemberVisit, book: Book, side: Side) {
+  const [show, sort] = ['show', 'sort'].map((name) => visit.address.searchParams.get(name) ?? '') as [string, string];
+  const column = sort.replace(/^-/, '');
+  const orderBy = Object.hasOwn(orders, column) ? orders[column] : undefined;
+  const [{ rows, limit }, waiting, tasks] = await Promise.all([
+    itemsOf(visit, book, {
+      open: true,
+      inFavourOf: side === 'receivables' ? 'ASSOCIATION' : 'PARTY',
+      overdue: show === 'overdue',
+      orderBy: orderBy ?? 'DUE',
+      descending: Boolean(orderBy) && sort !== column,
+    }),
+    waitingIn(visit, book.id),
+    side === 'payables' && !book.consortium ? visit.query(refundsDocument, {}) : undefined,
+  ]);
+  const refunds = new Set(tasks?.me?.toDo.flatMap(({ command, subject }) => (command && subject ? [subject.id] : [])));
+  const stateOf = (item: Item): Row['state'] => {
+    if (waitingFor(item, waiting).length > 0) return 'waiting';
+    if (item.paymentNotice?.status === 'OPEN') return 'reported';
+    if (!isCredit(item)) return undefined;
+    if (item.isReserved) return 'reserved';
+    return tasks && item.party?.__typename === 'Enterprise' && !refunds.has(item.id) ? 'advance' : 'refund';
+  };
+  const isWhole = !rows.pageInfo.hasNextPage && !visit.address.searchParams.has('after');
+  // One page of many keeps the API's order, which holds across pages.
+  const nodes = isDownload(visit) || (isWhole && !orderBy) ? byUrgency(visit, rows.nodes) : rows.nodes;
+  return { rows: { ...rows, nodes: nodes.map((item): Row => ({ ...item, state: stateOf(item) })) }, limit, isWhole };
+}
+
+/** Overdue items first, then by the day on which they are due, and by name. Items without such a day come last. */
+export function byUrgency({ format }: MemberVisit, items: readonly Item[]): Item[] {
+  const urgency = ({ standing, dueAt }: Item) =>
+    `${standing === 'OVERDUE' ? 0 : 1} ${dueAt ? format.field(dueAt) : 'z'}`;
+  const { compare } = new Intl.Collator(format.language, { numeric: true });
+  return items
+    .map((item) => ({ item, key: urgency(item) }))
+    .sort((a, b) => compare(a.key, b.key) || compare(a.item.party?.name ?? '', b.item.party?.name ?? ''))
+    .map(({ item }) => item);
+}
+
+const paidOf = ({ amount, open }: Item): Money => ({ ...open, amount: less(amount.amount, open.amount) });
+
+type Columns = Parameters<typeof Table<Row>>[0]['columns'];
+
+function columnsOf(visit: MemberVisit, book: Book, total: Money | undefined): Columns {
+  const { t, linkTo } = visit;
+  const pageOf = ({ id }: Row) => linkTo('money', 'items', id);
+  return {
+    name: {
+      label: t('money.columns.party'),
+      value: (row) => wordsFor(visit, book, row).name,
+      note: (row) => wordsFor(visit, book, row).details,
+      href: pageOf,
+    },
+    status: {
+      label: t('money.columns.status'),
+      cell: (row) =>
+        row.state ? (
+          <Badge tone={row.state === 'waiting' || row.state === 'reported' ? 'wait' : undefined}>
+            {t(`money.status.${row.state}`)}
+          </Badge>
+        ) : (
+          <DueBadge of={row} />
+        ),
+      place: 'brief',
+    },
+    billed: { label: t('money.columns.billed'), value: ({ amount }) => amount, place: 'wide-only' },
+    paid: { label: t('money.columns.settled'), value: paidOf, place: 'wide-only' },
+    open: { label: t('money.columns.open'), value: ({ open }) => open, total, place: 'key' },
+    action: book.mayRecord && {
+      label: t('money.submitPayment'),
+      cell: (row) =>
+        (!row.state || row.state === 'refund' || row.state === 'reported') && (
+          <LinkButton href={pageOf(row)} look="quiet">
+            {t('money.submitPayment')}
+          </LinkButton>
+        ),
+      place: 'end',
+    },
+  };
+}
+
+function sheetColumns(visit: MemberVisit, book: Book): Columns {
+  const { t } = visit;
+  const figure = (of: (row: Row) => Money) => (row: Row) => Number(of(row).amount);
+  return {
+    name: { label: t('money.columns.party'), value: (row) => partyOf(visit, book, row) },
+    purpose: { label: t('money.columns.purpose'), value: (row) => wordsFor(visit, book, row).purpose },
+    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }) },
+    due: { label: t('money.dueOn'), value: ({ dueAt }) => dueAt && { at: lastDayOf(dueAt) } },
+    status: {
+      label: t('money.columns.status'),
+      value: (row) => (row.state ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
+    },
+    billed: { label: t('money.columns.billed'), value: figure(({ amount }) => amount) },
+    paid: { label: t('money.columns.settled'), value: figure(paidOf) },
+    open: { label: t('money.columns.open'), value: figure(({ open }) => open) },
+    currency: { label: t('money.columns.currency'), value: ({ open }) => open.currency },
+  };
+}
+
+function PaidInAdvance({ visit, book, rows }: { visit: MemberVisit; book: Book; rows: readonly Row[] }) {
+  const { t } = visit;
+  const { name, status, open } = columnsOf(visit, book, undefined);
+  const title = t('money.entryKinds.DEPOSIT');
+  return (
+    <Table
+      id="advances"
+      name={title}
+      title={title}
+      note={t('money.notInTotal')}
+      rows={rows}
+      columns={{ name, status, open }}
+    />
+  );
+}

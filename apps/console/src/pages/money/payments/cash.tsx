@@ -1,0 +1,109 @@
+// Records what a member paid. The money goes to the bill that is due first.
+import type { JSX } from 'preact';
+import { graphql } from '../../../api/graphql';
+import { Card, Field, Form, SelectByName } from '../../../components';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { formPage } from '../form-page';
+import { owedAfterWaiting } from './owed';
+import { PaymentFields } from './pay';
+import { waitingIn } from '../items/waiting';
+
+const document = graphql(`
+  query Payers($search: String, $membership: Membership!) {
+    enterprises(first: 100, membership: $membership, byName: true, search: $search) {
+      pageInfo {
+        hasNextPage
+      }
+      nodes {
+        id
+        name
+        owed {
+          open {
+            amount
+          }
+        }
+      }
+    }
+  }
+`);
+
+/** A former member still pays what it owes, and so does an enterprise that used a machine without being a member. */
+async function payersOf(visit: MemberVisit, search: string | null) {
+  const load = async (membership: 'MEMBER' | 'FORMER' | 'NONE') =>
+    (await visit.query(document, { search, membership })).enterprises;
+  const [waiting, ...lists] = await Promise.all([
+    waitingIn(visit, 'association'),
+    load('MEMBER'),
+    load('FORMER'),
+    load('NONE'),
+  ]);
+  const payers = lists.flatMap((list, index) =>
+    (list?.nodes ?? []).filter(({ owed }) => index === 0 || Number(owed?.open.amount) > 0),
+  );
+  return {
+    hasMore: lists.some((list) => list?.pageInfo.hasNextPage),
+    payers: payers.map(({ id, name, owed }) => ({
+      id,
+      name: name ?? visit.t('common.erasedName'),
+      owes: owedAfterWaiting(id, owed?.open.amount ?? '0', waiting),
+    })),
+  };
+}
+
+export async function cash(visit: MemberVisit, book: Book) {
+  const { t, format, address } = visit;
+  const { currency } = book;
+  const search = address.searchParams.get('q')?.trim() || null;
+  const { payers, hasMore } = await payersOf(visit, search);
+  const options = payers.map(({ id, name, owes: amount }) => ({
+    id,
+    name: joinWithCommas(
+      name,
+      Number(amount) > 0 && t('money.cash.owes', { amount: format.exact({ amount, currency }) }),
+    ),
+  }));
+  const elsewhere = t.rich<JSX.Element>('money.cash.elsewhere', {
+    bank: (words) => <a href={book.linkTo('bank')}>{words}</a>,
+    pay: (words) => <a href={book.linkTo('pay')}>{words}</a>,
+  });
+  return formPage(
+    visit,
+    book,
+    { title: t('money.cash.title'), note: t('money.cash.help') },
+    <Card footer={<small>{elsewhere}</small>}>
+      {(hasMore || search) && (
+        <form class="inline" role="search">
+          <Field
+            name="q"
+            label={t('money.cash.find')}
+            hint={hasMore && t('money.cash.findHelp')}
+            value={search ?? ''}
+          />
+          <button>{t('table.search')}</button>
+        </form>
+      )}
+      <Form
+        mutation="enterPayments"
+        submit={t('money.submitPayment')}
+        values={{ 'payments.0.party.kind': 'MEMBER', 'payments.0.direction': 'IN' }}
+        then={book.linkTo()}
+        cancel={book.linkTo()}
+        done={t('money.paymentRecorded')}
+      >
+        <SelectByName
+          name="payments.0.party.id"
+          label={t('money.member')}
+          of={options.length === 1 ? options : [{ id: '', name: '' }, ...options]}
+          required
+        />
+        <PaymentFields
+          currency={currency}
+          through="CASH"
+          owed={Object.fromEntries(payers.map(({ id, name, owes }) => [id, [name, owes]]))}
+        />
+      </Form>
+    </Card>,
+  );
+}

@@ -1,0 +1,202 @@
+// Payments that somebody else entered, to be compared with the bank statement, and other changes of accounts.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { unlessWithheld } from '../../../api/withheld';
+import { Badge, Card, EmptyState, Notice, PageHeader, SelectField, Table } from '../../../components';
+import { sumOf } from '../../../components/table/columns';
+import type { PageContent } from '../../../frame';
+import type { Money } from '../../../texts/formatter';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { MemberVisit } from '../../../visit';
+import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
+import { RejectForm } from '../../../parts/approvals/decisions';
+import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
+import { isDownload } from '../items/items.query';
+import { less } from '../../../parts/money/amounts';
+
+const document = graphql(
+  `
+    query Payments {
+      proposals(kinds: [PAYMENT]) {
+        id
+        kind
+        proposedAt
+        paidAt
+        reference
+        proposedBy {
+          name
+        }
+        amount {
+          amount
+          currency
+        }
+        enterprise {
+          name
+          ...RecordFields
+          owed {
+            open {
+              amount
+              currency
+            }
+          }
+        }
+        evidence {
+          path
+        }
+        supplier {
+          name
+        }
+        terms {
+          field
+          value
+        }
+        ...ChangeFields
+      }
+    }
+  `,
+  [changeFields, recordFields],
+);
+
+type Payment = NonNullable<ResultOf<typeof document>['proposals']>[number];
+
+const term = ({ terms }: Payment, name: string): string | undefined => terms.find(({ field }) => field === name)?.value;
+
+/**
+ * The API lists every change of an account as a payment. This is the kind of a change without a payment; undefined for a
+ * real payment.
+ */
+const changeKindOf = (one: Payment) =>
+  term(one, 'kind') as 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL' | 'INCOME' | 'EXPENSE' | undefined;
+
+/** Payments, income and expenses are on the bank statement or in the cash box. */
+const movesMoney = (one: Payment): boolean => !changeKindOf(one) || term(one, 'direction') !== undefined;
+
+/** A loan or an advance names its joint action, and a refund does not. A write-off forgives credit that was given. */
+const givesCredit = (one: Payment): boolean =>
+  changeKindOf(one) === 'WRITE_OFF' ||
+  (term(one, 'direction') === 'OUT' && Boolean(one.changes?.some(({ field }) => field === 'action')));
+
+/** The amount, below zero if it is paid out. */
+const signedAmount = (one: Payment): Money | null =>
+  one.amount && term(one, 'direction') === 'OUT' ? { ...one.amount, amount: `-${one.amount.amount}` } : one.amount;
+
+/**
+ * What a transfer changes in each of its two accounts, such as "−50.00 in the bank, +50.00 in cash". The reserve is no
+ * place for money: a transfer from it adds money that was not recorded before, and the reserve grows as well.
+ */
+function changesOf({ t, format }: MemberVisit, one: Payment): string {
+  const changes = (['from', 'to'] as const).map((side) => {
+    const account = term(one, side);
+    if (!account || !one.amount) return undefined;
+    const isMore = (side === 'to') !== ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
+    const name = t.optional(`money.difference.places.${account}`) ?? t.optional(`money.confirm.accounts.${account}`);
+    return `${isMore ? '+' : '−'}${format.exact(one.amount)} ${name}`;
+  });
+  return joinWithCommas(...changes);
+}
+
+/** The API lists this many proposals at once. */
+const mostListed = 200;
+
+/** The API returns only what the viewer may decide on, so payments of the viewer's own firm are not among them. */
+export async function confirm(visit: MemberVisit): Promise<PageContent> {
+  const { t, format, linkTo } = visit;
+  const proposals = (await visit.query(document, {})).proposals ?? [];
+  const payments = proposals.filter(({ kind }) => kind === 'PAYMENT');
+  // Only real payments are on the bank statement, so only their total can be compared with it.
+  const total = sumOf(payments.filter(movesMoney).map(signedAmount)) as Money | undefined;
+  const title = t('money.confirm.title');
+  const body = (
+    <>
+      <PageHeader back={[linkTo('money'), t('money.title')]} title={title} note={t('money.confirm.help')} />
+      {proposals.length >= mostListed && <Notice>{t('money.confirm.more')}</Notice>}
+      <Table
+        name={title}
+        title={payments.length > 0 && t('money.toApprove', { count: payments.length })}
+        note={total && t('money.confirm.total', { amount: format.money(total) })}
+        rows={payments}
+        pageSize={Infinity}
+        hasDownload
+        columns={columnsOf(visit)}
+        select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: true }}
+        form={{ mutation: 'decide', done: t('money.confirm.done') }}
+        buttons={<button class="primary">{t('approval.approveSelected')}</button>}
+        empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
+      />
+      {payments.length > 0 && <Reject visit={visit} payments={payments} />}
+    </>
+  );
+  return { title, body };
+}
+
+const nameOf = ({ t, who }: MemberVisit, { enterprise, supplier }: Payment): string =>
+  (enterprise ?? supplier ?? who.association)?.name ?? t('common.erasedName');
+
+const kindOf = ({ t }: MemberVisit, one: Payment): string =>
+  t(`money.entryKinds.${changeKindOf(one) ?? (term(one, 'direction') === 'OUT' ? 'PAYMENT_OUT' : 'PAYMENT_IN')}`);
+
+function columnsOf(visit: MemberVisit): Parameters<typeof Table<Payment>>[0]['columns'] {
+  const { t, format } = visit;
+  const isSheet = isDownload(visit);
+  const note = (one: Payment) => (
+    <>
+      <div>{joinWithCommas(kindOf(visit, one), changesOf(visit, one))}</div>
+      <div>{t('money.confirm.enteredBy', { name: one.proposedBy?.name ?? t('common.erasedName') })}</div>
+      {one.evidence?.path && <a href={one.evidence.path}>{t('decision.paper')}</a>}
+      <Owed visit={visit} one={one} />
+      {givesCredit(one) && <RecordInBrief of={one.enterprise} />}
+    </>
+  );
+  return {
+    name: { label: t('money.columns.party'), value: (one) => nameOf(visit, one), note },
+    kind: isSheet && { label: t('money.columns.kind'), value: (one) => kindOf(visit, one) },
+    date: isSheet && { label: t('money.columns.date'), value: (one) => ({ at: one.paidAt ?? one.proposedAt }) },
+    reference: isSheet && { label: t('money.reference'), value: ({ reference }) => reference },
+    changes: {
+      label: t('money.columns.details'),
+      cell: (one) => <ChangesInBrief of={one} stated={['party', 'amount']} />,
+      place: 'full',
+    },
+    amount: {
+      label: t('money.columns.amount'),
+      value: signedAmount,
+      cell: (one) => one.amount && <bdi>{format.exact(signedAmount(one)!).replace('-', '−')}</bdi>,
+      place: 'key',
+    },
+  };
+}
+
+/** What a member owes the association, to notice an amount that was mistyped. */
+function Owed({ visit: { t, format }, one }: { readonly visit: MemberVisit; readonly one: Payment }) {
+  const open = unlessWithheld(() => one.enterprise?.owed?.open);
+  const isToAssociation = one.terms.length === 0 && !one.changes?.some(({ field }) => field === 'book');
+  if (!open || !one.amount || !isToAssociation) return null;
+  const more = { ...open, amount: less(one.amount.amount, open.amount) };
+  return (
+    <div>
+      {t('money.confirm.owes', { amount: format.exact(open) })}{' '}
+      {Number(more.amount) > 0 && <Badge tone="bad">{t('money.cash.overpaid', { amount: format.exact(more) })}</Badge>}
+    </div>
+  );
+}
+
+function Reject({ visit, payments }: { readonly visit: MemberVisit; readonly payments: readonly Payment[] }) {
+  const { t, format } = visit;
+  const options = payments.map((one) => {
+    const amount = one.amount && format.exact(one.amount);
+    const day = format.shortDay(one.paidAt ?? one.proposedAt);
+    return [one.id, joinWithCommas(nameOf(visit, one), kindOf(visit, one), amount, day, one.reference)] as const;
+  });
+  return (
+    <Card>
+      <RejectForm title={t('money.confirm.reject')}>
+        <SelectField
+          name="decisions.0.proposalId"
+          label={t('money.confirm.entry')}
+          options={Object.fromEntries(payments.length === 1 ? options : [['', ''], ...options])}
+          required
+        />
+      </RejectForm>
+    </Card>
+  );
+}

@@ -1,0 +1,55 @@
+// Asks before a payment is saved in a way that harms the member's record: dated long ago, and without a receipt.
+import type { Refusal } from '@jointly/console-contract';
+import { graphql } from '../../../api/graphql';
+import { textIn } from '../../../form-text';
+import type { MemberVisit } from '../../../visit';
+
+/** The code of the refusal that asks this question. */
+export const dateWithoutEvidence = 'DATE_WITHOUT_EVIDENCE';
+
+/** As in the API: a payment without evidence counts as made seven days before its entry at the earliest. */
+const timeToEnter = 7 * 86_400_000;
+
+const document = graphql(`
+  query OpenBills($party: ID!, $book: ID!) {
+    accountItems(
+      first: 100
+      partyId: $party
+      book: $book
+      open: true
+      inFavourOf: ASSOCIATION
+      kinds: [CHARGE]
+      orderBy: DUE
+    ) {
+      nodes {
+        id
+        dueAt
+      }
+    }
+  }
+`);
+
+const fieldIn = (form: FormData, name: string): string => textIn(form, `payments.0.${name}`);
+
+/** What the person agreed to: this day for this member. If one of them is changed, the question comes again. */
+export const agreedDate = (form: FormData): string => `${fieldIn(form, 'party.id')} ${fieldIn(form, 'paidAt.start')}`;
+
+function lacksEvidence(form: FormData): boolean {
+  const isFromMember = fieldIn(form, 'party.kind') === 'MEMBER' && fieldIn(form, 'direction') === 'IN';
+  return isFromMember && !form.getAll('payments.0.evidence').some((file) => typeof file !== 'string' && file.size > 0);
+}
+
+/** Undefined unless a bill that the payment may settle was due before the payment would count. */
+export async function questionAboutDate({ format, query }: MemberVisit, form: FormData): Promise<Refusal | undefined> {
+  if (!lacksEvidence(form) || form.get('agreedDate') === agreedDate(form)) return undefined;
+  const countsFrom = new Date(Date.parse(format.now) - timeToEnter).toISOString();
+  const paidAt = format.reading.moment(fieldIn(form, 'paidAt.start'), 'start');
+  // The API says what is wrong with an unclear day. The form has no time of day, so a part of a day is not worth a question.
+  if (typeof paidAt !== 'string' || format.field(paidAt) >= format.field(countsFrom)) return undefined;
+  const [named, book] = [fieldIn(form, 'obligationId'), fieldIn(form, 'book') || 'association'];
+  const { accountItems } = await query(document, { party: fieldIn(form, 'party.id'), book });
+  const bills = (accountItems?.nodes ?? []).filter(({ id }) => named === '' || id === named);
+  if (!bills.some(({ dueAt }) => dueAt !== null && dueAt < countsFrom)) return undefined;
+  const values = [{ name: 'day', text: format.day(countsFrom) }];
+  return { code: dateWithoutEvidence, message: '', path: 'payments.0.paidAt', values };
+}

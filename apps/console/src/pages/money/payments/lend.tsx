@@ -1,0 +1,49 @@
+import { Card, DateField, Form, NumberField, SelectByName } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+import { membersByName } from '../../../parts/pickers/members-by-name';
+import type { Book } from '../book';
+import { formPage } from '../form-page';
+import { PaymentFields } from './pay';
+
+/** A consortium lends one of its members a part of a loan that it took itself. */
+export async function lend(visit: MemberVisit, book: Book) {
+  const { t } = visit;
+  const members = await membersByName(visit);
+  return formPage(
+    visit,
+    book,
+    { title: t('money.lendTitle'), note: t('money.lendHelp') },
+    <Card>
+      <Form
+        mutation="enterPayments"
+        submit={t('money.lendSubmit')}
+        then={book.linkTo()}
+        cancel={book.linkTo()}
+        done={t('money.lendDone')}
+        values={{
+          'payments.0.party.kind': 'MEMBER',
+          'payments.0.book': book.id,
+          'payments.0.direction': 'OUT',
+          'payments.0.advanceFor.kind': 'consortium',
+          'payments.0.advanceFor.id': book.id,
+        }}
+      >
+        <SelectByName
+          name="payments.0.party.id"
+          label={t('money.member')}
+          of={[{ id: '', name: '' }, ...members]}
+          required
+        />
+        <PaymentFields currency={book.currency} />
+        <NumberField
+          name="payments.0.instalments"
+          label={t('money.instalments')}
+          inputMode="numeric"
+          size={4}
+          value="1"
+        />
+        <DateField name="payments.0.dueAt" sentMoment="end" label={t('money.lastInstalment')} required />
+      </Form>
+    </Card>,
+  );
+}

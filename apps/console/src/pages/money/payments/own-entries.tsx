@@ -1,0 +1,67 @@
+// The book's own income and expenses, and money that is missing.
+import { Card, DateField, EvidenceField, Field, Form, MoneyField, SelectField } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { formPage } from '../form-page';
+import { TillField } from '../till';
+
+/** The categories that people choose from. The others are booked with dues, payments and counts. */
+export const categoriesOf = (t: MemberVisit['t'], kind: 'income' | 'expense') =>
+  kind === 'income'
+    ? t.labels('money.incomeCategories', ['DONATIONS', 'GRANTS', 'SERVICES', 'INTEREST', 'OTHER'] as const)
+    : t.labels('money.expenseCategories', [
+        'RENT',
+        'STAFF',
+        'OFFICE',
+        'TRAVEL',
+        'MEETINGS',
+        'FEES',
+        'BANK_FEES',
+        'INTEREST',
+        'OTHER',
+      ] as const);
+
+export const ownEntry = (kind: 'income' | 'expense' | 'shortfall') => (visit: MemberVisit, book: Book) => {
+  const { t, format } = visit;
+  const { currency } = book;
+  const title = t(`money.forms.${kind}.title`);
+  const isShortfall = kind === 'shortfall';
+  return formPage(
+    visit,
+    book,
+    { title, note: t(`money.forms.${kind}.help`) },
+    <Card>
+      <Form
+        mutation={kind === 'income' ? 'enterIncome' : 'enterExpense'}
+        submit={title}
+        values={{ book: book.consortium, category: isShortfall ? 'SHORTFALL' : undefined }}
+        then={book.linkTo()}
+        cancel={book.linkTo()}
+        done={t(`money.forms.${kind}.done`)}
+      >
+        {!isShortfall && (
+          <SelectField
+            name="category"
+            label={t('money.category')}
+            options={{ '': '', ...categoriesOf(t, kind) }}
+            required
+          />
+        )}
+        <MoneyField name="amount" label={t('money.amount', { currency })} currency={currency} size={14} required />
+        <Field name="reason" label={t(isShortfall ? 'money.reason' : 'money.own.purpose')} required />
+        <DateField
+          name="paidAt"
+          sentMoment="start"
+          label={t('money.columns.date')}
+          value={format.field(format.now)}
+          required
+        />
+        <TillField name="through" label={t('money.transfer.account')} value={isShortfall ? 'CASH' : 'BANK'} />
+        <EvidenceField label={t(isShortfall ? 'money.own.countSheet' : 'money.own.receipt')} />
+        {!isShortfall && (
+          <Field name="reference" label={t('money.own.voucher')} hint={t('money.own.voucherHelp')} size={24} />
+        )}
+      </Form>
+    </Card>,
+  );
+};

@@ -1,0 +1,73 @@
+// The account that members pay to. A second person approves each change.
+import { graphql } from '../../../api/graphql';
+import { Card, Facts, Field, Form, Notice } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+import { Changes } from '../../../parts/approvals/changes';
+import { ProposalsToDecide, proposalFields } from '../../../parts/approvals/decisions';
+import type { Book } from '../book';
+import { formPage } from '../form-page';
+
+const document = graphql(
+  `
+    query ProposedAccount {
+      association {
+        proposedPaymentAccount {
+          ...ProposalFields
+          waitsFor {
+            id
+            name
+          }
+        }
+      }
+    }
+  `,
+  [proposalFields],
+);
+
+const fields = ['provider', 'number', 'holder'] as const;
+
+export async function paymentDetails(visit: MemberVisit, book: Book) {
+  const { t, format, linkTo, who } = visit;
+  const proposed = (await visit.query(document, {})).association?.proposedPaymentAccount;
+  const account = who.association?.paymentAccount;
+  const isForViewer = proposed?.waitsFor.some(({ id }) => id === who.me?.person?.id);
+  const approvers = proposed?.waitsFor.map(({ name }) => name ?? t('common.erasedName')) ?? [];
+  const action = t(account ? 'money.paymentAccount.change' : 'money.paymentAccount.add');
+  return formPage(
+    visit,
+    book,
+    { title: t('money.paymentAccount.details'), note: t('money.paymentAccount.help') },
+    <>
+      {proposed && isForViewer && <ProposalsToDecide visit={visit} all={[proposed]} />}
+      {proposed && !isForViewer && (
+        <Card title={t('money.status.waiting')}>
+          <Changes of={proposed} />
+          <Notice tone="wait">
+            {approvers.length > 0 ? (
+              t('money.paymentAccount.approvers', { names: format.either(approvers) })
+            ) : (
+              <a href={linkTo('people')}>{t('money.paymentAccount.noApprover')}</a>
+            )}
+          </Notice>
+        </Card>
+      )}
+      {account && (
+        <Card title={t('money.paymentAccount.title')}>
+          <Facts of={fields.map((name) => [t(`money.accountFields.${name}`), account[name]])} />
+        </Card>
+      )}
+      <Card title={action}>
+        <Form
+          mutation="proposePaymentAccount"
+          submit={t('money.paymentAccount.submit')}
+          look={proposed ? 'plain' : 'primary'}
+          done={t('money.paymentAccount.done')}
+        >
+          {fields.map((name) => (
+            <Field name={name} label={t(`money.accountFields.${name}`)} value={account?.[name] ?? undefined} required />
+          ))}
+        </Form>
+      </Card>
+    </>,
+  );
+}

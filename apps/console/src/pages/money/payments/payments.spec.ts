@@ -1,0 +1,90 @@
+import { pages } from '../..';
+import { QueryFailed } from '../../../visit';
+import { visitBy, type Asked } from '../../../shown-pages.fixture';
+import { etb, item, member, opened, page, treasurerWith, union } from '../books.fixture';
+
+const payment = (name: string, differences: object = {}) =>
+  item({ id: name, kind: 'PAYMENT_IN', party: member(name), paidAt: '2026-02-01T08:00:00Z', ...differences });
+
+describe('The list of payments', () => {
+  const entries = [
+    payment('Mill'),
+    payment('Press', { amount: etb('0.00') }),
+    item({ id: 'item_3', kind: 'REVERSAL', undoes: { id: 'Press' }, party: member('Press') }),
+    payment('Dairy', { status: 'REJECTED', reason: '<b>Nothing came in.' }),
+    payment('Forge', { status: 'ENTERED' }),
+    payment('Union', { kind: 'PAYMENT_OUT', amount: etb('30.00') }),
+    item({ kind: 'TRANSFER', party: null, status: 'REJECTED', reason: 'It is still here.' }),
+  ];
+
+  it('gives a receipt for what counts, and says what was reversed, was rejected and why, or waits', async () => {
+    const { text, html } = await opened(treasurerWith(entries), 'payments');
+    for (const row of [
+      'Mill Payment received Feb 1 +100.00 Receipt',
+      'Press Payment received Feb 1 100.00 Reversed',
+      'Dairy Payment received, &lt;b>Nothing came in. Feb 1 +100.00 Rejected',
+      'Forge Payment received Feb 1 +100.00 Waiting for approval',
+      'Union Payment sent Feb 1 −30.00 Receipt',
+      'Transfer It is still here. Feb 1 100.00 Rejected',
+    ])
+      expect(text).toContain(row);
+    expect(html).toContain('<s>100.00</s>');
+  });
+
+  it('has only the payments that count in the file’s columns for money in and out', async () => {
+    const { head, rows } = (await opened(treasurerWith(entries, {}, '?download=csv'), 'payments')).sheet!;
+    const column = (name: string) => rows.map((row) => row[head.indexOf(name)]).filter(Boolean);
+    expect([column('Money in'), column('Money out')]).toEqual([[100], [30]]);
+  });
+
+  it('is still at the address of the cash book for a link that filters it', async () => {
+    expect((await opened(treasurerWith(entries, {}, '?show=waiting'))).text).toContain('Forge Payment received');
+  });
+
+  it('shows one page of a long list, with a link to the next', async () => {
+    const answer = ({ after }: Asked) => ({
+      accountItems: after
+        ? page([payment('Press')])
+        : { nodes: [payment('Mill')], pageInfo: { hasNextPage: true, endCursor: 'next' } },
+    });
+    const at = (query: string) =>
+      opened(visitBy(['TREASURER'], answer, { address: new URL(`http://localhost/${query}`) }), 'payments');
+    expect((await at('')).html.match(/>Mill|>Press|\?after=next/g)).toEqual(['>Mill', '?after=next']);
+    expect((await at('?after=next')).text).toContain('Press Payment received Feb 1 +100.00 Receipt');
+  });
+
+  it('is in the order of recording if it is too long to sort, and says so', async () => {
+    const answer = (asked: object) => {
+      if ('orderBy' in asked && asked.orderBy === 'DATE') throw new QueryFailed();
+      return { accountItems: page([payment('Mill')]) };
+    };
+    expect((await opened(visitBy(['TREASURER'], answer), 'payments')).text).toMatch(/too long to sort.*Mill/);
+  });
+});
+
+it('The form for a transfer suggests cash that was taken to the bank', async () => {
+  const { html } = await opened(treasurerWith([]), 'transfer');
+  expect(html.match(/(?<=name=")(from|to)\b|(?<=value=")\w+(?=" selected)/g)).toEqual(['from', 'CASH', 'to', 'BANK']);
+});
+
+it('The first page of a book says how much money is where, and which entries wait', async () => {
+  const trialBalance = [{ account: 'cash', balance: etb('100.00') }];
+  const more = { trialBalance, cashBook: page([]) };
+  const { text, html } = await opened(treasurerWith([payment('Forge', { status: 'ENTERED' })], more));
+  expect(text).toContain('Total on hand 100.00 Bank 0.00 Cash 100.00 Mobile money 0.00 Waiting for approval');
+  expect(text).toContain('Forge Payment received Feb 1 +100.00 Waiting for approval');
+  expect(html).toContain('href="people/suppliers"');
+});
+
+it('A program that downloads /money gets the open items in four columns', async () => {
+  const bills = [
+    item({ dueAt: '2026-03-10T00:00:00Z' }),
+    item({ inFavourOf: 'PARTY', party: union, open: etb('7.50') }),
+  ];
+  const { table } = (await pages['money']!(treasurerWith(bills, {}, '?download=csv')))!;
+  expect([table!.head, ...table!.rows]).toEqual([
+    ['Member', 'To receive', 'To pay', 'Due on'],
+    ['Mill', 100, null, { day: '2026-03-09' }],
+    ['Union', null, 7.5, null],
+  ]);
+});

@@ -1,0 +1,43 @@
+// Money that was moved, and money that the records lack, which is added to the reserve.
+import { Card, Field, Form, MoneyField, SelectField } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { formPage } from '../form-page';
+import { AccountingDate } from './pay';
+import { TillField, tills } from '../till';
+
+const fixed = { transfer: {}, surplus: { from: 'RESERVE' } };
+
+export const transfer = (kind: keyof typeof fixed) => (visit: MemberVisit, book: Book) => {
+  const { t } = visit;
+  const { currency } = book;
+  const title = t(`money.forms.${kind}.title`);
+  const accounts = { ...t.labels('money.till', tills), ...t.labels('money.transfer', ['LOAN', 'EQUITY'] as const) };
+  return formPage(
+    visit,
+    book,
+    { title, note: t(`money.forms.${kind}.help`) },
+    <Card>
+      <Form
+        mutation="enterTransfer"
+        submit={title}
+        values={{ book: book.consortium, ...fixed[kind] }}
+        then={book.linkTo()}
+        cancel={book.linkTo()}
+        done={t(`money.forms.${kind}.done`)}
+      >
+        <MoneyField name="amount" label={t('money.amount', { currency })} currency={currency} size={14} required />
+        {kind === 'transfer' ? (
+          <>
+            <SelectField name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />
+            <SelectField name="to" label={t('money.transfer.to')} options={accounts} value="BANK" />
+          </>
+        ) : (
+          <TillField name="to" label={t('money.transfer.account')} />
+        )}
+        <Field name="reason" label={t('money.reason')} required />
+        <AccountingDate />
+      </Form>
+    </Card>,
+  );
+};

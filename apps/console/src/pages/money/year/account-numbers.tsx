@@ -1,0 +1,71 @@
+// The numbers under which the journal lists accounts.
+import { graphql } from '../../../api/graphql';
+import { Card, Field, Form, Hidden, PageHeader } from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { groupName } from '../../../parts/money/group-name';
+
+const document = graphql(`
+  query AccountNumbers($book: ID!) {
+    accountNumbers(book: $book) {
+      group
+      number
+    }
+  }
+`);
+
+const partOf = (group: string) =>
+  /^(INCOME_|USE$|ACTION_(FEES|INCOME))/.test(group)
+    ? 'income'
+    : /^(EXPENSE_|ACTION_COSTS|LOSSES)/.test(group)
+      ? 'expenses'
+      : 'balance';
+
+export async function accountNumbers(visit: MemberVisit, book: Book): Promise<PageContent> {
+  const { t } = visit;
+  const all = (await visit.query(document, { book: book.id })).accountNumbers ?? [];
+  const title = t('year.numbers.title');
+  const journal = book.linkTo('journal');
+  const rowsOf = (part: string) =>
+    all.map(
+      ({ group, number }, index) =>
+        partOf(group) === part && (
+          <tr>
+            <th scope="row">{groupName(t, group)}</th>
+            <td class="num">
+              <Hidden values={{ [`numbers.${index}.group`]: group }} />
+              <Field
+                name={`numbers.${index}.number`}
+                label={groupName(t, group)}
+                isLabelHidden
+                value={number}
+                size={8}
+                required
+              />
+            </td>
+          </tr>
+        ),
+    );
+  const body = (
+    <>
+      <PageHeader back={[journal, t('year.journal.title')]} title={title} note={t('year.numbers.help')} />
+      <Form
+        mutation="setAccountNumbers"
+        submit={t('year.numbers.submit')}
+        values={{ book: book.consortium }}
+        cancel={journal}
+        done={t('year.numbers.done')}
+      >
+        {(['balance', 'income', 'expenses'] as const).map((part) => (
+          <Card title={t(`year.parts.${part}`)}>
+            <table aria-label={t(`year.parts.${part}`)}>
+              <tbody>{rowsOf(part)}</tbody>
+            </table>
+          </Card>
+        ))}
+      </Form>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}

@@ -1,0 +1,182 @@
+// Closing a year: what is unfinished, the cash count, and the second person's approval.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import {
+  Card,
+  DateField,
+  EvidenceField,
+  Field,
+  Form,
+  MoneyField,
+  Notice,
+  PageHeader,
+  Task,
+  Tasks,
+} from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { MemberVisit } from '../../../visit';
+import { ApprovalCard } from '../../../parts/approvals/approval-card';
+import { Changes } from '../../../parts/approvals/changes';
+import { proposalFields, RejectForm } from '../../../parts/approvals/decisions';
+import { withQuery, type Book } from '../book';
+import { lastDayOf } from '../../../parts/money/bill';
+import { linkToYear, nameOfYear, yearsOf, type Year } from './years';
+
+const document = graphql(`
+  query BeforeClosing($book: ID!, $endsAt: DateTime!) {
+    unfinishedWork(book: $book, yearEndsAt: $endsAt) {
+      kind
+      count
+      amount {
+        amount
+        currency
+      }
+    }
+    trialBalance(book: $book, periodEndsAt: $endsAt) {
+      account
+      balance {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
+const waitingDocument = graphql(
+  `
+    query WaitingYear($id: ID!) {
+      proposals(kinds: [YEAR_CLOSING, YEAR_REOPENING]) {
+        id
+      }
+      node(id: $id) {
+        __typename
+        ... on Proposal {
+          ...ProposalFields
+        }
+      }
+    }
+  `,
+  [proposalFields],
+);
+
+type Figures = ResultOf<typeof document>;
+
+export async function closeYear(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
+  const { t } = visit;
+  const { year } = await yearsOf(visit, book);
+  if (!year) return undefined;
+  const figures = await visit.query(document, { book: book.id, endsAt: year.endsAt });
+  const isReopening = year.proposal?.kind === 'YEAR_REOPENING';
+  const title = t(isReopening ? 'year.reopen' : 'year.close.title', { year: nameOfYear(visit, year) });
+  const form = year.isNextToClose && book.mayRecord && <CountForm {...{ visit, book, year, figures, title }} />;
+  const body = (
+    <>
+      <PageHeader
+        back={[linkToYear(visit, book, 'statement', year), t('money.tabs.statement')]}
+        title={title}
+        note={year.status !== 'CLOSED' && t('year.close.help')}
+      />
+      {year.status !== 'CLOSED' && <Unfinished visit={visit} book={book} all={figures.unfinishedWork ?? []} />}
+      {year.proposal
+        ? await waiting(visit, book, year.proposal.id)
+        : form || <Notice>{t(`year.close.not.${year.status}`)}</Notice>}
+    </>
+  );
+  return { title, body, isNarrow: true };
+}
+
+interface InBook {
+  readonly visit: MemberVisit;
+  readonly book: Book;
+}
+
+function Unfinished({
+  visit: { t, format, linkTo },
+  book,
+  all,
+}: InBook & { readonly all: NonNullable<Figures['unfinishedWork']> }) {
+  const places = {
+    UNCONFIRMED_ENTRIES: linkTo('money', 'confirm'),
+    UNAPPROVED_INVOICES: linkTo('tasks'),
+    UNINVOICED_ORDERS: linkTo('purchases'),
+    UNSHARED_COSTS: linkTo('purchases'),
+    UNNAMED_ITEMS: book.linkTo('pay'),
+    DISPUTED_ITEMS: linkTo('disputes'),
+    OVERDUE_DEBTS: withQuery(book.linkTo('receive'), 'show', 'overdue'),
+    NEGATIVE_MONEY: book.linkTo(),
+  };
+  if (all.length === 0) return <Notice tone="good">{t('year.close.nothingUnfinished')}</Notice>;
+  return (
+    <Card title={t('year.close.unfinished')} note={t('year.close.unfinishedHelp')} isFlush>
+      <Tasks>
+        {all.map(({ kind, count, amount }) => (
+          <Task
+            icon="warning"
+            tone="wait"
+            href={places[kind]}
+            title={t(`year.unfinished.${kind}`, { count })}
+            note={amount && format.money(amount)}
+          />
+        ))}
+      </Tasks>
+    </Card>
+  );
+}
+
+function CountForm({ visit, book, year, figures, title }: InBook & { year: Year; figures: Figures; title: string }) {
+  const { t, format } = visit;
+  const { currency } = book;
+  const cash = figures.trialBalance?.find(({ account }) => account === 'cash')?.balance ?? { amount: '0', currency };
+  const lastDay = lastDayOf(year.endsAt);
+  const statement = linkToYear(visit, book, 'statement', year);
+  return (
+    <Card
+      title={t('year.close.count')}
+      note={t('year.close.countHelp', { amount: format.money(cash), day: format.dayAndYear(lastDay) })}
+    >
+      <Form
+        mutation="closeYear"
+        submit={title}
+        values={{ book: book.consortium, yearEndsAt: year.endsAt }}
+        then={statement}
+        cancel={statement}
+        done={t('year.close.proposed')}
+      >
+        <MoneyField
+          name="cashCounted"
+          label={t('year.close.counted', { currency })}
+          currency={currency}
+          size={14}
+          required
+        />
+        <DateField
+          name="countedAt"
+          sentMoment="start"
+          label={t('change.field.countedAt')}
+          value={format.field(lastDay)}
+          required
+        />
+        <EvidenceField label={t('year.close.sheet')} required={false} />
+        <Field name="note" label={t('year.close.note')} />
+      </Form>
+    </Card>
+  );
+}
+
+/** The second person decides here. The proposer can take the proposal back. */
+async function waiting(visit: MemberVisit, book: Book, id: string) {
+  const { t } = visit;
+  const { node, proposals } = await visit.query(waitingDocument, { id });
+  if (node?.__typename !== 'Proposal') return null;
+  if (proposals?.some((one) => one.id === node.id)) return <ApprovalCard proposal={node} />;
+  return (
+    <Card
+      title={t('year.close.waiting')}
+      footer={
+        book.mayRecord && <RejectForm id={node.id} title={t('year.close.takeBack')} button={t('year.close.takeBack')} />
+      }
+    >
+      <Changes of={node} />
+    </Card>
+  );
+}

@@ -1,0 +1,133 @@
+// Loads the journal of a period, and names its accounts and entries.
+import type { ResultOf } from 'gql.tada';
+import { groupBy } from '@jointly/kernel';
+import { graphql } from '../../../api/graphql';
+import { pageOf } from '../../../components';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import type { MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { billFor } from '../../../parts/money/bill';
+import { entryName } from '../items/entry-name';
+import { noReference } from '../payments/pay';
+import { groupName } from '../../../parts/money/group-name';
+
+const accountFields = graphql(`
+  fragment AccountAmountFields on AccountAmount {
+    account
+    group
+    number
+    class
+    party {
+      name
+    }
+    action {
+      title
+    }
+    amount {
+      amount
+      currency
+    }
+  }
+`);
+
+const document = graphql(
+  `
+    query Journal($book: ID!, $start: DateTime, $end: DateTime, $first: Int!, $after: String) {
+      journal(book: $book, periodStartsAt: $start, periodEndsAt: $end, first: $first, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          sequence
+          datedAt
+          belongsAt
+          recordedAt
+          item {
+            id
+            kind
+            isPrepayment
+            invoiceNumber
+            purpose
+            reference
+            reason
+          }
+          lines {
+            ...AccountAmountFields
+          }
+        }
+      }
+    }
+  `,
+  [accountFields],
+);
+
+const lengthDocument = graphql(`
+  query JournalLength($book: ID!, $start: DateTime, $end: DateTime) {
+    journal(book: $book, periodStartsAt: $start, periodEndsAt: $end, first: 1) {
+      totalCount
+    }
+  }
+`);
+
+const openingDocument = graphql(
+  `
+    query OpeningBalances($book: ID!, $start: DateTime!) {
+      openingBalances(book: $book, periodStartsAt: $start) {
+        ...AccountAmountFields
+      }
+    }
+  `,
+  [accountFields],
+);
+
+export type Entry = NonNullable<ResultOf<typeof document>['journal']>['nodes'][number];
+export type AccountAmount = ResultOf<typeof accountFields>;
+
+interface Period {
+  readonly start: string | null;
+  readonly end: string | null;
+}
+
+/** One page in the order of recording or, for a download, all entries by their days. */
+export async function journalOf(visit: MemberVisit, { id: book }: Book, period: Period) {
+  const page = await pageOf(
+    visit,
+    async ({ first, after }) => (await visit.query(document, { book, ...period, first, after })).journal,
+  );
+  if (!visit.address.searchParams.has('download')) return page;
+  const byDay = groupBy(page.nodes, ({ datedAt }) => visit.format.field(datedAt));
+  return { ...page, nodes: [...byDay.keys()].sort().flatMap((day) => byDay.get(day)!) };
+}
+
+/** A file with more entries would need more than the work budget that a person can save up by default. */
+export const mostEntriesInFile = 15_000;
+
+export const fitsInFile = async (visit: MemberVisit, { id: book }: Book, period: Period): Promise<boolean> =>
+  ((await visit.query(lengthDocument, { book, ...period })).journal?.totalCount ?? 0) <= mostEntriesInFile;
+
+export const openingOf = async (visit: MemberVisit, { id: book }: Book, start: string): Promise<AccountAmount[]> =>
+  (await visit.query(openingDocument, { book, start })).openingBalances ?? [];
+
+/** The name of an account's group and, if it has one, of its party or joint action. */
+export const namesOf = ({ t }: MemberVisit, { group, party, action }: AccountAmount) => ({
+  name: groupName(t, group),
+  of: party ? (party.name ?? t('common.erasedName')) : (action?.title ?? ''),
+});
+
+/** Such as "Payment received, Ama's Farm" and "Transfer 17". */
+export function wordsOf(visit: MemberVisit, { item, lines }: Entry) {
+  if (!item) return { title: '', details: '' };
+  const party = lines.find((line) => line.party);
+  const action = lines.find((line) => line.action)?.action ?? null;
+  const reference = item.reference !== noReference && item.reference;
+  return {
+    title: joinWithCommas(entryName(visit.t, { kind: item.kind, item }), party && namesOf(visit, party).of),
+    details: joinWithCommas(billFor(visit, { ...item, action }), reference, item.reason),
+  };
+}
+
+export function describe(visit: MemberVisit, entry: Entry): string {
+  const { title, details } = wordsOf(visit, entry);
+  return joinWithCommas(title, details);
+}

@@ -1,0 +1,161 @@
+// The journal of a period, for an accountant: on the page, as a workbook, as CSV and for hledger.
+import { EmptyState, LinkButton, Menu, Notice, PageHeader, Table } from '../../../components';
+import { sumOf } from '../../../components/table/columns';
+import { formats, type Table as Sheet } from '../../../download';
+import type { PageContent } from '../../../frame';
+import { joinWithCommas } from '../../../texts/join-with-commas';
+import { withParameter, type MemberVisit } from '../../../visit';
+import { PeriodForm, periodIn } from '../../../parts/pickers/period';
+import type { Book } from '../book';
+import { hledgerJournal, type Transaction } from './hledger';
+import {
+  describe,
+  fitsInFile,
+  journalOf,
+  mostEntriesInFile,
+  namesOf,
+  openingOf,
+  wordsOf,
+  type AccountAmount,
+  type Entry,
+} from './journal.query';
+
+export async function journal(visit: MemberVisit, book: Book): Promise<PageContent> {
+  const { t, address } = visit;
+  const period = periodIn(visit);
+  const title = t('year.journal.title');
+  const days = ['from', 'until'].map((name) => address.searchParams.get(name));
+  const name = [title, book.name, ...days].filter(Boolean).join(' ');
+  // A day that can't be read must not give a file of another period. The page then says what is wrong.
+  const isRead = [period.start, period.end].every((moment, index) => moment ?? !days[index]);
+  const isTooLong = isRead && !(await fitsInFile(visit, book, period));
+  const download = isRead && !isTooLong && address.searchParams.get('download');
+  const isListed = download || (isRead && !address.searchParams.has('download'));
+  const entries = isListed
+    ? await journalOf(visit, book, period)
+    : { nodes: [], pageInfo: { hasNextPage: false, endCursor: null } };
+  if (download === 'hledger') {
+    const text = hledgerJournal(name, await transactionsOf(visit, book, period.start, entries.nodes));
+    return { title, body: null, file: { name, extension: 'journal', text } };
+  }
+  if (download) return { title, body: null, table: sheetOf(visit, name, entries.nodes) };
+  const body = (
+    <>
+      <PageHeader
+        back={[book.linkTo('statement'), t('money.tabs.statement')]}
+        title={title}
+        note={t('year.journal.help')}
+        actions={<Actions visit={visit} book={book} hasDownload={isRead && !isTooLong} />}
+      />
+      <PeriodForm visit={visit} />
+      {isTooLong && <Notice>{t('year.journalTooLong', { most: mostEntriesInFile })}</Notice>}
+      <Table
+        name={title}
+        rows={entries}
+        columns={columnsOf(visit)}
+        empty={<EmptyState title={t('year.journal.empty')} />}
+      />
+    </>
+  );
+  return { title, body };
+}
+
+const Actions = ({ visit, book, hasDownload }: { visit: MemberVisit; book: Book; hasDownload: boolean }) => (
+  <>
+    {book.mayRecord && <LinkButton href={book.linkTo('account-numbers')}>{visit.t('year.numbers.title')}</LinkButton>}
+    {hasDownload && (
+      <Menu label={visit.t('table.download')}>
+        {Object.entries({ ...formats, hledger: 'hledger' }).map(([format, name]) => (
+          <a href={withParameter(visit, 'download', format)} download>
+            {name}
+          </a>
+        ))}
+      </Menu>
+    )}
+  </>
+);
+
+const isCredit = ({ amount }: AccountAmount): boolean => amount.amount.startsWith('-');
+
+function columnsOf(visit: MemberVisit): Parameters<typeof Table<Entry>>[0]['columns'] {
+  const { t, format, linkTo } = visit;
+  const side = (isOnSide: (line: AccountAmount) => boolean) => (entry: Entry) =>
+    entry.lines.filter(isOnSide).map((line) => {
+      const { name, of } = namesOf(visit, line);
+      return <div>{joinWithCommas(`${line.number} ${name}`, of)}</div>;
+    });
+  return {
+    entry: {
+      label: t('year.journal.entry'),
+      value: (entry) => wordsOf(visit, entry).title,
+      href: ({ item }) => (item ? linkTo('money', 'items', item.id) : undefined),
+      note: (entry) =>
+        joinWithCommas(
+          wordsOf(visit, entry).details,
+          entry.belongsAt && t('year.belongsTo', { day: format.dayAndYear(entry.belongsAt) }),
+        ),
+    },
+    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }), place: 'brief' },
+    debit: { label: t('year.journal.debit'), cell: side((line) => !isCredit(line)), place: 'full' },
+    credit: { label: t('year.journal.credit'), cell: side(isCredit), place: 'full' },
+    amount: {
+      label: t('money.columns.amount'),
+      value: ({ lines }) => sumOf(lines.filter((line) => !isCredit(line)).map(({ amount }) => amount)),
+      place: 'key',
+    },
+  };
+}
+
+/** One row for each side of an entry. */
+function sheetOf(visit: MemberVisit, name: string, entries: readonly Entry[]): Sheet {
+  const { t, format } = visit;
+  const day = (at: string | null) => at && { day: format.field(at) };
+  const columns = [
+    'entryNumber',
+    'date',
+    'number',
+    'account',
+    'of',
+    'entry',
+    'debit',
+    'credit',
+    'currency',
+    'belongsTo',
+    'recorded',
+  ] as const;
+  const rows = entries.flatMap((entry) => {
+    const text = describe(visit, entry);
+    return entry.lines.map((line) => {
+      const { name: account, of } = namesOf(visit, line);
+      const amount = { amount: line.amount.amount.replace('-', '') };
+      const sides = isCredit(line) ? [null, amount] : [amount, null];
+      const more = [line.amount.currency, day(entry.belongsAt), day(entry.recordedAt)];
+      return [entry.sequence, day(entry.datedAt), line.number, account, of, text, ...sides, ...more];
+    });
+  });
+  return { name, head: columns.map((column) => t(`year.journal.${column}`)), rows };
+}
+
+/** A period with a start begins with the balances that are brought forward. */
+async function transactionsOf(
+  visit: MemberVisit,
+  book: Book,
+  start: string | null,
+  entries: readonly Entry[],
+): Promise<Transaction[]> {
+  const { t, format } = visit;
+  const postingsOf = (lines: readonly AccountAmount[]) => lines.map((line) => ({ ...line, ...namesOf(visit, line) }));
+  const opening = start ? postingsOf(await openingOf(visit, book, start)) : [];
+  return [
+    ...(start && opening.length > 0
+      ? [{ day: format.field(start), description: t('print.broughtForward'), postings: opening }]
+      : []),
+    ...entries.map((entry) => ({
+      day: format.field(entry.datedAt),
+      code: entry.sequence,
+      description: describe(visit, entry),
+      tags: { recorded: format.field(entry.recordedAt), belongs: entry.belongsAt && format.field(entry.belongsAt) },
+      postings: postingsOf(entry.lines),
+    })),
+  ];
+}

@@ -1,0 +1,175 @@
+// Loads an annual statement, and words its rows for the page, the paper and the download.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import type { Money } from '../../../texts/formatter';
+import type { MemberVisit, Visit } from '../../../visit';
+import type { Book } from '../book';
+import { plus } from '../../../parts/money/amounts';
+import { groupName } from '../../../parts/money/group-name';
+import type { Year } from './years';
+
+const fields = graphql(`
+  fragment YearMoney on Money {
+    amount
+    currency
+  }
+`);
+
+const sectionFields = graphql(
+  `
+    fragment SectionFields on AnnualStatementSection {
+      rows {
+        group
+        action {
+          title
+        }
+        amount {
+          ...YearMoney
+        }
+        previous {
+          ...YearMoney
+        }
+      }
+      total {
+        ...YearMoney
+      }
+      previousTotal {
+        ...YearMoney
+      }
+    }
+  `,
+  [fields],
+);
+
+const document = graphql(
+  `
+    query AnnualStatement($book: ID!, $yearEndsAt: DateTime!, $number: Int) {
+      annualStatement(book: $book, yearEndsAt: $yearEndsAt, number: $number) {
+        year {
+          startsAt
+          endsAt
+        }
+        closing {
+          number
+          sequence
+          closedAt
+          reopenedAt
+          approvedBy {
+            name
+          }
+        }
+        cashCount {
+          countedAt
+          note
+          countedBy {
+            name
+          }
+          evidence {
+            path
+          }
+          counted {
+            ...YearMoney
+          }
+          inBooks {
+            ...YearMoney
+          }
+          difference {
+            ...YearMoney
+          }
+        }
+        income {
+          ...SectionFields
+        }
+        expenses {
+          ...SectionFields
+        }
+        assets {
+          ...SectionFields
+        }
+        liabilities {
+          ...SectionFields
+        }
+        funds {
+          ...SectionFields
+        }
+        surplus {
+          ...YearMoney
+        }
+        previousSurplus {
+          ...YearMoney
+        }
+        membersSaved {
+          isHard
+          amount {
+            ...YearMoney
+          }
+          previous {
+            ...YearMoney
+          }
+        }
+        lateEntryCount
+      }
+    }
+  `,
+  [sectionFields, fields],
+);
+
+export type Statement = NonNullable<ResultOf<typeof document>['annualStatement']>;
+
+/** The statement with the number in the address, or else the year as it stands. Undefined if no closing has that number. */
+export async function statementOf(visit: MemberVisit, book: Book, year: Year): Promise<Statement | undefined> {
+  const asked = visit.address.searchParams.get('number');
+  const closing = year.closings.find(({ number }) => `${number}` === asked);
+  if (asked && !closing) return undefined;
+  const variables = { book: book.id, yearEndsAt: year.endsAt, number: closing?.number ?? null };
+  return (await visit.query(document, variables)).annualStatement ?? undefined;
+}
+
+export interface Line {
+  readonly label: string;
+  readonly amount: Money;
+  readonly previous: Money;
+}
+
+/** A part of a statement. */
+export interface Part {
+  readonly title: string;
+  readonly lines: readonly Line[];
+  readonly total?: Line;
+}
+
+function totalOf(label: string, lines: readonly Line[], zero: Money): Line {
+  const sumOf = (year: 'amount' | 'previous'): Money => ({
+    ...zero,
+    amount: lines.reduce((sum, line) => plus(sum, line[year].amount), zero.amount),
+  });
+  return { label, amount: sumOf('amount'), previous: sumOf('previous') };
+}
+
+export function partsOf({ t }: Visit, statement: Statement) {
+  const { surplus, previousSurplus, membersSaved } = statement;
+  const linesOf = (section: 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds'): Line[] =>
+    statement[section].rows.map(({ group, action, ...amounts }) => {
+      const name = t.optional(`year.${section}.${group}`) ?? groupName(t, group);
+      return { label: action?.title ? t('year.ofAction', { name, action: action.title }) : name, ...amounts };
+    });
+  const zero = { ...surplus, amount: surplus.amount.replace(/^-?\d+/, '0').replace(/\d/g, '0') };
+  const part = (name: 'income' | 'expenses' | 'assets' | 'liabilities', lines = linesOf(name)): Part => ({
+    title: t(`year.parts.${name}`),
+    lines,
+    total: totalOf(t(`year.totals.${name}`), lines, zero),
+  });
+  const result = { label: t('year.result'), amount: surplus, previous: previousSurplus };
+  const saved = membersSaved.map(({ isHard, ...amounts }) => ({
+    label: t(isHard ? 'year.savedHard' : 'year.savedSoft'),
+    ...amounts,
+  }));
+  return {
+    income: part('income'),
+    expenses: part('expenses'),
+    result,
+    assets: part('assets'),
+    liabilities: part('liabilities', [...linesOf('liabilities'), ...linesOf('funds'), result]),
+    saved: { title: t('year.parts.saved'), lines: saved } satisfies Part,
+  };
+}

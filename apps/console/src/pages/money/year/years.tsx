@@ -1,0 +1,57 @@
+// The financial years of a book, and the one that the address names by its last day.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { Withheld } from '../../../api/withheld';
+import type { MemberVisit, Visit } from '../../../visit';
+import { withQuery, type Book } from '../book';
+import { lastDayOf } from '../../../parts/money/bill';
+
+const document = graphql(`
+  query FinancialYears($book: ID!) {
+    financialYears(book: $book) {
+      startsAt
+      endsAt
+      status
+      isNextToClose
+      isLatestClosed
+      proposal {
+        id
+        kind
+      }
+      closings {
+        number
+        closedAt
+        reopenedAt
+      }
+    }
+  }
+`);
+
+export type Year = NonNullable<ResultOf<typeof document>['financialYears']>[number];
+
+const lastDayIn = ({ format }: Visit, { endsAt }: Year): string => format.field(lastDayOf(endsAt));
+
+/** Without a year in the address, it is the present one. `year` is undefined if the book has no such year. */
+export async function yearsOf(visit: MemberVisit, book: Book) {
+  const { financialYears: all } = await visit.query(document, { book: book.id });
+  if (!all) throw new Withheld();
+  const asked = visit.address.searchParams.get('year');
+  return { all, year: asked ? all.find((year) => lastDayIn(visit, year) === asked) : all[0] };
+}
+
+/** "2026", or "2026/27" for a year that does not end in the calendar year in which it begins. */
+export function nameOfYear({ format }: Visit, { startsAt, endsAt }: Pick<Year, 'startsAt' | 'endsAt'>): string {
+  const [first = '', last = ''] = [startsAt, lastDayOf(endsAt)].map((at) => format.field(at).slice(0, 4));
+  return first === last ? first : `${first}/${last.slice(2)}`;
+}
+
+export const linkToYear = (visit: Visit, book: Book, page: string, year: Year, number?: number): string =>
+  withQuery(withQuery(book.linkTo(page), 'year', lastDayIn(visit, year)), 'number', number?.toString());
+
+/** The journal of the whole year. */
+export const linkToJournal = (visit: Visit, book: Book, year: Year): string =>
+  withQuery(
+    withQuery(book.linkTo('journal'), 'from', visit.format.field(year.startsAt)),
+    'until',
+    lastDayIn(visit, year),
+  );

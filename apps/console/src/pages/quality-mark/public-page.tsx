@@ -1,0 +1,67 @@
+import { findLanguage, translatorFor } from '@jointly/languages';
+import type { Licence, NoLicence } from '@jointly/console-contract';
+import { Card, Field, Notice, PageHeader } from '../../components';
+import { renderPage } from '../../frame';
+import { languageOfBrowser } from '../../texts/language';
+import { Formatter } from '../../texts/formatter';
+import type { Visit } from '../../visit';
+
+/**
+ * The page for somebody who looks up the code on a product: the holder, the products, and whether the licence is valid.
+ */
+export function markPage(request: Request, result: Licence | NoLicence): Response {
+  const address = new URL(request.url);
+  // The cookie is ignored, since shared caches keep one page for everybody with the same `accept-language`.
+  const t = translatorFor(findLanguage(address.searchParams.get('language')) ?? languageOfBrowser(request.headers));
+  const hasLicence = 'mark' in result;
+  const visit = { address, t, format: new Formatter(t.locale, 'UTC', new Date().toISOString()) };
+  const body = hasLicence ? (
+    <LicenceDetails visit={visit} licence={result} />
+  ) : (
+    <PageHeader title={result.status === 404 ? t('qualityMark.check.notFound') : t.refusal(result)} />
+  );
+  return renderPage(visit, {
+    title: hasLicence ? result.mark : t('qualityMark.title'),
+    status: hasLicence ? 200 : result.status,
+    body: (
+      <>
+        {body}
+        <form class="inline">
+          <input type="hidden" name="language" value={t.language} />
+          <Field type="date" name="at" label={t('qualityMark.check.date')} required />
+          <button>{t('qualityMark.check.submit')}</button>
+        </form>
+      </>
+    ),
+  });
+}
+
+function LicenceDetails({ visit, licence }: { readonly visit: Visit; readonly licence: Licence }) {
+  const { t, format, address } = visit;
+  /** An address with a date shows the licence at that time, which may have changed since. */
+  const isToday = !address.searchParams.has('at');
+  const { mark, givenBy, requirements, holder, standing, products, decidedAt, endsAt, at } = licence;
+  return (
+    <>
+      <PageHeader title={mark} note={t('qualityMark.check.givenBy', { association: givenBy })} />
+      <Card>
+        <p>{t('qualityMark.check.statusOn', { day: format.day(at) })}</p>
+        <Notice tone={standing === 'VALID' ? (isToday ? 'good' : undefined) : 'bad'}>
+          <b>{t(`qualityMark.standings.${standing}`)}</b>
+        </Notice>
+        <p>{t('qualityMark.check.validity', { day: format.day(decidedAt), end: format.lastDay(endsAt) })}</p>
+        {!isToday && <a href={`?language=${t.language}`}>{t('qualityMark.check.showToday')}</a>}
+      </Card>
+      <Card title={holder ?? t('common.erasedName')}>
+        <ul>
+          {products.map((product) => (
+            <li>{product}</li>
+          ))}
+        </ul>
+      </Card>
+      <Card title={t('qualityMark.requirements')}>
+        <p>{requirements}</p>
+      </Card>
+    </>
+  );
+}

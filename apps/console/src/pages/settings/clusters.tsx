@@ -1,0 +1,41 @@
+// The groups of members by trade and area. A joint action is for the members of one of them.
+import { Card, EmptyState, Field, Form, SelectField, Table } from '../../components';
+import type { PageContent } from '../../frame';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { SettingsHeader } from './header';
+import { allClusters } from '../../parts/pickers/clusters';
+
+export async function clusters(visit: MemberVisit): Promise<PageContent> {
+  const { t, linkTo } = visit;
+  const title = t('people.clusters.title');
+  const body = (
+    <>
+      <SettingsHeader visit={visit} title={title} note={t('people.clusters.help')} />
+      <Table
+        name={title}
+        rows={await allClusters(visit)}
+        columns={{
+          name: { label: t('people.name'), value: (one) => one.name, href: (one) => linkTo('clusters', one.id) },
+          sector: { label: t('people.clusters.sector'), value: (one) => one.sector },
+          territory: { label: t('people.clusters.territory'), value: (one) => one.territory },
+        }}
+        empty={<EmptyState icon="flag" title={t('people.clusters.empty')} />}
+      />
+      {isCoordinator(visit) && (
+        <Card title={t('people.clusters.new')}>
+          <Form mutation="createCluster" submit={t('people.clusters.add')}>
+            <Field name="name" label={t('people.name')} size={32} required />
+            <Field name="sector" label={t('people.clusters.sector')} size={32} required />
+            <Field name="territory" label={t('people.clusters.territory')} size={32} required />
+            <SelectField
+              name="stage"
+              label={t('change.field.stage')}
+              options={t.labels('programme.clusterStages', ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'])}
+            />
+          </Form>
+        </Card>
+      )}
+    </>
+  );
+  return { title, body };
+}

@@ -1,0 +1,69 @@
+// The browsers and apps in which a person is signed in.
+import { graphql } from '../../api/graphql';
+import { Badge, Card, MutationForm, PageHeader, Row, Table } from '../../components';
+import type { Page } from '../../page';
+import type { Visit } from '../../visit';
+
+const document = graphql(`
+  {
+    sessions {
+      id
+      kind
+      appName
+      browser
+      system
+      startedAt
+      lastUsedAt
+      isCurrent
+    }
+  }
+`);
+
+export const devices: Page = async (visit) => {
+  const { t, who } = visit;
+  const { sessions } = await visit.query(document, {});
+  const title = t('devices.title');
+  const body = (
+    <>
+      <PageHeader title={title} />
+      <Table
+        name={title}
+        rows={(sessions ?? []).toSorted((one, other) => Number(other.isCurrent) - Number(one.isCurrent))}
+        columns={{
+          device: {
+            label: t('devices.device'),
+            value: (one) => (one.kind === 'APP' ? (one.appName ?? t('devices.app')) : softwareOf(visit, one)),
+            note: (one) => (one.kind === 'APP' ? softwareOf(visit, one) : undefined),
+          },
+          since: { label: t('devices.since'), value: (one) => ({ at: one.startedAt }), place: 'wide-only' },
+          used: { label: t('devices.lastUsed'), value: (one) => ({ at: one.lastUsedAt }), place: 'brief' },
+          end: {
+            label: t('frame.signOut'),
+            place: 'end',
+            cell: ({ id, isCurrent }) =>
+              isCurrent ? (
+                <Badge tone="good">{t('devices.current')}</Badge>
+              ) : (
+                <MutationForm mutation="endSession" values={{ sessionId: id }}>
+                  <button>{t('frame.signOut')}</button>
+                </MutationForm>
+              ),
+          },
+        }}
+      />
+      <Card title={t('devices.lost.title')}>
+        <MutationForm mutation="signOutEverywhere" values={{ personId: who.me?.person?.id }} then="/enter" class="form">
+          <p>{t('devices.lost.help')}</p>
+          <Row>
+            <button class="danger">{t('frame.signOutEverywhere')}</button>
+          </Row>
+        </MutationForm>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+};
+
+function softwareOf({ t }: Visit, { browser, system }: Readonly<Record<'browser' | 'system', string | null>>): string {
+  return browser && system ? t('devices.browserOn', { browser, system }) : (browser ?? system ?? t('devices.unknown'));
+}

@@ -1,0 +1,81 @@
+// The page on which two people sign out somebody who has lost their phone, and on which members can object.
+import { graphql } from '../../api/graphql';
+import { Card, Figure, Form, Notice, SelectField } from '../../components';
+import type { PageContent } from '../../frame';
+import type { MemberVisit } from '../../visit';
+import { SettingsHeader } from './header';
+import { lostPhoneFields, reportInWords, type Report } from '../../parts/tasks/lost-phones';
+
+const document = graphql(
+  `
+    query LostPhones {
+      lostPhones {
+        ...LostPhoneFields
+      }
+      association {
+        roles {
+          person {
+            id
+            name
+          }
+        }
+      }
+    }
+  `,
+  [lostPhoneFields],
+);
+
+export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
+  const { t, who } = visit;
+  const { lostPhones, association } = await visit.query(document, {});
+  const others = Object.fromEntries(
+    (association?.roles ?? []).flatMap(({ person }) =>
+      person?.name && person.id !== who.me?.person?.id ? [[person.id, person.name]] : [],
+    ),
+  );
+  const mayReport = who.me?.roles.some((role) => !['AUDITOR', 'PROGRAMME', 'CDA'].includes(role));
+  return {
+    title: t('lostPhone.title'),
+    body: (
+      <>
+        <SettingsHeader visit={visit} title={t('lostPhone.title')} />
+        {lostPhones?.map((report) => (
+          <Reported visit={visit} report={report} />
+        ))}
+        <Card>
+          <p>{t('lostPhone.help')}</p>
+          {mayReport && (
+            <Form mutation="reportLostPhone" submit={t('lostPhone.report')}>
+              <SelectField name="personId" label={t('lostPhone.person')} options={{ '': '', ...others }} required />
+            </Form>
+          )}
+        </Card>
+      </>
+    ),
+  };
+}
+
+function Reported({ visit, report }: { readonly visit: MemberVisit; readonly report: Report }) {
+  const { t } = visit;
+  const values = { personId: report.person?.id, reportId: report.id };
+  return (
+    <Card>
+      <Notice tone="wait">{reportInWords(visit, report)}</Notice>
+      {report.half && (
+        <div>
+          {t('lostPhone.half')} <Figure value={report.half} />
+        </div>
+      )}
+      {report.mayConfirm && (
+        <Form mutation="confirmLostPhone" values={values} submit={t('lostPhone.confirm')}>
+          <p>{t('lostPhone.confirmHelp')}</p>
+        </Form>
+      )}
+      {report.mayCancel && (
+        <Form mutation="cancelLostPhone" values={values} submit={t('lostPhone.cancel')} look="plain">
+          <small>{t('lostPhone.cancelHelp')}</small>
+        </Form>
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,86 @@
+import { findLanguage } from '@jointly/languages';
+import { languageNames } from '../../chosen-language';
+import { graphql } from '../../api/graphql';
+import { Card, Form, Notice, SelectField, Table } from '../../components';
+import type { PageContent } from '../../frame';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { Phone } from '../../parts/members/phone';
+import { SettingsHeader } from './header';
+
+const document = graphql(`
+  query Messages {
+    association {
+      locale
+    }
+    messages {
+      obstacle
+      writtenAt
+      person {
+        name
+        phone
+      }
+      subjects {
+        ... on BulkPurchase {
+          title
+        }
+      }
+    }
+  }
+`);
+
+/** The newest message to each person. People whom messages do not reach come first. */
+export async function messages(visit: MemberVisit): Promise<PageContent> {
+  const { t } = visit;
+  const { messages: all, association } = await visit.query(document, {});
+  // An installation without a message service reaches nobody. The page says so once, and not for each person.
+  const sendsNone = all?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
+  return {
+    title: t('people.messages.title'),
+    body: (
+      <>
+        <SettingsHeader visit={visit} title={t('people.messages.title')} />
+        {sendsNone && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
+        <Table
+          name={t('people.messages.title')}
+          rows={all ?? []}
+          hasSearch
+          columns={{
+            name: {
+              label: t('people.name'),
+              value: ({ person }) => person?.name ?? t('common.erasedName'),
+              note: ({ obstacle }) => !sendsNone && obstacle && t(`people.messages.obstacles.${obstacle}`),
+            },
+            last: {
+              label: t('people.messages.last'),
+              value: ({ writtenAt }) => (writtenAt ? { at: writtenAt } : null),
+              note: ({ subjects }) =>
+                joinWithCommas(...(subjects ?? []).map((one) => one && 'title' in one && one.title)),
+            },
+            phone: { label: t('people.phone'), cell: ({ person }) => <Phone number={person?.phone} /> },
+          }}
+        />
+        {isCoordinator(visit) && <Language visit={visit} locale={association?.locale ?? 'en'} />}
+      </>
+    ),
+  };
+}
+
+/** The country in the association's tag stays, since telephone numbers are read by it. */
+function Language({ visit: { t }, locale }: { readonly visit: MemberVisit; readonly locale: string }) {
+  const { region } = new Intl.Locale(locale);
+  const tagOf = (language: string): string => new Intl.Locale(language, region ? { region } : {}).toString();
+  const options = Object.fromEntries(Object.entries(languageNames()).map(([tag, name]) => [tagOf(tag), name]));
+  return (
+    <Card title={t('people.messages.language')} note={t('people.messages.languageHelp')}>
+      <Form mutation="changeLanguage" submit={t('common.save')} look="plain">
+        <SelectField
+          name="locale"
+          label={t('myDetails.language')}
+          options={options}
+          value={tagOf(findLanguage(locale) ?? 'en')}
+        />
+      </Form>
+    </Card>
+  );
+}

@@ -1,0 +1,131 @@
+// A person's own telephone number, e-mail address, language and messages.
+import type { ResultOf } from 'gql.tada';
+import { findLanguage } from '@jointly/languages';
+import { graphql } from '../../api/graphql';
+import { languageNames } from '../../chosen-language';
+import { Card, Checkbox, Field, Form, Notice, PageHeader, Row, SelectField, Stack } from '../../components';
+import { LanguageButtons } from '../../components/shell/shell';
+import type { PageContent } from '../../frame';
+import type { MemberVisit } from '../../visit';
+import { hours } from '../../messages/hours';
+
+const document = graphql(`
+  query MyDetails {
+    association {
+      locale
+    }
+    me {
+      person {
+        phone
+        email
+        newPhone
+        newEmail
+        confirmedContacts
+      }
+    }
+    myMessages {
+      offered
+      stopped
+      refused
+      hour
+      language
+    }
+  }
+`);
+
+type Data = ResultOf<typeof document>;
+
+interface Parts {
+  readonly visit: MemberVisit;
+  readonly person: NonNullable<NonNullable<Data['me']>['person']>;
+  readonly choice: NonNullable<Data['myMessages']>;
+}
+
+export async function myDetails(visit: MemberVisit): Promise<PageContent> {
+  const { t } = visit;
+  const { association, me, myMessages } = await visit.query(document, {});
+  const parts = { visit, person: me!.person!, choice: myMessages! };
+  const names = languageNames();
+  const language = findLanguage(parts.choice.language ?? association?.locale) ?? 'en';
+  const body = (
+    <>
+      <PageHeader title={t('myDetails.title')} note={t('myDetails.help')} />
+      <Contact {...parts} contact="PHONE" />
+      <Contact {...parts} contact="EMAIL" />
+      <Card title={t('myDetails.language')} note={t('myDetails.languageHelp', { language: names[language]! })}>
+        <Row>
+          <LanguageButtons visit={visit} />
+        </Row>
+      </Card>
+      <DailyMessage {...parts} />
+    </>
+  );
+  return { title: t('myDetails.title'), body, isNarrow: true };
+}
+
+function Contact({ visit: { t }, person, choice, contact }: Parts & { readonly contact: 'PHONE' | 'EMAIL' }) {
+  const isPhone = contact === 'PHONE';
+  const [name, present, waiting] = isPhone
+    ? ['phone', person.phone, person.newPhone]
+    : ['email', person.email, person.newEmail];
+  const label = t(isPhone ? 'people.phone' : 'people.email');
+  const isConfirmed = person.confirmedContacts.includes(contact);
+  const isStopped = choice.stopped.includes(contact);
+  return (
+    <Card>
+      <Stack>
+        {waiting && <Notice tone="wait">{t('myDetails.waiting', { contact: waiting })}</Notice>}
+        {present && !waiting && !isConfirmed && <Notice>{t('myDetails.unconfirmed')}</Notice>}
+        {present && choice.refused.includes(contact) && <Notice tone="bad">{t('myDetails.refused')}</Notice>}
+        {present && !choice.offered.includes(contact) && <Notice>{t(`myDetails.notOffered.${contact}`)}</Notice>}
+        {present && isStopped && <Notice>{t('myDetails.stopped')}</Notice>}
+        {/* The fixed value tells the forms apart after a refusal. */}
+        <Form
+          mutation="changeOwnContacts"
+          class="inline"
+          values={{ 'notice.of': contact }}
+          submit={t('common.save')}
+          look="plain"
+        >
+          <Field
+            name={name}
+            {...(isPhone && { type: 'tel' as const })}
+            label={label}
+            value={present ?? ''}
+            size={24}
+            required
+          />
+        </Form>
+        {present && (
+          <Form
+            mutation="changeOwnContacts"
+            values={{ removes: contact }}
+            submit={t('people.members.removeContact', { contact: present })}
+            look="plain"
+          />
+        )}
+      </Stack>
+    </Card>
+  );
+}
+
+function DailyMessage({ visit: { t }, choice: { offered, stopped, hour } }: Parts) {
+  if (offered.length === 0) return null;
+  return (
+    <Card title={t('message.settings.title')}>
+      <Form mutation="chooseMessages" submit={t('common.save')} look="plain">
+        {(['PHONE', 'EMAIL'] as const).map((contact) => (
+          <Checkbox name="stopped" value={contact} checked={stopped.includes(contact)}>
+            {t(`myDetails.stop.${contact}`)}
+          </Checkbox>
+        ))}
+        <SelectField
+          name="hour"
+          label={t('message.settings.hour')}
+          value={String(hour)}
+          options={Object.fromEntries(hours)}
+        />
+      </Form>
+    </Card>
+  );
+}

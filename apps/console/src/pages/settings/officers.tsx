@@ -1,0 +1,210 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Badge, Card, Field, FoldedForm, Form, SelectField, Stack, Table } from '../../components';
+import type { PageContent } from '../../frame';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { currentMandates } from '../../parts/members/current-mandates';
+import { Search } from '../../parts/pickers/search';
+import { Phone } from '../../parts/members/phone';
+import { SettingsHeader } from './header';
+import { joinWithCommas } from '../../texts/join-with-commas';
+
+/** The roles that are given on this page. An auditor is invited in the audit's pages. */
+const grantedRoles = [
+  'COORDINATOR',
+  'TREASURER',
+  'INSPECTOR',
+  'VERIFIER',
+  'MEDIATOR',
+  'AWARD_COMMITTEE',
+  'COMMISSION',
+  'CDA',
+  'PROGRAMME',
+] as const;
+
+const document = graphql(`
+  query People($search: String) {
+    association {
+      roles {
+        role
+        awaits
+        end
+        clusters {
+          name
+        }
+        actions {
+          title
+        }
+        person {
+          id
+          name
+          phone
+        }
+      }
+    }
+    enterprises(first: 100, membership: MEMBER, byName: true, search: $search) {
+      nodes {
+        name
+        mandates {
+          end
+          endedAt
+          person {
+            id
+            name
+          }
+        }
+      }
+    }
+    clusters(first: 100) {
+      nodes {
+        id
+        name
+      }
+    }
+    jointActions(first: 100) {
+      nodes {
+        id
+        title
+      }
+    }
+  }
+`);
+
+const formerDocument = graphql(`
+  query FormerOfficer($id: ID!) {
+    person(id: $id) {
+      id
+      name
+    }
+  }
+`);
+
+type Data = ResultOf<typeof document>;
+interface Parts {
+  readonly visit: MemberVisit;
+  readonly data: Data;
+  /** Whose role was taken back just now, so that it can be given to them again. */
+  readonly former: ResultOf<typeof formerDocument>['person'];
+}
+
+/** The officers with their roles, and the forms to give somebody a role. */
+export async function officers(visit: MemberVisit): Promise<PageContent> {
+  const { t, address } = visit;
+  const data = await visit.query(document, { search: address.searchParams.get('q') });
+  const id = address.searchParams.get('former');
+  const former = id ? (await visit.query(formerDocument, { id })).person : null;
+  const title = t('people.officers.title');
+  const body = (
+    <>
+      <SettingsHeader visit={visit} title={title} />
+      <Roles visit={visit} data={data} />
+      {isCoordinator(visit) && <Appoint visit={visit} data={data} former={former} />}
+    </>
+  );
+  return { title, body };
+}
+
+/** The API also lists roles that have ended, which can be given again. */
+const currentRoles = ({ format }: MemberVisit, { association }: Data) =>
+  (association?.roles ?? []).filter(({ end }) => !end || end > format.now);
+
+/** The names of people with a role, by their ids. */
+const officersIn = ({ t }: MemberVisit, { association }: Data): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    (association?.roles ?? []).flatMap(({ person }) =>
+      person ? [[person.id, person.name ?? t('common.erasedName')]] : [],
+    ),
+  );
+
+function Roles({ visit, data }: Omit<Parts, 'former'>) {
+  const { t, address } = visit;
+  return (
+    <Table
+      name={t('people.officers.title')}
+      rows={currentRoles(visit, data)}
+      hasDownload
+      columns={{
+        name: { label: t('people.name'), value: ({ person }) => person?.name ?? t('common.erasedName') },
+        role: {
+          label: t('people.officers.role'),
+          value: ({ role, clusters, actions }) =>
+            joinWithCommas(t(`role.${role}`), ...clusters.map((one) => one?.name), ...actions.map((one) => one?.title)),
+          note: ({ awaits }) => awaits && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>,
+        },
+        phone: {
+          label: t('people.phone'),
+          value: ({ person }) => person?.phone,
+          cell: ({ person }) => <Phone number={person?.phone} />,
+        },
+        remove: isCoordinator(visit) &&
+          !address.searchParams.has('download') && {
+            label: t('people.officers.revoke'),
+            place: 'end',
+            cell: ({ person, role, awaits }) =>
+              person && (
+                <Form
+                  mutation="revokeRole"
+                  // A person can have a role whose new version still waits. Only the new version is then taken back.
+                  values={{ personId: person.id, role, ...(awaits && { onlyProposed: 'true' }) }}
+                  then={`${address.pathname}?former=${person.id}`}
+                  submit={t('people.officers.revoke')}
+                  look="plain"
+                />
+              ),
+          },
+      }}
+    />
+  );
+}
+
+/** Gives a role to an officer or delegate, who is found by name, or to a new person. */
+function Appoint({ visit, data, former }: Parts) {
+  const { t, address } = visit;
+  const isSearched = address.searchParams.has('q');
+  const delegates = (data.enterprises?.nodes ?? []).flatMap((one) =>
+    currentMandates(visit, one).map(({ person }) => ({ person, of: one.name })),
+  );
+  const officers = isSearched ? [] : (data.association?.roles ?? []).map(({ person }) => ({ person, of: null }));
+  // `of` is the enterprise of a delegate. The set drops it if it has the same name as the person.
+  const people = Object.fromEntries(
+    [{ person: former, of: null }, ...delegates, ...officers].flatMap(({ person, of }) =>
+      person ? [[person.id, joinWithCommas(...new Set([person.name ?? t('common.erasedName'), of]))]] : [],
+    ),
+  );
+  // The person whose role was just taken back comes first and is selected. Otherwise, nobody among several people is
+  // selected beforehand, so that nobody gets a role by mistake.
+  const offered = former || Object.keys(people).length === 1 ? people : { '': '–', ...people };
+  const holders = officersIn(visit, data);
+  const anyOf = (all: readonly (readonly [string, string])[]) => ({ '': '–', ...Object.fromEntries(all) });
+  const clusters = anyOf((data.clusters?.nodes ?? []).map(({ id, name }) => [id, name]));
+  const actions = anyOf((data.jointActions?.nodes ?? []).map(({ id, title }) => [id, title]));
+  return (
+    <Card>
+      <details open={isSearched || former !== null || visit.refused?.form.has('role')}>
+        <summary>{t('people.officers.add')}</summary>
+        <Stack>
+          <Search visit={visit} found={Object.keys(people).length} label={t('people.officers.search')} />
+          <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
+            <SelectField name="personId" label={t('people.officers.person')} options={offered} required />
+            <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
+            <SelectField
+              name="predecessorId"
+              label={t('people.officers.predecessor')}
+              options={{ '': '–', ...holders }}
+            />
+            <SelectField name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />
+            <SelectField name="actionIds.0" label={t('people.officers.onlyAction')} options={actions} />
+            <small>{t('people.officers.help')}</small>
+          </Form>
+        </Stack>
+      </details>
+      <FoldedForm title={t('people.officers.newPerson')} mutation="grantRole" submit={t('people.officers.submit')}>
+        <Field name="person.name" label={t('people.name')} size={24} required />
+        <Field name="person.phone" type="tel" label={t('people.phone')} size={20} />
+        <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
+        <SelectField name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
+      </FoldedForm>
+      <a href={visit.linkTo('audit', 'auditors', 'new')}>{t('audit.invite.title')}</a>
+    </Card>
+  );
+}

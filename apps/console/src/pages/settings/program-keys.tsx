@@ -1,0 +1,149 @@
+// The keys with which other programs read the association's events.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import {
+  Badge,
+  Card,
+  Checkbox,
+  DateField,
+  EmptyState,
+  Field,
+  FoldedForm,
+  Form,
+  Notice,
+  Row,
+  LongTextField,
+  Stack,
+  Table,
+  type Tone,
+} from '../../components';
+import type { PageContent } from '../../frame';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { keepsBooks, type MemberVisit } from '../../visit';
+import { SettingsHeader } from './header';
+
+const document = graphql(`
+  {
+    programKeys {
+      id
+      name
+      scopes
+      endsAt
+      status
+      lastUsedAt
+      madeBy {
+        name
+      }
+    }
+  }
+`);
+
+type Key = NonNullable<ResultOf<typeof document>['programKeys']>[number];
+
+const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE'] as const;
+
+/** The other keys have ended. */
+const tones: Partial<Record<Key['status'], Tone>> = { ACTIVE: 'good', PROPOSED: 'wait', SUSPENDED: 'bad' };
+
+export async function programKeys(visit: MemberVisit): Promise<PageContent | undefined> {
+  const { t, secret } = visit;
+  const keys = (await visit.query(document, {})).programKeys;
+  if (!keys) return undefined;
+  const title = t('keys.title');
+  const body = (
+    <>
+      <SettingsHeader visit={visit} title={title} />
+      {secret && <Secret visit={visit} secret={secret} />}
+      {keys.some(({ status }) => status === 'SUSPENDED') && <Notice tone="bad">{t('keys.suspended')}</Notice>}
+      {keys.length > 0 ? (
+        <Keys visit={visit} keys={keys} />
+      ) : (
+        <Card>
+          <EmptyState title={t('keys.none')}>{t('keys.purpose')}</EmptyState>
+        </Card>
+      )}
+      {keepsBooks(visit) && <NewKey visit={visit} isOpen={keys.length === 0} />}
+    </>
+  );
+  return { title, body };
+}
+
+const Secret = ({ visit: { t }, secret }: { readonly visit: MemberVisit; readonly secret: string }) => (
+  <Card title={t('keys.secret.title')}>
+    <Stack>
+      <LongTextField name="secret" label={t('keys.secret.label')} hint={t('keys.secret.hint')} value={secret} />
+      <Notice tone="wait">{t('keys.secret.next')}</Notice>
+    </Stack>
+  </Card>
+);
+
+function Keys({ visit, keys }: { readonly visit: MemberVisit; readonly keys: readonly Key[] }) {
+  const { t, format } = visit;
+  return (
+    <Table
+      name={t('keys.title')}
+      rows={keys}
+      columns={{
+        name: {
+          label: t('keys.program'),
+          value: ({ name }) => name,
+          note: (key) => joinWithCommas(...key.scopes.map((scope) => t(`change.code.scopes.${scope}`))),
+        },
+        status: {
+          label: t('keys.status'),
+          place: 'key',
+          value: ({ status }) => t(`keys.statuses.${status}`),
+          cell: ({ status }) => <Badge tone={tones[status]}>{t(`keys.statuses.${status}`)}</Badge>,
+        },
+        maker: { label: t('keys.madeBy'), value: ({ madeBy }) => madeBy?.name ?? t('common.erasedName') },
+        used: {
+          label: t('keys.lastUsed'),
+          value: ({ lastUsedAt }) => (lastUsedAt ? { at: lastUsedAt } : t('keys.neverUsed')),
+        },
+        end: { label: t('keys.lastDay'), value: ({ endsAt }) => endsAt, cell: ({ endsAt }) => format.lastDay(endsAt) },
+        actions: keepsBooks(visit) && {
+          label: t('keys.revoke'),
+          place: 'end',
+          cell: (key) => tones[key.status] && <Actions visit={visit} of={key} />,
+        },
+      }}
+    />
+  );
+}
+
+/** Revoking can't be undone, so it takes two clicks. */
+function Actions({ visit: { t }, of: { id, name, status } }: { readonly visit: MemberVisit; readonly of: Key }) {
+  const values = { programKeyId: id };
+  return (
+    <Row>
+      {status === 'SUSPENDED' && (
+        <Form mutation="resumeProgramKey" values={values} submit={t('keys.resume')} look="plain" />
+      )}
+      <FoldedForm
+        title={t('keys.revoke')}
+        mutation="revokeProgramKey"
+        values={values}
+        submit={t('keys.revokeNamed', { name })}
+        look="danger"
+      />
+    </Row>
+  );
+}
+
+const NewKey = ({ visit: { t }, isOpen }: { readonly visit: MemberVisit; readonly isOpen: boolean }) => (
+  <Card>
+    <FoldedForm title={t('keys.new')} mutation="createProgramKey" submit={t('keys.create')} isOpen={isOpen}>
+      <Field name="name" label={t('keys.program')} hint={t('keys.programHint')} size={24} required />
+      <fieldset>
+        <legend>{t('keys.reads')}</legend>
+        <small>{t('keys.readsHint')}</small>
+        {scopes.map((scope) => (
+          <Checkbox name="scopes" value={scope} checked={scope === 'MONEY'}>
+            {t(`change.code.scopes.${scope}`)}
+          </Checkbox>
+        ))}
+      </fieldset>
+      <DateField name="endsAt" sentMoment="end" label={t('keys.lastDay')} hint={t('keys.endHint')} required />
+    </FoldedForm>
+  </Card>
+);

@@ -1,0 +1,174 @@
+// All rules of the association. Each says which of its changes wait for a second person.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Card, Facts, Form, MoneyField, Notice, NumberField, PercentField, SelectField } from '../../components';
+import type { PageContent } from '../../frame';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { changeFields, ChangesInBrief } from '../../parts/approvals/changes';
+import { SettingsHeader } from './header';
+
+const document = graphql(`
+  query Settings {
+    association {
+      rules {
+        awardApprovals
+        disclosure
+        financialYearStartMonth
+        graceDays
+        invoiceTolerance
+        minimumMembershipShare
+        paymentDueDays
+        purchaseFee
+        salesTax
+        reliabilityHalfLifeDays
+        reliabilityMinimumObservations
+        costLimit {
+          amount
+        }
+        directAwardLimit {
+          amount
+        }
+        smallDifferenceLimit {
+          amount
+        }
+        sealedBidsAbove {
+          amount
+        }
+      }
+    }
+    allProposals(first: 100, statuses: [OPEN]) {
+      nodes {
+        id
+        kind
+      }
+    }
+  }
+`);
+
+const waitingDocument = graphql(
+  `
+    query WaitingRules($id: ID!) {
+      node(id: $id) {
+        __typename
+        ... on Proposal {
+          ...ChangeFields
+        }
+      }
+    }
+  `,
+  [changeFields],
+);
+
+type Rules = NonNullable<ResultOf<typeof document>['association']>['rules'];
+
+/** For each rule: its kind of value, and which changes one coordinator may make alone. */
+const rules = {
+  directAwardLimit: ['money', 'lower'],
+  awardApprovals: ['number', 'higher'],
+  sealedBidsAbove: ['money', 'lowerNotZero'],
+  invoiceTolerance: ['share', 'lower'],
+  costLimit: ['money', 'lower'],
+  disclosure: ['disclosure', 'coarse'],
+  paymentDueDays: ['number', 'none'],
+  graceDays: ['number', 'none'],
+  smallDifferenceLimit: ['money', 'lower'],
+  purchaseFee: ['share', 'none'],
+  salesTax: ['share', 'none'],
+  financialYearStartMonth: ['month', 'none'],
+  minimumMembershipShare: ['share', 'none'],
+  reliabilityHalfLifeDays: ['number', 'none'],
+  reliabilityMinimumObservations: ['number', 'none'],
+} as const satisfies Record<keyof Rules, readonly [string, string]>;
+
+const groups = {
+  buying: ['directAwardLimit', 'awardApprovals', 'sealedBidsAbove', 'invoiceTolerance', 'costLimit', 'disclosure'],
+  billing: [
+    'paymentDueDays',
+    'graceDays',
+    'smallDifferenceLimit',
+    'purchaseFee',
+    'salesTax',
+    'financialYearStartMonth',
+  ],
+  results: ['minimumMembershipShare', 'reliabilityHalfLifeDays', 'reliabilityMinimumObservations'],
+} as const;
+
+export async function settings(visit: MemberVisit): Promise<PageContent> {
+  const { t } = visit;
+  const { association, allProposals } = await visit.query(document, {});
+  const id = allProposals?.nodes.find(({ kind }) => kind === 'RULES')?.id;
+  const waiting = id && (await visit.query(waitingDocument, { id })).node;
+  const cards = (Object.keys(groups) as (keyof typeof groups)[]).map((group) => {
+    const all = groups[group].map((name) => ruleOf(visit, name, association!.rules));
+    return (
+      <Card title={t(`people.settings.groups.${group}`)}>
+        {isCoordinator(visit) ? (
+          all.map(({ field }) => field)
+        ) : (
+          <Facts of={all.map(({ label, text }) => [label, text])} />
+        )}
+      </Card>
+    );
+  });
+  const title = t('people.settings.title');
+  const body = (
+    <>
+      <SettingsHeader visit={visit} title={title} note={t('people.settings.help')} />
+      {waiting && waiting.__typename === 'Proposal' && (
+        <Notice tone="wait" title={t('people.settings.waiting')}>
+          <ChangesInBrief of={waiting} />
+        </Notice>
+      )}
+      {isCoordinator(visit) ? (
+        <Form mutation="changeRules" submit={t('people.settings.submit')}>
+          {cards}
+        </Form>
+      ) : (
+        cards
+      )}
+    </>
+  );
+  return { title, body };
+}
+
+/** A rule as a field and as text. An amount, a fee or a tax that is absent is zero. */
+function ruleOf({ t, format, who }: MemberVisit, name: keyof Rules, all: Rules) {
+  const [kind, alone] = rules[name];
+  const { currency } = who.association!;
+  const present = all[name] ?? '0';
+  const value = typeof present === 'object' ? present.amount : String(present);
+  const label = t(`change.field.${name}`);
+  const props = { name, label, hint: t(`people.settings.alone.${alone}`), required: true };
+  switch (kind) {
+    case 'money': {
+      const field = (
+        <MoneyField
+          {...props}
+          label={`${label} (${currency})`}
+          currency={currency}
+          value={format.typed(value)}
+          size={14}
+        />
+      );
+      return { label, field, text: format.money({ amount: value, currency }) };
+    }
+    case 'share':
+      return { label, field: <PercentField {...props} value={value} />, text: format.percent(value) };
+    case 'number':
+      return { label, field: <NumberField {...props} value={value} />, text: format.number(value) };
+    case 'month': {
+      const month = `${all.financialYearStartMonth ?? 1}`;
+      const nameOf = new Intl.DateTimeFormat(format.language, { month: 'long', timeZone: 'UTC' }).format;
+      const options = Object.fromEntries(Array.from({ length: 12 }, (_, at) => [at + 1, nameOf(Date.UTC(2000, at))]));
+      return { label, field: <SelectField {...props} options={options} value={month} />, text: options[month] };
+    }
+    case 'disclosure': {
+      const options = t.labels('change.code', ['BANDED', 'OPEN']);
+      return {
+        label,
+        field: <SelectField {...props} options={options} value={value} />,
+        text: options[all.disclosure],
+      };
+    }
+  }
+}

@@ -1,0 +1,22 @@
+import { Card, PageHeader, Task, Tasks } from '../../components';
+import type { PageContent } from '../../frame';
+import type { MemberVisit } from '../../visit';
+
+/** Stands in place of every page for a leader who has no firm of their own, until they choose whom they act for. */
+export function choiceOfFirm({ t, who: { me }, firm, linkAs }: MemberVisit, path: string[]): PageContent | undefined {
+  if (firm || !me || me.roles.length > 0 || me.enterprises.length === 0) return undefined;
+  const title = t('frame.chooseFirm');
+  const body = (
+    <>
+      <PageHeader title={title} />
+      <Card isFlush>
+        <Tasks>
+          {me.enterprises.map(({ id, name }) => (
+            <Task title={name ?? t('common.erasedName')} href={linkAs(id, ...path)} />
+          ))}
+        </Tasks>
+      </Card>
+    </>
+  );
+  return { title, body, isNarrow: true };
+}

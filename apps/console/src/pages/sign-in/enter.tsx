@@ -1,0 +1,82 @@
+import type { ComponentChildren } from 'preact';
+import type { Server } from '@jointly/console-contract';
+import { textIn } from '../../form-text';
+import { Card, Field, PageHeader, Row } from '../../components';
+import { renderPage, type PageContent } from '../../frame';
+import { sentTo } from '../../sent-to';
+import type { Visit } from '../../visit';
+
+/**
+ * The page to sign in with a code. A code has two halves, which come in two messages or on two sheets of paper, and can
+ * be entered in any order. A link or QR code contains one half. A code works once. Messengers open links for a preview,
+ * so only the button uses the code.
+ */
+export function signInPage({ t, address }: Visit, code = '', extraContent?: ComponentChildren): PageContent {
+  const then = address.searchParams.get('then');
+  const isWhole = code.length === 10;
+  return {
+    title: t('signIn.title'),
+    body: (
+      <>
+        <PageHeader title={t('signIn.title')} />
+        {extraContent}
+        <Card>
+          <form method="post" action="/enter" class="form">
+            {then && <input type="hidden" name="then" value={then} />}
+            {isWhole ? (
+              <>
+                <input type="hidden" name="code" value={code} />
+                <p>{t('signIn.linkReady')}</p>
+              </>
+            ) : (
+              <Field
+                label={t('signIn.codeLabel')}
+                hint={code ? t('signIn.firstHalfReceived') : t('signIn.codeHelp')}
+                name="code"
+                // The person types the other half after the space.
+                value={code && `${code} `}
+                class="code"
+                size={14}
+                autocomplete="one-time-code"
+                autocapitalize="characters"
+                spellcheck={false}
+                required
+              />
+            )}
+            <Row>
+              <button class="primary">{t('signIn.submit')}</button>
+            </Row>
+          </form>
+        </Card>
+      </>
+    ),
+  };
+}
+
+/** The halves of codes are kept as long as codes for a meeting can be valid. */
+const aMonth = 32 * 86_400;
+
+/**
+ * The page behind a link. The browser keeps the half in the first link, and the second link completes the code. Links
+ * also say whose code it is, since several people may share a phone.
+ */
+export function enterByLink(visit: Visit, cookies: string | null, half: string): Response {
+  const whose = visit.address.searchParams.get('of') ?? '';
+  if (!/^\w{5}$/.test(half) || !/^\w{1,8}$/.test(whose)) return renderPage(visit, signInPage(visit, half));
+  const [, keptHalf] = new RegExp(`(?:^|; )half-${whose}=(\\w{5})`).exec(cookies ?? '') ?? [];
+  const page = renderPage(visit, signInPage(visit, keptHalf && keptHalf !== half ? `${keptHalf}${half}` : half));
+  page.headers.append('set-cookie', `half-${whose}=${half}; Path=/enter; Max-Age=${aMonth}; HttpOnly; SameSite=Lax`);
+  return page;
+}
+
+/** Signs in with the code in the form, and opens the page `then` if it belongs to the code's association. */
+export async function signIn(visit: Visit, server: Server, form: FormData): Promise<Response> {
+  const answer = await server.enter(textIn(form, 'code'));
+  if ('association' in answer) {
+    const home = `/${answer.association}`;
+    const then = textIn(form, 'then');
+    return sentTo(then.startsWith(`${home}/`) ? then : home);
+  }
+  const refused = { ...visit, refused: { form, reasons: [answer] } };
+  return renderPage(refused, { ...signInPage(refused), status: 422 });
+}

@@ -1,0 +1,167 @@
+import type { MessageServer } from '@jointly/console-contract';
+import { languageOfMessages } from '../../chosen-language';
+import { textIn } from '../../form-text';
+import { Card, Field, Notice, PageHeader, Row, SelectField } from '../../components';
+import { renderPage } from '../../frame';
+import { sentTo } from '../../sent-to';
+import type { Visit } from '../../visit';
+import { signInPage } from './enter';
+import { hours } from '../../messages/hours';
+
+/** The page to sign in shows an empty field for the code, since the person has not received one yet. */
+const noCode = '';
+
+/** The answer to somebody who opens an association's page without being signed in. They can ask for a code. */
+export function askToSignIn(visit: Visit, messages: MessageServer | undefined): Response {
+  const { pathname, search, searchParams } = visit.address;
+  // A text message has room for one link only, so the page behind it offers to stop messages.
+  const token = searchParams.get('text');
+  const sendCode = messages && (
+    <>
+      <SendCode visit={visit} then={pathname + search} />
+      {token && (
+        <p>
+          <a href={`/-/${pathname.split('/')[1]}/${encodeURIComponent(token)}?stop`}>
+            {visit.t('message.settings.link')}
+          </a>
+        </p>
+      )}
+    </>
+  );
+  return renderPage(visit, { ...signInPage(visit, noCode, sendCode), status: 401 });
+}
+
+/** Leads from the link in a text message to its page. A link that is too old leads to the home page. */
+export async function followShortLink(
+  { address }: Visit,
+  messages: MessageServer | undefined,
+  association: string,
+  token: string,
+) {
+  const found = await messages?.behindShortLink(association, token);
+  if (!found) return sentTo(`/${encodeURIComponent(association)}`);
+  return sentTo(address.searchParams.has('stop') ? `/my-messages/${found.choicePage}` : `${found.path}&text=${token}`);
+}
+
+/** The first page. Where the installation sends messages, people can ask for a code on it. */
+export const firstPage = (visit: Visit, messages: MessageServer | undefined): Response =>
+  renderPage(
+    visit,
+    signInPage(
+      visit,
+      noCode,
+      messages && <SendCode visit={visit} then={visit.address.searchParams.get('then') ?? '/'} />,
+    ),
+  );
+
+function SendCode({ visit: { address, t }, then }: { readonly visit: Visit; readonly then: string }) {
+  const contact = address.searchParams.get('to');
+  return (
+    <Card>
+      <form method="post" action="/enter" class="form">
+        <input type="hidden" name="then" value={then} />
+        {contact ? (
+          <input type="hidden" name="to" value={contact} />
+        ) : (
+          <Field name="to" label={t('signIn.requestCode.contact')} required />
+        )}
+        <Row>
+          <button>{t('signIn.requestCode.submit')}</button>
+        </Row>
+      </form>
+    </Card>
+  );
+}
+
+/** The answer does not tell who is known here. The browser remembers the next page for an hour. */
+export function codeAsked(visit: Visit, messages: MessageServer, form: FormData): Response {
+  const then = textIn(form, 'then');
+  messages.sendCodes(textIn(form, 'to'), then);
+  const page = renderPage(
+    visit,
+    signInPage(
+      visit,
+      noCode,
+      <Notice tone="good" role="status">
+        {visit.t('signIn.requestCode.sent')}
+      </Notice>,
+    ),
+  );
+  const kept = Buffer.from(then.slice(0, 1_000)).toString('base64url');
+  page.headers.append('set-cookie', `then=${kept}; Path=/enter; Max-Age=3600; HttpOnly; SameSite=Lax`);
+  return page;
+}
+
+/** The form with a code, with the page that the person wanted to see when they asked for the code. */
+export function withNextPage(form: FormData, { headers }: Request): FormData {
+  const [, kept] = /(?:^|;\s*)then=([\w-]+)/.exec(headers.get('cookie') ?? '') ?? [];
+  const then = Buffer.from(kept ?? '', 'base64url').toString();
+  if (!form.has('then') && /^\/[!-~]+$/.test(then)) form.set('then', then);
+  return form;
+}
+
+/**
+ * Where a person chooses how messages reach them. The link in a message opens it without signing in, since its end,
+ * `pageId`, names the person and proves that the server issued it. `stopped` lists what the person wants no messages
+ * on, `PHONE` or `EMAIL`. Each button sends one such choice together with the hour. The button of the present choice is
+ * there to save another hour.
+ */
+export async function messageChoicePage(visit: Visit, messages: MessageServer, pageId: string, form?: FormData) {
+  const { t } = visit;
+  const change =
+    form?.get('List-Unsubscribe') === 'One-Click'
+      ? await withoutMails(messages, pageId)
+      : form && choiceIn(form, visit);
+  const found = await messages.choiceAt(pageId, change);
+  if (!found)
+    return renderPage(visit, { title: t('frame.notFound'), body: <h1>{t('frame.notFound')}</h1>, status: 404 });
+  const { stopped, hour = 8 } = found;
+  const currentChoice = stopped.join(' ');
+  // Each choice is named by the channels that it switches off.
+  const choices: Readonly<Record<string, string>> = {
+    'PHONE EMAIL': t('message.settings.channels.none'),
+    EMAIL: t('message.settings.channels.phoneOnly'),
+    PHONE: t('message.settings.channels.emailOnly'),
+    '': t('message.settings.channels.both'),
+  };
+  return renderPage(visit, {
+    title: t('message.settings.title'),
+    body: (
+      <form method="post" class="form">
+        <PageHeader title={`${t('message.settings.title')}: ${choices[currentChoice]}`} />
+        <Row>
+          {Object.entries(choices).map(([value, label]) => (
+            <button name="stopped" value={value}>
+              {value === currentChoice ? t('common.save') : label}
+            </button>
+          ))}
+        </Row>
+        <SelectField
+          name="hour"
+          label={t('message.settings.hour')}
+          value={String(hour)}
+          options={Object.fromEntries(hours)}
+        />
+      </form>
+    ),
+  });
+}
+
+/** What the button of a mail program asks for (RFC 8058). All other choices stay. */
+async function withoutMails(messages: MessageServer, pageId: string) {
+  const { stopped = [] } = (await messages.choiceAt(pageId)) ?? {};
+  return { stopped: [...stopped.filter((one) => one !== 'EMAIL'), 'EMAIL'] };
+}
+
+/** Undefined if the form has no choice that the page offers. An empty `stopped` means that no messages are stopped. */
+function choiceIn(form: FormData, { t }: Visit) {
+  const stopped = form.get('stopped');
+  if (typeof stopped !== 'string' || !/^(PHONE|EMAIL|PHONE EMAIL)?$/.test(stopped)) return undefined;
+  const [hour] = hours.find(([one]) => String(one) === textIn(form, 'hour')) ?? [];
+  return {
+    stopped: stopped.split(' ').filter(Boolean),
+    ...(hour && { hour }),
+    // Messages are in the language in which the person reads this page.
+    ...languageOfMessages(t.language),
+  };
+}

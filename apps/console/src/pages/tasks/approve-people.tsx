@@ -1,0 +1,72 @@
+// What one person entered about people, for the second person to check.
+import { unlessWithheld } from '../../api/withheld';
+import { Form } from '../../components';
+import { keepsBooks, type MemberVisit } from '../../visit';
+import { ApprovalCard } from '../../parts/approvals/approval-card';
+import { ApproveTogether, enteredTogether, type Proposal } from '../../parts/approvals/decisions';
+import type { Sheet } from '../../parts/approvals/approve-codes';
+
+type Waiting = Proposal & {
+  readonly person: { readonly id: string; readonly name: string | null } | null;
+  readonly samePaper: { readonly total: number; readonly open: number } | null;
+};
+
+const kinds = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION'] as const;
+
+export const isAboutPerson = ({ kind }: Pick<Proposal, 'kind'>): boolean => kinds.some((one) => one === kind);
+
+interface PeopleProps {
+  readonly visit: MemberVisit;
+  readonly all: readonly Waiting[];
+  /** The codes that people got or will get. */
+  readonly sheets: readonly Sheet[];
+}
+
+/** New delegates, roles, logins, names and contacts. Those that were entered together are approved together. */
+export function ApprovePeople({ visit, all, sheets }: PeopleProps) {
+  const { t } = visit;
+  return enteredTogether(all).map((group) => {
+    const first = group[0]!;
+    const kind = first.kind as (typeof kinds)[number];
+    const codes = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst visit={visit} all={group} sheets={sheets} />;
+    return group.length === 1 ? (
+      <ApprovalCard proposal={first} aside={codes} />
+    ) : (
+      <ApproveTogether
+        all={ownHandoverLast(visit, group)}
+        title={t(`people.confirm.kinds.${kind}`, { count: group.length })}
+        progress={unlessWithheld(() => first.samePaper)}
+        nameOf={(one) => (one.person ?? one.supplier)?.name}
+      >
+        {codes}
+      </ApproveTogether>
+    );
+  });
+}
+
+/** Rows are approved in order, and an officer who has handed over their own role may not approve the rest. */
+function ownHandoverLast({ who }: MemberVisit, all: readonly Waiting[]): Waiting[] {
+  const replacesViewer = ({ changes }: Waiting): boolean =>
+    changes?.find(({ field }) => field === 'predecessorId')?.after[0]?.text === who.me?.person?.name;
+  return [...all.filter((one) => !replacesViewer(one)), ...all.filter(replacesViewer)];
+}
+
+/**
+ * Asks for sign-in codes for new officers before their roles are confirmed. Two officers each send one half of a code.
+ * An officer whose role passes to the new one can't do this any more after the confirmation.
+ */
+function CodesFirst({ visit: { t, format, linkTo }, all, sheets }: PeopleProps) {
+  const peopleWithCode = new Set(sheets.flatMap(({ persons }) => persons.map(({ id }) => id)));
+  const people = all.flatMap(({ person }) => (person && !peopleWithCode.has(person.id) ? [person] : []));
+  if (people.length === 0) return null;
+  const isHandover = all.some(({ changes }) => changes?.some(({ field }) => field === 'predecessorId'));
+  const names = format.list(people.map(({ name }) => name ?? t('common.erasedName')));
+  return (
+    <Form mutation="prepareSignInSheet" then={linkTo('people', 'codes')} submit={t('people.codes.submit')} look="plain">
+      {people.map(({ id }) => (
+        <input type="hidden" name="personIds" value={id} />
+      ))}
+      <small>{t(isHandover ? 'people.confirm.codeFirst' : 'people.confirm.codeNeeded', { names })}</small>
+    </Form>
+  );
+}

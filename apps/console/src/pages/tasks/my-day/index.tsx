@@ -1,0 +1,74 @@
+import type { Server } from '@jointly/console-contract';
+import { graphql } from '../../../api/graphql';
+import { Card, PageHeader, Task, Tasks } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { memberOf } from '../../../member';
+import { takesPart, type Visit } from '../../../visit';
+import { dayIn, Totals } from './totals';
+import { toDosOf } from '../../../parts/tasks/to-do';
+import { toDoFields } from '../../../parts/tasks/to-do.query';
+import { othersTaskFields, OthersTasks, othersTasksIn } from '../of-others';
+
+const document = graphql(
+  `
+    query MyDay($quarter: DateTime!) {
+      totals: quarterTotals(at: $quarter) {
+        members
+        takingPart
+        saved {
+          amount
+          currency
+        }
+      }
+      me {
+        toDo {
+          ...ToDoFields
+        }
+      }
+      stuck {
+        ...OthersTaskFields
+      }
+    }
+  `,
+  [othersTaskFields, toDoFields],
+);
+
+/**
+ * `/my-day`: what waits for others, since when and whom to call, and how much waits for the person, in all associations
+ * in which this browser is signed in.
+ */
+export async function myDay(visit: Visit, server: Server): Promise<PageContent> {
+  const { t } = visit;
+  // Any moment in the quarter selects it.
+  const quarter = visit.format.noonOf(dayIn(visit));
+  const members = await Promise.all(
+    (await server.everywhere()).map(({ association, ask }) => memberOf({ ...server, ask }, visit, association)),
+  );
+  const groups = await Promise.all(
+    members.filter(takesPart).map(async (member) => {
+      return { member, name: member.who.association?.name, ...(await member.query(document, { quarter })) };
+    }),
+  );
+  const ofOthers = groups.flatMap(({ member, name: association, stuck }) =>
+    othersTasksIn(member, stuck).map((task) => ({ ...task, association })),
+  );
+  const body = (
+    <>
+      <PageHeader title={t('myDay.title')} />
+      <Card title={t('myDay.associations')} action={<a href="/enter">{t('myDay.signInElsewhere')}</a>} isFlush>
+        <Tasks>
+          {groups.map(({ member, name, me }) => (
+            <Task
+              title={name}
+              href={member.linkTo()}
+              note={t('myDay.taskCount', { count: toDosOf(member, me?.toDo ?? []).length })}
+            />
+          ))}
+        </Tasks>
+      </Card>
+      <OthersTasks title={t('tasks.ofOthers')} all={ofOthers} />
+      <Totals visit={visit} groups={groups} />
+    </>
+  );
+  return { title: t('myDay.title'), body };
+}

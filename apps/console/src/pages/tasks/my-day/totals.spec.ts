@@ -1,0 +1,19 @@
+import { Formatter } from '../../../texts/formatter';
+import type { Visit } from '../../../visit';
+import { dayIn } from './totals';
+
+const visitOf = (day: string, timeZone: string) =>
+  ({
+    address: new URL(`http://localhost/my-day?day=${day}`),
+    format: new Formatter('en-GB', timeZone, '2026-08-20T08:00:00.000Z'),
+  }) as Visit;
+
+describe('The day that chooses the quarter of the totals', () => {
+  it.each(['America/Managua', 'Pacific/Fiji'])('is the day that was picked, in %s too', (timeZone) => {
+    expect(dayIn(visitOf('2026-04-01', timeZone))).toBe('2026-04-01');
+  });
+
+  it('lies in the last quarter if the address names no day', () => {
+    expect(dayIn(visitOf('soon', 'UTC'))).toBe('2026-05-15');
+  });
+});

@@ -1,0 +1,79 @@
+import { Card, EmptyState, Field, NumberField, Table } from '../../../components';
+import type { MemberVisit, Visit } from '../../../visit';
+
+/** An association with its totals; null if there are none that the person may see. */
+interface Group {
+  readonly member: MemberVisit;
+  readonly totals: {
+    readonly members: number;
+    readonly takingPart: number;
+    readonly saved: { readonly amount: string; readonly currency: string } | null;
+  } | null;
+}
+
+/** A day in the quarter that the address names, or in the last one that is over. */
+export function dayIn({ address, format }: Visit): string {
+  const named = address.searchParams.get('day');
+  // Read in UTC, the first day of a quarter would be the day before in the Americas.
+  const start = named && format.moment(named.slice(0, 10), 'start');
+  if (start && typeof start === 'string') return format.field(start);
+  // Three months ago, on the 15th, since not every month has a 31st.
+  const last = new Date(format.now);
+  last.setUTCMonth(last.getUTCMonth() - 3, 15);
+  return format.field(last.toISOString());
+}
+
+const sumOf = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0);
+
+/** The totals of several associations side by side, and added up in one currency at rates that the person states. */
+export function Totals({ visit, groups }: { readonly visit: Visit; readonly groups: readonly Group[] }) {
+  const { t, format, address } = visit;
+  const groupsWithTotals = groups.flatMap(({ member, totals }) =>
+    totals ? [{ ...totals, name: member.who.association?.name }] : [],
+  );
+  // Amounts in other currencies are converted to the first one.
+  const [commonCurrency = '', ...others] = new Set(groupsWithTotals.flatMap(({ saved }) => saved?.currency ?? []));
+  const typedRate = (currency: string) => address.searchParams.get(`rate-${currency}`) ?? '';
+  const rateOf = (currency: string) =>
+    currency === commonCurrency ? 1 : Number(format.read(typedRate(currency), {}) || NaN);
+  const all = sumOf(groupsWithTotals.map(({ saved }) => (saved ? Number(saved.amount) * rateOf(saved.currency) : 0)));
+  const form = (
+    <form class="inline">
+      <Field type="date" name="day" label={t('totals.dayInQuarter')} value={dayIn(visit)} />
+      {others.map((currency) => (
+        <NumberField
+          name={`rate-${currency}`}
+          label={t('totals.exchangeRate', { one: currency, other: commonCurrency })}
+          value={typedRate(currency)}
+        />
+      ))}
+      <button>{t('totals.show')}</button>
+    </form>
+  );
+  return (
+    <Card title={t('totals.title')} isFlush footer={form}>
+      <Table
+        name={t('totals.title')}
+        isBare
+        rows={groupsWithTotals}
+        pageSize={Infinity}
+        columns={{
+          name: { label: t('totals.association'), value: ({ name }) => name },
+          members: { label: t('purchase.figures.members'), value: ({ members }) => members, total: true },
+          takingPart: { label: t('totals.takingPart'), value: ({ takingPart }) => takingPart, total: true },
+          saved: {
+            label: t('saving.saved'),
+            value: ({ saved }) => saved,
+            cell: ({ saved }) => (saved ? format.money(saved) : '–'),
+            total: Number.isNaN(all) ? '–' : `${format.number(all, { maximumFractionDigits: 0 })} ${commonCurrency}`,
+          },
+        }}
+        empty={
+          <EmptyState icon="chart" title={t('table.empty')}>
+            {t('totals.empty')}
+          </EmptyState>
+        }
+      />
+    </Card>
+  );
+}

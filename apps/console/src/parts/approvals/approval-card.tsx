@@ -1,0 +1,74 @@
+// The card of one proposal: a question that names what is at stake, all changes, and what follows from an approval.
+import type { ComponentChildren } from 'preact';
+import { Approval, Checks } from '../../components';
+import { useVisit, type Visit } from '../../visit';
+import { Warnings } from './warnings';
+import { valuesInWords, type Change } from './change-words';
+import { Changes } from './changes';
+import { RecordInBrief } from '../members/record-in-brief';
+import { givesCredit, questionOf, type Proposal } from './proposal';
+
+/** The texts `approval.ask.<name>` of a question, with the fields that each one states. The first that fits is used. */
+const asks: Partial<Record<ReturnType<typeof questionOf>, Readonly<Record<string, readonly string[]>>>> = {
+  AWARD: { offer: ['supplierId'], buyer: ['buyerId'] },
+  BOOKING: { booking: ['enterpriseId'] },
+  BUDGET: { budget: ['total'] },
+  CONTACT: { contact: ['personId'] },
+  CORRECTION: { person: ['personId'], supplier: ['supplierId'] },
+  COST: { cost: ['amount'], purchase: ['price'], run: ['cost'] },
+  GAIN: { sales: ['enterpriseId', 'amount'], gain: ['gain'] },
+  INVOICE: { dearer: ['supplierId', 'difference'], invoice: ['supplierId', 'number'], cost: ['amount'] },
+  LOGIN: { login: ['personId'] },
+  MANDATE: { mandate: ['personId', 'enterpriseId'] },
+  ROLE: { role: ['personId', 'role'] },
+  SURPLUS: { surplus: ['surplus'] },
+  WORD: { memberPaper: ['enterpriseId'], supplierPaper: ['supplierId'] },
+};
+
+const newValueOf = (changes: readonly Change[], name: string) =>
+  changes.find(({ field }) => field === name)?.after ?? [];
+
+const isDearer = (changes: readonly Change[]): boolean =>
+  Number(newValueOf(changes, 'difference')[0]?.money?.amount) > 0;
+
+function titleOf(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
+  const question = questionOf(proposal);
+  const changes = proposal.changes ?? [];
+  for (const [name, stated] of Object.entries(asks[question] ?? {})) {
+    const values = stated.map((field) => [field, valuesInWords(visit, field, newValueOf(changes, field))] as const);
+    if (values.some(([, words]) => !words) || (name === 'dearer' && !isDearer(changes))) continue;
+    const title = visit.t.optional(`approval.ask.${name}`, Object.fromEntries(values));
+    if (title) return { title, stated };
+  }
+  return { title: visit.t(`approval.question.${question}`), stated: [] };
+}
+
+interface CardProps {
+  readonly proposal: Proposal;
+  /** Beside the changes, such as a link to the joint action. */
+  readonly aside?: ComponentChildren;
+}
+
+export function ApprovalCard({ proposal, aside }: CardProps) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { kind, amount, changes, warnings = [] } = proposal;
+  const { title, stated } = titleOf(visit, proposal);
+  const number = kind === 'INVOICE' && newValueOf(changes ?? [], 'number')[0]?.text;
+  const effect = t.optional(`approval.effect.${questionOf(proposal)}`);
+  return (
+    <Approval
+      proposal={proposal}
+      title={title}
+      aside={aside}
+      isDoubtful={warnings.length > 0 || isDearer(changes ?? [])}
+      {...(number && { paper: t('approval.invoicePaper', { number }) })}
+      {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}
+    >
+      <Warnings of={{ warnings }} />
+      <Changes of={proposal} stated={stated} />
+      {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
+      {effect && <Checks of={[{ text: effect }]} />}
+    </Approval>
+  );
+}

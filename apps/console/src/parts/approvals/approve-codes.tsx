@@ -1,0 +1,92 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Approval, Checks } from '../../components';
+import type { MemberVisit } from '../../visit';
+import { Changes } from './changes';
+import type { Proposal } from './decisions';
+
+/** People who will get a code each, and the viewer's half of every code. */
+export const sheetFields = graphql(`
+  fragment SheetFields on SignInSheet {
+    id
+    expiresAt
+    preparedBy {
+      id
+      name
+    }
+    proposal {
+      id
+    }
+    persons {
+      id
+      name
+      phone
+      confirmedContacts
+    }
+    mandates {
+      person {
+        id
+      }
+      enterprise {
+        name
+        memberNumber
+      }
+    }
+    codes {
+      half
+      isUsed
+      person {
+        id
+        name
+        phone
+        email
+      }
+    }
+  }
+`);
+
+export type Sheet = ResultOf<typeof sheetFields>;
+
+/** The members that a person on a sheet speaks for. */
+export const representedBy = ({ mandates }: Sheet, id: string | undefined) =>
+  mandates.filter(({ person }) => person?.id === id).map(({ enterprise }) => enterprise);
+
+interface ApproveCodesProps {
+  readonly visit: MemberVisit;
+  /** The proposals that wait for the viewer. */
+  readonly all: readonly Proposal[];
+  readonly sheets: readonly Sheet[];
+}
+
+/** Codes that another person asked for. The viewer checks who will get one, approves, and sends the other halves. */
+export function ApproveCodes({ visit, all, sheets }: ApproveCodesProps) {
+  const { t, linkTo } = visit;
+  return all.map((proposal) => {
+    if (proposal.kind !== 'SIGN_IN') return null;
+    const sheet = sheets.find((one) => one.proposal?.id === proposal.id);
+    const count = Number(proposal.terms.find(({ field }) => field === 'people')?.value);
+    const warning = sheet && aboutUnchecked(visit, sheet);
+    return (
+      <Approval
+        proposal={proposal}
+        title={t('people.confirm.kinds.SIGN_IN', { count })}
+        approve={t('people.confirm.approveCodes')}
+        then={linkTo('people', 'codes')}
+        aside={<Checks of={[warning && { tone: 'bad', text: warning }, { text: t('people.codes.twoPeopleHelp') }]} />}
+      >
+        <Changes of={proposal} />
+      </Approval>
+    );
+  });
+}
+
+/** Names the people whose telephone numbers no second person has checked, unless that holds for all. */
+function aboutUnchecked({ t, format }: MemberVisit, { persons }: Sheet): string | undefined {
+  const withPhone = persons.filter(({ phone }) => phone);
+  const unchecked = withPhone.filter(({ confirmedContacts }) => !confirmedContacts.includes('PHONE'));
+  if (unchecked.length === 0) return undefined;
+  const names = format.list(unchecked.map(({ name }) => name ?? t('common.erasedName')));
+  return unchecked.length === withPhone.length
+    ? t('people.uncheckedContact')
+    : t('people.uncheckedContactOf', { names });
+}

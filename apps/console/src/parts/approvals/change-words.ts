@@ -1,0 +1,131 @@
+// Puts the fields and values of a proposal's changes into words.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import type { Visit } from '../../visit';
+
+const valueFields = graphql(`
+  fragment ChangeValueFields on ChangeValue {
+    field
+    label
+    type
+    text
+    at
+    money {
+      amount
+      currency
+    }
+    unitPrice {
+      amount
+      currency
+    }
+    quantity {
+      value
+      unit
+    }
+  }
+`);
+
+export const changeFields = graphql(
+  `
+    fragment ChangeFields on Proposal {
+      changes {
+        field
+        label
+        before {
+          ...ChangeValueFields
+        }
+        after {
+          ...ChangeValueFields
+        }
+      }
+    }
+  `,
+  [valueFields],
+);
+
+export type Change = NonNullable<ResultOf<typeof changeFields>['changes']>[number];
+export type Value = ResultOf<typeof valueFields>;
+
+/** "scope.end" has a label of its own, and "motion.amount" has that of "amount". */
+export const labelOf = ({ t }: Visit, { field, label }: Pick<Value, 'field' | 'label'>): string =>
+  t.optional(`change.field.${field.replace('.', '_')}`) ??
+  t.optional(`change.field.${field.split('.').at(-1)}`) ??
+  label;
+
+/** Most codes have their words already, on the pages where they are entered. */
+const codeInWords = ({ t }: Visit, field: string, code: string): string =>
+  t.optional(`change.code.${field}.${code}`) ??
+  (field === 'role' ? t.optional(`role.${code}`) : undefined) ??
+  (field.endsWith('Category') ? t.optional(`money.${field.slice(0, -1)}ies.${code}`) : undefined) ??
+  t.optional(`change.code.${code}`) ??
+  (field === 'kind' ? t.optional(`batch.lines.${code}`) : undefined) ??
+  (field === 'size' ? t.optional(`dues.sizes.${code}`) : undefined) ??
+  t.optional(`approval.action.${code}`) ??
+  t.optional(`approval.scopes.${code}`) ??
+  t.optional(`programme.clusterStages.${code}`) ??
+  t.optional(`money.difference.places.${code}`) ??
+  t.optional(`money.confirm.accounts.${code}`) ??
+  code.toLowerCase().replaceAll('_', ' ');
+
+const namesParty = /(person|enterprise|supplier|buyer|predecessor|holder|seller)Ids?$|^(party|payer)$/;
+
+const isDeadline = /(^|\.)(end|(ends|yearEnds|closes|expires|decidable|due|periodEnds|deliveryDue)At|decideBy)$/;
+
+/** Midnight stands for a whole day: the one that begins, or for a deadline the one that ends. */
+function momentInWords({ format }: Visit, field: string, at: string): string {
+  if (!format.timeField(at).endsWith('T00:00')) return `${format.day(at)}, ${format.time(at)}`;
+  return isDeadline.test(field) ? format.lastDay(at) : format.day(at);
+}
+
+/** Undefined for a thing without a name, since an id says nothing to people. */
+export function valueInWords(visit: Visit, value: Value): string | undefined {
+  const { t, format } = visit;
+  const { field, type, text, at, money, unitPrice, quantity } = value;
+  if (at) return momentInWords(visit, field, at);
+  if (money ?? unitPrice) return format.money((money ?? unitPrice)!);
+  if (quantity) return format.quantity(quantity);
+  if (text === null) return type === 'TEXT' || namesParty.test(field) ? t('common.erasedName') : undefined;
+  if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
+  if (type === 'SHARE') return format.number(text, { style: 'percent' });
+  return type === 'NUMBER' ? format.number(text) : text;
+}
+
+/** The parts of a row have labels of their own, except names. */
+export function valuesInWords(visit: Visit, field: string, values: readonly Value[]): string {
+  const parts = values.map((one) => {
+    const words = valueInWords(visit, one);
+    const needsLabel = one.field !== field && !['TEXT', 'CODE', 'REFERENCE', 'QUANTITY'].includes(one.type);
+    return words && needsLabel ? visit.t('change.part', { label: labelOf(visit, one), value: words }) : words;
+  });
+  return joinWithCommas(...parts);
+}
+
+/** An article reads as "Flour (F1)", and its quantity has its unit. */
+function withArticle(row: readonly Value[]): Value[] {
+  const [code, name, unit] = ['article', 'name', 'unit'].map((part) => row.find(({ field }) => field === part)?.text);
+  if (!code || !name || !unit || !row.some(({ field }) => field === 'quantity')) return [...row];
+  return row.flatMap((one): Value | [] => {
+    if (one.field === 'article') return { ...one, text: code === name ? name : `${name} (${code})` };
+    if (one.field === 'quantity') return { ...one, type: 'QUANTITY', quantity: { value: one.text!, unit } };
+    return one.field === 'name' || one.field === 'unit' ? [] : one;
+  });
+}
+
+/** "Payment received in cash" stands for the kind, the direction and the account of an entry. */
+function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Change[] {
+  const parts = ['kind', 'direction', 'through'].map((name) => changes.find(({ field }) => field === name));
+  const text = t.optional(`change.entry.${parts.map((one) => one?.after[0]?.text).join('_')}`);
+  const [kind] = parts;
+  if (!kind || !text) return changes;
+  const name: Change = { ...kind, field: 'entry', after: [{ ...kind.after[0]!, field: 'entry', type: 'TEXT', text }] };
+  return [name, ...changes.filter((one) => !parts.includes(one))];
+}
+
+/** The changes, with the values that people read as one put together. */
+export const readable = (visit: Visit, changes: readonly Change[]): Change[] =>
+  withEntryName(visit, changes).map((one) => ({
+    ...one,
+    before: withArticle(one.before),
+    after: withArticle(one.after),
+  }));

@@ -1,0 +1,129 @@
+// What a proposal changes. Every page on which somebody decides shows this list whole.
+import type { ResultOf } from 'gql.tada';
+import { groupBy } from '@jointly/kernel';
+import { BeforeAndAfter, Checks, Facts, Notice, Table, type Column } from '../../components';
+import { useVisit, type Visit } from '../../visit';
+import { labelOf, readable, valuesInWords, type Change, type changeFields, type Value } from './change-words';
+
+export { changeFields } from './change-words';
+
+interface ChangesProps {
+  readonly of: ResultOf<typeof changeFields>;
+}
+
+/**
+ * Each field that takes effect: first what is replaced, then warnings, then what is new. Lists of rows are tables.
+ * `stated` are the fields whose new values the heading above has already.
+ */
+export function Changes({ of, stated = [] }: ChangesProps & { readonly stated?: readonly string[] }) {
+  const visit = useVisit();
+  if (!of.changes) return <Notice>{visit.t('change.withheld')}</Notice>;
+  const fields = [...groupBy(readable(visit, of.changes), ({ field }) => field).values()];
+  const isList = (rows: readonly Change[]) => rows.length > 1 || isRow(rows[0]!);
+  const single = fields.flatMap((rows) => (isList(rows) ? [] : rows));
+  const comparison = comparisonIn(visit, single);
+  const rest = single.filter((one) => !comparison?.shows.includes(one));
+  // The lines of an invoice replace nothing. They stand beside what was agreed.
+  const earlier = single.some(({ field }) => field === 'agreed') ? 'change.agreed' : 'change.before';
+  const replaced = rest.filter((one) => earlier === 'change.before' && isReplaced(visit, one));
+  const warned = rest.filter((one) => warningsOf(visit, one).length === one.after.length && one.after.length > 0);
+  const isShown = (one: Change) =>
+    [...replaced, ...warned].includes(one) || (stated.includes(one.field) && !isReplaced(visit, one));
+  const facts = rest.filter((one) => !isShown(one));
+  return (
+    <>
+      {comparison && <BeforeAndAfter {...comparison} />}
+      {replaced.map((one) => (
+        <BeforeAndAfter {...sidesOf(visit, one)} isSmall />
+      ))}
+      {warned.length > 0 && <Checks of={warned.flatMap((one) => warningsOf(visit, one))} />}
+      {facts.length > 0 && <Facts of={facts.map((one) => [labelOf(visit, one), oldAndNew(visit, one, earlier)])} />}
+      {fields.map((rows) => isList(rows) && <Rows rows={rows} earlier={earlier} />)}
+    </>
+  );
+}
+
+/** The same in a few lines, for a row of a table. `stated` are the fields that other columns have. */
+export function ChangesInBrief({ of, stated = [] }: ChangesProps & { readonly stated?: readonly string[] }) {
+  const visit = useVisit();
+  if (!of.changes) return <>{visit.t('change.withheld')}</>;
+  return readable(visit, of.changes).map((change) => {
+    const value = oldAndNew(visit, change, 'change.before');
+    if (!value || (stated.includes(change.field) && !isReplaced(visit, change))) return null;
+    const speaksForItself = change.field === 'entry' || change.after[0]?.field === 'article';
+    return <div>{speaksForItself ? value : visit.t.rich('change.line', { label: labelOf(visit, change), value })}</div>;
+  });
+}
+
+type Sides = Pick<Change, 'field' | 'before' | 'after'>;
+type Earlier = 'change.before' | 'change.agreed';
+
+const inWords = (visit: Visit, change: Sides, side: 'before' | 'after' = 'after'): string =>
+  valuesInWords(visit, change.field, change[side]);
+
+function isReplaced(visit: Visit, change: Sides): boolean {
+  const before = inWords(visit, change, 'before');
+  return before !== '' && before !== inWords(visit, change);
+}
+
+/** Whether its values are the parts of one row, such as the name and the amount of a budget line. */
+const isRow = ({ field, after }: Change): boolean => after.filter((one) => one.field !== field).length > 1;
+
+/** Why a proposal needs approval, a sentence for each reason. */
+const warningsOf = ({ t }: Visit, { field, after }: Change) =>
+  after.flatMap((one) => {
+    const text = field === 'grounds' && one.type === 'CODE' && t.optional(`change.warning.${one.text}`);
+    return text ? { tone: 'bad' as const, text } : [];
+  });
+
+/** Undefined if there is nothing to read on either side. */
+function oldAndNew(visit: Visit, change: Sides, earlier: Earlier) {
+  const after = inWords(visit, change);
+  if (!isReplaced(visit, change)) return after || undefined;
+  return (
+    <>
+      <b>{after || visit.t('change.none')}</b> {visit.t(earlier, { before: inWords(visit, change, 'before') })}
+    </>
+  );
+}
+
+const sidesOf = (visit: Visit, change: Change) =>
+  ({
+    before: [labelOf(visit, change), inWords(visit, change, 'before')],
+    after: [visit.t('change.proposed'), inWords(visit, change) || visit.t('change.none')],
+  }) as const;
+
+/** The figure that the decision is about: a sum beside what was agreed, or the only amount that is replaced. */
+function comparisonIn(visit: Visit, changes: readonly Change[]) {
+  const labelled = (change: Change) => [labelOf(visit, change), inWords(visit, change)] as const;
+  const find = (name: string) => changes.find(({ field, before }) => field === name && before.length === 0);
+  const [agreed, invoiced, difference] = ['agreed', 'invoiced', 'difference'].map(find);
+  if (agreed && invoiced && difference) {
+    const shows = [agreed, invoiced, difference];
+    return { shows, before: labelled(agreed), after: labelled(invoiced), difference: labelled(difference) };
+  }
+  const replaced = changes.filter((one) => isReplaced(visit, one));
+  const [only] = replaced;
+  if (agreed || !only || replaced.length > 1 || only.after.length !== 1 || !only.after[0]!.money) return undefined;
+  return { shows: replaced, ...sidesOf(visit, only) };
+}
+
+/** A field that is a list of rows, such as the lines of an invoice. The approver has to see all, so it has no pages. */
+function Rows({ rows, earlier }: { readonly rows: readonly Change[]; readonly earlier: Earlier }) {
+  const visit = useVisit();
+  const parts = groupBy(
+    rows.flatMap(({ after, before }) => [...after, ...before]),
+    ({ field }) => field,
+  );
+  const columnOf = (part: Value): Column<Change> => {
+    const own = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
+    return {
+      label: labelOf(visit, part),
+      cell: ({ before, after }) =>
+        oldAndNew(visit, { field: part.field, before: own(before), after: own(after) }, earlier),
+    };
+  };
+  const readParts = [...parts].filter(([, values]) => valuesInWords(visit, '', values));
+  const columns = Object.fromEntries(readParts.map(([field, [part]]) => [field, columnOf(part!)]));
+  return <Table name={labelOf(visit, rows[0]!)} rows={rows} columns={columns} pageSize={Infinity} isBare />;
+}

@@ -1,0 +1,156 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { VisitContext } from '../../visit';
+import { actionOf, ProposalsToDecide, proposalsAbout } from './decisions';
+import { shown, visitBy } from '../../shown-pages.fixture';
+
+type Proposal = Parameters<typeof actionOf>[0];
+
+const proposal = (kind: Proposal['kind'], about: object): Proposal =>
+  ({ purchase: null, sale: null, consortium: null, asset: null, campaign: null, mark: null, kind, ...about }) as never;
+
+describe('A proposal that is decided on the page of what it is about', () => {
+  it.each([
+    ['a campaign', proposal('BUDGET', { campaign: { id: 'it' }, subject: { id: 'budget_1' } })],
+    ['a quality mark', proposal('MARK', { mark: { id: 'it' }, subject: { id: 'enterprise_1' } })],
+    ['a dispute', proposal('DISPUTE', { subject: { id: 'it' } })],
+  ])('can be about %s', (_what, one) => {
+    expect(actionOf(one)).toEqual({ id: 'it' });
+    expect(proposalsAbout('it', [one])).toEqual([one]);
+  });
+
+  it('is not about a person', () => {
+    expect(actionOf(proposal('ROLE', { subject: { id: 'person_1' } }))).toBeFalsy();
+  });
+});
+
+type Value = NonNullable<Proposal['changes']>[number]['after'][number];
+const value = (type: Value['type'], content: object, field = '') => ({
+  field,
+  label: field,
+  type,
+  text: null,
+  ...content,
+});
+const birr = (amount: string, field?: string) => value('MONEY', { money: { amount, currency: 'ETB' } }, field);
+const change = (field: string, after: object[], before: object[] = []) => {
+  const named = (values: object[]) => values.map((one) => ({ ...one, field: (one as Value).field || field }));
+  return { field, label: 'A field of tomorrow', after: named(after), before: named(before) };
+};
+const waiting = (kind: Proposal['kind'], changes: object[] | null) =>
+  proposal(kind, { proposedAt: '2026-01-06T08:00:00Z', person: { name: 'Saba' }, changes });
+const textOf = (html: string): string =>
+  html
+
+    .replaceAll('</div>', '|')
+    .replaceAll(/<[^>]*>/g, '');
+
+function page(...all: Proposal[]): string {
+  const visit = visitBy([]);
+  return textOf(
+    renderToString(h(VisitContext.Provider, { value: visit, children: h(ProposalsToDecide, { visit, all }) })),
+  );
+}
+
+describe('Whoever decides on a proposal', () => {
+  it('reads every change in words, with the value that it replaces', () => {
+    const text = page(
+      waiting('RULES', [
+        change('costLimit', [birr('5000.00')], [birr('1000.00')]),
+        change('invoiceTolerance', [value('SHARE', { text: '0.025' })]),
+        change('scopes', [value('CODE', { text: 'COMMIT' }), value('CODE', { text: 'VOTE' })]),
+        change('lines', [value('CODE', { text: 'FREIGHT' }, 'kind'), birr('30.00', 'amount')]),
+        change('end', [], [value('TIME', { at: '2026-01-05T14:00:00Z' })]),
+        change('number', [value('TEXT', { text: '1000' })]),
+        change('name', [value('TEXT', {})]),
+        change('unknownToPages', [value('FLAG', { text: 'true' })]),
+      ]),
+    );
+    for (const line of [
+      'Costs without a second person, up to 1,000.00 ETB|Proposed 5,000.00 ETB',
+      'Invoices may exceed the agreed sum by 2.5%',
+      'Permissions orders, votes',
+      'Until January 5, 2:00 PM|Proposed none',
+      'Number 1000',
+      'Name (name erased)',
+      'A field of tomorrow yes',
+    ])
+      expect(text).toContain(`|${line}|`);
+    expect(text).toContain('KindAmountfreight30.00 ETB');
+  });
+
+  it('is asked about the supplier and the excess, and reads the articles by name beside what was agreed', () => {
+    const line = (price: string) => [
+      value('TEXT', { text: 'F1' }, 'article'),
+      value('NUMBER', { text: '7' }, 'quantity'),
+      birr(price, 'unitPrice'),
+      value('TEXT', { text: 'Flour' }, 'name'),
+      value('TEXT', { text: 'bag' }, 'unit'),
+    ];
+    const sums = Object.entries({ agreed: '700.00', invoiced: '770.00', difference: '70.00' });
+    const text = page(
+      waiting('INVOICE', [
+        change('supplierId', [value('REFERENCE', { text: 'Mill' })]),
+        change('lines', line('110.00'), line('100.00')),
+        change('grounds', [value('CODE', { text: 'ABOVE_AGREED' })]),
+        ...sums.map(([field, amount]) => change(field, [birr(amount)])),
+      ]),
+    );
+    expect(text).toContain('Pay Mill 70.00 ETB more than agreed?');
+    expect(text).toContain('The invoice is above the agreed prices.');
+    expect(text).toContain('Flour (F1)7 bags110.00 ETB (agreed: 100.00 ETB)');
+  });
+
+  it('reads the kind, the direction and the account of a payment as one name', () => {
+    const codes = Object.entries({ kind: 'PAYMENT', direction: 'IN', through: 'CASH' });
+    const changes = codes.map(([field, text]) => change(field, [value('CODE', { text })]));
+    expect(page(waiting('PAYMENT', changes))).toContain('|Entry Received in cash|');
+  });
+
+  it('reads a whole day without a time, and a deadline at midnight as the day before', () => {
+    const midnight = [value('TIME', { at: '2026-01-05T00:00:00Z' })];
+    const text = page(waiting('INVOICE', [change('invoicedAt', midnight), change('expiresAt', midnight)]));
+    expect(text).toContain('|Invoice date January 5|Valid until January 4|');
+  });
+
+  it('reads every row of a long list, each cell beside the value that it replaces', () => {
+    const row = (place: number, amount: string) => [
+      value('TEXT', { text: `A${place}` }, 'article'),
+      birr(amount, 'amount'),
+    ];
+    const rows = Array.from({ length: 70 }, (_, place) => change('lines', row(place, '6.00'), row(place, '5.00')));
+    expect(page(waiting('INVOICE', rows)).match(/A\d+6.00 ETB \(before: 5.00 ETB\)/g)).toHaveLength(70);
+  });
+
+  it('reads them also in a list of answers from paper', () => {
+    const answer = waiting('WORD', [change('bill', [birr('400.00')], [birr('800.00')])]);
+    const [list] = page(answer, { ...answer, id: 'another' }).split('Approve selected');
+    expect(list!.match(/Bill: 400.00 ETB \(before: 800.00 ETB\)/g)).toHaveLength(2);
+  });
+
+  it('reads both contacts that are confirmed with a role', async () => {
+    const contacts = { phone: '+251911000001', email: 'almaz@example.org' };
+    const role = waiting(
+      'ROLE',
+      Object.entries(contacts).map(([field, text]) => change(field, [value('TEXT', { text })])),
+    );
+    const answer = () => ({ proposals: [role] });
+    expect(textOf(await shown(visitBy(['TREASURER'], answer), 'tasks'))).toContain(
+      'Phone number +251911000001|E-mail address almaz@example.org|',
+    );
+  });
+
+  it.each([
+    [2, 2, 'You have 2 approvals'],
+    [200, 400, 'You have at least 400 approvals'],
+  ])('sees %i of %i that wait, and reads “%s”', async (length, open, heading) => {
+    const one = { ...waiting('MANDATE', []), samePaper: { total: open, open } };
+    const answer = () => ({ proposals: Array.from({ length }, (_, n) => ({ ...one, id: `proposal_${n}` })) });
+    const html = await shown(visitBy(['TREASURER'], answer), 'tasks');
+    expect(/You have .*? approvals/.exec(html)?.[0]).toBe(heading);
+  });
+
+  it('is told if the changes are withheld', () => {
+    expect(page(waiting('RULES', null))).toContain('You can’t see the details.');
+  });
+});

@@ -1,0 +1,149 @@
+import type { ComponentChildren } from 'preact';
+import { Card, Field, FoldedForm, Meter, PaperLink, Row, SelectField, Table } from '../../components';
+import { groupBy } from '@jointly/kernel';
+import { useVisit, type MemberVisit } from '../../visit';
+import { ApprovalCard } from './approval-card';
+import { ChangesInBrief } from './changes';
+import { RecordInBrief } from '../members/record-in-brief';
+import { actionOf, givesCredit, type Proposal } from './proposal';
+
+export * from './proposal';
+export { termsInWords } from './terms-in-words';
+
+interface RefuseProps {
+  /** Absent if the viewer chooses the proposal in a field among the children. */
+  readonly id?: string;
+  readonly title: string;
+  readonly button?: string;
+  readonly children?: ComponentChildren;
+}
+
+/** A folded form that refuses a proposal and asks for the reason. */
+export function RejectForm({ id, title, button, children }: RefuseProps) {
+  const { t } = useVisit();
+  return (
+    <FoldedForm
+      title={title}
+      mutation="decide"
+      values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'AGAINST' }}
+      submit={button ?? t('decision.rejectRequest')}
+      look="danger"
+      done={t('decision.rejected')}
+    >
+      {children}
+      <Field name="decisions.0.reason" label={t('common.reason')} required />
+    </FoldedForm>
+  );
+}
+
+type Listed = Pick<Proposal, 'id' | 'proposedAt' | 'proposedBy' | 'evidence' | 'changes'>;
+
+interface TogetherProps<One> {
+  readonly all: readonly One[];
+  readonly title: string;
+  readonly nameOf: (one: One) => string | null | undefined;
+  /** Below a name, such as the member's record. */
+  readonly noteOf?: (one: One) => ComponentChildren;
+  /** All proposals from the same list. A long one is shown in parts. */
+  readonly progress?: ProgressProps['of'] | null | undefined;
+  /** Above the table, such as a link to what it is about. */
+  readonly children?: ComponentChildren;
+}
+
+/** Proposals that one person entered from one list. The viewer compares them with it, and approves the ticked ones. */
+export function ApproveTogether<One extends Listed>({ all, title, progress, children, ...props }: TogetherProps<One>) {
+  const { t, format } = useVisit();
+  const nameOf = (one: One) => props.nameOf(one) ?? t('common.erasedName');
+  const { proposedBy, proposedAt, evidence } = all[0]!;
+  const from = t('decision.from', {
+    name: proposedBy?.name ?? t('common.erasedName'),
+    day: format.shortDay(proposedAt),
+  });
+  const names = Object.fromEntries(all.map((one) => [one.id, nameOf(one)]));
+  return (
+    <Card
+      title={title}
+      note={from}
+      action={
+        <Row>
+          {children}
+          {evidence?.path && <PaperLink href={evidence.path}>{t('approval.signedList')}</PaperLink>}
+        </Row>
+      }
+      isFlush
+      footer={
+        <RejectForm title={t('approval.rejectOne')}>
+          <SelectField name="decisions.0.proposalId" label={t('people.name')} options={{ '': '', ...names }} required />
+        </RejectForm>
+      }
+    >
+      {progress && progress.total > all.length && <Progress of={progress} shown={all.length} />}
+      <Table
+        name={title}
+        rows={all}
+        pageSize={Infinity}
+        isBare
+        select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: true }}
+        form={{ mutation: 'decide', done: t('approval.approvedSelected') }}
+        buttons={<button class="primary">{t('approval.approveSelected')}</button>}
+        columns={{
+          name: { label: t('people.name'), value: nameOf, note: (one) => props.noteOf?.(one) },
+          changes: { label: t('approval.details'), cell: (one) => <ChangesInBrief of={one} />, place: 'full' },
+        }}
+      />
+    </Card>
+  );
+}
+
+interface ProgressProps {
+  readonly of: { readonly total: number; readonly open: number };
+  readonly shown: number;
+}
+
+function Progress({ of: { total, open }, shown }: ProgressProps) {
+  const { t } = useVisit();
+  return (
+    <div class="body stack tight">
+      <b>{t('approval.progress', { done: total - open, total })}</b>
+      <Meter value={total - open} of={total} isThick />
+      {open > shown && <small>{t('approval.moreFollow', { count: open - shown })}</small>}
+    </div>
+  );
+}
+
+/** The proposals that one person entered from one paper about one thing. */
+export const enteredTogether = <One extends Proposal>(all: readonly One[]) => [
+  ...groupBy(all, (one) => [one.kind, one.proposedBy?.name, one.evidence?.path, actionOf(one)?.id].join()).values(),
+];
+
+interface DecisionsProps<One> {
+  readonly visit: MemberVisit;
+  readonly all: readonly One[];
+  /** Beside a proposal, such as a link to its joint action. */
+  readonly asideOf?: (one: One) => ComponentChildren;
+}
+
+/**
+ * The proposals that wait for the viewer: who asks, all that takes effect, and the papers. A proposal of the kind WORD
+ * is a member's answer or a supplier's bid that was recorded from a signed paper.
+ */
+export function ProposalsToDecide<One extends Proposal>({ visit, all, asideOf }: DecisionsProps<One>) {
+  const { t } = visit;
+  const lists = enteredTogether(all.filter(({ kind }) => kind === 'WORD')).filter((list) => list.length > 1);
+  const listed = new Set(lists.flat());
+  return (
+    <>
+      {lists.map((list) => (
+        <ApproveTogether
+          all={list}
+          title={t('approval.question.WORD')}
+          nameOf={(one) => (one.enterprise ?? one.supplier)?.name}
+          noteOf={(one) => givesCredit(one) && <RecordInBrief of={one.enterprise} />}
+        >
+          {asideOf?.(list[0]!)}
+        </ApproveTogether>
+      ))}
+      {all.map((one) => !listed.has(one) && <ApprovalCard proposal={one} aside={asideOf?.(one)} />)}
+    </>
+  );
+}

@@ -1,0 +1,91 @@
+// What an auditor finds, as a sentence with its figures.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import type { Visit } from '../../visit';
+
+export const findingFields = graphql(`
+  fragment FindingFields on Finding {
+    id
+    rule
+    variant
+    firstAt
+    lastAt
+    isAnswered
+    sequences
+    subject
+    count
+    outOf
+    hours
+    reason
+    parts {
+      title
+      recordedAt
+      amount {
+        amount
+        currency
+      }
+    }
+    amount {
+      amount
+      currency
+    }
+    limit {
+      amount
+      currency
+    }
+    price {
+      amount
+      currency
+    }
+    usualPrice {
+      amount
+      currency
+    }
+    supplier {
+      name
+    }
+    enterprise {
+      name
+    }
+    persons {
+      name
+    }
+    notes {
+      text
+      writtenAt
+      writtenBy {
+        name
+      }
+    }
+  }
+`);
+export type Finding = ResultOf<typeof findingFields>;
+
+/** A warning to people who approve has only some of the fields. */
+type Figures = Pick<Finding, 'rule' | 'variant'> &
+  Partial<Omit<Finding, 'parts'>> & {
+    readonly parts: readonly { readonly title: string }[];
+  };
+
+export function findingInWords({ t, format }: Visit, finding: Figures): string {
+  const { rule, variant, parts, subject, amount, limit, price, usualPrice, hours, supplier, enterprise } = finding;
+  const nameOf = (party: { readonly name: string | null }) => party.name ?? t('common.erasedName');
+  const priceOf = (one: Finding['price'] | undefined) => (one ? `${format.price(one)} ${one.currency}` : '');
+  const names = [supplier, enterprise, ...(finding.persons ?? [])].flatMap((party) => (party ? nameOf(party) : []));
+  const values = {
+    variant: variant ?? '',
+    title: parts[0]?.title ?? '',
+    subject: (rule === 'RULE_PUT_BACK' && t.optional(`change.field.${subject}`)) || (subject ?? ''),
+    names: format.list(names),
+    amount: amount ? format.money(amount) : '',
+    limit: limit ? format.money(limit) : '',
+    price: priceOf(price),
+    usualPrice: priceOf(usualPrice),
+    count: finding.count ?? 0,
+    outOf: finding.outOf ?? 0,
+    time: format.hours((hours ?? 0) > 72 ? 24 * Math.round(hours! / 24) : (hours ?? 0)),
+    month: finding.firstAt ? format.month(finding.firstAt) : '',
+  };
+  const reason = finding.reason ? ` ${t('findings.reasonGiven', { reason: finding.reason })}` : '';
+  return t(`findings.says.${rule}`, values) + reason;
+}

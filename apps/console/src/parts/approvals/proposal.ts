@@ -1,0 +1,95 @@
+// What the pages ask about a proposal, and what it is about.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { warningFields } from './warnings';
+import { changeFields } from './change-words';
+import { recordFields } from '../members/record-in-brief';
+
+/** What another person needs to know of a proposal to decide on it. */
+export const proposalFields = graphql(
+  `
+    fragment ProposalFields on Proposal {
+      id
+      kind
+      subject {
+        __typename
+        id
+      }
+      amount {
+        amount
+        currency
+      }
+      proposedAt
+      proposedBy {
+        name
+      }
+      enterprise {
+        name
+        ...RecordFields
+      }
+      supplier {
+        name
+      }
+      purchase {
+        id
+      }
+      sale {
+        id
+      }
+      consortium {
+        id
+      }
+      asset {
+        id
+      }
+      campaign {
+        id
+      }
+      round {
+        id
+      }
+      mark {
+        id
+      }
+      evidence {
+        path
+      }
+      terms {
+        field
+        value
+      }
+      ...ChangeFields
+      ...WarningFields
+    }
+  `,
+  [warningFields, changeFields, recordFields],
+);
+
+export type Proposal = ResultOf<typeof proposalFields>;
+
+/** Whether it is a version of a supply agreement: a price list with its terms. */
+export const isSupplyTerms = ({ subject }: { readonly subject: { readonly __typename: string } | null }): boolean =>
+  subject?.__typename === 'SupplyAgreement';
+
+/** The joint action, agreement or dispute of a proposal; null if it is about a person, a payment or a code. */
+export function actionOf(proposal: Proposal) {
+  const { kind, subject, purchase, round, sale, consortium, asset, campaign, mark } = proposal;
+  const isOwnPage = kind === 'DISPUTE' || isSupplyTerms(proposal);
+  return purchase ?? round ?? sale ?? consortium ?? asset ?? campaign ?? mark ?? (isOwnPage ? subject : null);
+}
+
+type Asked = Pick<Proposal, 'kind'> & Parameters<typeof isSupplyTerms>[0] & { readonly asset: object | null };
+
+/** The key of the question in the texts. Assets have no agreed price with which an invoice could be compared. */
+export function questionOf(proposal: Asked) {
+  if (proposal.kind === 'AWARD' && isSupplyTerms(proposal)) return 'SUPPLY_TERMS';
+  return proposal.kind === 'INVOICE' && proposal.asset ? 'COST' : proposal.kind;
+}
+
+/** Whether its approval lets a member have goods or equipment that it pays for later. */
+export const givesCredit = ({ kind, purchase, round }: Pick<Proposal, 'kind' | 'purchase' | 'round'>): boolean =>
+  kind === 'BOOKING' || (kind === 'WORD' && Boolean(purchase ?? round));
+
+/** The proposals about this joint action or dispute. */
+export const proposalsAbout = (id: string, all: readonly Proposal[] | null): Proposal[] =>
+  (all ?? []).filter((one) => (actionOf(one) ?? one.subject)?.id === id);

@@ -1,0 +1,50 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Card, Task, Tasks } from '../../components';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import type { MemberVisit } from '../../visit';
+import { termsInWords } from './decisions';
+
+export const rejectedPaperFields = graphql(`
+  fragment RejectedPapers on JointAction {
+    rejectedPapers {
+      proposedAt
+      reason
+      enterprise {
+        name
+      }
+      supplier {
+        name
+      }
+      terms {
+        field
+        value
+      }
+    }
+  }
+`);
+
+interface RejectedPapersProps {
+  readonly visit: MemberVisit;
+  readonly of: ResultOf<typeof rejectedPaperFields>;
+}
+
+/** What was recorded from signed papers and a second person rejected, with the reason, so that it is recorded again. */
+export function RejectedPapers({ visit, of: { rejectedPapers } }: RejectedPapersProps) {
+  const { t, format } = visit;
+  if (rejectedPapers.length === 0) return null;
+  return (
+    <Card title={t('approval.rejectedPapers')} isFlush>
+      <Tasks>
+        {rejectedPapers.map(({ proposedAt, reason, enterprise, supplier, terms }) => (
+          <Task
+            icon="cross"
+            tone="bad"
+            title={joinWithCommas((enterprise ?? supplier)?.name ?? t('common.erasedName'), termsInWords(visit, terms))}
+            note={joinWithCommas(format.day(proposedAt), reason)}
+          />
+        ))}
+      </Tasks>
+    </Card>
+  );
+}

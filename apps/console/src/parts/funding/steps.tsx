@@ -1,0 +1,96 @@
+import { maySend } from '../../api/mutations';
+import { DateField, EvidenceField, Field, MoneyField, RadioField, SelectByName } from '../../components';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { NextSteps } from '../tasks/next-steps';
+import { membersByName } from '../pickers/members-by-name';
+import type { Funded } from './query';
+
+export const isOpen = ({ fundings }: Pick<Funded, 'fundings'>): boolean => fundings.at(-1)?.outcome === null;
+
+/** Whether money is being raised or was raised. An attempt that failed does not count. */
+export const isFunded = ({ fundings }: Pick<Funded, 'fundings'>): boolean =>
+  fundings.some(({ outcome }) => outcome !== 'FAILED' && outcome !== 'CANCELLED');
+
+/** The members whose signed pledges a coordinator can enter now. */
+export const membersToPledgeFor = async (visit: MemberVisit, action: Funded) =>
+  isOpen(action) && isCoordinator(visit) ? membersByName(visit) : [];
+
+interface FundingStepsProps {
+  readonly visit: MemberVisit;
+  readonly action: Funded;
+  readonly members: Awaited<ReturnType<typeof membersToPledgeFor>>;
+  /** Whether asking for money is the next step. */
+  readonly needsMoney: boolean;
+  /** The target that is suggested. */
+  readonly target?: string | undefined;
+}
+
+const twoWeeks = 14 * 86_400_000;
+
+/** What officers do to raise money: set a target, enter pledges from paper and grants, and ask for payment. */
+export function FundingSteps({ visit: { t, format }, action, members, needsMoney, target }: FundingStepsProps) {
+  const { currency } = action;
+  const amount = <MoneyField name="amount" label={t('funding.amount', { currency })} currency={currency} required />;
+  const deadline = format.field(new Date(Date.parse(format.now) + twoWeeks).toISOString());
+  const fields = {
+    openFunding: (
+      <>
+        <MoneyField
+          name="target"
+          label={t('funding.targetIn', { currency })}
+          currency={currency}
+          value={target && format.typed(target)}
+          required
+        />
+        <DateField name="closesAt" sentMoment="end" label={t('funding.lastDay')} value={deadline} required />
+      </>
+    ),
+    closeFunding: null,
+    pledge: (
+      <>
+        <SelectByName
+          name="enterpriseId"
+          label={t('funding.member')}
+          of={[{ id: '', name: '' }, ...members]}
+          required
+        />
+        {amount}
+        <EvidenceField label={t('funding.signedPledge')} required />
+      </>
+    ),
+    recordGrant: (
+      <>
+        <Field name="grantor" label={t('funding.grantor')} required />
+        {amount}
+        <RadioField
+          name="goesBack"
+          label={t('funding.goesBack')}
+          value="FIRST"
+          options={t.labels('funding.repayments', ['FIRST', 'ALIKE', 'NEVER'])}
+        />
+        <EvidenceField label={t('funding.grantLetter')} required />
+      </>
+    ),
+  };
+  const may = (step: keyof typeof fields) => maySend(action, step);
+  const isRaising = isOpen(action);
+  const next = { openFunding: needsMoney && may('openFunding'), closeFunding: isRaising && may('closeFunding') };
+  const also = {
+    pledge: members.length > 0,
+    recordGrant: may('recordGrant'),
+    openFunding: !needsMoney && may('openFunding'),
+  };
+  return (
+    <NextSteps
+      steps={offered(next)}
+      also={offered(also)}
+      textsAt="funding.steps"
+      values={{ actionId: action.id }}
+      fieldsOf={(step) => fields[step]}
+    />
+  );
+}
+
+/** The steps whose condition holds, in their order. */
+export const offered = <Step extends string>(conditions: Readonly<Record<Step, boolean>>): Step[] =>
+  (Object.keys(conditions) as Step[]).filter((step) => conditions[step]);

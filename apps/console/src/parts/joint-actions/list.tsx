@@ -1,0 +1,97 @@
+// The lists of purchases, sales, campaigns and consortia.
+import { Badge, EmptyState, LinkButton, PageHeader, Table, type IconName } from '../../components';
+import type { PageContent } from '../../frame';
+import type { StageProgress } from './progress';
+import type { MemberVisit } from '../../visit';
+import { PeriodForm, periodIn } from '../pickers/period';
+
+interface Listed {
+  readonly id: string;
+  readonly title: string;
+  readonly stage: string;
+  readonly isOver: boolean;
+  readonly openedAt?: string;
+  readonly supplier?: string | null | undefined;
+  readonly timeLeft?: string | undefined;
+}
+
+/** The name of the present stage or, if the action is over, how it ended. */
+export function listed(
+  { t }: MemberVisit,
+  { id, title, phase, openedAt }: { id: string; title: string; phase: string; openedAt: string },
+  progress: StageProgress,
+): Listed {
+  const stage = progress.stages[progress.current];
+  return {
+    id,
+    title,
+    openedAt,
+    stage: stage ?? t(`purchase.ended.${phase as 'CLOSED'}`),
+    isOver: !stage,
+    timeLeft: progress.timeLeft,
+  };
+}
+
+type Kind = 'purchases' | 'sales' | 'campaigns' | 'consortia';
+
+/** All joint actions of one kind. Those that are running come first. */
+export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[]): PageContent {
+  const { t, linkTo, who } = visit;
+  const title = t(`navigation.to.${kind}`);
+  const start = who.me?.roles.includes('COORDINATOR') && (
+    <LinkButton href={linkTo(kind, 'new')} look="primary" icon="add">
+      {t(`jointActions.start.${kind}`)}
+    </LinkButton>
+  );
+  const isLong = all.length > 8;
+  const { start: from, end: until } = periodIn(visit);
+  const inPeriod = all.filter(
+    ({ openedAt }) => !openedAt || ((!from || openedAt >= from) && (!until || openedAt < until)),
+  );
+  const hasDays = all.some(({ openedAt }) => openedAt);
+  const filters = {
+    all: { label: t('jointActions.all') },
+    running: { label: t('jointActions.running'), keeps: (one: Listed) => !one.isOver },
+    ended: { label: t('jointActions.ended'), keeps: (one: Listed) => one.isOver },
+  };
+  const body = (
+    <>
+      <PageHeader title={title} actions={start} />
+      {isLong && hasDays && <PeriodForm visit={visit} />}
+      <Table
+        name={title}
+        rows={inPeriod.sort((a, b) => Number(a.isOver) - Number(b.isOver))}
+        {...(isLong && { hasSearch: true, filters })}
+        hasDownload
+        columns={{
+          title: {
+            label: t('jointActions.title'),
+            value: (one) => one.title,
+            href: (one) => linkTo(kind, one.id),
+            note: (one) => one.timeLeft,
+          },
+          supplier: all.some(({ supplier }) => supplier) && {
+            label: t('round.supplier'),
+            value: (one) => one.supplier,
+          },
+          opened: hasDays && {
+            label: t('jointActions.opened'),
+            value: ({ openedAt }) => (openedAt ? { at: openedAt } : null),
+          },
+          stage: {
+            label: t('print.columns.stage'),
+            value: (one) => one.stage,
+            cell: (one) => <Badge tone={one.isOver ? undefined : 'good'}>{one.stage}</Badge>,
+            place: 'key',
+          },
+        }}
+        empty={
+          <EmptyState icon={icon} title={t(all.length > 0 ? 'table.noMatch' : 'table.empty')}>
+            {t(`jointActions.about.${kind}`)}
+          </EmptyState>
+        }
+      />
+    </>
+  );
+  return { title, body };
+}

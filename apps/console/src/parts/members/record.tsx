@@ -1,0 +1,188 @@
+// A member's record: what it kept, what was late or broken, and what would raise its reliability.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import { Badge, Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from '../../components';
+import type { MemberVisit, Visit } from '../../visit';
+import { folders } from '../joint-actions/folders';
+import { lastTwelveMonths, monthNames } from '../results/months';
+import { RecordBadge, reliabilityInWords, ticksOf } from './record-in-brief';
+
+const document = graphql(`
+  query MemberRecord($id: ID!, $start: DateTime!, $end: DateTime!, $hasTrend: Boolean!) {
+    enterprise(id: $id) {
+      reliability {
+        expected
+        overdue
+        goodRecord
+      }
+      record {
+        kept {
+          k
+          n
+        }
+        keptInARow
+        byKind {
+          kind
+          kept {
+            k
+            n
+          }
+        }
+        entries {
+          result
+        }
+        notKept {
+          kind
+          result
+          dueAt
+          daysLate
+          isDisputed
+          action {
+            __typename
+            id
+            title
+          }
+          value {
+            amount
+            currency
+          }
+          unpaid {
+            amount
+            currency
+          }
+        }
+        outlook {
+          overdueAmount {
+            amount
+            currency
+          }
+          afterNextMonth
+          monthsToGoodRecord
+        }
+      }
+    }
+    months: figuresByMonth(enterpriseId: $id, start: $start, end: $end) @include(if: $hasTrend) {
+      endsAt: asOf
+      reliability {
+        expected
+      }
+    }
+  }
+`);
+
+/** Undefined if the viewer may not see it. */
+export async function recordOf(visit: MemberVisit, id: string, { hasTrend }: { readonly hasTrend: boolean }) {
+  const data = await visit.query(document, { id, hasTrend, ...lastTwelveMonths(visit) });
+  const [record, reliability] =
+    unlessWithheld(() => [data.enterprise?.record, data.enterprise?.reliability] as const) ?? [];
+  return record && reliability
+    ? { ...record, reliability, months: unlessWithheld(() => data.months) ?? [] }
+    : undefined;
+}
+
+type MemberRecord = NonNullable<Awaited<ReturnType<typeof recordOf>>>;
+type Entry = NonNullable<NonNullable<ResultOf<typeof document>['enterprise']>['record']>['notKept'][number];
+
+interface RecordProps extends WithChildren {
+  readonly visit: MemberVisit;
+  readonly of: MemberRecord;
+  /** The member looks at its own. */
+  readonly isOwn?: boolean;
+}
+
+/** The children stand at the foot of the card. */
+export function RecordCard({ visit, of, isOwn, children }: RecordProps) {
+  const { t } = visit;
+  const { kept, byKind, entries, notKept, reliability } = of;
+  return (
+    <>
+      <Card
+        id="record"
+        title={t(isOwn ? 'memberRecord.ownTitle' : 'memberRecord.title', kept)}
+        note={t('memberRecord.about')}
+        action={<RecordBadge of={reliability} />}
+        footer={children}
+      >
+        {kept.n > 0 && <Ticks kept={ticksOf(entries)} isLarge />}
+        <Facts
+          of={[
+            ...byKind.map(
+              ({ kind, kept: share }) => [t(`memberRecord.kinds.${kind}`), t('results.share', share)] as const,
+            ),
+            reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
+          ]}
+        />
+        <small>{t(reliability.expected ? 'memberRecord.formula' : 'memberRecord.tooFewMonths')}</small>
+        <Trend visit={visit} of={of} />
+        <Checks of={adviceFor(visit, of).map((text) => ({ text }))} />
+      </Card>
+      {notKept.length > 0 && <NotKept visit={visit} of={of} />}
+    </>
+  );
+}
+
+function Trend({ visit, of: { months } }: RecordProps) {
+  const values = months.map(({ reliability }) => (reliability?.expected ? Number(reliability.expected) : null));
+  if (values.filter((value) => value !== null).length < 2) return null;
+  const label = visit.t('memberRecord.reliability');
+  return (
+    <LineChart
+      title={label}
+      across={visit.t('results.month')}
+      labels={monthNames(visit, months)}
+      series={[{ label, values }]}
+      isShare
+      isSmall
+    />
+  );
+}
+
+/** What would raise the figure. */
+function adviceFor(visit: Visit, { outlook, reliability, kept }: MemberRecord): string[] {
+  const { t, format } = visit;
+  const { overdueAmount, afterNextMonth, monthsToGoodRecord: count } = outlook;
+  const rises =
+    afterNextMonth &&
+    reliability.expected &&
+    Math.floor(Number(afterNextMonth) * 100) > Number(reliability.expected) * 100;
+  return [
+    overdueAmount && t('memberRecord.advice.pay', { amount: format.money(overdueAmount) }),
+    rises &&
+      t(overdueAmount ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', {
+        figure: reliabilityInWords(visit, afterNextMonth),
+      }),
+    Boolean(count && kept.n) && t('memberRecord.advice.months', { count: count! }),
+  ].filter((text) => typeof text === 'string');
+}
+
+function NotKept({ visit, of: { notKept, keptInARow } }: RecordProps) {
+  const { t, linkTo } = visit;
+  const result = ({ result: what, daysLate }: Entry) => t(`memberRecord.results.${what}`, { days: daysLate ?? 0 });
+  return (
+    <Table
+      id="notKept"
+      name={t('memberRecord.notKept')}
+      title={t('memberRecord.notKept')}
+      note={keptInARow > 0 && t('memberRecord.keptSince', { count: keptInARow })}
+      rows={notKept}
+      pageSize={10}
+      columns={{
+        action: {
+          label: t('memberRecord.commitment'),
+          value: ({ action, kind }) => action?.title ?? t(`memberRecord.kind.${kind}`),
+          href: ({ action }) => (action ? linkTo(folders[action.__typename], action.id) : undefined),
+          note: ({ action, kind }) => action && t(`memberRecord.kind.${kind}`),
+        },
+        due: { label: t('memberRecord.due'), value: ({ dueAt }) => ({ at: dueAt }) },
+        result: {
+          label: t('memberRecord.result'),
+          cell: (entry) => <Badge tone={entry.result === 'LATE' ? undefined : 'bad'}>{result(entry)}</Badge>,
+          note: ({ isDisputed }) => isDisputed && t('memberRecord.disputed'),
+          place: 'key',
+        },
+        amount: { label: t('money.columns.amount'), value: ({ unpaid, value }) => unpaid ?? value },
+      }}
+    />
+  );
+}

@@ -1,0 +1,32 @@
+import { Formatter } from '../../texts/formatter';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import type { MemberVisit } from '../../visit';
+
+export interface Bill {
+  readonly action: { readonly title?: string | null; readonly timeZone?: string } | null;
+  /** For dues: the title of their run. */
+  readonly purpose?: string | null;
+  readonly invoiceNumber?: string | null;
+  /** For the use of an asset. */
+  readonly booking?: { readonly start: string; readonly end: string } | null;
+}
+
+/**
+ * What a bill is for, such as "Fertiliser, Invoice 12" or "Press, 5 January, 9:00 – 11:00". It tells apart bills of the
+ * same amount.
+ */
+export function billFor(
+  { t, format }: Pick<MemberVisit, 't' | 'format'>,
+  { action, purpose, invoiceNumber, booking }: Bill,
+): string {
+  // An asset can have a time zone of its own.
+  const local = action?.timeZone ? new Formatter(format.language, action.timeZone, format.now) : format;
+  return joinWithCommas(
+    action?.title ?? purpose,
+    booking && `${local.day(booking.start)}, ${local.span(booking)}`,
+    invoiceNumber && t('purchase.history.invoice', { number: invoiceNumber }),
+  );
+}
+
+/** The due date is the first moment after the last day to pay. */
+export const lastDayOf = (dueAt: string): string => new Date(Date.parse(dueAt) - 1).toISOString();

@@ -1,0 +1,63 @@
+import { DateField, Field, NumberField, Tabs } from '../../components';
+import { useVisit, withParameter, type Visit } from '../../visit';
+
+/** The currencies in which suppliers and buyers from abroad usually trade. */
+const foreignCurrencies = ['USD', 'EUR', 'CNY'];
+
+interface ExchangeProps {
+  /** The association's currency. */
+  readonly of: string;
+  /** The currency of the prices. */
+  readonly named: string;
+}
+
+/** Lets the officer enter prices in another currency, with the rate by which they are compared. */
+export function Exchange({ of, named }: ExchangeProps) {
+  return (
+    <>
+      <Currencies all={[of, ...foreignCurrencies.filter((one) => one !== of)]} named={named} />
+      {named !== of && <Rate of={of} named={named} required />}
+    </>
+  );
+}
+
+/** The fields of a rate, its source and its date. */
+export function Rate({ of, named, required }: ExchangeProps & { readonly required?: boolean }) {
+  const { t } = useVisit();
+  return (
+    <>
+      <NumberField
+        name="exchange.rate"
+        label={t('purchase.exchange.rate', { foreignCurrency: named, ownCurrency: of })}
+        required={required}
+      />
+      <Field name="exchange.source" label={t('purchase.exchange.source')} size={24} required={required} />
+      <DateField
+        name="exchange.publishedAt"
+        sentMoment="start"
+        label={t('purchase.exchange.date')}
+        required={required}
+      />
+    </>
+  );
+}
+
+/** Links that choose the currency in which prices are entered. */
+export function Currencies({ all, named }: { readonly all: readonly string[]; readonly named: string }) {
+  const visit = useVisit();
+  const tabs = all.map((one) => ({
+    href: withParameter(visit, 'currency', one),
+    label: one,
+    isCurrent: one === named,
+  }));
+  return <Tabs label={visit.t('purchase.exchange.pricesIn')} tabs={tabs} />;
+}
+
+interface StatedRate {
+  readonly rate: string;
+  readonly source: string;
+}
+
+/** A rate, such as "1 EUR = 655.957 XOF, BCEAO". */
+export const rateOf = ({ format }: Visit, exchange: StatedRate | null, { of, named }: ExchangeProps): string | null =>
+  exchange && `1 ${named} = ${format.number(exchange.rate)} ${of}, ${exchange.source}`;

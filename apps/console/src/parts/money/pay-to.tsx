@@ -1,0 +1,77 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Card, Facts, Notice } from '../../components';
+import { joinWithCommas } from '../../texts/join-with-commas';
+import { useVisit, type MemberVisit } from '../../visit';
+import { billFor, type Bill } from './bill';
+
+/** The officers who take cash. */
+export const cashierFields = graphql(`
+  fragment CashierFields on Association {
+    roles {
+      role
+      awaits
+      person {
+        name
+      }
+    }
+  }
+`);
+
+/** Members are told for 60 days that the account was changed. */
+const newFor = 60 * 86_400_000;
+
+interface BillToPay extends Bill {
+  readonly paymentReference: string | null;
+  readonly open: { readonly amount: string; readonly currency: string };
+}
+
+interface PayToProps {
+  readonly visit: MemberVisit;
+  readonly bills: readonly BillToPay[];
+  readonly association: ResultOf<typeof cashierFields> | null | undefined;
+}
+
+/** Where a member pays to, and the reference of each bill, by which the payment is found on the bank's list. */
+export function PayTo({ visit, bills, association }: PayToProps) {
+  const { t, format, who } = visit;
+  const account = who.association?.paymentAccount;
+  if (!account) return <PayInCash association={association} />;
+  const { provider, number, holder, confirmedAt, before: replacedAccount } = account;
+  const wasChangedLately = replacedAccount !== null && Date.parse(format.now) - Date.parse(confirmedAt) < newFor;
+  const referenceOf = (bill: BillToPay) =>
+    [
+      <>
+        {t('money.reference')}{' '}
+        {bills.length > 1 && <small>{joinWithCommas(format.exact(bill.open), billFor(visit, bill))}</small>}
+      </>,
+      <b>{bill.paymentReference}</b>,
+    ] as const;
+  return (
+    <Card title={t('money.paymentAccount.title')} note={t('money.paymentAccount.quoteReference')}>
+      {wasChangedLately && (
+        <Notice tone="bad">
+          {t('money.paymentAccount.changed', { day: format.day(confirmedAt), before: replacedAccount })}
+        </Notice>
+      )}
+      <Facts of={[[provider, <b>{number}</b>], [t('money.accountFields.holder'), holder], ...bills.map(referenceOf)]} />
+    </Card>
+  );
+}
+
+/** Without a confirmed account, members pay the treasurer or, if there is none, the coordinator. */
+function PayInCash({ association }: Pick<PayToProps, 'association'>) {
+  const { t, format } = useVisit();
+  // A role that still awaits confirmation does not count.
+  const holders = (role: string): string[] =>
+    (association?.roles ?? []).flatMap((one) =>
+      one.role === role && !one.awaits && one.person?.name ? [one.person.name] : [],
+    );
+  const treasurers = holders('TREASURER');
+  const cashiers = treasurers.length > 0 ? treasurers : holders('COORDINATOR');
+  return (
+    <Card title={t('money.paymentAccount.title')}>
+      <p>{t('money.paymentAccount.payInCash', { names: format.either(cashiers) })}</p>
+    </Card>
+  );
+}

@@ -1,0 +1,42 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { SelectByName } from '../../components';
+import { allOf } from '../../api/all';
+import type { MemberVisit } from '../../visit';
+
+export const clustersDocument = graphql(`
+  query Clusters {
+    clusters(first: 100) {
+      nodes {
+        id
+        name
+      }
+    }
+  }
+`);
+
+export type Clusters = NonNullable<ResultOf<typeof clustersDocument>['clusters']>['nodes'] | undefined;
+
+/** The choice of a cluster. It is shown only if there are several. */
+export const Cluster = ({ label, of = [] }: { readonly label: string; readonly of?: Clusters }) =>
+  of.length > 1 ? <SelectByName name="clusterId" label={label} of={of} /> : null;
+
+const allClustersDocument = graphql(`
+  query ClustersByName($after: String) {
+    clusters(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+        sector
+        territory
+      }
+    }
+  }
+`);
+
+export const allClusters = ({ query }: MemberVisit) =>
+  allOf(async (after) => (await query(allClustersDocument, { after })).clusters);

@@ -1,0 +1,112 @@
+import { graphql } from '../../api/graphql';
+import type { MemberVisit } from '../../visit';
+import { allOf } from '../../api/all';
+import { unlessWithheld } from '../../api/withheld';
+import { sortedByName } from './members-by-name';
+
+const membersDocument = graphql(`
+  query MemberChoices($after: String) {
+    enterprises(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+      }
+    }
+  }
+`);
+
+const suppliersDocument = graphql(`
+  query SupplierChoices($after: String) {
+    suppliers(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+        status
+      }
+    }
+  }
+`);
+
+const peopleDocument = graphql(`
+  query PersonChoices($after: String) {
+    association {
+      roles {
+        person {
+          id
+          name
+        }
+      }
+    }
+    enterprises(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        mandates {
+          endedAt
+          person {
+            id
+            name
+          }
+        }
+      }
+    }
+  }
+`);
+
+export interface Named {
+  readonly id: string;
+  readonly name: string | null;
+}
+
+export async function members(visit: MemberVisit): Promise<Named[]> {
+  const all = await allOf(async (after) => {
+    const data = await visit.query(membersDocument, { after });
+    return unlessWithheld(() => data.enterprises);
+  });
+  return sortedByName(visit, all);
+}
+
+export async function suppliers(visit: MemberVisit): Promise<Named[]> {
+  const all = await allOf(async (after) => (await visit.query(suppliersDocument, { after })).suppliers);
+  return all.filter(({ status }) => status === 'ACTIVE');
+}
+
+/** Officers, and the people who act for members. */
+export async function people(visit: MemberVisit): Promise<Named[]> {
+  const officers: (Named | null)[] = [];
+  const firms = await allOf(async (after) => {
+    const { association, enterprises } = await visit.query(peopleDocument, { after });
+    officers.push(...(association?.roles.map(({ person }) => person) ?? []));
+    return enterprises;
+  });
+  const delegates = firms.flatMap(({ mandates }) => mandates.filter((one) => !one.endedAt).map(({ person }) => person));
+  return [officers, delegates].flatMap((all) =>
+    sortedByName(
+      visit,
+      all.filter((one) => one !== null),
+    ),
+  );
+}
+
+/** Parties of the association, by the name of the field that takes their id. */
+export const parties: Readonly<Record<string, (visit: MemberVisit) => Promise<Named[]>>> = {
+  absent: members,
+  buyerId: members,
+  enterpriseId: members,
+  relatedId: members,
+  to: members,
+  grantorId: suppliers,
+  supplierId: suppliers,
+  partyId: async (visit) => [...(await members(visit)), ...(await suppliers(visit))],
+  custodians: people,
+};

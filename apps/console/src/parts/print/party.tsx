@@ -1,0 +1,20 @@
+import { useVisit } from '../../visit';
+
+type Details = Readonly<Record<'name' | 'address' | 'taxNumber', string | null>>;
+
+/** The seller or the buyer on an invoice or an order. */
+export function Party({ of: { name, address, taxNumber } }: { readonly of: Details }) {
+  const { t } = useVisit();
+  const lines = [...(address?.split(/\r?\n/) ?? []), ...(taxNumber ? [`${t('invoices.taxNumber')} ${taxNumber}`] : [])];
+  return (
+    <>
+      <b>{name ?? t('common.erasedName')}</b>
+      {lines.map((line) => (
+        <>
+          <br />
+          {line}
+        </>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+import { Temporal } from 'temporal-polyfill';
+import type { Visit } from '../../visit';
+
+/** From `start` until before `end`. */
+export interface Period {
+  readonly start: string;
+  readonly end: string;
+}
+
+export const dayOf = ({ format }: Visit, at: string) =>
+  Temporal.Instant.from(at).toZonedDateTimeISO(format.timeZone).startOfDay();
+const moment = (at: Temporal.ZonedDateTime): string => new Date(at.epochMilliseconds).toISOString();
+
+/** This month and the eleven before it, up to the end of today. */
+export function lastTwelveMonths(visit: Visit): Period {
+  const today = dayOf(visit, visit.format.now);
+  return { start: moment(today.with({ day: 1 }).subtract({ months: 11 })), end: moment(today.add({ days: 1 })) };
+}
+
+/** "Feb", or "Feb 2026" where a month comes twice. */
+export const monthNames = ({ format }: Visit, months: readonly { readonly endsAt: string }[]): string[] =>
+  months.map(({ endsAt }) => {
+    const at = new Date(Date.parse(endsAt) - 1).toISOString();
+    return months.length > 12 ? `${format.month(at)} ${format.field(at).slice(0, 4)}` : format.month(at);
+  });

@@ -1,0 +1,64 @@
+import type { NameIn } from '@jointly/languages';
+import type { ComponentChildren } from 'preact';
+import type { Mutation } from '../../api/mutations';
+import { Badge, Card, FoldedForm, Form, Stack } from '../../components';
+import { useVisit } from '../../visit';
+
+/** The mutations that have a title after this prefix of keys. */
+export type StepIn<Prefix extends string, Name = NameIn<Prefix>> = Name extends `${infer Step extends Mutation}.title`
+  ? Step
+  : never;
+
+interface NextStepsProps<Prefix extends string, Step> {
+  /** What the viewer can do now, the next step first. */
+  readonly steps: readonly (Step & StepIn<Prefix>)[];
+  /** Other possible actions, which are never the next step. */
+  readonly also: readonly (Step & StepIn<Prefix>)[];
+  /** After this prefix, each step has a `title`. It can have `help`, and `submit` for a button that does not say "Save". */
+  readonly textsAt: Prefix;
+  /** Values that every form sends. */
+  readonly values: Readonly<Record<string, string>>;
+  /** The fields of a step. A step without fields is only a button. */
+  readonly fieldsOf: (step: Step) => ComponentChildren;
+}
+
+/**
+ * The forms for the viewer's next steps. The first is open, and the others are folded. A form that was refused is open
+ * too.
+ */
+export function NextSteps<Prefix extends string, Step extends Mutation>({
+  steps,
+  also,
+  textsAt,
+  values,
+  fieldsOf,
+}: NextStepsProps<Prefix, Step>) {
+  const { t } = useVisit();
+  const [next, ...others]: readonly Step[] = steps;
+  const folded: readonly Step[] = [...others, ...also];
+  const text = (step: Step, name: string) => t.optional(`${textsAt}.${step}.${name}`);
+  const formOf = (step: Step) => ({ mutation: step, values, submit: text(step, 'submit') ?? t('common.save') });
+  return (
+    <>
+      {next && (
+        <Card
+          title={text(next, 'title')}
+          note={text(next, 'help')}
+          action={<Badge tone="wait">{t('common.nextStep')}</Badge>}
+        >
+          <Form {...formOf(next)}>{fieldsOf(next)}</Form>
+        </Card>
+      )}
+      {folded.length > 0 && (
+        <Stack isTight>
+          {folded.map((step) => (
+            <FoldedForm title={text(step, 'title')!} look="plain" {...formOf(step)}>
+              {text(step, 'help') && <small>{text(step, 'help')}</small>}
+              {fieldsOf(step)}
+            </FoldedForm>
+          ))}
+        </Stack>
+      )}
+    </>
+  );
+}

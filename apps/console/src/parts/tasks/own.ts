@@ -1,0 +1,83 @@
+// Everything that the viewer has to do: the API's tasks, lost phones, and codes to sign in.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
+import { isSupplyTerms } from '../approvals/proposal';
+import { lostPhoneFields, lostPhoneToDos } from './lost-phones';
+import { toDosOf, type ToDo, type Waiting } from './to-do';
+import { toDoFields } from './to-do.query';
+
+const document = graphql(
+  `
+    query OwnTasks($keepsBooks: Boolean!) {
+      me {
+        toDo {
+          ...ToDoFields
+        }
+      }
+      lostPhones {
+        ...LostPhoneFields
+      }
+      signInSheets {
+        id
+        expiresAt
+        codes {
+          half
+          isUsed
+        }
+      }
+      expiredSignInCodes @include(if: $keepsBooks) {
+        expiredAt
+        persons {
+          id
+        }
+      }
+    }
+  `,
+  [lostPhoneFields, toDoFields],
+);
+
+/** Many members never sign in, and answer on paper. So codes that ran out are a task for a week only. */
+const renewalMs = 7 * 86_400_000;
+
+/** The navigation and the page both need the tasks, and ask only once in a request. */
+const asked = new WeakMap<MemberVisit['who'], Promise<ResultOf<typeof document>>>();
+
+function tasksIn(visit: MemberVisit) {
+  const answer = asked.get(visit.who) ?? visit.query(document, { keepsBooks: isStaff(visit) && keepsBooks(visit) });
+  asked.set(visit.who, answer);
+  return answer;
+}
+
+/** Payments are compared with the bank's list, and supply terms with the earlier prices. Both have pages for that. */
+export const hasCard = (one: { readonly kind: string } & Parameters<typeof isSupplyTerms>[0]): boolean =>
+  one.kind !== 'PAYMENT' && !isSupplyTerms(one);
+
+/** The approvals and other tasks on the page of tasks. */
+export async function countOfTasks(visit: MemberVisit): Promise<number> {
+  const isApproval = ({ subject }: Waiting) => subject?.__typename === 'Proposal' && hasCard(subject);
+  const { waiting, toDos } = await ownTasks(visit, (one) => !isApproval(one));
+  return waiting.filter(isApproval).length + toDos.length;
+}
+
+/** The most urgent first. `keeps` chooses among the tasks of the API, which are all in `waiting`. */
+export async function ownTasks(visit: MemberVisit, keeps: (one: Waiting) => boolean = () => true) {
+  const { t, format, linkTo } = visit;
+  const data = await tasksIn(visit);
+  const waiting = data.me?.toDo ?? [];
+  const aboutCodes = { href: linkTo('people', 'codes'), icon: 'phone' } as const;
+  // Codes with ten letters are the viewer's own.
+  const toSend = data.signInSheets?.find(
+    ({ id, codes }) =>
+      !visit.sentSheets?.includes(id) && codes?.some(({ half, isUsed }) => half.length !== 10 && !isUsed),
+  );
+  const { expiredAt, persons = [] } = data.expiredSignInCodes ?? {};
+  const ranOutLately = expiredAt && persons.length > 0 && Date.parse(format.now) - Date.parse(expiredAt) < renewalMs;
+  const toDos: ToDo[] = [
+    ...lostPhoneToDos(visit, data.lostPhones),
+    ...(toSend?.expiresAt ? [{ ...aboutCodes, title: t('tasks.sendCodes'), due: toSend.expiresAt }] : []),
+    ...toDosOf(visit, waiting.filter(keeps)),
+    ...(ranOutLately ? [{ ...aboutCodes, title: t('people.codes.renew', { count: persons.length }) }] : []),
+  ];
+  return { waiting, toDos };
+}

@@ -1,0 +1,25 @@
+// Tasks as the rows of a card.
+import { Badge, Task, Tasks } from '../../components';
+import { useVisit } from '../../visit';
+import type { ToDo } from './to-do';
+
+/** A deadline needs attention on its last three days. */
+const urgentDays = 3;
+
+/** "Due 13 Nov". `at` is the first moment after the deadline. */
+export function Due({ at }: { readonly at: string }) {
+  const { t, format } = useVisit();
+  const days = format.daysLeft(at);
+  const day = format.shortDay(new Date(Date.parse(at) - 1).toISOString());
+  return <Badge tone={days < urgentDays ? 'bad' : undefined}>{t('tasks.due', { days, day })}</Badge>;
+}
+
+export const ToDos = ({ all }: { readonly all: readonly ToDo[] }) => (
+  <Tasks>
+    {all.map(({ due, as, title, href, go, about, icon }) => (
+      <Task title={title} href={href} icon={icon ?? 'tasks'} note={[about ?? go, as].filter(Boolean).join(' · ')}>
+        {due && <Due at={due} />}
+      </Task>
+    ))}
+  </Tasks>
+);

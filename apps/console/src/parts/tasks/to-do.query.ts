@@ -1,0 +1,124 @@
+import { graphql } from '../../api/graphql';
+
+/** A proposal with what it is about. */
+export const proposalTaskFields = graphql(`
+  fragment ProposalTaskFields on Proposal {
+    kind
+    terms {
+      field
+      value
+    }
+    subject {
+      __typename
+      id
+    }
+    purchase {
+      id
+      title
+    }
+    round {
+      id
+      title
+    }
+    sale {
+      id
+      title
+    }
+    consortium {
+      id
+      title
+    }
+    campaign {
+      id
+      title
+    }
+    asset {
+      id
+      title
+    }
+    mark {
+      id
+      title
+    }
+  }
+`);
+
+/** A task with what its title names. */
+export const toDoFields = graphql(
+  `
+    fragment ToDoFields on ToDo {
+      command
+      dueAt
+      enterprise {
+        id
+        name
+      }
+      subject {
+        __typename
+        id
+        ... on BulkPurchase {
+          title
+        }
+        ... on OrderRound {
+          title
+        }
+        ... on Booking {
+          asset {
+            id
+            title
+          }
+        }
+        ... on JointSale {
+          title
+        }
+        ... on Meeting {
+          title
+        }
+        ... on SharedAsset {
+          title
+        }
+        ... on Consortium {
+          title
+        }
+        ... on QualityMark {
+          title
+        }
+        ... on Campaign {
+          title
+        }
+        ... on Cluster {
+          name
+        }
+        ... on AccountItem {
+          open {
+            amount
+            currency
+          }
+          purpose
+          paymentNotice {
+            status
+          }
+          paymentReference
+          invoiceNumber
+          book {
+            id
+          }
+          party {
+            __typename
+            name
+          }
+          action {
+            title
+          }
+        }
+        ... on Dispute {
+          action {
+            title
+          }
+        }
+        ...ProposalTaskFields
+      }
+    }
+  `,
+  [proposalTaskFields],
+);

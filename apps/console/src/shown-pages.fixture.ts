@@ -1,0 +1,41 @@
+import { translatorFor } from '@jointly/languages';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import type { Table } from './download';
+import { Formatter } from './texts/formatter';
+import { VisitContext, type MemberVisit } from './visit';
+import { pages } from './pages';
+
+export interface Asked {
+  readonly after?: string | null;
+}
+
+/** Somebody with these roles, to whom the API answers everything with `answer`. */
+export const visitBy = (
+  roles: readonly string[],
+  answer: (asked: Asked) => object = () => ({}),
+  more: object = {},
+): MemberVisit =>
+  ({
+    ...{ t: translatorFor('en'), format: new Formatter('en', 'UTC', '2026-03-01T08:00:00Z') },
+    ...{ who: { me: { roles }, association: { currency: 'ETB' } }, address: new URL('http://localhost/village') },
+    linkTo: (...path: string[]) => path.join('/'),
+    linkAs: (_firm: string, ...path: string[]) => path.join('/'),
+    query: (_document: unknown, asked: Asked) => Promise.resolve(answer(asked)),
+    ...more,
+  }) as unknown as MemberVisit;
+
+export async function shown(visit: MemberVisit, name: string, ...path: (string | undefined)[]): Promise<string> {
+  const page = await pages[name]!(visit, ...path.filter((part) => part !== undefined));
+  return renderToString(h(VisitContext.Provider, { value: visit }, page!.body));
+}
+
+/** The rows of the file that a page's table gives. */
+export async function downloaded(visit: MemberVisit, name: string, part?: string) {
+  let rows: Table['rows'] | undefined;
+  const address = new URL('?download=csv', visit.address);
+  await shown({ ...visit, address, onDownload: (table) => void (rows = table.rows) }, name, part);
+  return rows;
+}
+
+export const noMore = { hasNextPage: false, endCursor: null };
