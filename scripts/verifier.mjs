@@ -7,7 +7,7 @@ import { build } from 'esbuild';
 /** A browser has no `node:crypto`. Of libs/privacy it needs only the part that opens a sealed name. */
 const alias = {
   'node:crypto': './apps/verifier/src/without-node/crypto.ts',
-  '@jointly/privacy': './libs/privacy/src/envelope.ts',
+  '@jointly/privacy': './libs/privacy/src/sealing/envelope.ts',
 };
 
 async function joined(entry, options) {

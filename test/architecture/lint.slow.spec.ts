@@ -110,7 +110,7 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
 ];
 
 const allowed: Readonly<Record<string, string>> = {
-  'libs/kernel/src/clock.ts': 'export const now = (): number => Date.now();\n',
+  'libs/kernel/src/values/clock.ts': 'export const now = (): number => Date.now();\n',
   'libs/kernel/src/instant.ts': "export const date = new Date('2026-01-01');\n",
   'libs/projections/src/fold.ts': `${events}export const fold = (event: Event): number => { ${aSwitch('default: return 2;')} };\n`,
   'apps/api/injected.ts': `import { Injectable } from '@nestjs/common';\nimport { QueryBus } from '@nestjs/cqrs';\n@Injectable()\nexport class A { constructor(readonly bus: QueryBus) {} }\n`,

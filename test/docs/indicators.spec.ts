@@ -8,7 +8,14 @@ const examples = read('docs/indicators.md')
   .filter((paragraph) => paragraph.startsWith('_Example._'));
 
 /** The specs compute these figures from facts; the page may not say others. */
-const specs = ['savings', 'participation', 'reliability', 'concentration', 'utilisation', 'cost-recovery']
+const specs = [
+  'savings/savings',
+  'participation/participation',
+  'reliability/reliability',
+  'concentration',
+  'assets/utilisation',
+  'assets/cost-recovery',
+]
   .map((name) => read(`libs/indicators/src/${name}.spec.ts`))
   .join('\n');
 

@@ -9,7 +9,7 @@ import {
   type StoredEvent,
 } from '@jointly/kernel';
 import { hashHidden, hashLeaf, leafParts } from '@jointly/merkle';
-import { InvalidCheckpoint } from './checkpoint';
+import { InvalidCheckpoint } from './proofs/checkpoint';
 
 /** An event in its association's sequence, or only its place if the event is hidden. */
 export interface Entry {

@@ -3,11 +3,11 @@ import type { KeyObject } from 'node:crypto';
 import { platformStream } from '@jointly/domain';
 import { platform, type AssociationId } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
-import { signCheckpoint, type Checkpoint } from './checkpoint';
+import { signCheckpoint, type Checkpoint } from './proofs/checkpoint';
 import { damageMessage, entryOf, hideEntry, type Entry } from './entry';
-import { digestOf, formulaOf, type ShownFigure } from './figures';
+import { digestOf, formulaOf, type ShownFigure } from './figures/figures';
 import type { OpenedName } from './opened-name';
-import { limitToScope, type VisibleScope } from './scope';
+import { limitToScope, type VisibleScope } from './exports/scope';
 import type { AuditInput } from './verify';
 
 type LogTree = Pick<Checkpoint, 'association' | 'size' | 'root'>;

@@ -1,12 +1,12 @@
 // Verifies a whole log or export, event by event.
 import type { AssociationId, Instant } from '@jointly/kernel';
 import type { Check, Finding, Remark } from './checks/check';
-import { hasOtherId, readCheckpoint, type Checkpoint, type Kept } from './checkpoint';
+import { hasOtherId, readCheckpoint, type Checkpoint, type Kept } from './proofs/checkpoint';
 import type { Entry } from './entry';
-import type { ShownFigure } from './figures';
+import type { ShownFigure } from './figures/figures';
 import type { OpenedName } from './opened-name';
-import { UntrustedNote, type NoteKey } from './note';
-import { Roots } from './roots';
+import { UntrustedNote, type NoteKey } from './proofs/note';
+import { Roots } from './proofs/roots';
 
 /**
  * The input of a verification: events in the order of each association's sequence, and checkpoints after the events

@@ -1,6 +1,6 @@
 // Compares a bank's list with the cash book, and finds the rows and lines that explain a difference.
 import { groupBy } from '@jointly/kernel';
-import { wordsIn } from './parties-named';
+import { wordsIn } from './matching/parties-named';
 
 /** A row of the list, or a line of the cash book. */
 export interface Movement {

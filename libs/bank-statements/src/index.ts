@@ -1,9 +1,9 @@
 export * from './comparison';
-export * from './entered';
-export { bankMeanings } from './headings';
-export * from './known-data';
+export * from './matching/entered';
+export { bankMeanings } from './table/headings';
+export * from './matching/known-data';
 export * from './list';
-export * from './matching';
+export * from './matching/matching';
 export { bankColumns } from './read-list';
 export * from './thread';
-export { dayReader, figureReader } from './cells';
+export { dayReader, figureReader } from './table/cells';

@@ -1,4 +1,4 @@
-import { enteredAmong } from './entered';
+import { enteredAmong } from './matching/entered';
 import type { Answers } from './list';
 import { bankColumns, readBankList } from './read-list';
 

@@ -1,14 +1,14 @@
 import { parseMoney } from '@jointly/kernel';
 import { corrected, readTable, sectionsOf, UnreadableTable, writtenDay, type ListColumn } from '@jointly/tables';
-import { camtList } from './camt';
-import { bankHeadings } from './headings';
-import { columnsIn } from './layout';
+import { camtList } from './formats/camt';
+import { bankHeadings } from './table/headings';
+import { columnsIn } from './table/layout';
 import type { Answers, BankList, BankRow, PlacedRow, UncheckedList, Unread } from './list';
-import { messagesIn } from './messages';
-import { mt940List } from './mt940';
-import { ofxList } from './ofx';
-import type { Books } from './table';
-import { listOfTables } from './tables';
+import { messagesIn } from './formats/messages';
+import { mt940List } from './formats/mt940';
+import { ofxList } from './formats/ofx';
+import type { Books } from './table/table';
+import { listOfTables } from './table/tables';
 
 /**
  * A bank's list: a table, messages of mobile money, CAMT, OFX or MT940.

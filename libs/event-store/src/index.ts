@@ -19,6 +19,6 @@ export { scavengeKeys } from './eventstoredb/scavenge';
 export type { EventStoreDbOptions } from './eventstoredb/options';
 export { CopyStopped, ForeignEvent, InvalidEventStoreUrl, LogRefused, NotACopy } from './eventstoredb/errors';
 export { openSqliteSnapshotReader, openSqliteSnapshots, type OnSnapshotFault } from './snapshots/sqlite-snapshots';
-export { leafOf } from './executor/snapshots';
+export { leafOf } from './executor/states/snapshots';
 export { verifyLog } from './sqlite/verify';
 export { holdLock } from './sqlite/log-file';

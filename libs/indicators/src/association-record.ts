@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { described, instantSchema, named, nullable, type Instant } from '@jointly/kernel';
 import { count, ratio, ratioShape, type Ratio } from './figure';
-import type { Period } from './membership';
+import type { Period } from './participation/membership';
 
 /** A ratio that involves fewer members would tell competitors about one of them. */
 const leastMembers = 3;

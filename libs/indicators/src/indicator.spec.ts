@@ -1,8 +1,8 @@
 import type { Fact } from '@jointly/kernel';
 import type { Indicator } from './indicator';
-import { participation } from './participation';
-import { reliability } from './reliability';
-import { savings } from './savings';
+import { participation } from './participation/participation';
+import { reliability } from './reliability/reliability';
+import { savings } from './savings/savings';
 import { fact, firm, owes, purchase, saves, shows } from './testing/facts';
 
 const facts: readonly Fact[] = [

@@ -3,14 +3,14 @@ import { Type, type Static } from '@sinclair/typebox';
 import { described, earliest, groupBy, instantSchema, named, nullable } from '@jointly/kernel';
 import type { Currency, EnterpriseId, Fact, Instant } from '@jointly/kernel';
 import { count, decimal, ratio, ratioShape } from './figure';
-import { noteInvolvement, type ParticipationState } from './involvement';
-import type { Period } from './membership';
-import { noteObligation, type Obligation, type Obligations } from './obligations';
-import { declineCountShape, funnelShape, participation } from './participation';
-import { participantsIn } from './participation-rate';
-import { hardShare, periodSavings, periodSavingsShape, SavingChanges } from './period-savings';
-import { keptByKind, kindCountShape } from './record';
-import { keptOf } from './results';
+import { noteInvolvement, type ParticipationState } from './participation/involvement';
+import type { Period } from './participation/membership';
+import { noteObligation, type Obligation, type Obligations } from './reliability/obligations';
+import { declineCountShape, funnelShape, participation } from './participation/participation';
+import { participantsIn } from './participation/participation-rate';
+import { hardShare, periodSavings, periodSavingsShape, SavingChanges } from './savings/period-savings';
+import { keptByKind, kindCountShape } from './reliability/record';
+import { keptOf } from './reliability/results';
 import { mergeStates, pieceOf } from './scope';
 
 const monthShape = named(

@@ -1,10 +1,10 @@
 // Computes all figures from facts.
 import type { Fact, Instant } from '@jointly/kernel';
-import { noteMembership, type MembershipState } from './membership';
-import { participation } from './participation';
-import type { ParticipationState } from './involvement';
-import { reliability, type ReliabilityRules, type ReliabilityState } from './reliability';
-import { savings, type SavingsState } from './savings';
+import { noteMembership, type MembershipState } from './participation/membership';
+import { participation } from './participation/participation';
+import type { ParticipationState } from './participation/involvement';
+import { reliability, type ReliabilityRules, type ReliabilityState } from './reliability/reliability';
+import { savings, type SavingsState } from './savings/savings';
 import { mergeStates, pieceOf, type ByParty } from './scope';
 
 /** How a state is folded from facts, and combined from those of several parts. */

@@ -1,6 +1,6 @@
 import { money, type Fact } from '@jointly/kernel';
-import { participation } from './participation';
-import { savings } from './savings';
+import { participation } from './participation/participation';
+import { savings } from './savings/savings';
 import { day, fact, firm, fold, owes, purchase, saves, shows } from './testing/facts';
 import { actedTogether } from './together';
 

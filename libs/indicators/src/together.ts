@@ -1,6 +1,6 @@
 import { Decimal, moneyToDecimal, type Currency } from '@jointly/kernel';
-import type { Participation } from './participation';
-import type { SavingsFigure } from './savings-figures';
+import type { Participation } from './participation/participation';
+import type { SavingsFigure } from './savings/savings-figures';
 
 /** The figures of some joint actions, such as those of one cluster. */
 export interface ActedTogether {

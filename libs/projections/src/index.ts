@@ -1,17 +1,17 @@
 // Folds the log into read models, and reads them.
-export * from './count-events';
+export * from './running/count-events';
 export * from './errors';
 export * from './projection';
-export { projectionPath } from './projection-file';
-export type { ProjectionProgress } from './projector';
-export type { Repairs } from './read-model-file';
-export * from './open-read-model';
-export { rebuildProjections, type RebuildOptions, type RebuildProgress } from './rebuild';
-export { withRebuiltFile } from './rebuilt-files';
-export { runProjections } from './run';
-export type { ProgressReport, ProjectionOptions } from './run-options';
-export * from './file-status';
-export * from './status';
+export { projectionPath } from './folding/projection-file';
+export type { ProjectionProgress } from './running/projector';
+export type { Repairs } from './reading/read-model-file';
+export * from './reading/open-read-model';
+export { rebuildProjections, type RebuildOptions, type RebuildProgress } from './rebuilding/rebuild';
+export { withRebuiltFile } from './rebuilding/rebuilt-files';
+export { runProjections } from './running/run';
+export type { ProgressReport, ProjectionOptions } from './running/run-options';
+export * from './reading/file-status';
+export * from './reading/status';
 export {
   documents,
   rows,
@@ -26,4 +26,4 @@ export {
   type StoredRow,
   type Writers,
 } from './tables';
-export * from './worker';
+export * from './running/worker';

@@ -1,7 +1,7 @@
 import Database from 'better-sqlite3';
 import { defineProjection, type AnyProjection, type Recorded } from './projection';
-import { projectionPath } from './projection-file';
-import { runProjections } from './run';
+import { projectionPath } from './folding/projection-file';
+import { runProjections } from './running/run';
 import { logOf, numbers, registry, type Counted, type FixtureLog } from './testing/fixture-log';
 import { ledger, totals } from './testing/fixture-projections';
 import { foldAll, removeTemporaryDirectories, temporaryDirectory } from './testing/fixture-run';

@@ -1,9 +1,9 @@
 import Database from 'better-sqlite3';
 import { OwnershipLost } from './errors';
 import type { Recorded } from './projection';
-import { projectionPath, ProjectionFile } from './projection-file';
-import { openReadModel } from './open-read-model';
-import type { ProgressReport } from './run-options';
+import { projectionPath, ProjectionFile } from './folding/projection-file';
+import { openReadModel } from './reading/open-read-model';
+import type { ProgressReport } from './running/run-options';
 import { counter, FixtureLog, logOf, numbers } from './testing/fixture-log';
 import { derivations, derived, ledger, totals } from './testing/fixture-projections';
 import { contents, foldAll, removeTemporaryDirectories, start, temporaryDirectory } from './testing/fixture-run';

@@ -7,6 +7,8 @@ export * from './headings';
 export * from './price-list/read';
 export { limits, readTable, type Rows } from './read-table';
 export * from './text-of';
+export * from './thread/read';
+export * from './thread/run-in-thread';
 export * from './typed-figure';
 export * from './units';
 export * from './unreadable';

@@ -1,7 +1,7 @@
 // What all checks of a log have in common.
 import type { AssociationId, EventPlace, RecordedEvent } from '@jointly/kernel';
 import type { Entry } from '../entry';
-import type { ShownFigure } from '../figures';
+import type { ShownFigure } from '../figures/figures';
 
 /** A fault or a remark, with the event that it is about. */
 export interface Finding {

@@ -4,7 +4,7 @@ import { associationStream, isInForce, isWithin, type AssociationState, type Per
 import { parseStreamId, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { History } from '../history';
-import { actionsOf, isOfParties } from '../scope';
+import { actionsOf, isOfParties } from '../exports/scope';
 import type { Check, Finding } from './check';
 
 interface Hidden {

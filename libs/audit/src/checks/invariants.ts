@@ -1,5 +1,5 @@
 import { balance } from './balance';
-import { postedAsApproved } from './batches';
+import { postedAsApproved } from './dues-and-opening-lists';
 import { billedOnce } from './billing';
 import { bookings } from './bookings';
 import type { Invariant } from './check';

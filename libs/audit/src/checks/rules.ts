@@ -12,9 +12,9 @@ import {
   type StoredEvent,
   type StreamId,
 } from '@jointly/kernel';
-import { digestOf, Figures, formulaOf } from '../figures';
+import { digestOf, Figures, formulaOf } from '../figures/figures';
 import { History } from '../history';
-import { isOfParties } from '../scope';
+import { isOfParties } from '../exports/scope';
 import { fault, harmless, type Check, type Remark } from './check';
 import { wasAllowedFormerly } from './former-rules';
 import { invariants } from './invariants';

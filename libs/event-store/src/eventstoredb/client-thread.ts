@@ -8,7 +8,7 @@ import { CallDenied, CallFailed, CopyStopped, LogRefused } from './errors';
 import type { CallName, Calls, ClientStart, FaultKind, FromClient, ToClient } from './messages';
 import type { KeyTaker } from './options';
 import type { LogStatus } from '../status';
-import type { StatusListeners } from './status-record';
+import type { StatusListeners } from './copy/status-record';
 
 /** The milliseconds that this thread waits beyond the time limits of the other one. */
 const extraTime = 1_000;

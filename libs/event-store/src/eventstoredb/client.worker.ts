@@ -3,16 +3,16 @@ import type { KeyRecord } from '@jointly/kernel';
 import { leafBody } from '@jointly/kernel/without-schemas';
 import { commitChannel } from '../sqlite/messages';
 import type { Position } from '../port';
-import { Acknowledged, type ExpectedEvent } from './acknowledged';
-import { describe, isDenial, isFinal } from './client-errors';
+import { Acknowledged, type ExpectedEvent } from './copy/acknowledged';
+import { describe, isDenial, isFinal } from './client/client-errors';
 import { clockAhead } from './clock-ahead';
-import { Connection } from './connection';
-import { Continuity } from './continuity';
+import { Connection } from './client/connection';
+import { Continuity } from './copy/continuity';
 import { EventsLost, ForeignEvent } from './errors';
-import { Follower } from './follower';
-import { HeadSearch } from './heads';
-import { identify, markRestored } from './identity';
-import { appendKeys, readKeys } from './key-stream';
+import { Follower } from './copy/follower';
+import { HeadSearch } from './copy/heads';
+import { identify, markRestored } from './own-streams/identity';
+import { appendKeys, readKeys } from './own-streams/key-stream';
 import type {
   AppendAnswer,
   CallName,
@@ -23,11 +23,11 @@ import type {
   ToClient,
   WireAppend,
 } from './messages';
-import { Mirror } from './mirror';
-import { checkOverlap, lossOf } from './overlap';
-import { markOfPapers } from './papers-stream';
-import { appendTypes, readTypes, rejectUnreadable } from './types-stream';
-import { fromWire, isOurs } from './wire-event';
+import { Mirror } from './copy/mirror';
+import { checkOverlap, lossOf } from './copy/overlap';
+import { markOfPapers } from './own-streams/papers-stream';
+import { appendTypes, readTypes, rejectUnreadable } from './own-streams/types-stream';
+import { fromWire, isOurs } from './client/wire-event';
 
 // Runs the process's only EventStoreDB client in a thread of its own. If the client crashes, only this thread ends, and
 // it is started again.

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Connection } from './connection';
+import type { Connection } from './client/connection';
 
 /** The most milliseconds by which the time that the server tells may be old. */
 const longestAge = 2_000;

@@ -1,13 +1,13 @@
 // Removes the keys of erased people from the disks of an EventStoreDB server or cluster.
 import type { KeyRecord } from '@jointly/kernel';
 import { LogUnreachable } from '../errors';
-import { describe, isDenial, isFinal } from './client-errors';
-import { Connection } from './connection';
-import { checkConnectionString, readAddress } from './connection-string';
+import { describe, isDenial, isFinal } from './client/client-errors';
+import { Connection } from './client/connection';
+import { checkConnectionString, readAddress } from './client/connection-string';
 import { CallFailed, LogRefused, redactUrl } from './errors';
-import { appendKeys, forgetKeysBefore, readKeys } from './key-stream';
-import { NodeClient, type Member } from './node-client';
-import { NodeScavenge, type Repeating } from './node-scavenge';
+import { appendKeys, forgetKeysBefore, readKeys } from './own-streams/key-stream';
+import { NodeClient, type Member } from './client/node-client';
+import { NodeScavenge, type Repeating } from './client/node-scavenge';
 import { defaults } from './options';
 import { retryCall } from './retry-call';
 

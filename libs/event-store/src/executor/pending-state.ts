@@ -22,8 +22,8 @@ import {
   type Sealer,
   type StoredEvent,
 } from '@jointly/kernel';
-import type { FoldedStream } from './folded-stream';
-import type { RememberedCommand } from './packed-commands';
+import type { FoldedStream } from './states/folded-stream';
+import type { RememberedCommand } from './repeats/packed-commands';
 
 /** What is needed to make a domain event storable. */
 export interface EventParts {

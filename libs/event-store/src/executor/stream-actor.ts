@@ -11,10 +11,10 @@ import {
 } from '../errors';
 import { pauseAfter } from '../transient-fault';
 import type { AppendResult, EventStore, Position, StreamReader } from '../port';
-import type { FoldedStream } from './folded-stream';
+import type { FoldedStream } from './states/folded-stream';
 import { Contended } from './request';
 import { PendingState, type EventParts } from './pending-state';
-import { latestOf, readerAsOf } from './reader-as-of';
+import { latestOf, readerAsOf } from './states/reader-as-of';
 
 /** Something to decide on a stream. Its answer is final when the batch with its events is on disk. */
 export interface Task<Answer> {

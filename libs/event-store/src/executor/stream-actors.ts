@@ -1,5 +1,5 @@
 import type { StreamId } from '@jointly/kernel';
-import { StateCache } from './state-cache';
+import { StateCache } from './states/state-cache';
 import type { StreamActor } from './stream-actor';
 
 /**

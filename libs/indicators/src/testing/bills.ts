@@ -1,6 +1,6 @@
 // Bills and what came of them, as accounts state them.
 import { days, instant, later, money, observedAt, paymentOutcome, type Fact, type Instant } from '@jointly/kernel';
-import { initialReliabilityRules, reliability, reliabilityOf, type ReliabilityRules } from '../reliability';
+import { initialReliabilityRules, reliability, reliabilityOf, type ReliabilityRules } from '../reliability/reliability';
 import { fact, firm, fold } from './facts';
 
 export const rules: ReliabilityRules = { ...initialReliabilityRules, version: 4 };

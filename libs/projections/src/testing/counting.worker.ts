@@ -1,7 +1,7 @@
 // The worker thread of a test. It keeps two projections of a log of counters up to date.
 import { workerData } from 'node:worker_threads';
 import { openSqliteFeed } from '@jointly/event-store';
-import { serveProjections } from '../worker';
+import { serveProjections } from '../running/worker';
 import { registry } from './fixture-log';
 import { ledger, totals } from './fixture-projections';
 import type { CountingWorkerData } from './worker-data';

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import type { EventFeed } from '@jointly/event-store';
-import { projectionPath } from '../projection-file';
+import { projectionPath } from '../folding/projection-file';
 import type { AnyProjection } from '../projection';
-import { runProjections } from '../run';
-import type { ProgressReport } from '../run-options';
+import { runProjections } from '../running/run';
+import type { ProgressReport } from '../running/run-options';
 import { registry } from './fixture-log';
 
 const made: string[] = [];

@@ -4,8 +4,7 @@ import { bidSchema, type Evidence } from '@jointly/domain';
 import { holderOfSession } from '@jointly/installation';
 import type { Clock, JsonObject } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
-import { UnreadableTable } from '@jointly/tables';
-import { tableIn, textIn } from '@jointly/bank-statements';
+import { UnreadableTable, readTableInThread, readTextInThread } from '@jointly/tables';
 import { asSignedList, evidenceOf, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import { myDayPath, type Answer, type ApiError, type BidLink, type Sent, type Server } from '@jointly/console-contract';
 import { type EvidenceFiles } from '../papers/evidence-files';
@@ -217,11 +216,11 @@ function readingLists(budget: WorkBudget, grant: SessionGrant | undefined): Pick
     });
   };
   return {
-    textOf: (file) => reading(file.size, async () => textIn(await bytesOf(file))),
+    textOf: (file) => reading(file.size, async () => readTextInThread(await bytesOf(file))),
     tableOf: (list) =>
       typeof list === 'string'
-        ? reading(list.length, () => tableIn(list))
-        : reading(list.size, async () => tableIn(await bytesOf(list))),
+        ? reading(list.length, () => readTableInThread(list))
+        : reading(list.size, async () => readTableInThread(await bytesOf(list))),
   };
 }
 

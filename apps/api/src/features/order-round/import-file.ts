@@ -15,11 +15,16 @@ import {
   type Article,
   type AssociationState,
 } from '@jointly/domain';
-import { pricesIn } from '@jointly/bank-statements';
 import { MalformedCommand } from '@jointly/event-store';
 import { described, enumSchema, optional, type Refusal } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
-import { UnreadableTable, type Hidden, type ListedArticle, type PriceListProblem } from '@jointly/tables';
+import {
+  UnreadableTable,
+  readPriceListInThread,
+  type Hidden,
+  type ListedArticle,
+  type PriceListProblem,
+} from '@jointly/tables';
 import type { MutationHandler } from '../../core/commands/mutations';
 import { listChoicesSchema } from '../../core/graphql/list-choices.graphql';
 import { objectType } from '../../core/graphql/output';
@@ -112,11 +117,13 @@ async function articlesIn(
     pricePer,
     decimalMark: decimalMark && ({ DOT: '.', COMMA: ',' } as const)[decimalMark],
   };
-  const read = await pricesIn({ prices: contentOf({ text, file }), options, choices }).catch((error: unknown) => {
-    if (!(error instanceof UnreadableTable)) throw error;
-    const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
-    throw new MalformedCommand([isTooLong ? tooLong(field) : refusal('PRICE_FILE_UNREADABLE', { field })]);
-  });
+  const read = await readPriceListInThread({ prices: contentOf({ text, file }), options, choices }).catch(
+    (error: unknown) => {
+      if (!(error instanceof UnreadableTable)) throw error;
+      const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
+      throw new MalformedCommand([isTooLong ? tooLong(field) : refusal('PRICE_FILE_UNREADABLE', { field })]);
+    },
+  );
   if (read.articles.length > articleLimits.inList) throw new MalformedCommand([tooLong(field)]);
   const [codes, asked] = [new Set<string>(), new Set<string | undefined>()];
   const articles = read.articles.map(({ article }) => articleOf(article, currency));

@@ -2,10 +2,9 @@
 import { ArgsType, Field } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { IsOptional, MaxLength } from 'class-validator';
-import { priceColumnsIn } from '@jointly/bank-statements';
 import { described } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
-import { priceListMeanings, UnreadableTable } from '@jointly/tables';
+import { priceListMeanings, UnreadableTable, readPriceColumnsInThread } from '@jointly/tables';
 import { checkedChoices, ChoicesField, listColumnShape } from '../../core/graphql/list-choices.graphql';
 import { objectType } from '../../core/graphql/output';
 import { Fault } from '../../core/http/fault';
@@ -42,7 +41,7 @@ const columns = defineQuery({
     if (!viewer.roles.includes('COORDINATOR'))
       throw new Fault('FORBIDDEN', 'Only coordinators can import price lists.');
     const task = { prices: contentOf({ text, file }), choices: checkedChoices(choices, priceListMeanings) };
-    return priceColumnsIn(task).catch((error: unknown) => {
+    return readPriceColumnsInThread(task).catch((error: unknown) => {
       if (!(error instanceof UnreadableTable)) throw error;
       throw new Fault('BAD_USER_INPUT', error.message, 200, { reason: error.reason });
     });

@@ -1,0 +1,138 @@
+// Writes and reads exports of a log.
+import { platform, type StoredEvent } from '@jointly/kernel';
+import { InvalidCheckpoint, originName, readCheckpoint, type Checkpoint } from '../proofs/checkpoint';
+import { damageMessage, entryOf, type Entry } from '../entry';
+import { ExportedIds, otherAttributes } from './exported-ids';
+import type { ShownFigure } from '../figures/figures';
+import { keyFrom, openName } from '../opened-name';
+import type { AuditInput, Finding } from '../verify';
+
+/**
+ * The type of events that the reader of the export may not see. Event types begin with a capital letter, so it can't be
+ * one of them.
+ */
+const hiddenEventType = 'jointly.hidden';
+const checkpointType = 'jointly.checkpoint';
+/** A line with the key that opens the encrypted name in the event before it. */
+const openedNameType = 'jointly.opened';
+/** A line with the hash of a figure that a server showed. */
+const figureType = 'jointly.shown';
+
+type Exported = Exclude<AuditInput, { readonly is: 'unreadable' }>;
+
+/**
+ * The log that an export comes from. The epoch is included because the same sequence number may be another event after
+ * a restore.
+ */
+type Log = Pick<Checkpoint, 'logId' | 'epoch'>;
+
+/** One line of NDJSON, without its line end, with the attributes of CloudEvents. */
+export function exportLine(log: Log, evidence: Exported): string {
+  if (evidence.is === 'event') return eventLine(log, evidence.entry);
+  if (evidence.is === 'shown') return shownLine(log, evidence);
+  const { association } = evidence.is === 'opened' ? evidence.event : evidence.checkpoint;
+  const source = { specversion: '1.0', source: originName({ ...log, association }) };
+  if (evidence.is === 'opened') {
+    // The data names the field that the key opens by its path in the event.
+    const { event, key } = evidence;
+    return JSON.stringify({ ...source, type: openedNameType, id: event.eventId, data: { '/name': key } });
+  }
+  const { checkpoint, note: data } = evidence;
+  return JSON.stringify({ ...source, type: checkpointType, id: `checkpoint/${checkpoint.size}`, data });
+}
+
+function shownLine(log: Log, { association, sequence, figure, formula, digest: data }: ShownFigure): string {
+  const source = originName({ ...log, association });
+  return JSON.stringify({ specversion: '1.0', source, type: figureType, id: `${figure}/${sequence}`, formula, data });
+}
+
+/** The versions of the formulas in older exports, which do not name them. */
+const unnamedFormulas: Readonly<Record<string, number>> = { participation: 2, savings: 1, reliability: 1, balances: 1 };
+
+/**
+ * The data is exactly the text that was hashed, so that a reader can check the hash without formatting the data again.
+ */
+function eventLine(log: Log, { sequence, body, leaf, place, event }: Entry): string {
+  const attributes = {
+    specversion: '1.0',
+    source: originName({ ...log, association: place.association }),
+    sequence: String(sequence),
+    type: event?.type ?? hiddenEventType,
+    id: event?.eventId ?? `${place.stream}/${place.revision}`,
+    subject: place.stream,
+    time: event?.occurredAt ?? place.recordedAt,
+    leaf: leaf.toString('base64url'),
+  };
+  return `${JSON.stringify(attributes).slice(0, -1)},"data":${body}}`;
+}
+
+type Place = Pick<Finding, 'association' | 'sequence'>;
+
+interface Parsed {
+  readonly id: string;
+  readonly source: string;
+  readonly sequence: string;
+  readonly type: string;
+  readonly leaf: string;
+  readonly formula?: number;
+  readonly data: never;
+}
+
+/** Reads an export line by line. An unreadable line is reported, and reading goes on. */
+export async function* readExport(lines: AsyncIterable<string> | Iterable<string>): AsyncGenerator<AuditInput> {
+  let last: Place = { association: platform, sequence: 0 };
+  let previousEvent: StoredEvent | undefined;
+  const ids = new ExportedIds();
+  for await (const line of lines) {
+    try {
+      const parsed = JSON.parse(line) as Parsed;
+      const [, logId, epoch] = /^jointly\/([^/]+)\/.+\/(\d+)$/.exec(parsed.source)!;
+      const log = { logId: logId!, epoch: Number(epoch) };
+      const evidence =
+        parsed.type === openedNameType
+          ? readName(parsed, previousEvent, last)
+          : readParsed(line, parsed, log, last, ids);
+      if (evidence.is === 'event') {
+        last = { association: evidence.entry.place.association, sequence: evidence.entry.sequence };
+        previousEvent = evidence.entry.event;
+      }
+      const unconfirmed = evidence.is === 'checkpoint' && ids.confirm(log.logId);
+      if (unconfirmed) yield { is: 'unreadable', ...unconfirmed };
+      yield evidence;
+    } catch (error) {
+      last = { ...last, sequence: last.sequence + 1 };
+      yield { is: 'unreadable', ...last, says: damageMessage(error) };
+    }
+  }
+}
+
+/** @param event the event of the previous line */
+function readName({ id, data }: Parsed, event: StoredEvent | undefined, place: Place): AuditInput {
+  try {
+    return openName(event?.eventId === id ? event : undefined, keyFrom(data['/name']));
+  } catch {
+    return { is: 'unreadable', ...place, says: 'the name beside it is not the one that is sealed in it' };
+  }
+}
+
+function readParsed(line: string, parsed: Parsed, log: Log, place: Place, ids: ExportedIds): AuditInput {
+  const { id, sequence, type, leaf, data } = parsed;
+  if (type === checkpointType) {
+    const evidence = { is: 'checkpoint', note: data, checkpoint: readCheckpoint(data) } as const;
+    if (line !== exportLine(evidence.checkpoint, evidence)) throw new InvalidCheckpoint();
+    return evidence;
+  }
+  if (type === figureType) {
+    const [figure, lastSequence] = id.split('/');
+    const { association } = place;
+    const { formula = unnamedFormulas[figure!] ?? 0 } = parsed;
+    return { is: 'shown', association, sequence: Number(lastSequence), figure: figure!, formula, digest: data };
+  }
+  const entry = entryOf(Number(sequence), line.slice(line.indexOf('"data":') + 7, -1), data);
+  const logId = ids.ofEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
+  if (line === eventLine({ ...log, logId }, entry)) return { is: 'event', entry };
+  if (leaf === entry.leaf.toString('base64url')) return { is: 'event', entry, fault: otherAttributes };
+  // With the recorded leaf, the checkpoints still show whether the other events are unchanged.
+  const entryWithRecordedLeaf = { ...entry, leaf: Buffer.from(leaf, 'base64url') };
+  return { is: 'event', entry: entryWithRecordedLeaf, fault: 'its content was changed: it has another hash' };
+}

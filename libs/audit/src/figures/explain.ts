@@ -1,0 +1,194 @@
+// Explains the figures of an enterprise with the events that they follow from.
+import { factsOfFigure, savings, type SavingLine, type SavingsFigure, type SavingsState } from '@jointly/indicators';
+import {
+  associationStream,
+  factsIn,
+  describeEvent,
+  type AccountEvent,
+  type ActiveAssociation,
+  type AllocatedLine,
+  type NameOf,
+  type RoundData,
+} from '@jointly/domain';
+import {
+  formatMoney,
+  instant,
+  formatFigure,
+  latest,
+  money,
+  parseStreamId,
+  platform,
+  systemActor,
+  type EventId,
+  type RecordedEvent,
+  type Instant,
+} from '@jointly/kernel';
+import type { Entry } from '../entry';
+import { Figures } from './figures';
+import { History } from '../history';
+import { Names } from '../names';
+import type { AuditInput } from '../verify';
+
+/** One event that a figure follows from. */
+export interface Step {
+  readonly sequence: number;
+  readonly eventId: EventId;
+  readonly recordedAt: Instant;
+  readonly says: string;
+  /** How a charge was calculated, with one entry for each invoice line. */
+  readonly shares: readonly string[];
+  /** The SHA-256 hashes of the papers that support it. */
+  readonly evidence: readonly string[];
+}
+
+/** What one joint action saved an enterprise at one stage, and the events that show it. */
+export interface ExplainedSaving extends SavingLine {
+  readonly steps: readonly Step[];
+}
+
+/** The figures of an enterprise that can be explained, beside its savings. */
+export type AskedFigure = 'participation' | 'reliability' | 'balance';
+
+const factsOf: Readonly<Record<Exclude<AskedFigure, 'balance'>, readonly string[]>> = {
+  participation: factsOfFigure.PARTICIPATION,
+  reliability: factsOfFigure.RELIABILITY,
+};
+
+type NumberedEvent = { readonly sequence: number; readonly event: RecordedEvent };
+
+/** Computes the savings and other figures of one enterprise from the events themselves. */
+export class Explained {
+  private state: SavingsState = savings.initial;
+  private asOf = instant(0);
+  /** The number of hidden events of the association. Their effect on a figure is unknown. */
+  hidden = 0;
+  private readonly names = new Names();
+  /** The ids of all enterprises and suppliers that have the name which was asked for. */
+  readonly namesakes: string[] = [];
+  private readonly history = new History();
+  /** What happened in each joint action, as a whole or by the enterprise. */
+  private readonly trail = new Map<string, NumberedEvent[]>();
+  /** For each fact that changed a saving, the sequence number of its event. */
+  private readonly sources = new Map<string, number>();
+  /** Computes figures from the facts about this enterprise alone, and the balances of all accounts. */
+  private readonly figuresOfAll = new Figures();
+  /** The events from which each figure follows. */
+  private readonly events = new Map<AskedFigure, NumberedEvent[]>();
+
+  /** @param enterprise its id or, if names are opened, its name */
+  constructor(private readonly enterprise: string) {}
+
+  take(evidence: AuditInput): void {
+    this.names.take(evidence);
+    if (evidence.is === 'opened' && evidence.name === this.enterprise) {
+      const { enterpriseId, supplierId } = evidence.event.data;
+      const id = (enterpriseId ?? supplierId) as string | undefined;
+      if (id !== undefined) this.namesakes.push(id);
+    }
+    if (evidence.is === 'event') this.takeEvent(evidence.entry);
+  }
+
+  get figures(): readonly SavingsFigure[] {
+    return savings.view(this.state, this.asOf);
+  }
+
+  get savings(): ExplainedSaving[] {
+    return Object.values(this.state).map((line) => {
+      const last = this.sources.get(line.factId)!;
+      const steps = (this.trail.get(line.action.id) ?? []).filter(({ sequence }) => sequence <= last);
+      return { ...line, steps: steps.map((step) => this.step(step)) };
+    });
+  }
+
+  /** A figure as the server shows it, with the events that it follows from; undefined if there are none. */
+  figure(name: AskedFigure): { readonly value: unknown; readonly steps: readonly Step[] } | undefined {
+    const steps = this.events.get(name);
+    if (!steps) return undefined;
+    const { association } = steps[0]!.event;
+    const { rules } = this.history.at(associationStream(association)).state as ActiveAssociation;
+    const { participation, reliability, balances } = this.figuresOfAll.all(rules);
+    const values = {
+      participation: participation.members[0],
+      reliability: reliability[0],
+      balance: balances.find(({ account }) => this.isParty(account))?.balance,
+    };
+    return { value: values[name], steps: steps.map((step) => this.step(step)) };
+  }
+
+  get nameOf(): NameOf {
+    return this.names.of;
+  }
+
+  private takeEvent({ sequence, event, place }: Entry): void {
+    if (!event && place.association !== platform) this.hidden++;
+    // The state of a stream is unknown after a hidden or missing event.
+    if (!event || !this.history.isNext(place)) this.history.hide(place.stream);
+    if (!event || this.history.isHidden(place.stream)) return;
+    const happened = this.history.upcast(event);
+    this.asOf = latest(this.asOf, event.recordedAt);
+    const { before, after } = this.history.add(happened);
+    const facts = factsIn(before, happened, after).filter(
+      (fact) => 'enterprise' in fact && this.isAsked(fact.enterprise),
+    );
+    this.figuresOfAll.take(happened, facts);
+    for (const name of ['participation', 'reliability'] as const)
+      if (facts.some(({ fact }) => factsOf[name].includes(fact))) this.note(name, { sequence, event: happened });
+    const { type, data } = happened as RecordedEvent<AccountEvent>;
+    // Items in the books of consortia name their `book`. They are not part of the balance.
+    if (type === 'ItemPosted' && data.book === undefined && data.lines.some(({ account }) => this.isParty(account)))
+      this.note('balance', { sequence, event: happened });
+    for (const fact of facts) {
+      if (fact.fact !== 'saving') continue;
+      this.state = savings.evolve(this.state, fact);
+      this.sources.set(fact.id, sequence);
+    }
+    const { enterpriseId } = happened.data;
+    // Of automatic consequences, only those for this enterprise are listed.
+    if (enterpriseId === undefined ? happened.metadata.actor === systemActor : !this.isAsked(enterpriseId)) return;
+    const { id } = parseStreamId(place.stream);
+    this.trail.set(id, [...(this.trail.get(id) ?? []), { sequence, event: happened }]);
+  }
+
+  private note(name: AskedFigure, step: NumberedEvent): void {
+    this.events.set(name, [...(this.events.get(name) ?? []), step]);
+  }
+
+  private isParty(account: string): boolean {
+    return account.startsWith('party:') && this.isAsked(account.slice('party:'.length));
+  }
+
+  private isAsked(enterprise: unknown): boolean {
+    return enterprise === this.enterprise || this.names.of(String(enterprise)) === this.enterprise;
+  }
+
+  private step({ sequence, event }: NumberedEvent): Step {
+    const { eventId, recordedAt } = event;
+    const evidence = [...JSON.stringify(event.data).matchAll(/"sha256":"([0-9a-f]{64})"/g)].map(([, hash]) => hash!);
+    const says = describeEvent(event, this.names.of);
+    return { sequence, eventId, recordedAt, says, shares: sharesIn(event), evidence };
+  }
+}
+
+function sharesIn({ type, data }: RecordedEvent): string[] {
+  if (type === 'RoundMemberBilled') return billedLines(data as unknown as RoundData<'RoundMemberBilled'>);
+  if (type !== 'MemberCostAllocated') return [];
+  return (data['lines'] as unknown as AllocatedLine[]).map(
+    ({ kind, weight, totalWeight, amount, lineAmount }) =>
+      `${kind}: ${weight} of ${totalWeight}, so ${formatMoney(amount)} of ${formatFigure(lineAmount)}`,
+  );
+}
+
+/** The lines of a member's invoice in a round, and how its saving follows from them. */
+function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'RoundMemberBilled'>): string[] {
+  const amount = (minor: number): string => formatFigure(money(minor, total.currency));
+  const { alone, covered, goods, saving } = sums;
+  const saved = `SAVING: ${amount(alone)} alone, less ${amount(covered)} of goods for ${amount(goods)}, less their part of freight and fee, ${amount(alone - covered - saving)}, so ${amount(saving)}`;
+  return [
+    ...lines.map(({ kind, code, quantity, unit, unitPrice, minor }) =>
+      code === undefined
+        ? `${kind}: ${amount(minor)}`
+        : `${code}: ${quantity} ${unit} at ${unitPrice}, so ${amount(minor)}`,
+    ),
+    ...(covered > 0 ? [saved] : []),
+  ];
+}

@@ -1,0 +1,52 @@
+// Replays the reliability of members against what they did later, from the events alone.
+import { associationStream, factsIn, type ActiveAssociation } from '@jointly/domain';
+import { forecastCheck, forecastsOf, reliabilityRules } from '@jointly/indicators';
+import type { DatedObligationFact, ForecastCheck } from '@jointly/indicators';
+import { latest, platform, type AssociationId, type Instant } from '@jointly/kernel';
+import type { Entry } from '../entry';
+import { History } from '../history';
+
+interface Replayed {
+  readonly asOf: Instant;
+  readonly sequence: number;
+  readonly facts: Map<string, DatedObligationFact[]>;
+}
+
+export type CheckedForecasts = ForecastCheck & { readonly association: AssociationId; readonly sequence: number };
+
+export class ForecastReplay {
+  /** The number of events that are hidden, or follow a gap in their stream. Their effect is unknown. */
+  hidden = 0;
+  private readonly history = new History();
+  private readonly associations = new Map<AssociationId, Replayed>();
+
+  take({ sequence, event, place }: Entry): void {
+    if (place.association === platform) return;
+    if (!event || !this.history.isNext(place)) this.history.hide(place.stream);
+    if (!event || this.history.isHidden(place.stream)) return void this.hidden++;
+    const happened = this.history.upcast(event);
+    const { before, after } = this.history.add(happened);
+    const known = this.associations.get(place.association);
+    const [asOf, facts] = [
+      latest(known?.asOf ?? event.recordedAt, event.recordedAt),
+      known?.facts ?? new Map<string, DatedObligationFact[]>(),
+    ];
+    this.associations.set(place.association, { asOf, sequence, facts });
+    for (const fact of factsIn(before, happened, after)) {
+      if (!('obligation' in fact)) continue;
+      const ofMember = facts.get(fact.enterprise) ?? [];
+      ofMember.push({ ...fact, recordedAt: asOf });
+      facts.set(fact.enterprise, ofMember);
+    }
+  }
+
+  /** The result for each association, by its present rules. */
+  get checks(): CheckedForecasts[] {
+    return [...this.associations].flatMap(([association, { asOf, sequence, facts }]) => {
+      const { rules } = this.history.at(associationStream(association)).state as Partial<ActiveAssociation>;
+      if (!rules) return [];
+      const byMember = [...facts.keys()].sort().map((id) => forecastsOf(facts.get(id)!, asOf, reliabilityRules(rules)));
+      return [{ association, sequence, ...forecastCheck(byMember, asOf) }];
+    });
+  }
+}

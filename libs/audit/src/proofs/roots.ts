@@ -1,0 +1,98 @@
+// Compares the events of a log with checkpoints.
+import { LogRestored, type AssociationId } from '@jointly/kernel';
+import { emptyFrontier, withLeaf, rootOf, type Frontier } from '@jointly/merkle';
+import type { Kept } from './checkpoint';
+import type { Entry } from '../entry';
+
+/** A checkpoint that came with the events: their number, and the root that their tree should have. */
+interface Claim {
+  readonly association: AssociationId;
+  readonly size: number;
+  readonly root: Uint8Array;
+}
+
+const base64 = (root: Uint8Array): string => Buffer.from(root).toString('base64');
+
+/** Each association's growing tree, which is compared with checkpoints. */
+export class Roots {
+  private readonly trees = new Map<AssociationId, Frontier>();
+  /** The size of the last checkpoint that each tree was compared with, whether or not the roots were the same. */
+  private readonly compared = new Map<AssociationId, number>();
+  /** The associations whose tree differs from a checkpoint. It then differs from all later ones, too. */
+  private readonly changed = new Set<AssociationId>();
+  /** The kept checkpoints that have not matched yet. */
+  private readonly open: Set<Kept>;
+  /** The sequence number of each association's first event after a restore from a backup. */
+  private readonly restored = new Map<AssociationId, number>();
+  /** For each association, the latest checkpoint that somebody kept and that matched. */
+  readonly confirmed = new Map<AssociationId, number>();
+
+  constructor(kept: readonly Kept[]) {
+    this.open = new Set(kept);
+  }
+
+  add({ leaf, event, sequence, place: { association } }: Entry): void {
+    if (event?.type === LogRestored.type && !this.restored.has(association)) this.restored.set(association, sequence);
+    const tree = withLeaf(this.trees.get(association) ?? emptyFrontier, leaf);
+    this.trees.set(association, tree);
+    for (const kept of this.open) {
+      if (kept.size !== tree.size || !isAbout(kept, association)) continue;
+      // The short form on paper has only the beginning of the root.
+      if (!base64(rootOf(tree)).startsWith(kept.root)) continue;
+      this.open.delete(kept);
+      this.confirmed.set(association, Math.max(tree.size, this.confirmed.get(association) ?? 0));
+    }
+  }
+
+  root(association: AssociationId): Uint8Array {
+    return rootOf(this.trees.get(association) ?? emptyFrontier);
+  }
+
+  /**
+   * The range of events that contains a difference from this checkpoint; undefined if there is none. After the first
+   * changed event, later checkpoints show nothing more.
+   */
+  contradiction({ association, size, root }: Claim): { readonly from: number; readonly says: string } | undefined {
+    const tree = this.trees.get(association) ?? emptyFrontier;
+    const from = (this.compared.get(association) ?? 0) + 1;
+    if (tree.size !== size)
+      return { from: tree.size, says: `there are ${tree.size} events here, and ${size} in the checkpoint` };
+    this.compared.set(association, size);
+    if (this.changed.has(association) || base64(rootOf(tree)) === base64(root)) return undefined;
+    this.changed.add(association);
+    const says = `one of the events ${from} to ${size} was changed after the checkpoint was made, so later checkpoints can’t be compared`;
+    return { from, says };
+  }
+
+  /** The first event of each association that no checkpoint covers. */
+  unsigned(): { readonly association: AssociationId; readonly sequence: number }[] {
+    return [...this.trees]
+      .map(([association, { size }]) => ({ association, size, sequence: (this.compared.get(association) ?? 0) + 1 }))
+      .filter(({ size, sequence }) => sequence <= size);
+  }
+
+  /** Checkpoints that were kept and do not match: somebody changed the past, removed its end, or shows another log. */
+  unmet(): string[] {
+    return [...this.open].map((kept) => {
+      const sizes = [...this.trees].filter(([association]) => isAbout(kept, association)).map(([, { size }]) => size);
+      const longest = Math.max(0, ...sizes);
+      const says =
+        longest < kept.size
+          ? `The checkpoint that was kept has ${kept.size} events, and there are only ${longest} here. The end was cut off, or this is another log.`
+          : `The first ${kept.size} events are not those of the checkpoint that was kept. They were changed since then, or this is another log.`;
+      return `${says}${this.restoreNote(kept)}`;
+    });
+  }
+
+  /** A restore loses events. It is named if it may be the reason why a checkpoint does not match. */
+  private restoreNote(kept: Kept): string {
+    const restore = [...this.restored].find(([association, at]) => isAbout(kept, association) && at <= kept.size);
+    return restore
+      ? ` Event ${restore[1]} of ${restore[0]} says that the log was restored from a backup, which may have lost events of this checkpoint.`
+      : '';
+  }
+}
+
+/** A checkpoint that was kept in its short form does not name its association, so it may be about any. */
+const isAbout = ({ checkpoint }: Kept, association: AssociationId): boolean =>
+  checkpoint === undefined || checkpoint.association === association;

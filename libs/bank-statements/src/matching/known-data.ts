@@ -1,0 +1,43 @@
+// What is known about parties and payments when a bank's list is matched.
+import type { Direction } from '../list';
+
+/** An open item between a party and the association. */
+export interface OpenItem {
+  readonly id: string;
+  readonly partyId: string;
+  /** The direction of the payment that settles it. */
+  readonly direction: Direction;
+  /** The open amount, as decimal text. */
+  readonly open: string;
+}
+
+/** A member or a supplier. A member is listed again with the name of each person who represents it. */
+export interface KnownParty {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** A payment that was entered before. */
+export interface Payment {
+  readonly partyId: string;
+  readonly day: string;
+  readonly amount: string;
+  readonly direction: Direction;
+  readonly reference: string;
+}
+
+/** A bill with its payment reference, open or not. */
+export interface Bill {
+  readonly id: string;
+  readonly partyId: string;
+  readonly paymentReference: string;
+}
+
+/** Everything that the rows of a list are compared with. */
+export interface Known {
+  readonly items: readonly OpenItem[];
+  readonly parties: readonly KnownParty[];
+  readonly payments: readonly Payment[];
+  /** At least those whose references the rows name. */
+  readonly bills: readonly Bill[];
+}

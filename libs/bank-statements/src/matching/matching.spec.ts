@@ -1,0 +1,161 @@
+import { paymentReferenceOf } from '@jointly/domain';
+import { referenceOf } from './entered';
+import type { BankRow } from '../list';
+import type { Known } from './known-data';
+import { matchBankRows } from './matching';
+
+const row = (text: string, amount: string, over: Partial<BankRow> = {}): BankRow => ({
+  day: '2027-01-18',
+  amount,
+  direction: 'IN',
+  text,
+  ...over,
+});
+
+const known: Known = {
+  parties: [
+    { id: 'abay', name: 'Abay Edible Oil' },
+    { id: 'guna', name: 'Guna Oil Press' },
+    { id: 'gera', name: 'Gera Press' },
+    { id: 'kolfe', name: 'Kolfe Seed Oil' },
+    { id: 'union', name: 'Seed Union' },
+    { id: 'erased', name: '' },
+  ],
+  items: [
+    { id: 'bill1', partyId: 'abay', direction: 'IN', open: '90661.23' },
+    { id: 'bill2', partyId: 'guna', direction: 'IN', open: '64758.02' },
+    { id: 'bill3', partyId: 'kolfe', direction: 'IN', open: '64758.02' },
+    { id: 'invoice', partyId: 'union', direction: 'OUT', open: '500.00' },
+  ],
+  payments: [],
+  bills: ['bill1', 'bill2', 'paid'].map((id) => ({
+    id,
+    partyId: id === 'bill2' ? 'guna' : 'abay',
+    paymentReference: paymentReferenceOf(id),
+  })),
+};
+
+const matched = (rows: readonly BankRow[], over: Partial<Known> = {}) =>
+  matchBankRows(rows, { ...known, ...over }).map(({ certainty, itemIds, partyId = '-' }) =>
+    [certainty, partyId, ...itemIds].join(' '),
+  );
+
+describe('A row of the bank', () => {
+  it('matches the one item whose name and amount fit, and no item is matched twice', () => {
+    const paid = row('ABAY EDIBLE OIL PLC', '90661.23');
+    expect(matched([paid, paid])).toEqual(['SURE abay bill1', 'UNKNOWN abay']);
+  });
+
+  it('needs a choice if only the name or only the amount fits', () => {
+    const rows = [row('GUNA OIL PRESS', '40000'), row('ABEBE KEBEDE', '64758.02'), row('CASH DEPOSIT', '5000')];
+    expect(matched(rows)).toEqual(['CHOOSE guna bill2', 'CHOOSE - bill2 bill3', 'UNKNOWN -']);
+  });
+
+  it('is uncertain if a party with a similar name owes the same amount', () => {
+    const parties = [...known.parties, { id: 'mill', name: 'Gera Mill' }];
+    const items = [{ id: 'open', partyId: 'mill', direction: 'IN', open: '100' }] as const;
+    expect(matched([row('GERA PRESS', '100')], { parties, items })).toEqual(['UNKNOWN gera']);
+  });
+
+  it('matches a member by the name of its delegate, since people pay from their own accounts', () => {
+    const parties = [...known.parties, { id: 'guna', name: 'Hana Wolde' }, { id: 'abay', name: 'Hana Desta' }];
+    expect(matched([row('HANA WOLDE', '64758.02'), row('HANA', '5')], { parties })).toEqual([
+      'SURE guna bill2',
+      'UNKNOWN -',
+    ]);
+  });
+
+  it('tells parties apart by a number in their name, but never matches by a number alone', () => {
+    const parties = ['Atelier 1', 'Atelier 2'].map((name) => ({ id: name, name }));
+    expect(matched([row('ATELIER 2', '5'), row('CHARGE 2', '5')], { parties })).toEqual([
+      'UNKNOWN Atelier 2',
+      'UNKNOWN -',
+    ]);
+  });
+
+  it('can be an outgoing payment of a debt', () => {
+    expect(matched([row('SEED UNION', '500', { direction: 'OUT' }), row('SEED UNION', '500')])).toEqual([
+      'SURE union invoice',
+      'UNKNOWN union',
+    ]);
+  });
+
+  it('counts as entered if day, amount, direction and text match a payment, one row for each payment', () => {
+    const once = row('MOBILE TRANSFER', '100.00', { reference: 'TX1' });
+    const { day, amount, direction } = once;
+    const payments = [{ partyId: 'abay', day, amount, direction, reference: referenceOf(once) }];
+    expect(matched([once, once, { ...once, day: '2027-01-25' }], { payments })).toEqual([
+      'ENTERED -',
+      'UNKNOWN -',
+      'UNKNOWN -',
+    ]);
+  });
+
+  it('counts as entered if a message with its transaction number was entered', () => {
+    const payment = { partyId: 'abay', day: '2027-01-18', amount: '100', direction: 'IN' } as const;
+    const payments = [{ ...payment, reference: 'Ref: PP270118.1012.A1. You have received 100 from ABAY' }];
+    const listed = row('Pay Bill from ABAY', '100.00', { reference: 'PP270118.1012.A1' });
+    expect(matched([listed, { ...listed, reference: 'PP270118.1012.A2' }], { payments })).toEqual([
+      'ENTERED -',
+      'CHOOSE abay bill1',
+    ]);
+  });
+
+  it('matches the party of the last payment from the same payer', () => {
+    const before = {
+      partyId: 'abay',
+      day: '2026-12-18',
+      amount: '7',
+      direction: 'IN',
+      reference: 'CHALA D. 0911',
+    } as const;
+    expect(matched([row('CHALA D. 0912', '90661.23')], { payments: [before] })).toEqual(['SURE abay bill1']);
+  });
+
+  describe('with a payment reference', () => {
+    const bankText = (id: string): string => `CASH ${paymentReferenceOf(id).replace(' ', '-')}`;
+
+    it('matches that bill whoever pays and however little, before rows that match only by name', () => {
+      const rows = [
+        row('ABAY EDIBLE OIL', '90661.23'),
+        row(`GUNA ${bankText('bill1')}`, '661.23'),
+        row(bankText('bill1'), '90000'),
+      ];
+      expect(matched(rows)).toEqual(['UNKNOWN abay', 'SURE abay bill1', 'SURE abay bill1']);
+    });
+
+    it('is not sure where more is paid than is open, or where it names two bills', () => {
+      expect(
+        matched([row(bankText('bill1'), '90661.24'), row(`${bankText('bill1')} ${bankText('bill2')}`, '5')]),
+      ).toEqual(['CHOOSE abay bill1', 'CHOOSE - bill1 bill2']);
+    });
+
+    it('is not sure where that bill was paid or cancelled, though name and amount fit another one', () => {
+      expect(matched([row(`ABAY ${bankText('paid')}`, '90661.23')])).toEqual(['CHOOSE abay bill1']);
+    });
+  });
+});
+
+describe('One transfer for several bills', () => {
+  const owing = (...amounts: string[]): Partial<Known> => ({
+    items: amounts.map((open, place) => ({ id: `b${place}`, partyId: 'abay', direction: 'IN', open })),
+    bills: amounts.map((_, place) => ({
+      id: `b${place}`,
+      partyId: 'abay',
+      paymentReference: paymentReferenceOf(`b${place}`),
+    })),
+  });
+
+  it('is a sure match if exactly one combination of the member’s bills has that sum, and uses each bill once', () => {
+    const paid = row('ABAY EDIBLE OIL', '0.30');
+    expect(matched([paid, paid], owing('0.10', '0.20'))).toEqual(['SURE abay b0 b1', 'UNKNOWN abay']);
+    expect(matched([paid], owing('5.00', '0.10', '0.20'))).toEqual(['SURE abay b1 b2']);
+  });
+
+  it('leaves the choice to a person if two choices fit, unless the row names its bills', () => {
+    const bills = owing('10', '20', '20');
+    expect(matched([row('ABAY EDIBLE OIL', '30')], bills)).toEqual(['CHOOSE abay b0 b1 b2']);
+    const named = row(`${paymentReferenceOf('b0')}, ${paymentReferenceOf('b2')}`, '30');
+    expect(matched([named], bills)).toEqual(['SURE abay b0 b2']);
+  });
+});

@@ -1,0 +1,106 @@
+// Suggests what each payment on a bank's list is for.
+import { paymentReferencesIn } from '@jointly/domain';
+import { groupBy } from '@jointly/kernel';
+import { enteredAmong } from './entered';
+import type { Bill, Known, OpenItem } from './known-data';
+import type { BankRow } from '../list';
+import { OpenItems } from './open-items';
+import { partyFinder, partyFinderByPayer } from './parties-named';
+
+export type Certainty = 'SURE' | 'CHOOSE' | 'UNKNOWN' | 'ENTERED';
+
+export interface Match {
+  readonly certainty: Certainty;
+  readonly itemIds: readonly string[];
+  /** The only party that the row names. It may have no open items. */
+  readonly partyId?: string;
+}
+
+/** The most open items that are returned to choose from. */
+const maxItems = 4;
+
+/**
+ * Returns what each row may be for. Rows that name a bill by its reference are matched first, so that no other row
+ * takes the bill. The others are matched by name and amount.
+ */
+export function matchBankRows(rows: readonly BankRow[], known: Known): Match[] {
+  const isEntered = enteredAmong(known.payments);
+  const openItems = new OpenItems(known.items);
+  const byReference = billMatcher(known.bills, openItems);
+  const byName = nameMatcher(known, openItems);
+  const firstMatches = rows.map((row): Match | undefined => {
+    // Only rows in a foreign currency have one. The items are in the currency of the books.
+    if (row.currency) return { certainty: 'UNKNOWN', itemIds: [] };
+    return isEntered(row) ? { certainty: 'ENTERED', itemIds: [] } : byReference(row);
+  });
+  return rows.map((row, index) => firstMatches[index] ?? byName(row));
+}
+
+/** The payment references in a row. The bank writes them in the text or in a column of their own. */
+export const referencesIn = ({ text, reference = '' }: BankRow): string[] =>
+  paymentReferencesIn(`${text} | ${reference}`);
+
+/**
+ * Matches rows by payment reference. A match is sure if the row names one bill and pays no more than its open amount,
+ * so a bill that was paid or cancelled is never sure. It is also sure if the row equals the bills that it names, or
+ * all bills of the party.
+ */
+function billMatcher(bills: readonly Bill[], open: OpenItems): (row: BankRow) => Match | undefined {
+  const byReference = groupBy(bills, ({ paymentReference }) => paymentReference);
+  return (row) => {
+    const namedBills = row.direction === 'IN' ? referencesIn(row).flatMap((one) => byReference.get(one) ?? []) : [];
+    const [bill, another] = namedBills;
+    if (!bill) return undefined;
+    const partyIds = [...new Set(namedBills.map(({ partyId }) => partyId))];
+    const isSure = !another && Number(row.amount) <= open.leftOf(bill.id);
+    // If the named bills are paid already, the row may be for another open item of these parties.
+    const theirs = open.of(partyIds, 'IN');
+    const unpaid = theirs.filter(({ id }) => namedBills.some((one) => one.id === id));
+    const candidates = isSure || partyIds.length > 1 || unpaid.length < namedBills.length ? [] : [unpaid, theirs];
+    const several = candidates.find((items) => open.addingUpTo(row, items) === items);
+    if (several) return matchOfSeveral(several, open);
+    return matchOf(row, isSure, unpaid.length > 0 ? unpaid : theirs, partyIds, open);
+  };
+}
+
+/**
+ * Matches rows by name and amount. A match is sure if the row names one party only, and exactly one of its items has
+ * this amount, or several add up to it. All parties are compared, not only those with open items, since a party that
+ * has paid may have a similar name.
+ */
+function nameMatcher({ parties, payments }: Known, open: OpenItems): (row: BankRow) => Match {
+  const partiesNamedIn = partyFinder(parties);
+  const knownPayer = partyFinderByPayer(payments);
+  return (row) => {
+    const payer = knownPayer(row.text);
+    const partyIds = payer ? [payer] : partiesNamedIn(row.text);
+    const exact = open.settledBy(row);
+    const exactAndNamed = exact.filter(({ partyId }) => partyIds.includes(partyId));
+    const isSure = partyIds.length === 1 && exactAndNamed.length === 1;
+    const mayPaySeveral = partyIds.length === 1 && exactAndNamed.length === 0;
+    const several = mayPaySeveral && open.addingUpTo(row, open.of(partyIds, row.direction));
+    if (several) return matchOfSeveral(several, open);
+    const itemLists = [exactAndNamed, open.of(partyIds, row.direction), partyIds.length > 0 ? [] : exact];
+    return matchOf(row, isSure, itemLists.find(({ length }) => length > 0) ?? [], partyIds, open);
+  };
+}
+
+/** Makes the answer for a row. A sure match uses up the item's open amount, so that later rows do not get it too. */
+function matchOf(
+  { amount }: BankRow,
+  isSure: boolean,
+  items: readonly OpenItem[],
+  partyIds: readonly string[],
+  open: OpenItems,
+): Match {
+  const itemIds = items.slice(0, maxItems).map(({ id }) => id);
+  if (isSure) open.take(itemIds[0]!, amount);
+  const certainty = isSure ? 'SURE' : items.length > 0 ? 'CHOOSE' : 'UNKNOWN';
+  return { certainty, itemIds, ...(partyIds.length === 1 && { partyId: partyIds[0]! }) };
+}
+
+/** A sure match that uses up all of these items. */
+function matchOfSeveral(items: readonly OpenItem[], open: OpenItems): Match {
+  for (const { id } of items) open.take(id, `${open.leftOf(id)}`);
+  return { certainty: 'SURE', itemIds: items.map(({ id }) => id), partyId: items[0]!.partyId };
+}

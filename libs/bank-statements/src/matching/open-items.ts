@@ -1,0 +1,65 @@
+// Finds open items for the rows of a bank's list.
+import { groupBy } from '@jointly/kernel';
+import type { OpenItem } from './known-data';
+import type { BankRow, Direction } from '../list';
+
+type Paid = Pick<BankRow, 'amount' | 'direction'>;
+
+/** The most items that one payment can name. */
+const mostInPayment = 50;
+
+/** The most items whose combinations are tried. Among more, some add up to almost any amount. */
+const mostTried = 6;
+
+/** The open items, without the amounts that earlier rows of the list pay. */
+export class OpenItems {
+  private readonly left: Map<string, number>;
+  private readonly byAmount: ReadonlyMap<string, readonly OpenItem[]>;
+  private readonly byParty: ReadonlyMap<string, readonly OpenItem[]>;
+
+  constructor(items: readonly OpenItem[]) {
+    this.left = new Map(items.map(({ id, open }) => [id, Number(open)]));
+    this.byAmount = groupBy(items, ({ open, direction }) => `${Number(open)} ${direction}`);
+    this.byParty = groupBy(items, ({ partyId }) => partyId);
+  }
+
+  /** The items whose whole open amount this payment settles. */
+  settledBy({ amount, direction }: Paid): readonly OpenItem[] {
+    const itemsOfAmount = this.byAmount.get(`${Number(amount)} ${direction}`) ?? [];
+    // Earlier rows may have paid a part of them.
+    return itemsOfAmount.filter(({ id }) => this.left.get(id) === Number(amount));
+  }
+
+  /** The items of these parties that are still open. */
+  of(partyIds: readonly string[], direction: Direction): OpenItem[] {
+    const theirs = partyIds.flatMap((id) => this.byParty.get(id) ?? []);
+    return theirs.filter((item) => item.direction === direction && this.leftOf(item.id) > 0);
+  }
+
+  /**
+   * Two or more of these items whose open amounts add up to the payment: all of them, or else the only such choice.
+   */
+  addingUpTo({ amount }: Paid, items: readonly OpenItem[]): readonly OpenItem[] | undefined {
+    const fits = (some: readonly OpenItem[]): boolean =>
+      Math.abs(some.reduce((sum, { id }) => sum + this.leftOf(id), 0) - Number(amount)) < 0.0005;
+    if (items.length < 2 || items.length > mostInPayment) return undefined;
+    if (fits(items)) return items;
+    if (items.length > mostTried) return undefined;
+    // Each bit of a choice stands for one item.
+    const choices = Array.from({ length: 2 ** items.length }, (_, bits) =>
+      items.filter((_item, at) => bits & (2 ** at)),
+    );
+    const [only, another] = choices.filter(fits);
+    return only && only.length > 1 && !another ? only : undefined;
+  }
+
+  leftOf(id: string): number {
+    return this.left.get(id) ?? 0;
+  }
+
+  /** Subtracts a payment from the open amount of an item. */
+  take(id: string, amount: string): void {
+    // Rounded, since binary fractions do not add up.
+    this.left.set(id, Number((this.leftOf(id) - Number(amount)).toFixed(6)));
+  }
+}

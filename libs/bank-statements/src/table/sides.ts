@@ -1,0 +1,32 @@
+// Finds out from words whether money came in or went out.
+import { wordsOf } from '@jointly/tables';
+import type { Direction } from '../list';
+
+/** Texts in a column for the direction, or after an amount. */
+const marks: Readonly<Record<Direction, string>> = {
+  IN: '+|c|cr|credit|h|haben|gutschrift|in|entree|credito|abono|haber|ingreso|entrada|deposit|deposito|dep|received|recu|recibido|n c|nc|nota de credito|cash in|money in|alacak|bij|кредит|приход',
+  OUT: '-|−|–|d|dr|debit|s|soll|lastschrift|belastung|out|sortie|debito|cargo|debe|egreso|salida|withdrawal|sent|envoye|enviado|db|n d|nd|nota de debito|cash out|money out|borc|af|дебет|расход',
+};
+
+export function directionInCell(text: string): Direction | undefined {
+  // `wordsOf` removes signs, so a text without letters, such as "+", is compared as it is.
+  const words = /\p{L}/u.test(text) ? wordsOf(text) : text.trim();
+  return (['IN', 'OUT'] as const).find((side) => words !== '' && marks[side].split('|').includes(words));
+}
+
+/**
+ * The words for money that came in or went out, as used by M-Pesa, telebirr, Wave, Orange Money and similar services.
+ */
+const verbs: Readonly<Record<Direction, RegExp>> = {
+  IN: /(?<!\p{L})(received|credited|re[cç]u|cr[ée]dit[ée]|recibi[oó]|recibiste|recibido|abonado|umepokea)(?!\p{L})/iu,
+  OUT: /(?<!\p{L})(sent|paid|transferred|debited|your payment|withdr[ae]wn?|bought|envoy[ée]|pay[ée]|transf[ée]r[ée]|d[ée]bit[ée]|votre paiement|retrait|retir[ée]|enviado|enviaste|pagado|pagaste|[ts]u pago|umetuma)(?!\p{L})/iu,
+};
+
+/** The direction that a sentence names first: "received from", "sent to". */
+export function directionInSentence(text: string): Direction | undefined {
+  const [first] = (['IN', 'OUT'] as const)
+    .map((direction) => ({ direction, at: text.search(verbs[direction]) }))
+    .filter(({ at }) => at >= 0)
+    .sort((one, other) => one.at - other.at);
+  return first?.direction;
+}

@@ -1,0 +1,38 @@
+// What the errors of the client's package mean.
+import { ErrorType, type NotLeaderError } from '@eventstore/db-client';
+import { missingRights } from '../errors';
+
+/** The type that the client gives an error, if any. */
+export const typeOf = (error: unknown): unknown => (error as { type?: unknown } | undefined)?.type;
+
+/** The codes of gRPC for a user who is not allowed to do something, and for a wrong user or password. */
+const permissionDenied = 7;
+const unauthenticated = 16;
+
+const codeOf = (error: unknown): unknown => (error as { code?: unknown } | undefined)?.code;
+
+/**
+ * Whether the server knows the user and denies them the call. KurrentDB does this to everybody but administrators
+ * until a node that has started has read its rules, so only time tells whether the right is really missing.
+ */
+export const isDenial = (error: unknown): boolean => codeOf(error) === permissionDenied;
+
+/** Whether the server would answer the same again. */
+export function isFinal(error: unknown): boolean {
+  const { STREAM_DELETED, MAXIMUM_APPEND_SIZE_EXCEEDED, INVALID_ARGUMENT } = ErrorType;
+  const final: readonly unknown[] = [STREAM_DELETED, MAXIMUM_APPEND_SIZE_EXCEEDED, INVALID_ARGUMENT];
+  return codeOf(error) === unauthenticated || final.includes(typeOf(error));
+}
+
+/** The `name:port` of the leader, if a node refused a call because it is not the leader. */
+export function leaderNamedBy(error: unknown): string | undefined {
+  if (typeOf(error) !== ErrorType.NOT_LEADER) return undefined;
+  const { address, port } = (error as NotLeaderError).leader;
+  return `${address}:${port}`;
+}
+
+/** What an operator is told of an error. Some errors have only a type. */
+export function describe(error: Error & { type?: string }): string {
+  if (isDenial(error)) return missingRights;
+  return [error.type, error.message].filter((part) => part).join(': ') || String(error);
+}

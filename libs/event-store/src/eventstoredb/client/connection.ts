@@ -1,0 +1,184 @@
+import {
+  BACKWARDS,
+  END,
+  ErrorType,
+  FORWARDS,
+  START,
+  streamNameFilter,
+  type AppendResult,
+  type BaseOptions,
+  type EventStoreDBClient,
+  type JSONEventData,
+  type WrongExpectedVersionError,
+} from '@eventstore/db-client';
+import { typeOf } from './client-errors';
+import { within } from './deadline';
+import { Feed, noPosition, type WirePosition } from '../copy/feed';
+import { Leader } from './leader';
+import type { AppendAnswer, WireAppend } from '../messages';
+import type { Member, Read } from './node-client';
+import { toWire, type Recorded } from './wire-event';
+
+/** The first characters of our streams' names. Streams of the server itself begin with $. */
+const letters = [...'abcdefghijklmnopqrstuvwxyz'];
+
+/** `position` is absent if the server did not return it. */
+type Appended =
+  | { readonly is: 'written'; readonly revision: number; readonly position: bigint | undefined }
+  | Extract<AppendAnswer, { is: 'wrong version' }>;
+
+/** The milliseconds by which our time limit exceeds the client's, so that the client can report its own first. */
+const slack = 100;
+
+/** Reads and writes the log. Each call goes to the leader, so that reads see everything that was written. */
+export class Connection {
+  private readonly leader: Leader;
+  private feed: Feed | undefined;
+
+  /**
+   * @param url checked by `checkConnectionString`
+   * @param namespace the prefix of the log's streams on the server
+   */
+  constructor(
+    url: string,
+    private readonly callTimeout: number,
+    private readonly namespace: string,
+  ) {
+    this.leader = new Leader(url, callTimeout, (fault) => this.feed?.break(fault));
+  }
+
+  /**
+   * With credentials, an append is a call of its own. Otherwise the client would use its batch stream, which waits
+   * forever for a lost answer, makes the appends of other connections fail together with its own, and crashes on an
+   * unexpected answer.
+   */
+  async append({ stream, expected, bodies }: WireAppend): Promise<Appended> {
+    return this.appendEvents(stream, expected, bodies.map(toWire));
+  }
+
+  appendEvents(stream: string, expected: number, events: JSONEventData[]): Promise<Appended> {
+    const expectedRevision = expected < 0 ? ('no_stream' as const) : BigInt(expected);
+    const options = { expectedRevision, deadline: this.callTimeout, requiresLeader: true };
+    return this.leader.call(({ client, credentials }) => {
+      const appended = client.appendToStream(this.namespace + stream, events, { ...options, credentials });
+      return within(this.callTimeout + slack, appended, `an append to ${stream}`).then(written, wrongVersion);
+    });
+  }
+
+  /** Returns events in the order of their revisions, or none if the stream does not exist. */
+  readStream(stream: string, from: number, count: number): Promise<Recorded[]> {
+    const range = { fromRevision: BigInt(from), maxCount: count };
+    return this.read(stream, (client, options) => client.readStream(this.namespace + stream, { ...range, ...options }));
+  }
+
+  /** Returns the newest events first, from the end of the log or from before a position. */
+  readBackwards(before: bigint | undefined, count: number): Promise<Recorded[]> {
+    const fromPosition = before === undefined ? END : { commit: before, prepare: before };
+    return this.readAll({ fromPosition, direction: BACKWARDS, maxCount: count });
+  }
+
+  /** Returns the event at exactly this position, in any stream. */
+  async readAt(position: bigint): Promise<Recorded | undefined> {
+    const fromPosition = { commit: position, prepare: position };
+    try {
+      const [event] = await this.readAll({ fromPosition, direction: FORWARDS, maxCount: 1 });
+      return event?.position?.commit === position ? event : undefined;
+    } catch (error) {
+      if (await this.isNoPosition(error)) return undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * Whether a read failed because no event begins at its position. EventStoreDB 23.10 answers such a read as it answers
+   * a fault of its own, so a second read shows whether the server can read at all.
+   */
+  private async isNoPosition(error: unknown): Promise<boolean> {
+    const { message = '' } = error as { message?: string };
+    if (message.includes('InvalidPosition')) return true;
+    if (!message.includes('ReadAllResult')) return false;
+    await this.readBackwards(undefined, 1);
+    return true;
+  }
+
+  /**
+   * Returns the event at a position and those before it, the newest first.
+   * @returns undefined if the server has no event at this position
+   */
+  async readThrough(position: bigint, count: number): Promise<Recorded[] | undefined> {
+    const last = await this.readAt(position);
+    return last && [last, ...(await this.readBackwards(position, count - 1))];
+  }
+
+  /**
+   * Delivers the events of all streams after a position, except the server's own streams. The feed goes on until it
+   * fails or is closed.
+   */
+  subscribe(after: WirePosition | undefined): Promise<Feed> {
+    const filter = streamNameFilter({
+      prefixes: this.namespace === '' ? letters : [this.namespace],
+      // Queues the checkpoint behind the events before it, which may still wait in the buffer. This callback must not
+      // throw, since nobody would catch it.
+      checkpointReached: (subscription, checkpoint) => void subscription.push({ checkpoint }),
+    });
+    return this.leader.call(async ({ client, credentials }) => {
+      const subscription = client.subscribeToAll({ fromPosition: after ?? START, credentials, filter });
+      subscription.on('error', (error) => this.leader.failed(error));
+      return (this.feed = new Feed(subscription, (event) => this.local(event)));
+    });
+  }
+
+  /** Hides the events of a stream before a revision, and lets the next scavenge delete them. */
+  async truncate(stream: string, before: number): Promise<void> {
+    await this.leader.call(({ client, credentials }) =>
+      client.setStreamMetadata(this.namespace + stream, { truncateBefore: before }, { credentials }),
+    );
+  }
+
+  /** See `NodeClient.members`. */
+  members(): Promise<Member[]> {
+    return this.leader.call((node) => node.members());
+  }
+
+  /** See `NodeClient.time`. */
+  time(): Promise<number | undefined> {
+    return this.leader.call((node) => node.time());
+  }
+
+  close(): Promise<void> {
+    return this.leader.close();
+  }
+
+  private readAll(range: Parameters<EventStoreDBClient['readAll']>[0]): Promise<Recorded[]> {
+    return this.read('$all', (client, options) => client.readAll({ ...range, ...options }));
+  }
+
+  private async read(stream: string, begin: (client: EventStoreDBClient, options: BaseOptions) => Read) {
+    const events = await this.leader.call((node) =>
+      node.collect(begin(node.client, { credentials: node.credentials, requiresLeader: true }), `a read of ${stream}`),
+    );
+    return events.map((event) => this.local(event));
+  }
+
+  /**
+   * Returns the event with the name that its stream has in this log. A stream of another namespace keeps a name that is
+   * none of ours.
+   */
+  private local(event: Recorded): Recorded {
+    if (this.namespace === '') return event;
+    const ours = event.streamId.startsWith(this.namespace);
+    return { ...event, streamId: ours ? event.streamId.slice(this.namespace.length) : `$foreign-${event.streamId}` };
+  }
+}
+
+function written({ nextExpectedRevision, position }: AppendResult): Appended {
+  const commit = position?.commit === noPosition ? undefined : position?.commit;
+  return { is: 'written', revision: Number(nextExpectedRevision), position: commit };
+}
+
+function wrongVersion(error: unknown): Appended {
+  // The error can only be recognised by its type: its message is empty, and its name is "Error".
+  if (typeOf(error) !== ErrorType.WRONG_EXPECTED_VERSION) throw error;
+  const { actualVersion } = error as WrongExpectedVersionError;
+  return { is: 'wrong version', actual: actualVersion === 'no_stream' ? -1 : Number(actualVersion) };
+}

@@ -1,0 +1,101 @@
+import type { JSONEventData, ResolvedEvent } from '@eventstore/db-client';
+import { formatVersion, parseStreamId, readLeafBody } from '@jointly/kernel/without-schemas';
+import type {
+  AssociationId,
+  EventId,
+  EventMetadata,
+  Instant,
+  JsonObject,
+  StoredEvent,
+  StreamId,
+} from '@jointly/kernel';
+import { v5 as uuidV5 } from 'uuid';
+import { ForeignEvent } from '../errors';
+
+/** An event as the client returns it. */
+export type Recorded = NonNullable<ResolvedEvent['event']>;
+
+/** The event's metadata as it is sent, with EventStoreDB's own names for correlation and causation. */
+type WireMetadata = Omit<EventMetadata, 'correlationId' | 'causationId'> & {
+  readonly $correlationId: string;
+  readonly $causationId: string;
+  readonly v: typeof formatVersion;
+  readonly eventId: string;
+  readonly schemaVersion: number;
+  readonly occurredAt: string;
+  readonly recordedAt: string;
+};
+
+// Must never change: the ids in every log are derived from it.
+const namespace = '0d0c4b8e-6a53-5f6e-9b7c-1f3f6f0a2c45';
+
+/**
+ * The id of an event on the server, derived from its bytes. The server treats two appends as one if their ids are the
+ * same, so the ids must be equal exactly if the bytes are. The event's own id is not suitable: if two servers decide
+ * the same command, their events have the same id but different random salts. The slower server has to be told that it
+ * was not first.
+ */
+export const wireId = (body: string): string => uuidV5(Buffer.from(body), namespace);
+
+/** @param body the canonical text of the event; it contains no BigInt */
+export function toWire(body: string): JSONEventData {
+  const { eventId, type, schemaVersion, occurredAt, recordedAt, data, metadata } = readLeafBody(body);
+  const { correlationId, causationId, ...rest } = metadata;
+  const wire: WireMetadata = {
+    $correlationId: correlationId,
+    $causationId: causationId,
+    v: formatVersion,
+    eventId,
+    schemaVersion,
+    occurredAt,
+    recordedAt,
+    ...rest,
+  };
+  return { id: wireId(body), contentType: 'application/json', type, data, metadata: { ...wire } };
+}
+
+/**
+ * Whether the stream belongs to an association. Other streams are those of the server itself, of other applications and
+ * of the whole log, such as `log-identity`.
+ */
+export function isOurs(stream: string): boolean {
+  try {
+    parseStreamId(stream);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the event exactly as it was appended, so that its hash stays the same. @throws ForeignEvent */
+export function fromWire({ streamId, revision, type, data, metadata, isJson }: Recorded): StoredEvent {
+  const foreign = (why: string): never => {
+    throw new ForeignEvent(streamId, revision, why);
+  };
+  // The client returns unreadable JSON as a string, without an error.
+  if (!isJson || !isObject(data)) return foreign('its data is no JSON object');
+  if (!isObject(metadata)) return foreign('its metadata is no JSON object');
+  const wire = metadata as unknown as WireMetadata;
+  const { $correlationId, $causationId, v, eventId, schemaVersion, occurredAt, recordedAt, ...rest } = wire;
+  const texts = [$correlationId, $causationId, eventId, occurredAt, recordedAt, rest.salt];
+  if (texts.some((text) => typeof text !== 'string') || !Number.isSafeInteger(schemaVersion))
+    return foreign('its metadata is not complete');
+  if (v !== formatVersion) return foreign(`its format ${String(v)} is not known to this build`);
+  return {
+    eventId: eventId as EventId,
+    stream: streamId as StreamId,
+    association: associationOf(streamId),
+    revision: Number(revision),
+    type,
+    schemaVersion,
+    occurredAt: occurredAt as Instant,
+    recordedAt: recordedAt as Instant,
+    data: data as JsonObject,
+    metadata: { ...rest, correlationId: $correlationId, causationId: $causationId },
+  };
+}
+
+const associationOf = (stream: string): AssociationId => parseStreamId(stream).association;
+
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);

@@ -1,0 +1,72 @@
+import { existsSync, mkdirSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { LogMissing } from '../../errors';
+import type { LogIdentity } from '../../port';
+import { removeDatabase } from '../../sqlite/disposable';
+import { logPath, openForReading, prepareLog } from '../../sqlite/log-file';
+import { NotACopy } from '../errors';
+
+/**
+ * The table that distinguishes a copy from a real log. It holds the position up to which the server's log has been
+ * read.
+ */
+export const checkpointTable = 'checkpoint';
+
+/**
+ * Makes `directory` hold a copy of this log. An existing copy is kept, however old. It is moved aside if it belongs to
+ * another log, was made before the log was last restored, or lacks an event. It is never deleted unless it is empty,
+ * since no other place may have its events.
+ * @param check whether the last events of the existing copy are those of the server
+ * @param onMoved told when a copy is moved aside
+ * @throws NotACopy, the errors of `check`
+ */
+export async function prepareCopy(
+  directory: string,
+  identity: LogIdentity,
+  check: () => Promise<boolean>,
+  onMoved: (why: string) => void,
+): Promise<void> {
+  const copy = openCopy(directory);
+  const isOfThisLog =
+    copy?.logId === identity.logId && copy.restoreEpoch === identity.restoreEpoch && copy.clock === identity.clock;
+  if (!copy?.hasEvents) removeDatabase(logPath(directory));
+  else if (!isOfThisLog || !(await check())) {
+    const advice = isOfThisLog ? ` ${mayBeWrong}` : '';
+    onMoved(`${madeAgain} The former copy is kept in ${moveAside(directory)}.${advice}`);
+  }
+  prepareLog(directory, identity.clock, identity);
+}
+
+const madeAgain = 'The copy of the event log did not hold what the server holds, and is made again.';
+const mayBeWrong =
+  'What was read from it may be wrong: stop the server, delete read/ and processes.db, and start it again.';
+
+/** @returns the folder that has the copy now */
+function moveAside(directory: string): string {
+  const folder = join(directory, `before-${new Date().toISOString().replaceAll(':', '-')}`);
+  mkdirSync(folder);
+  // The database is moved last. If this is interrupted, no new one meets the journal of the old one.
+  for (const suffix of ['-shm', '-wal', ''])
+    if (existsSync(logPath(directory) + suffix)) renameSync(logPath(directory) + suffix, logPath(folder) + suffix);
+  return folder;
+}
+
+/** Returns undefined if there is no copy. @throws NotACopy, UnknownLogFormat */
+function openCopy(directory: string): (LogIdentity & { readonly hasEvents: boolean }) | undefined {
+  const log = openIfThere(directory);
+  if (!log) return undefined;
+  const table = log.db.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?").get(checkpointTable);
+  const hasEvents = log.db.prepare('SELECT 1 FROM events LIMIT 1').get() !== undefined;
+  log.db.close();
+  if (!table && hasEvents) throw new NotACopy(directory);
+  return { ...log.identity, hasEvents };
+}
+
+function openIfThere(directory: string): ReturnType<typeof openForReading> | undefined {
+  try {
+    return openForReading(directory);
+  } catch (error) {
+    if (error instanceof LogMissing) return undefined;
+    throw error;
+  }
+}

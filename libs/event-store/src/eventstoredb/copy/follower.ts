@@ -1,0 +1,242 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { KeyRecord } from '@jointly/kernel';
+import type { Acknowledged } from './acknowledged';
+import { Batches } from './batches';
+import { isDenial } from '../client/client-errors';
+import type { Connection } from '../client/connection';
+import type { Continuity } from './continuity';
+import { CallFailed, CopyDamaged, CopyNotWritten, FeedSkipped, ForeignEvent, missingRights } from '../errors';
+import { noPosition, type Feed, type FeedItem, type WirePosition } from './feed';
+import type { HeadSearch } from './heads';
+import { keysAmong } from '../own-streams/key-stream';
+import type { Mirror, PlacedEvent } from './mirror';
+import { checkOverlap } from './overlap';
+import type { LogStatus } from '../../status';
+import { StatusRecord, type StatusListeners } from './status-record';
+import { fromWire, isOurs } from '../client/wire-event';
+
+/** The milliseconds before the next subscription, which double with each failed one. */
+const firstWait = 50;
+const longestWait = 5_000;
+/** The milliseconds that received events wait for the answers to pending appends. */
+const appendAnswerTimeout = 250;
+/**
+ * After a gap, the next subscription begins after the last event of the copy. If this many fail in a row, the missing
+ * event must lie before that one, and the copy is damaged.
+ */
+const maxSkips = 8;
+
+export interface FollowerOptions extends StatusListeners {
+  /** The status of the copy when this follower was created. */
+  readonly before: LogStatus;
+  /** The milliseconds of silence after which the follower checks whether it misses events. */
+  readonly quiet: number;
+  /** Called with keys before the copy gets the events that need them. */
+  onKeys(keys: readonly KeyRecord[]): Promise<void>;
+  /** Called after each batch of events. */
+  onEvents(): void;
+}
+
+/** The parts that a follower works with. Its thread has one of each. */
+export interface FollowerParts {
+  readonly connection: Connection;
+  readonly continuity: Continuity;
+  readonly heads: HeadSearch;
+  readonly acknowledged: Acknowledged;
+  readonly mirror: Mirror;
+}
+
+/**
+ * Keeps the mirror, a local copy of the server's log, up to date. The client never subscribes again by itself, and a
+ * subscription may end with an error, end without one, or stay open in silence. The follower detects each of these and
+ * subscribes again from the checkpoint.
+ */
+export class Follower {
+  private stopped = false;
+  private feed: Feed | undefined;
+  private receivedItems = 0;
+  /** The furthest position reached so far. Reading the same events again is no progress. */
+  private furthestPosition = -1n;
+  /** How many subscriptions found a gap since the last progress. Failed connections do not count. */
+  private gapsInARow = 0;
+  private readonly record: StatusRecord;
+
+  constructor(
+    private readonly parts: FollowerParts,
+    private readonly options: FollowerOptions,
+  ) {
+    this.record = new StatusRecord(options, options.before);
+  }
+
+  async run(): Promise<void> {
+    while (!this.stopped) {
+      const fault = await this.runSubscription().catch((error: Error) => error);
+      if (this.stopped) return;
+      this.parts.continuity.interrupted();
+      const failuresInARow = this.record.failed(isDenial(fault) ? new Error(missingRights) : fault);
+      const final = this.prepareRetry(fault);
+      if (final) return this.record.stopped(final);
+      await sleep(Math.min(firstWait * 2 ** (failuresInARow - 1), longestWait));
+    }
+  }
+
+  stop(): void {
+    this.stopped = true;
+    this.feed?.break(new CallFailed('a subscription', 'it was closed'));
+  }
+
+  /** Called when the server lacks events of the copy, and without a loss when it has them again. */
+  onLoss(loss: Error | undefined): void {
+    this.record.lost(loss);
+    if (loss) this.feed?.break(loss);
+  }
+
+  /**
+   * Called when the server has acknowledged an append. The copy may have passed the position of its event already, so
+   * this checks that the copy contains the event.
+   */
+  checkAcknowledged(): void {
+    const { mirror, acknowledged } = this.parts;
+    const { feed } = this;
+    if (!feed) return;
+    breakOnError(() => {
+      const due = acknowledged.expectedBy(mirror.checkpoint?.commit ?? -1n);
+      mirror.checkContains(due, mirror.head);
+      acknowledged.remove(due);
+    }, feed);
+  }
+
+  /** Follows one subscription until it ends in any way. @returns the error to report if it ended without one */
+  private async runSubscription(): Promise<Error> {
+    const { connection, mirror, acknowledged } = this.parts;
+    // The first check may have met a leader that did not show everything yet, or a restore that happened meanwhile.
+    if (!(await this.fitsServer()) && !(await this.fitsServer()))
+      throw new CopyDamaged('its last events are not those of the server');
+    this.record.subscribes();
+    const feed = await connection.subscribe(mirror.checkpoint);
+    this.feed = feed;
+    const silenceTimer = this.watch(feed);
+    const batches = new Batches({
+      beforeCommit: async (items) => {
+        const keys = keysAmong(items);
+        if (keys.length > 0) await this.options.onKeys(keys);
+        await acknowledged.pendingAnswers(appendAnswerTimeout);
+      },
+      commit: (items) => this.commit(items),
+      onFault: (fault) => feed.break(fault),
+    });
+    try {
+      for await (const item of feed) {
+        this.receivedItems++;
+        await batches.add(item);
+        if ('caughtUp' in item) void this.advanceToEnd(feed);
+      }
+      await batches.finish();
+      return new CallFailed('a subscription', 'it ended');
+    } finally {
+      batches.stop();
+      this.feed = undefined;
+      clearInterval(silenceTimer);
+      feed.close();
+    }
+  }
+
+  /** A thread that died may have known of an event that the copy lacks. @throws EventsLost */
+  private async fitsServer(): Promise<boolean> {
+    const { connection, continuity, mirror } = this.parts;
+    await continuity.confirm();
+    const fits = await checkOverlap(connection, mirror);
+    if (!fits) continuity.interrupted();
+    return fits;
+  }
+
+  private commit(items: readonly FeedItem[]): void {
+    const events: PlacedEvent[] = [];
+    let through: WirePosition | undefined;
+    for (const item of items) {
+      if ('caughtUp' in item) continue;
+      const position = 'checkpoint' in item ? item.checkpoint : item.event?.position;
+      if (!position || position.commit === noPosition) continue;
+      through = position;
+      if ('event' in item && item.event && isOurs(item.event.streamId))
+        events.push({ event: fromWire(item.event), position: position.commit });
+    }
+    if (through) this.write(events, through);
+    if (items.some((item) => 'caughtUp' in item)) this.record.reachedTheEnd();
+    if (events.length > 0) this.options.onEvents();
+  }
+
+  private write(events: readonly PlacedEvent[], through: WirePosition): void {
+    const { mirror, acknowledged } = this.parts;
+    const due = acknowledged.expectedBy(through.commit);
+    mirror.write(events, through, due);
+    acknowledged.remove(due);
+    if (through.commit <= this.furthestPosition) return;
+    this.furthestPosition = through.commit;
+    this.progressed();
+  }
+
+  /**
+   * Moves the checkpoint to the end of the server's log if no event of ours lies between. A filtered subscription on a
+   * quiet log does not report this.
+   * @returns whether the copy is complete; false if the server does not say
+   */
+  private async advanceToEnd(feed: Feed): Promise<boolean> {
+    const { heads, mirror } = this.parts;
+    const { all, ours } = await heads.read().catch(() => ({ all: 0n, ours: undefined }));
+    if (this.feed !== feed) return true; // the subscription was cut meanwhile, so the answer says nothing about it
+    if (ours === undefined || ours > mirror.head) return false;
+    breakOnError(() => {
+      this.write([], { commit: all, prepare: all });
+      this.progressed();
+    }, feed);
+    return true;
+  }
+
+  private progressed(): void {
+    this.gapsInARow = 0;
+    this.record.progressed();
+  }
+
+  /** Treats a subscription as broken if it is silent twice in a row although it may have events to deliver. */
+  private watch(feed: Feed): NodeJS.Timeout {
+    let seen = this.receivedItems;
+    let suspicious = false;
+    return setInterval(() => {
+      const silent = this.receivedItems === seen;
+      seen = this.receivedItems;
+      if (!silent) return void (suspicious = false);
+      void this.advanceToEnd(feed).then((complete) => {
+        if (!complete && suspicious) feed.break(new CallFailed('a subscription', 'it has gone silent'));
+        suspicious = !complete;
+      });
+    }, this.options.quiet);
+  }
+
+  /** Prepares the next subscription. @returns the reason if another one would be useless */
+  private prepareRetry(fault: Error): Error | undefined {
+    const { mirror } = this.parts;
+    const hasGap = fault instanceof FeedSkipped;
+    if (hasGap) this.gapsInARow++;
+    const damage = hasGap && this.gapsInARow >= maxSkips ? new CopyDamaged(fault.message) : fault;
+    try {
+      if (damage instanceof CopyDamaged) mirror.markDamaged();
+      else if (hasGap) mirror.moveCheckpointBack();
+    } catch {
+      // The disk is full, or worse. The next attempt or the next start will find the same fault.
+    }
+    return isFinal(damage) ? damage : undefined;
+  }
+}
+
+const isFinal = (fault: Error): boolean =>
+  fault instanceof ForeignEvent || fault instanceof CopyDamaged || (fault instanceof CopyNotWritten && fault.final);
+
+/** A fault in a callback ends the subscription, not the thread. */
+function breakOnError(work: () => void, feed: Feed): void {
+  try {
+    work();
+  } catch (error) {
+    feed.break(error as Error);
+  }
+}

@@ -1,0 +1,178 @@
+import type { StoredEvent } from '@jointly/kernel';
+import { leafBody, type AssociationId, type EventId, type StreamId } from '@jointly/kernel/without-schemas';
+import { withLeaf, hashLeaf, type Frontier } from '@jointly/merkle';
+import type { Database, Statement } from 'better-sqlite3';
+import type { Position } from '../../port';
+import { openForWriting } from '../../sqlite/log-file';
+import { StoredTrees } from '../../sqlite/stored-trees';
+import type { ExpectedEvent } from './acknowledged';
+import { CopyDamaged, CopyNotWritten, FeedSkipped, type LostEvents } from '../errors';
+import type { WirePosition } from './feed';
+
+/** An event with its position in the server's log. */
+export interface PlacedEvent {
+  readonly event: StoredEvent;
+  readonly position: Position;
+}
+
+type Trees = Map<AssociationId, Frontier>;
+
+/**
+ * A local copy of the log in the format of the embedded log. It gives each association its sequence numbers and its
+ * tree, and local readers read from it. Both follow only from the order of the server's log, so that every copy has the
+ * same. A missing copy is made again from the server.
+ */
+export class Mirror {
+  private readonly db: Database;
+  private readonly insert: Statement<[Position, AssociationId, number, StreamId, number, EventId, Uint8Array, string]>;
+  private readonly lastRevision: Statement<[StreamId], number>;
+  private readonly lastPosition: Statement<[], number>;
+  private readonly idAt: Statement<[Position], EventId>;
+  private readonly storedTrees: StoredTrees;
+  private readonly loadCheckpoint: Statement<[], { commit: string; prepare: string }>;
+  private readonly saveCheckpoint: Statement<[string, string]>;
+  private readonly inTransaction;
+
+  constructor(directory: string) {
+    const db = openForWriting(directory);
+    this.db = db;
+    // A power cut may undo the last commits together with their checkpoint. This loses nothing, since the server holds
+    // the events.
+    db.pragma('synchronous = NORMAL');
+    db.exec(
+      'CREATE TABLE IF NOT EXISTS checkpoint (id INTEGER PRIMARY KEY, "commit" TEXT NOT NULL, prepare TEXT NOT NULL)',
+    );
+    this.insert = db.prepare(
+      `INSERT INTO events (position, association, sequence, stream, revision, event_id, leaf, body)
+       VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
+    );
+    this.lastRevision = db
+      .prepare<[StreamId], number>('SELECT coalesce(max(revision), -1) FROM events WHERE stream = ?')
+      .pluck();
+    this.lastPosition = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
+    this.idAt = db.prepare<[Position], EventId>('SELECT event_id FROM events WHERE position = ?').pluck();
+    this.storedTrees = new StoredTrees(db);
+    this.loadCheckpoint = db.prepare('SELECT "commit", prepare FROM checkpoint');
+    this.saveCheckpoint = db.prepare('INSERT OR REPLACE INTO checkpoint VALUES (1, ?, ?)');
+    this.inTransaction = db.transaction((...write: Parameters<Mirror['write']>) => this.writeAll(...write));
+  }
+
+  /** The position of the last event. */
+  get head(): Position {
+    return BigInt(this.lastPosition.get()!);
+  }
+
+  /** The position up to which the server's log has been read. It is never before the head. */
+  get checkpoint(): WirePosition | undefined {
+    const row = this.loadCheckpoint.get();
+    return row && { commit: BigInt(row.commit), prepare: BigInt(row.prepare) };
+  }
+
+  /** The ids of the events from a position on, by position. */
+  eventsFrom(position: Position): Map<Position, EventId> {
+    const rows = this.db
+      .prepare<[Position], [number, EventId]>('SELECT position, event_id FROM events WHERE position >= ?')
+      .raw()
+      .all(position);
+    return new Map(rows.map(([at, id]) => [BigInt(at), id]));
+  }
+
+  lastEventUpTo(position: Position): { readonly position: Position; readonly eventId: EventId } | undefined {
+    const row = this.db
+      .prepare<[Position], [number, EventId]>(
+        'SELECT position, event_id FROM events WHERE position <= ? ORDER BY position DESC LIMIT 1',
+      )
+      .raw()
+      .get(position);
+    return row && { position: BigInt(row[0]), eventId: row[1] };
+  }
+
+  /** How many events each association has after a position. */
+  eventsAfter(position: Position): LostEvents[] {
+    return this.db
+      .prepare<[Position], LostEvents>(
+        `SELECT association, min(sequence) AS "from", count(*) AS count FROM events NOT INDEXED
+         WHERE position > ? GROUP BY association`,
+      )
+      .all(position);
+  }
+
+  /**
+   * Writes all events and the checkpoint, or nothing. Events that the copy already holds are skipped.
+   * @param through the position in the server's log up to which these events were read
+   * @param owed events that the server has confirmed to this process, so that the copy must hold them afterwards
+   * @throws FeedSkipped when an event is missing; CopyDamaged, CopyNotWritten
+   */
+  write(events: readonly PlacedEvent[], through: WirePosition, owed: readonly ExpectedEvent[]): void {
+    try {
+      this.inTransaction.immediate(events, through, owed);
+    } catch (error) {
+      throw (error as Error).name === 'SqliteError' ? new CopyNotWritten(error as Error) : error;
+    }
+  }
+
+  /**
+   * @param head events before it can't be inserted any more, since later ones already have their sequence numbers
+   * @throws FeedSkipped, CopyDamaged when an owed event is missing
+   */
+  checkContains(owed: readonly ExpectedEvent[], head: Position): void {
+    for (const { stream, revision, position } of owed) {
+      const nextRevision = this.lastRevision.get(stream)! + 1;
+      if (revision < nextRevision) continue;
+      if (position < head) throw new CopyDamaged(`it lacks revision ${nextRevision} of ${stream}`);
+      throw new FeedSkipped(stream, nextRevision, undefined);
+    }
+  }
+
+  /** Moves the checkpoint back to the last event, so that everything after it is read again. */
+  moveCheckpointBack(): void {
+    const { head } = this;
+    this.db.transaction(() => {
+      this.db.exec('DELETE FROM checkpoint');
+      if (head > 0n) this.saveCheckpoint.run(String(head), String(head));
+    })();
+  }
+
+  /** Removes the log's id from the copy, so that the copy is replaced when it is next opened. */
+  markDamaged(): void {
+    this.db.exec("UPDATE meta SET log_id = 'damaged'");
+  }
+
+  close(): void {
+    this.db.close();
+  }
+
+  private writeAll(events: readonly PlacedEvent[], through: WirePosition, owed: readonly ExpectedEvent[]): void {
+    const trees: Trees = new Map();
+    const before = this.head;
+    let head = before;
+    for (const placed of events) {
+      if (placed.position <= head) {
+        this.checkSameEvent(placed);
+        continue;
+      }
+      this.writeOne(placed, trees);
+      head = placed.position;
+    }
+    this.storedTrees.save(trees);
+    this.checkContains(owed, before);
+    if (through.commit > (this.checkpoint?.commit ?? -1n))
+      this.saveCheckpoint.run(String(through.commit), String(through.prepare));
+  }
+
+  private checkSameEvent({ event, position }: PlacedEvent): void {
+    if (this.idAt.get(position) !== event.eventId)
+      throw new CopyDamaged(`the server has another event at revision ${event.revision} of ${event.stream}`);
+  }
+
+  private writeOne({ event, position }: PlacedEvent, trees: Trees): void {
+    const { association, stream, revision, eventId } = event;
+    const nextRevision = this.lastRevision.get(stream)! + 1;
+    if (revision !== nextRevision) throw new FeedSkipped(stream, nextRevision, revision);
+    const body = leafBody(event);
+    const leaf = hashLeaf(body);
+    const tree = withLeaf(trees.get(association) ?? this.storedTrees.of(association), leaf);
+    trees.set(association, tree);
+    this.insert.run(position, association, tree.size, stream, revision, eventId, leaf, body);
+  }
+}

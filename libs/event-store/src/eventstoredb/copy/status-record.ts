@@ -1,0 +1,91 @@
+import type { LogStatus } from '../../status';
+
+export interface StatusListeners {
+  onStatus(status: LogStatus): void;
+  /** Called when the follower makes progress again, since only then is the fault over. */
+  onMended(fault: string): void;
+}
+
+/** The milliseconds between two reports that contain only progress. */
+const reportEvery = 1_000;
+
+/** Keeps the status of a follower, which copies the server's log to this machine. */
+export class StatusRecord {
+  /** Whether this subscription has reached the end of the log. */
+  private live = false;
+  /** Whether the follower has stopped for good. */
+  private over = false;
+  /** Set while the server lacks events of the copy. */
+  private loss: Error | undefined;
+  private error: string | undefined;
+  private failedAttempts: number;
+  private progressAt: number;
+  private reported: LogStatus | undefined;
+
+  /** @param before the last status of an earlier follower; its fault is over only when this follower makes progress */
+  constructor(
+    private readonly listeners: StatusListeners,
+    before: LogStatus,
+  ) {
+    this.error = before.error;
+    this.failedAttempts = before.failedAttempts;
+    this.progressAt = before.progressAt;
+  }
+
+  get status(): LogStatus {
+    const { progressAt, failedAttempts, error } = this;
+    if (this.loss) return { state: 'stopped', progressAt, failedAttempts, error: this.loss.message, mayContinue: true };
+    const state = this.over ? 'stopped' : error !== undefined ? 'retrying' : this.live ? 'running' : 'catching-up';
+    return { state, progressAt, failedAttempts, ...(error !== undefined && { error }) };
+  }
+
+  subscribes(): void {
+    this.live = false;
+    this.report();
+  }
+
+  reachedTheEnd(): void {
+    this.live = true;
+    this.report();
+  }
+
+  progressed(): void {
+    const pastFault = this.error;
+    this.error = undefined;
+    this.failedAttempts = 0;
+    this.progressAt = Date.now();
+    if (pastFault !== undefined) this.listeners.onMended(pastFault);
+    this.report();
+  }
+
+  /** @returns the number of failures in a row */
+  failed({ message }: Error): number {
+    this.error = message;
+    this.failedAttempts++;
+    this.report();
+    return this.failedAttempts;
+  }
+
+  stopped({ message }: Error): void {
+    this.over = true;
+    this.error = message;
+    this.report();
+  }
+
+  lost(loss: Error | undefined): void {
+    this.loss = loss;
+    this.report();
+  }
+
+  private report(): void {
+    const { status, reported } = this;
+    const isUnchanged =
+      reported?.state === status.state &&
+      reported.error === status.error &&
+      reported.failedAttempts === status.failedAttempts &&
+      status.progressAt - reported.progressAt < reportEvery;
+    if (isUnchanged) return;
+    this.reported = status;
+    this.listeners.onStatus(status);
+  }
+}

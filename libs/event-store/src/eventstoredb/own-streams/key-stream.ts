@@ -1,0 +1,48 @@
+import type { KeyPage, KeyRecord } from '@jointly/kernel';
+import { canonicalJson } from '@jointly/kernel/without-schemas';
+import { v5 as uuidV5 } from 'uuid';
+import type { Connection } from '../client/connection';
+import { ForeignEvent } from '../errors';
+import type { FeedItem } from '../copy/feed';
+import type { Recorded } from '../client/wire-event';
+
+/**
+ * The stream with the keys of the log's sealed fields. Like `log-identity`, its name is no stream id, so its events are
+ * in no copy, sequence or export of the log.
+ */
+const keyStream = 'log-keys';
+const keyKept = 'KeyKept';
+const pageSize = 1_000;
+
+export async function readKeys(connection: Connection, from: number): Promise<KeyPage> {
+  const events = await connection.readStream(keyStream, from, pageSize);
+  return { records: events.map(keyIn), next: Number(events.at(-1)?.revision ?? from - 1) + 1 };
+}
+
+/**
+ * Writes keys from the record number `next` on. Returns false if another server has written a record with this number.
+ * Repeating it after a lost answer writes nothing twice, since the ids follow from the content.
+ */
+export async function appendKeys(connection: Connection, next: number, keys: readonly KeyRecord[]): Promise<boolean> {
+  const events = keys.map((data) => ({
+    id: uuidV5(canonicalJson(data), uuidV5.URL),
+    contentType: 'application/json' as const,
+    type: keyKept,
+    data,
+    metadata: {},
+  }));
+  return (await connection.appendEvents(keyStream, next - 1, events)).is === 'written';
+}
+
+/** Makes the server drop all records before a number at its next scavenge. Only administrators may do this. */
+export const forgetKeysBefore = (connection: Connection, number: number): Promise<void> =>
+  connection.truncate(keyStream, number);
+
+/** The keys among the items of a feed. */
+export const keysAmong = (items: readonly FeedItem[]): KeyRecord[] =>
+  items.flatMap((item) => ('event' in item && item.event?.streamId === keyStream ? [keyIn(item.event)] : []));
+
+function keyIn({ type, revision, data }: Recorded): KeyRecord {
+  if (type !== keyKept) throw new ForeignEvent(keyStream, revision, 'it holds no key');
+  return data as KeyRecord;
+}

@@ -1,0 +1,79 @@
+import {
+  leafBody,
+  type AnyAggregate,
+  type JsonValue,
+  type Refusal,
+  type StoredEvent,
+  type StreamId,
+} from '@jointly/kernel';
+import { hashLeaf } from '@jointly/merkle';
+import type { StreamReader } from '../../port';
+
+/**
+ * The state of a stream at a revision. It reveals nothing that the log does not: personal fields are sealed in it too,
+ * and the fingerprints of commands are keyed hashes. When a key is destroyed, what it sealed is lost here as well.
+ */
+export interface StoredSnapshot {
+  /** The version of the aggregate's `SnapshotForm`. */
+  readonly version: number;
+  readonly revision: number;
+  /** The leaf of the event at `revision`, see `leafOf`. */
+  readonly leaf: string;
+  readonly state: JsonValue;
+  /** The stream's packed `CommandMemory`. */
+  readonly commands: Buffer;
+  /** The refusals of these commands, by the revision of each command's last event. */
+  readonly refusals: Readonly<Record<number, Refusal>>;
+}
+
+/** Reads the snapshots of streams. */
+export interface SnapshotReader {
+  read(stream: StreamId): StoredSnapshot | undefined;
+  /** Reports that a snapshot could not be written or read. The stream is folded without it. */
+  report(stream: StreamId, error: unknown): void;
+  close(): void;
+}
+
+/** Copies of folded streams that may be lost at any time; this only costs time. No method throws. */
+export interface Snapshots extends SnapshotReader {
+  /** Replaces the previous snapshot. */
+  write(stream: StreamId, snapshot: StoredSnapshot): void;
+}
+
+/** A snapshot that matches the log, with the event at its revision. */
+export interface Resumed {
+  readonly state: unknown;
+  readonly event: StoredEvent;
+  readonly snapshot: StoredSnapshot;
+}
+
+/**
+ * The hash of an event's bytes. The event's id is not enough: after a restore from a backup, a repeated command or
+ * deadline may leave an event with the same id and revision after other events. The hash then differs, since each
+ * event is written with a random salt.
+ */
+export const leafOf = (event: StoredEvent): string => hashLeaf(leafBody(event)).toString('base64url');
+
+/** The stream's snapshot, if it has the current form and the log still holds the event that it was made at. */
+export async function resume(
+  snapshots: SnapshotReader,
+  { snapshot: form }: AnyAggregate,
+  stream: StreamId,
+  log: StreamReader,
+): Promise<Resumed | undefined> {
+  const snapshot = form && snapshots.read(stream);
+  if (!snapshot || snapshot.version !== form.version) return undefined;
+  const event = await eventAt(log, stream, snapshot.revision);
+  if (!event || leafOf(event) !== snapshot.leaf) return undefined;
+  try {
+    return { state: form.fromJson(snapshot.state), event, snapshot };
+  } catch (error) {
+    snapshots.report(stream, error);
+    return undefined;
+  }
+}
+
+async function eventAt(log: StreamReader, stream: StreamId, revision: number): Promise<StoredEvent | undefined> {
+  for await (const [event] of log.readStream(stream, revision, revision)) return event;
+  return undefined;
+}

@@ -1,0 +1,91 @@
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  addMoney,
+  moneySchema,
+  moneyToDecimal,
+  named,
+  nullable,
+  described,
+  subtractMoney,
+  sumMoney,
+  type Currency,
+  type Decimal,
+  type Money,
+} from '@jointly/kernel';
+import { computed, decimal, quotient } from '../figure';
+
+/** The income and costs of a shared asset over a period. */
+export interface CostAccount {
+  readonly currency: Currency;
+  /** Income from use by the tariff, corrections included, of members and of others. */
+  readonly usage: { readonly members: Money; readonly others: Money };
+  /** Income from no-shows and late releases by the tariff. */
+  readonly fees: Money;
+  /** Joint runs, which pay for themselves: what the participants were charged, and what the runs cost. */
+  readonly runs: { readonly charged: Money; readonly cost: Money };
+  /** Costs that do not depend on use. */
+  readonly fixed: Money;
+  /** Costs that grow with use, as they were spent. */
+  readonly variable: Money;
+  readonly depreciation: Money;
+  /** Hours of use that were charged by the tariff, without joint runs. */
+  readonly usedHours: Decimal;
+  /** Units on the meter, as billed; null if there is no meter. */
+  readonly usedUnits: Decimal | null;
+}
+
+export const costRecoveryShape = named(
+  'CostRecovery',
+  'Whether the income from an asset covers its costs.',
+  Type.Object({
+    usageIncomeOfMembers: described(moneySchema, 'What members paid for use by the tariff, corrections included.'),
+    usageIncomeOfOthers: described(moneySchema, 'What others paid for use by the tariff, corrections included.'),
+    feeIncome: described(moneySchema, 'Fees for no-shows and late releases.'),
+    runIncome: described(moneySchema, 'What the participants of joint runs were charged.'),
+    income: described(moneySchema, 'The total income: from use, fees and joint runs.'),
+    fixedCosts: described(moneySchema, 'What would have been spent without any use.'),
+    variableCosts: described(moneySchema, 'What grew with use.'),
+    runCosts: described(moneySchema, 'The cost of joint runs, which their participants pay.'),
+    depreciation: described(moneySchema, 'The loss in value, which is the same for each year.'),
+    cost: described(moneySchema, 'The total cost: fixed and variable costs, joint runs and depreciation.'),
+    result: described(moneySchema, 'Income less cost. Negative if the income does not cover the cost.'),
+    recovery: nullable(decimal, 'Income divided by cost, with 6 digits. Null if there was no cost.'),
+    breakEvenPerHour: nullable(
+      decimal,
+      'The price of an hour by the tariff at which income would have covered cost, in major units with 6 digits. Joint runs are left out, since their participants pay for them. Null if there was no use.',
+    ),
+    breakEvenPerUnit: nullable(decimal, 'The same for one unit on the meter. Null if there is no meter or no use.'),
+    formulaVersion: computed.formulaVersion,
+  }),
+);
+export type CostRecovery = Readonly<Static<typeof costRecoveryShape>>;
+
+/**
+ * Cost recovery and the break-even tariff of shared equipment, as defined in textbooks on machinery cost: income from
+ * the tariff and from runs divided by total cost; and (F + v·h)/h, where F are the fixed costs with depreciation, v the
+ * variable costs of an hour, and h the hours of use. The participants of joint runs pay for the runs, so the break-even
+ * tariff leaves them out.
+ */
+export function costRecovery(account: CostAccount): CostRecovery {
+  const { currency, usage, fees, runs, fixed, variable, depreciation, usedHours, usedUnits } = account;
+  const income = sumMoney([usage.members, usage.others, fees, runs.charged], currency);
+  const costOfUse = sumMoney([fixed, variable, depreciation], currency);
+  const cost = addMoney(costOfUse, runs.cost);
+  return {
+    usageIncomeOfMembers: usage.members,
+    usageIncomeOfOthers: usage.others,
+    feeIncome: fees,
+    runIncome: runs.charged,
+    income,
+    fixedCosts: fixed,
+    variableCosts: variable,
+    runCosts: runs.cost,
+    depreciation,
+    cost,
+    result: subtractMoney(income, cost),
+    recovery: quotient(moneyToDecimal(income), moneyToDecimal(cost)),
+    breakEvenPerHour: quotient(moneyToDecimal(costOfUse), usedHours),
+    breakEvenPerUnit: usedUnits && quotient(moneyToDecimal(costOfUse), usedUnits),
+    formulaVersion: 1,
+  };
+}

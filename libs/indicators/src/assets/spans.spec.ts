@@ -1,0 +1,40 @@
+import fc from 'fast-check';
+import { instant } from '@jointly/kernel';
+import type { Period } from '../participation/membership';
+import { intersection, hoursOf, mergePeriods, difference, type Spans } from './spans';
+
+/** Hours of one day. */
+const spans = (...hours: (readonly [number, number])[]): Period[] =>
+  hours.map(([from, until]) => ({ from: at(from), until: at(until) }));
+const at = (hour: number) => instant(Date.UTC(2026, 0, 1, hour));
+
+test('overlapping time is counted once', () => {
+  expect(mergePeriods(spans([9, 11], [8, 10], [11, 12], [14, 14]))).toEqual(spans([8, 12]));
+});
+
+test('the intersection and the difference of spans are spans', () => {
+  const [open, down] = [mergePeriods(spans([8, 12], [14, 18])), mergePeriods(spans([7, 9], [11, 15], [18, 19]))];
+  expect(intersection(open, down)).toEqual(spans([8, 9], [11, 12], [14, 15]));
+  expect(difference(open, down)).toEqual(spans([9, 11], [15, 18]));
+  expect(difference(open, [])).toEqual(open);
+});
+
+test('each hour of a span is in either the intersection or the difference', () => {
+  const some = fc
+    .array(fc.tuple(fc.integer({ min: 0, max: 40 }), fc.integer({ min: 0, max: 40 })))
+    .map((pairs) => mergePeriods(spans(...pairs)));
+  const covers = (hour: number) => (periods: Spans) =>
+    periods.some(({ from, until }) => from <= at(hour) && at(hour) < until);
+  fc.assert(
+    fc.property(some, some, fc.integer({ min: 0, max: 40 }), (a, b, hour) => {
+      const within = covers(hour);
+      expect(within(intersection(a, b))).toBe(within(a) && within(b));
+      expect(within(difference(a, b))).toBe(within(a) && !within(b));
+      expect(
+        hoursOf(intersection(a, b))
+          .plus(hoursOf(difference(a, b)))
+          .eq(hoursOf(a)),
+      ).toBe(true);
+    }),
+  );
+});

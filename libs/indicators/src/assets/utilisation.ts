@@ -1,0 +1,85 @@
+import { Type, type Static } from '@sinclair/typebox';
+import { named, nullable, described } from '@jointly/kernel';
+import { computed, decimal, quotient, ratio, ratioShape, sixDigits } from '../figure';
+import type { Period } from '../participation/membership';
+import { intersection, hoursOf, mergePeriods, difference } from './spans';
+
+/** How the time of a shared asset was used. */
+export interface TimeOfAsset {
+  /** When it can be used: its opening hours between commissioning and retirement. */
+  readonly open: readonly Period[];
+  /** Planned maintenance, during which nobody expects to use it. */
+  readonly maintenance: readonly Period[];
+  /** Unplanned time out of service. */
+  readonly downtime: readonly Period[];
+  /** Time that was reserved by bookings and runs, whether or not it was used. */
+  readonly booked: readonly Period[];
+  /** Uses from hand-over to return. */
+  readonly uses: readonly (Period & { readonly member: boolean })[];
+  /** Joint runs that took place. They are included in `booked` too. */
+  readonly runs: readonly Period[];
+  /** The number of bookings that began within the period, and how many of them nobody used. */
+  readonly bookings: { readonly due: number; readonly missed: number };
+}
+
+export const utilisationShape = named(
+  'Utilisation',
+  'How an asset’s time was used. Hours are decimals with 6 digits.',
+  Type.Object({
+    openHours: described(decimal, 'Hours that it was open, from commissioning to retirement.'),
+    scheduledHours: described(decimal, 'Open hours without planned maintenance.'),
+    downtimeHours: described(decimal, 'Scheduled hours that it was out of service.'),
+    availableHours: described(decimal, 'Scheduled hours without downtime.'),
+    bookedHours: described(decimal, 'Hours that bookings and joint runs took, whether or not somebody came.'),
+    usedHours: described(decimal, 'Hours from hand-over to return, and of joint runs that took place.'),
+    usedByMembers: described(decimal, 'Used hours of members.'),
+    usedByOthers: described(decimal, 'Used hours of others.'),
+    usedByRuns: described(decimal, 'Used hours in joint runs.'),
+    utilisation: nullable(
+      decimal,
+      'Used hours divided by available hours, with 6 digits. Hours of use outside opening hours count too, so late returns can make it larger than 1. Null if there were no available hours.',
+    ),
+    availability: nullable(
+      decimal,
+      'Available hours divided by scheduled hours, with 6 digits. Null if there were no scheduled hours.',
+    ),
+    noShows: described(ratioShape, 'Bookings that nobody used, of all bookings that began.'),
+    formulaVersion: computed.formulaVersion,
+  }),
+);
+export type Utilisation = Readonly<Static<typeof utilisationShape>>;
+
+/**
+ * Utilisation and availability of shared equipment over a period, as defined in textbooks on equipment: used hours
+ * divided by available hours; the share of scheduled hours without downtime.
+ */
+export function utilisation(time: TimeOfAsset, period: Period): Utilisation {
+  const within = (periods: readonly Period[]) => intersection(mergePeriods(periods), [period]);
+  const openTimes = within(time.open);
+  const scheduledTimes = difference(openTimes, mergePeriods(time.maintenance));
+  const scheduledHours = hoursOf(scheduledTimes);
+  const downtimeHours = hoursOf(intersection(scheduledTimes, mergePeriods(time.downtime)));
+  const availableHours = scheduledHours.minus(downtimeHours);
+  const [byMembers, byOthers] = [true, false].map((member) =>
+    hoursOf(within(time.uses.filter((use) => use.member === member))),
+  ) as [Hours, Hours];
+  const byRuns = hoursOf(within(time.runs));
+  const usedHours = byMembers.plus(byOthers).plus(byRuns);
+  return {
+    openHours: sixDigits(hoursOf(openTimes)),
+    scheduledHours: sixDigits(scheduledHours),
+    downtimeHours: sixDigits(downtimeHours),
+    availableHours: sixDigits(availableHours),
+    bookedHours: sixDigits(hoursOf(within(time.booked))),
+    usedHours: sixDigits(usedHours),
+    usedByMembers: sixDigits(byMembers),
+    usedByOthers: sixDigits(byOthers),
+    usedByRuns: sixDigits(byRuns),
+    utilisation: quotient(usedHours, availableHours),
+    availability: quotient(availableHours, scheduledHours),
+    noShows: ratio(time.bookings.missed, time.bookings.due),
+    formulaVersion: 1,
+  };
+}
+
+type Hours = ReturnType<typeof hoursOf>;

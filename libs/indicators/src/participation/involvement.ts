@@ -1,0 +1,75 @@
+// How far each enterprise got in each joint action.
+import type { ActionRef, EnterpriseId, Fact } from '@jointly/kernel';
+import { noteDuty, type Duties } from './duties';
+import { pieceOf, type ByParty } from '../scope';
+
+/**
+ * One enterprise's steps in one joint action, from the invitation or its first step on. If the action has parts, such
+ * as bookings, there is one involvement for each part.
+ */
+export interface Involvement {
+  readonly action: ActionRef;
+  readonly enterprise: EnterpriseId;
+  readonly response: 'JOINED' | 'DECLINED' | null;
+  readonly declineReason: string | null;
+  /** Whether it declared a demand. This never counts as a commitment. */
+  readonly intended: boolean;
+  readonly committed: boolean;
+  /** Whether a commitment ended before it was due. This counts neither against the enterprise nor as participation. */
+  readonly withdrawn: boolean;
+  readonly obligations: Duties;
+}
+
+export type ParticipationState = ByParty<Involvement>;
+
+/** Notes what a fact says about the part of an enterprise in a joint action. */
+export function noteInvolvement(state: ParticipationState, fact: Fact): ParticipationState {
+  switch (fact.fact) {
+    case 'invited':
+      return change(state, fact, fact.enterprise, {});
+    case 'responded':
+      return change(state, fact, fact.enterprise, {
+        response: fact.response,
+        declineReason: fact.response === 'DECLINED' ? (fact.reason ?? '') : null,
+      });
+    case 'intended':
+      return change(state, fact, fact.enterprise, { intended: true });
+    case 'committed':
+      // A fact that is not `binding` says that the commitment was withdrawn.
+      return change(state, fact, fact.enterprise, { committed: fact.binding, withdrawn: !fact.binding });
+    case 'obligationDue':
+    case 'obligationDischarged':
+    case 'obligationSetAside': {
+      // A dispute about dues involves nobody in a joint action.
+      if (fact.fact === 'obligationSetAside' && !state[keyOf(fact, fact.enterprise)]) return state;
+      const obligations = involvementIn(state, fact, fact.enterprise).obligations;
+      return change(state, fact, fact.enterprise, { obligations: noteDuty(obligations, fact) });
+    }
+    case 'baselineLocked':
+    case 'saving':
+    case 'exposure':
+    case 'otherDebt':
+    case 'membership':
+    case 'tie':
+      return state;
+  }
+}
+
+const keyOf = ({ action }: Fact, enterprise: EnterpriseId): string => `${pieceOf(action)}/${enterprise}`;
+
+function involvementIn(state: ParticipationState, fact: Fact, enterprise: EnterpriseId): Involvement {
+  const known = state[keyOf(fact, enterprise)];
+  if (known) return known;
+  const nothing = { response: null, declineReason: null, intended: false, committed: false, withdrawn: false };
+  return { action: fact.action, enterprise, ...nothing, obligations: {} };
+}
+
+const change = (
+  state: ParticipationState,
+  fact: Fact,
+  enterprise: EnterpriseId,
+  to: Partial<Involvement>,
+): ParticipationState => ({
+  ...state,
+  [keyOf(fact, enterprise)]: { ...involvementIn(state, fact, enterprise), ...to },
+});

@@ -1,0 +1,151 @@
+import { Type, type Static } from '@sinclair/typebox';
+import { groupBy, named, described, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { computed, count, ratio, ratioShape, type FigureOf } from '../figure';
+import type { Indicator } from '../indicator';
+import { addCounts, type Counts } from './count-timeline';
+import { noteInvolvement, type Involvement, type ParticipationState } from './involvement';
+import { countsOf, stepsOf } from './steps';
+
+/**
+ * A later step implies the earlier ones: an enterprise that took part without an invitation counts as invited, and one
+ * that committed has responded. Declining is a response. A withdrawn commitment does not count as a commitment.
+ */
+export const funnelShape = named(
+  'Funnel',
+  'How many distinct enterprises got how far, each step out of the one before.',
+  Type.Object({
+    invited: described(count, 'Invited, or came by themselves.'),
+    responded: described(ratioShape, 'Of those invited, answered.'),
+    committed: described(ratioShape, 'Of those that answered, committed.'),
+    fulfilled: described(
+      ratioShape,
+      'Of those that committed, met every obligation in an action that had come due and was not excused, at least one.',
+    ),
+  }),
+);
+type Funnel = Static<typeof funnelShape>;
+
+export const memberParticipationShape = named(
+  'MemberParticipation',
+  'One enterprise’s part in joint actions: in how many it got how far.',
+  Type.Object({
+    enterpriseId: described(
+      Type.Unsafe<EnterpriseId>(Type.String({ title: 'ID' })),
+      'The enterprise, as the register lists it.',
+    ),
+    invited: described(count, 'Invited to so many.'),
+    responded: described(count, 'Answered in so many.'),
+    committed: described(count, 'Committed in so many.'),
+    tookPart: described(
+      count,
+      'Met at least one obligation in so many, on time or late. A promise alone is not enough.',
+    ),
+    fulfilled: described(count, 'Met every obligation in so many.'),
+    obligations: described(
+      ratioShape,
+      'Obligations met, of those due by now, or met or missed before; those excused count neither way.',
+    ),
+    paymentsOnTime: described(
+      ratioShape,
+      'Payments made in full by their due date, of those due by now or made before; those excused count neither way.',
+    ),
+  }),
+);
+export type MemberParticipation = Static<typeof memberParticipationShape>;
+
+export const declineCountShape = named(
+  'DeclineCount',
+  'How often an invitation was declined for one reason.',
+  Type.Object({
+    reason: described(Type.String(), 'One value of the enum `DeclineReason`, as text.'),
+    count: described(count, 'So often.'),
+  }),
+);
+
+export const participationShape = named(
+  'Participation',
+  'Who takes part, and how far.',
+  Type.Object({
+    actions: described(count, 'Joint actions that anybody was asked to.'),
+    funnel: described(funnelShape, 'From invitations to what was kept.'),
+    declined: described(Type.Array(declineCountShape), 'Why invitations were declined.'),
+    obligations: described(
+      ratioShape,
+      'Obligations that they met, of those due by now, or met or missed before, as for each member.',
+    ),
+    members: described(Type.Array(memberParticipationShape), 'By enterprise; those whose figures the viewer may see.'),
+    ...computed,
+  }),
+);
+export type Participation = FigureOf<typeof participationShape>;
+
+/** How many take part, and how far they get: invited, responded, committed, fulfilled. */
+export const participation: Indicator<ParticipationState, void, Participation> = {
+  name: 'participation',
+  formulaVersion: 5,
+  initial: {},
+
+  evolve: noteInvolvement,
+  view(state, asOf) {
+    const involvements = Object.values(state);
+    const members = new Map<EnterpriseId, Counts>();
+    // A shared asset has one involvement, or piece, for each booking. Together they count as one part in one action.
+    for (const pieces of groupBy(involvements, ({ action, enterprise }) => `${action.id}/${enterprise}`).values()) {
+      const { enterprise } = pieces[0]!;
+      const part = pieces.map((piece) => countsOf(piece, asOf)).reduce((sum, one) => addCounts(sum, one));
+      members.set(enterprise, addCounts(members.get(enterprise) ?? {}, stepsOf(part)));
+    }
+    const actions = new Set(involvements.map(({ action }) => action.id)).size;
+    return participationFigure({ actions, declined: declinesOf(involvements), members }, asOf);
+  },
+};
+
+/** How often invitations were declined for each reason, in the order of the involvements. */
+export const declinesOf = (involvements: Iterable<Involvement>): Participation['declined'] => {
+  const reasons = groupBy(involvements, (one) => reasonOf(one) ?? '');
+  return [...reasons].filter(([reason]) => reason !== '').map(([reason, { length: count }]) => ({ reason, count }));
+};
+
+/** Why the invitation was declined; null if it was not. An empty reason means that none was given. */
+export const reasonOf = ({ declineReason }: Involvement): string | null =>
+  declineReason === null ? null : declineReason || 'NONE_GIVEN';
+
+/** What the figure is computed from: for each enterprise, the counts of its parts in actions. */
+export interface ParticipationTotals extends Pick<Participation, 'actions' | 'declined'> {
+  readonly members: ReadonlyMap<EnterpriseId, Counts>;
+}
+
+export function participationFigure({ members, ...totals }: ParticipationTotals, asOf: Instant): Participation {
+  const byEnterprise = [...members].sort(([a], [b]) => (a < b ? -1 : 1)).map(([id, counts]) => member(id, counts));
+  const { formulaVersion } = participation;
+  const sum = (part: 'k' | 'n') => byEnterprise.reduce((total, { obligations }) => total + obligations[part], 0);
+  const obligations = ratio(sum('k'), sum('n'));
+  return { ...totals, funnel: funnel(byEnterprise), obligations, members: byEnterprise, asOf, formulaVersion };
+}
+
+function funnel(members: readonly MemberParticipation[]): Funnel {
+  const reached = (step: 'invited' | 'responded' | 'committed' | 'fulfilled') =>
+    members.filter((one) => one[step] > 0).length;
+  return {
+    invited: reached('invited'),
+    responded: ratio(reached('responded'), reached('invited')),
+    committed: ratio(reached('committed'), reached('responded')),
+    fulfilled: ratio(reached('fulfilled'), reached('committed')),
+  };
+}
+
+function member(enterpriseId: EnterpriseId, counts: Counts): MemberParticipation {
+  const { invited = 0, responded = 0, committed = 0, tookPart = 0, fulfilled = 0 } = counts;
+  const { due = 0, met = 0, payments = 0, onTime = 0 } = counts;
+  const obligations = ratio(met, due);
+  return {
+    enterpriseId,
+    invited,
+    responded,
+    committed,
+    tookPart,
+    fulfilled,
+    obligations,
+    paymentsOnTime: ratio(onTime, payments),
+  };
+}

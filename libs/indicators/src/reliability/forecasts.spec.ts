@@ -1,0 +1,69 @@
+import type { Fact } from '@jointly/kernel';
+import { forecastCheck, forecastsOf, type Forecast } from './forecasts';
+import type { DatedObligationFact } from './obligations-over-time';
+import { bill, fifteenth, figureOf, firstOfMay, rules, type Bill } from '../testing/bills';
+
+/** Each bill is recorded with its outcome on its due date. */
+const recorded = (...all: readonly Bill[]) =>
+  all.flatMap((one) => bill(one).map((fact) => ({ ...fact, recordedAt: fifteenth(one.month) }))) as (Fact &
+    DatedObligationFact)[];
+
+const punctual = [-1, 0, 1].map((month) => ({ month, minor: 100_00 }));
+
+describe('A member’s forecasts', () => {
+  test('are the figures that were published when each month began, with what the member then kept', () => {
+    const facts = recorded(...punctual, { month: 2, minor: 100_00, late: 15 }, { month: 3, minor: 100_00 });
+    const before = (months: number, day: string) =>
+      Number(figureOf(facts.slice(0, 2 * months), day as typeof firstOfMay).expected);
+    expect(forecastsOf(facts, firstOfMay, rules)).toEqual([
+      { expected: before(3, '2026-02-01T00:00:00.000Z'), outcome: 0.5 },
+      { expected: before(4, '2026-03-01T00:00:00.000Z'), outcome: 1 },
+    ]);
+  });
+
+  test('do not use what was recorded later about earlier months', () => {
+    const facts = recorded(...punctual.map((one) => ({ ...one, id: `of${one.month}` })), { month: 2, minor: 100_00 });
+    const bounced = recorded({ month: 1, minor: 100_00, late: 'never', id: 'of1' }).map((fact) => ({
+      ...fact,
+      recordedAt: fifteenth(3),
+    }));
+    expect(forecastsOf([...facts, ...bounced], firstOfMay, rules)).toEqual(forecastsOf(facts, firstOfMay, rules));
+  });
+
+  test('leave out the present month, and a month with a bill that may still be paid', () => {
+    const april = [
+      { month: 4, minor: 1_00 },
+      { month: 4, minor: 100_00, late: 'open' as const },
+    ];
+    expect(forecastsOf(recorded(...punctual, ...april, { month: 5, minor: 1_00 }), fifteenth(5), rules)).toEqual([]);
+  });
+});
+
+describe('The check of forecasts', () => {
+  const times = (length: number, forecast: Forecast) => Array.from({ length }, () => forecast);
+  const good = [...times(9, { expected: 0.9, outcome: 1 }), { expected: 0.9, outcome: 0 }];
+
+  test('says how often members with 0.9 really paid', () => {
+    const check = forecastCheck([good, good, good], firstOfMay);
+    expect(check).toMatchObject({ n: 30, members: 3, squaredError: '0.090000', squaredErrorOfMean: '0.090000' });
+    expect(check.bands[0]).toMatchObject({
+      from: '0.900000',
+      expected: '0.900000',
+      outcome: '0.900000',
+      keptInFull: { k: 27, n: 30 },
+    });
+  });
+
+  test('says nothing of too few forecasts, or of too few members', () => {
+    for (const few of [[good, good, good.slice(1)], [good, [...good, ...good]], []])
+      expect(forecastCheck(few, firstOfMay)).toMatchObject({
+        squaredError: null,
+        bands: times(4, { outcome: null } as never),
+      });
+    const [, , , lowest] = forecastCheck(
+      [good, good, good, times(20, { expected: 0.4, outcome: 0 })],
+      firstOfMay,
+    ).bands;
+    expect(lowest).toEqual({ from: '0.000000', n: 20, expected: null, outcome: null, keptInFull: null });
+  });
+});

@@ -1,0 +1,70 @@
+// What would raise an enterprise's reliability: paying what is overdue, and keeping its commitments from now on.
+import { Type, type Static } from '@sinclair/typebox';
+import { Decimal, money, moneySchema, named, nullable, paymentOutcome, type Instant } from '@jointly/kernel';
+import { count, decimal, sixDigits } from '../figure';
+import { isOverdue, type Obligation } from './obligations';
+import { isHighEnough, type ReliabilityRules } from './reliability';
+import { evidenceOf, expectationOf, monthNumber, monthsOf, startOfMonth, usualAmount } from './reliability-months';
+import type { Month } from './reliability-months';
+
+const monthsAhead = 36;
+
+export const outlookShape = named(
+  'ReliabilityOutlook',
+  'What would raise a member’s reliability, by the formula that computes it.',
+  Type.Object({
+    overdueAmount: nullable(moneySchema, 'All that is unpaid after its due date. Null if nothing is.'),
+    ifPaidNow: nullable(
+      decimal,
+      'The figure if that were paid now. It can be below the present one, which leaves out bills within their grace period. Null if nothing is overdue, or the figure would not be published.',
+    ),
+    afterNextMonth: nullable(
+      decimal,
+      'The figure at the end of next month, if the member pays what is overdue now and keeps commitments of its usual amount in that month. Null if it would not be published.',
+    ),
+    monthsToGoodRecord: nullable(
+      count,
+      `How many such months the member needs for a good record: 0 if it has one, or has only to pay what is overdue. Null if it needs more than ${monthsAhead}.`,
+    ),
+  }),
+);
+export type Outlook = Static<typeof outlookShape>;
+
+/** The obligation as it would be if the enterprise paid the rest now. */
+function paidAt(asOf: Instant, obligation: Obligation): Obligation {
+  const { dueAt, graceDays, value, unpaid, discharges } = obligation;
+  const share = new Decimal(unpaid).div(value!.minor).toFixed(6);
+  const rest = { factId: '', outcome: paymentOutcome(dueAt, asOf, graceDays), share, observedAt: asOf, paidAt: asOf };
+  return { ...obligation, unpaid: 0, discharges: [...discharges.filter((part) => !part.unpaid), rest] };
+}
+
+/** The figure now, and after each further month in which everything is kept. Null while it is not published. */
+function figuresAhead(known: readonly Month[], asOf: Instant, rules: ReliabilityRules): (string | null)[] {
+  const months = [...known];
+  const figureAt = (now: number) =>
+    months.length < rules.minimumObservations
+      ? null
+      : sixDigits(expectationOf(evidenceOf(months, now, rules.halfLifeDays)));
+  const figures = [figureAt(Date.parse(asOf))];
+  for (let ahead = 1; ahead <= monthsAhead && (ahead === 1 || !figures.some(isHighEnough)); ahead++) {
+    const month = monthNumber(asOf) + ahead;
+    const value = usualAmount(months, month) ?? 1;
+    months.push({ month, value, kept: value, missed: 0, unpaid: 0 });
+    figures.push(figureAt(startOfMonth(month + 1)));
+  }
+  return figures;
+}
+
+export function outlookOf(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
+  const overdue = obligations.filter((one) => isOverdue(one, asOf));
+  const settled = obligations.map((one) => (isOverdue(one, asOf) ? paidAt(asOf, one) : one));
+  const figures = figuresAhead(monthsOf(settled, asOf), asOf, rules);
+  const needed = figures.findIndex(isHighEnough);
+  const minor = overdue.reduce((sum, { unpaid }) => sum + unpaid, 0);
+  return {
+    overdueAmount: overdue[0] ? money(minor, overdue[0].value!.currency) : null,
+    ifPaidNow: overdue[0] ? figures[0]! : null,
+    afterNextMonth: figures[1]!,
+    monthsToGoodRecord: needed < 0 ? null : needed,
+  };
+}

@@ -1,0 +1,122 @@
+// A member's record as people read it: what it kept, what was late or broken, and what would raise its reliability.
+import { Type, type Static } from '@sinclair/typebox';
+import { days, described, enumSchema, groupBy, instantSchema, money, moneySchema, named } from '@jointly/kernel';
+import { nullable, type Instant } from '@jointly/kernel';
+import { count, ratioShape } from '../figure';
+import { hasWeight, isOverdue, type Obligation, type Obligations } from './obligations';
+import { outlookOf, outlookShape } from './outlook';
+import type { ReliabilityRules } from './reliability';
+import { countedResults, keptOf, resultOf, resultSchema, type Result } from './results';
+
+const kindSchema = enumSchema('CommitmentKind', 'What a member had to do.', {
+  PAYMENT: 'Pay a bill of a joint action, or a part of a loan.',
+  BOOKING: 'Use equipment that it had booked.',
+  RETURN: 'Return equipment at the end of a booking.',
+  QUANTITY: 'Deliver what it had promised to a sale.',
+  CONTRIBUTION: 'Come to a joint run.',
+  OTHER_DEBT: 'Pay dues or another debt that is in no figure. It is listed only while it is overdue.',
+});
+
+const id = Type.String({ title: 'ID' });
+
+const entryShape = named(
+  'RecordEntry',
+  'One commitment of a member, and what came of it.',
+  Type.Object({
+    lineId: described(id, 'The id of the commitment. For a payment, it is that of the account item.'),
+    kind: described(kindSchema, 'What the member had to do.'),
+    actionId: nullable(id, 'The joint action that it belongs to. Null for dues and other debts.'),
+    dueAt: described(instantSchema, 'The deadline of the commitment, before any days of grace.'),
+    result: described(resultSchema, 'What came of it.'),
+    value: nullable(moneySchema, 'What it was worth. Null if that was not known.'),
+    unpaid: nullable(moneySchema, 'What is unpaid after the due date. Null if nothing is.'),
+    daysLate: nullable(
+      count,
+      'The days from the due date to the last payment, or until now. Null unless it is a late payment.',
+    ),
+    isDisputed: described(Type.Boolean(), 'Whether a dispute about it is open.'),
+    isInFigure: described(Type.Boolean(), 'Whether it can enter the reliability. Dues and what has no value do not.'),
+  }),
+);
+export type RecordEntry = Static<typeof entryShape>;
+
+export const kindCountShape = named(
+  'CommitmentsOfKind',
+  'How the commitments of one kind were kept.',
+  Type.Object({
+    kind: described(kindSchema, 'What the member had to do.'),
+    kept: described(ratioShape, 'Met in full and on time, of those whose result is known.'),
+  }),
+);
+
+const mostEntries = 200;
+
+export const recordShape = named(
+  'MemberRecord',
+  'What a member kept, what was late or broken, and what would raise its reliability.',
+  Type.Object({
+    kept: described(ratioShape, 'Commitments met in full and on time, as in `Reliability.commitments`.'),
+    keptInARow: described(count, 'How many of the latest commitments were kept, since the last one that was not.'),
+    byKind: described(Type.Array(kindCountShape), 'The same counts for each kind of commitment that the member had.'),
+    entries: described(
+      Type.Array(entryShape),
+      `The latest ${mostEntries} commitments with a result, by due date, the latest first.`,
+    ),
+    notKept: described(
+      Type.Array(entryShape),
+      `The latest ${mostEntries} of those that were late, short, missed or are unpaid.`,
+    ),
+    outlook: described(outlookShape, 'What would raise the figure.'),
+  }),
+);
+export type MemberRecord = Static<typeof recordShape>;
+
+/** A day that has begun counts. */
+function daysLate(obligation: Obligation, asOf: Instant): number | null {
+  const payments = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
+  const until = isOverdue(obligation, asOf) ? asOf : payments.sort().at(-1);
+  const late = until ? Date.parse(until) - Date.parse(obligation.dueAt) : 0;
+  return late > 0 ? Math.ceil(late / days(1)) : null;
+}
+
+function entryOf(lineId: string, obligation: Obligation, result: Result, asOf: Instant): RecordEntry {
+  const { of: kind, action, dueAt, value, unpaid, disputed = false } = obligation;
+  return {
+    lineId,
+    kind,
+    actionId: kind === 'OTHER_DEBT' ? null : action.id,
+    dueAt,
+    result,
+    value,
+    unpaid: isOverdue(obligation, asOf) ? money(unpaid, value!.currency) : null,
+    daysLate: daysLate(obligation, asOf),
+    isDisputed: disputed,
+    isInFigure: hasWeight(obligation),
+  };
+}
+
+/** Kinds without a result are left out. */
+export function keptByKind(obligations: readonly Obligation[], asOf: Instant): MemberRecord['byKind'] {
+  const ofKind = groupBy(obligations, ({ of }) => of);
+  const kinds = Object.keys(kindSchema.words) as RecordEntry['kind'][];
+  return kinds.map((kind) => ({ kind, kept: keptOf(ofKind.get(kind) ?? [], asOf) })).filter(({ kept }) => kept.n > 0);
+}
+
+export function recordOf(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
+  const latestFirst = Object.entries(obligations).sort(([, a], [, b]) => Date.parse(b.dueAt) - Date.parse(a.dueAt));
+  const all = latestFirst.map(([, obligation]) => obligation);
+  const entries = latestFirst.flatMap(([lineId, obligation]) => {
+    const result = resultOf(obligation, asOf);
+    return result ? [entryOf(lineId, obligation, result, asOf)] : [];
+  });
+  const results = countedResults(all, asOf);
+  const lastBroken = results.findIndex((result) => result !== 'KEPT');
+  return {
+    kept: keptOf(all, asOf),
+    keptInARow: lastBroken < 0 ? results.length : lastBroken,
+    byKind: keptByKind(all, asOf),
+    entries: entries.slice(0, mostEntries),
+    notKept: entries.filter(({ result }) => result !== 'KEPT' && result !== 'EXCUSED').slice(0, mostEntries),
+    outlook: outlookOf(all, asOf, rules),
+  };
+}

@@ -1,0 +1,39 @@
+// Says in one word what came of an obligation, as people count it: "kept 11 of 12".
+import { enumSchema, type Instant } from '@jointly/kernel';
+import { ratio, type Ratio } from '../figure';
+import { isOverdue, observedParts, type Obligation } from './obligations';
+
+export const resultSchema = enumSchema('CommitmentResult', 'What came of a commitment.', {
+  KEPT: 'It was met in full and on time.',
+  LATE: 'It was paid or returned after it was due.',
+  SHORT: 'Less was delivered than promised.',
+  MISSED: 'The member did not come, cancelled late or delivered nothing, or somebody else paid for it.',
+  UNPAID: 'Something is unpaid after the due date. This includes what was written off.',
+  EXCUSED: 'It was not kept, and mediators excused that. It counts neither way.',
+});
+export type Result = keyof typeof resultSchema.words;
+
+/** Undefined while it is open, if it was cancelled without the member's fault, and for dues that are not overdue. */
+export function resultOf(obligation: Obligation, asOf: Instant): Result | undefined {
+  const { of, aside, unpaid } = obligation;
+  const parts = observedParts({ ...obligation, aside: false }, asOf);
+  const broken = parts.filter(({ outcome }) => outcome !== '1');
+  const isUnpaid = isOverdue(obligation, asOf);
+  if (!isUnpaid && broken.length === 0) return parts.length > 0 && unpaid === 0 ? 'KEPT' : undefined;
+  if (aside) return 'EXCUSED';
+  if (isUnpaid) return 'UNPAID';
+  if (of === 'RETURN' || broken.every(({ paidAt }) => paidAt)) return 'LATE';
+  return of === 'QUANTITY' && broken.some(({ outcome }) => Number(outcome) > 0) ? 'SHORT' : 'MISSED';
+}
+
+/** The results of commitments in joint actions that count for or against the enterprise. */
+export const countedResults = (obligations: readonly Obligation[], asOf: Instant): Result[] =>
+  obligations
+    .filter(({ of }) => of !== 'OTHER_DEBT')
+    .flatMap((obligation) => resultOf(obligation, asOf) ?? [])
+    .filter((result) => result !== 'EXCUSED');
+
+export function keptOf(obligations: readonly Obligation[], asOf: Instant): Ratio {
+  const results = countedResults(obligations, asOf);
+  return ratio(results.filter((result) => result === 'KEPT').length, results.length);
+}

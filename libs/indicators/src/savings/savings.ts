@@ -1,0 +1,43 @@
+import { quantityToDecimal, type Fact } from '@jointly/kernel';
+import type { Indicator } from '../indicator';
+import type { SavingLine } from './saving-line';
+import { savingsFigures, type SavingsFigure } from './savings-figures';
+import { sumsOf } from './savings-sums';
+import { pieceOf, type ByParty } from '../scope';
+
+export type SavingsState = ByParty<SavingLine>;
+
+/**
+ * What acting together saved, by basis and stage: estimated at commitment, contracted at award prices, realised at
+ * invoiced and accepted quantities, and verified by somebody else. A fact states the whole saving so far for its action
+ * (or its part), enterprise, stage and basis, and replaces the previous one. A fact that names the one that it
+ * supersedes replaces that one, wherever it was counted.
+ */
+export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = {
+  name: 'savings',
+  formulaVersion: 5,
+  initial: {},
+
+  evolve(state: SavingsState, fact: Fact): SavingsState {
+    if (fact.fact !== 'saving') return state;
+    const { id: factId, action, enterprise, stage, baseline, basis, quantity, baselineCost, jointCost, subsidy } = fact;
+    const line = { factId, action, enterprise, stage, baseline, basis, class: fact.class, quantity };
+    const key = `${pieceOf(action)}/${enterprise}/${stage}/${basis}`;
+    const others = without(state, (other, otherKey) => otherKey === key || other.factId === fact.supersedes);
+    return isTakenBack(fact)
+      ? others
+      : { ...others, [key]: { ...line, baselineCost, jointCost, ...(subsidy && { subsidy }) } };
+  },
+
+  view: (state) => savingsFigures(sumsOf(Object.values(state))),
+};
+
+/**
+ * Whether a promised saving was taken back completely; it is then left out. If goods were ordered but none received,
+ * the saving stays in the figure, and all of it counts as lost.
+ */
+const isTakenBack = ({ stage, quantity }: Pick<SavingLine, 'stage' | 'quantity'>): boolean =>
+  (stage === 'ESTIMATED' || stage === 'CONTRACTED') && quantityToDecimal(quantity).isZero();
+
+const without = (state: SavingsState, isRemoved: (line: SavingLine, key: string) => boolean): SavingsState =>
+  Object.fromEntries(Object.entries(state).filter(([key, line]) => !isRemoved(line, key)));

@@ -1,0 +1,70 @@
+import { getHeapStatistics } from 'node:v8';
+import type { EventStore, Status } from '@jointly/event-store';
+import type { RunningProcesses } from '@jointly/processes';
+import type { CountEvents, ProjectionStatus } from '@jointly/projections';
+import type { KeyStore } from '@jointly/privacy';
+import type { TokenVerifier } from '../sign-in/tokens';
+import { Health, healthy, type HealthReport, type NamedHealth, type PartHealth } from './health-report';
+import { LogProbe } from './log-health';
+
+/** The parts of an installation whose health is reported. */
+export interface Watched {
+  readonly store: Pick<EventStore, 'head' | 'status'>;
+  readonly clock: { status(): Status };
+  readonly projections: ProjectionStatus;
+  readonly processes: RunningProcesses;
+  readonly count: CountEvents;
+  readonly keys: Pick<KeyStore, 'fault'>;
+  readonly verifier: Pick<TokenVerifier, 'providerFault'>;
+  /** Keys that the log names and that are missing. */
+  readonly lostKeys: ReadonlySet<string>;
+}
+
+/** Reports the health of an installation. If one read model has stopped, the others and all commands still work. */
+export class EmbeddedHealth extends Health {
+  private readonly probe: LogProbe;
+  /** Other parts that run in this server, such as the one that sends messages to people. */
+  readonly others: { readonly health: NamedHealth }[] = [];
+
+  constructor(private readonly watched: Watched) {
+    super();
+    this.probe = new LogProbe(watched.store);
+  }
+
+  async report(): Promise<HealthReport> {
+    const { ready: logReady, ...log } = await this.probe.check();
+    const clock = { lag: 0, ...this.watched.clock.status() };
+    const projections = this.watched.projections
+      .all()
+      .map(({ projection: name, state, lagEvents: lag, percent, error }) => ({
+        name,
+        state,
+        lag,
+        ...(percent !== undefined && { percent }),
+        ...(error !== undefined && { error }),
+      }));
+    const processes: NamedHealth[] = this.watched.processes.status().map(({ position, ...status }) => ({
+      ...status,
+      lag: this.watched.count(position, this.probe.head),
+    }));
+    processes.push(...this.others.map(({ health }) => health));
+    // A read model that is made again later, after damage, has an error instead. The others answer meanwhile.
+    const ready = logReady && clock.error === undefined && this.watched.projections.hasStarted;
+    const heaps = { main: getHeapStatistics().used_heap_size, projections: this.watched.projections.heapBytes };
+    const identityProvider = heldUpBy(this.watched.verifier.providerFault());
+    return { ready, log, clock, keys: this.keys(), identityProvider, projections, processes, heaps };
+  }
+
+  private keys(): HealthReport['keys'] {
+    const fault = this.watched.keys.fault();
+    if (fault !== undefined)
+      return heldUpBy(`Nothing can be written to keys/: ${fault}. New people can't be registered; see to its disk.`);
+    const { size } = this.watched.lostKeys;
+    if (size === 0) return healthy;
+    const error = `${size} keys that the log names are missing in keys/. What they encrypted is shown as null. Put back the newest copy of keys/.`;
+    return { ...healthy, error };
+  }
+}
+
+const heldUpBy = (error: string | undefined): PartHealth =>
+  error === undefined ? healthy : { state: 'retrying', lag: 0, error };

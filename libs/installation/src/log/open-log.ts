@@ -1,0 +1,81 @@
+import { join } from 'node:path';
+import {
+  openSqliteEventStore,
+  openSqliteFeed,
+  type EventFeed,
+  type EventStore,
+  type EventStoreDbLog,
+  type LogStatus,
+} from '@jointly/event-store';
+import { openKeys, type Keys } from '@jointly/privacy';
+import type { Logger } from 'pino';
+import { embeddedLog, type InstallationSettings } from '../settings';
+import { registry } from '../catalogue';
+import type { FirstData } from './first-data';
+import { openSharedLog } from './shared-log';
+
+export interface OpenLog {
+  readonly store: EventStore;
+  readonly feed: EventFeed;
+  /** The directory from which other threads read: the log itself, or this process's copy of it. */
+  readonly directory: string;
+  readonly keys: Keys;
+  /** The milliseconds by which this machine's clock differs from that of the log's server, if the log is on one. */
+  readonly clockAhead?: () => number;
+  /** For a log that several servers share: see `EventStoreDbLog`. */
+  readonly markOfPapers?: EventStoreDbLog['markOfPapers'];
+}
+
+/**
+ * Opens the log that the settings name, and its keys. If there are keys of a log, the log must exist, since creating an
+ * empty one would hide its loss.
+ * @param firstData returns the data with which a new server starts, if the servers on this log share any
+ * @throws LogLocked, LogMissing, ClockMismatch, UnknownLogFormat, InvalidEventStoreUrl, LogUnreachable, LogRefused,
+ * NotACopy, CopyStopped, and the errors of openKeys and openSharedKeys
+ */
+export async function openLog(
+  { eventStoreUrl: url, dataDir, clock, masterKey: given }: InstallationSettings,
+  log: Logger,
+  firstData: (keys: Keys) => FirstData | undefined,
+): Promise<OpenLog> {
+  const options = { clock, onStatus: changesTo(log) };
+  const keyPlace = { directory: join(dataDir, 'keys'), masterKey: given ? Buffer.from(given, 'base64') : undefined };
+  if (url === embeddedLog) {
+    const keys = openKeys(keyPlace.directory, keyPlace.masterKey);
+    const directory = join(dataDir, 'log');
+    const store = await openSqliteEventStore({ directory, mustExist: !keys.unused, ...options });
+    return { store, feed: openSqliteFeed(directory), directory, keys };
+  }
+  const directory = join(dataDir, 'log-copy');
+  const onMended = (what: string): void => log.warn({ what }, 'the copy of the event log was repaired');
+  const onDenied = (advice: string): void => log.error({ advice }, 'the database denies this server access');
+  const beforeCopy: Parameters<typeof openSharedLog>[0]['beforeCopy'] = async (remoteLog, keys) => {
+    try {
+      if (await firstData(keys)?.take(remoteLog)) log.info('this server starts with data that another one has shared');
+    } catch (err) {
+      log.warn({ err }, 'the data that another server has shared can’t be used; the log is read from the beginning');
+    }
+  };
+  const opened = await openSharedLog(
+    { url, directory, onMended, onDenied, eventTypes, beforeCopy, ...options },
+    keyPlace,
+  );
+  return { ...opened, directory };
+}
+
+/** Each event type that this version reads, in each of its versions. */
+const eventTypes = registry
+  .all()
+  .flatMap(({ type, version }) => Array.from({ length: version }, (_, before) => `${type}.v${before + 1}`));
+
+/** Writes to the server's output when the log, or its copy, stops or continues, and why. */
+function changesTo(log: Logger): (status: LogStatus) => void {
+  let last: LogStatus['state'] = 'running';
+  return ({ state, error }) => {
+    if (state === 'stopped' && last !== state) log.error({ error }, 'the event log has stopped');
+    else if (state === 'retrying' && last !== state) log.warn({ error }, 'the event log is unavailable');
+    else if (state === 'running' && (last === 'retrying' || last === 'stopped'))
+      log.warn('the event log is available again');
+    last = state;
+  };
+}

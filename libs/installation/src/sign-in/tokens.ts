@@ -1,0 +1,152 @@
+import { errors, jwtVerify, type JWTPayload, type JWTVerifyGetKey, type JWTVerifyOptions } from 'jose';
+import { LRUCache } from 'lru-cache';
+import { localIssuerName, type GrantTokens, type LocalIssuer, type SessionGrant } from '@jointly/privacy';
+import { NamedError } from '@jointly/kernel';
+import type { TokenSettings } from '../settings';
+import { ProviderKeys } from './provider-keys';
+
+/**
+ * The holder of a token: issuer and subject, which an identity in an association is linked to. It says nothing about
+ * what they may do.
+ */
+export interface TokenHolder {
+  readonly issuer: string;
+  readonly subject: string;
+  /** When the token was issued, in milliseconds since 1970. Absent if it does not say. */
+  readonly issuedAt?: number;
+  /** Set for a person who signed in by a code, in a browser or an app. */
+  readonly session?: SessionGrant;
+}
+
+/** The issuer of people who signed in by a code. */
+export const codeIssuer = 'urn:jointly:code';
+
+export const holderOfSession = (session: SessionGrant): TokenHolder => ({
+  issuer: codeIssuer,
+  subject: session.subject,
+  session,
+});
+
+/** The access tokens of apps begin with this. They are valid beside those of an identity provider. */
+export const accessTokenPrefix = 'jointly_access.';
+
+/** A token that is not valid, or not any more. The message tells the person what to do. */
+export class BadToken extends NamedError {}
+
+/** Tokens that list many groups have several kilobytes: their characters are counted, too. */
+const cacheOptions = {
+  max: 10_000,
+  maxSize: 64 << 20,
+  sizeCalculation: (_: TokenHolder, token: string) => token.length,
+};
+
+/**
+ * Verifies bearer tokens, each once: what was verified is remembered until it expires. Expiry is judged by the real
+ * time, even if the log uses a clock that is set by hand.
+ */
+export class TokenVerifier {
+  private readonly verified = new LRUCache<string, TokenHolder>(cacheOptions);
+
+  constructor(
+    private readonly key: JWTVerifyGetKey,
+    private readonly options: JWTVerifyOptions,
+    /** Why the identity provider can't be reached; undefined if it can, or if there is none. */
+    readonly providerFault: () => string | undefined = () => undefined,
+    private readonly accessTokens?: GrantTokens<SessionGrant>,
+  ) {}
+
+  /** The holder of a token that was verified before and is still good; undefined when that is not known. */
+  known(token: string): TokenHolder | undefined {
+    return this.verified.get(token);
+  }
+
+  /** @throws BadToken */
+  async verify(token: string): Promise<TokenHolder> {
+    const known = this.known(token);
+    if (known) return known;
+    if (token.startsWith(accessTokenPrefix)) return this.holderOfAccessToken(token);
+    const {
+      iss,
+      sub,
+      exp,
+      iat,
+      iat_ms: exactly,
+    } = await this.payloadOf(token).catch((error: unknown) => {
+      throw explainedError(error);
+    });
+    if (!iss || !sub || !exp) throw new BadToken('The bearer token lacks iss, sub or exp. Get one that has them.');
+    const issuedAt = typeof exactly === 'number' ? exactly : iat && iat * 1_000;
+    const holder = { issuer: iss, subject: sub, ...(issuedAt !== undefined && { issuedAt }) };
+    const ttl = exp * 1_000 - Date.now();
+    if (ttl > 0) this.verified.set(token, holder, { ttl });
+    return holder;
+  }
+
+  private holderOfAccessToken(token: string): TokenHolder {
+    const session = this.accessTokens?.decode(token.slice(accessTokenPrefix.length));
+    if (!session) throw new BadToken('The bearer token is not valid here. Get a new one.');
+    const ttl = Date.parse(session.expiresAt) - Date.now();
+    if (ttl <= 0) throw new BadToken('The access token has expired. Get a new one with the refresh token.');
+    const holder = holderOfSession(session);
+    this.verified.set(token, holder, { ttl });
+    return holder;
+  }
+
+  private async payloadOf(token: string): Promise<JWTPayload> {
+    try {
+      return (await jwtVerify(token, this.key, this.options)).payload;
+    } catch (error) {
+      if (!(error instanceof errors.JWKSMultipleMatchingKeys)) throw error;
+      return this.signedByOneOf(error, token);
+    }
+  }
+
+  /** A provider may publish several keys without `kid`: each of them may be the one that signed. */
+  private async signedByOneOf(keys: errors.JWKSMultipleMatchingKeys, token: string): Promise<JWTPayload> {
+    for await (const key of keys) {
+      const verified = await jwtVerify(token, key, this.options).catch((error: unknown) => {
+        if (!(error instanceof errors.JWSSignatureVerificationFailed)) throw error;
+      });
+      if (verified) return verified.payload;
+    }
+    throw new errors.JWSSignatureVerificationFailed();
+  }
+}
+
+/** The clocks of an identity provider and of this server may differ by so much. */
+const secondsApart = 60;
+
+/** A verifier for the identity provider that the settings name, or else for the installation's own tokens. */
+export function tokenVerifier(
+  settings: TokenSettings,
+  local: LocalIssuer,
+  accessTokens?: GrantTokens<SessionGrant>,
+): TokenVerifier {
+  const { authJwksUrl, authIssuer, authAudience: audience } = settings;
+  if (authJwksUrl === undefined || authIssuer === undefined) {
+    const options = { issuer: localIssuerName, audience, algorithms: ['EdDSA'] };
+    return new TokenVerifier(() => Promise.resolve(local.publicKey), options, undefined, accessTokens);
+  }
+  const algorithms = ['EdDSA', 'ES256', 'ES384', 'RS256', 'PS256'];
+  const options = { issuer: authIssuer, audience, algorithms, clockTolerance: secondsApart };
+  const keys = new ProviderKeys(new URL(authJwksUrl));
+  return new TokenVerifier(keys.find, options, () => keys.fault(), accessTokens);
+}
+
+function explainedError(error: unknown): unknown {
+  if (error instanceof errors.JWTExpired) return new BadToken('The bearer token has expired. Get a new one.');
+  if (error instanceof errors.JWTClaimValidationFailed)
+    return new BadToken(`The bearer token is not for this installation (${error.claim}). Get one that is.`);
+  const tokenErrors = [
+    errors.JWTInvalid,
+    errors.JWSInvalid,
+    errors.JWSSignatureVerificationFailed,
+    errors.JOSEAlgNotAllowed,
+    errors.JOSENotSupported,
+  ];
+  if (tokenErrors.some((known) => error instanceof known))
+    return new BadToken('The bearer token is not valid here. Get a new one.');
+  if (error instanceof errors.JWKSNoMatchingKey)
+    return new BadToken('The bearer token is signed with a key that its issuer does not publish.');
+  return error;
+}

@@ -1,0 +1,59 @@
+import { money } from '../values/money';
+import { quantity } from '../values/quantity';
+import { refusals, sentencesOf } from './refusals';
+
+const table = {
+  CLOSED: 'It is closed.',
+  TOO_MANY: ['At most {most}, and {left} are left.', 'amount'],
+  NOT_YET: ['It has not begun.', 'WAIT'],
+  TAKEN: ['Somebody has it.', 'start', 'ASK_SOMEBODY'],
+} as const;
+const refusal = refusals(table);
+
+describe('A table of refusals', () => {
+  it('refuses with the sentence of the code', () => {
+    expect(refusal('CLOSED')).toStrictEqual({ code: 'CLOSED', message: 'It is closed.', remedy: 'REFRESH' });
+  });
+
+  it('puts figures, amounts and quantities in words', () => {
+    const most = money(12_50, 'ETB');
+    expect(refusal('TOO_MANY', { most, left: 3 }).message).toBe('At most 12.50 ETB, and 3 are left.');
+    expect(refusal('TOO_MANY', { most, left: quantity('1.5', 'kg') }).message).toContain('1.5 kg are left.');
+  });
+
+  it('keeps the figures for programs', () => {
+    const most = money(12_50, 'ETB');
+    expect(refusal('TOO_MANY', { most, left: 3 }).values).toStrictEqual({ most, left: 3 });
+  });
+
+  it('gives a remedy: correcting the field, or else reloading, unless the table names another', () => {
+    expect(refusal('TOO_MANY', { most: 1, left: 0 }).remedy).toBe('FIX_INPUT');
+    expect(refusal('CLOSED').remedy).toBe('REFRESH');
+    expect(refusal('NOT_YET')).toMatchObject({ remedy: 'WAIT' });
+    expect(refusal('TAKEN')).toMatchObject({ remedy: 'ASK_SOMEBODY', field: 'start' });
+  });
+
+  it('names the input field that the sentence is about, or the one that this call is about', () => {
+    expect(refusal('TOO_MANY', { most: 1, left: 0 }).field).toBe('amount');
+    expect(refusal('TOO_MANY', { most: 1, left: 0, field: 'lines.2' }).field).toBe('lines.2');
+    expect(refusal('CLOSED', { field: 'id' }).field).toBe('id');
+  });
+
+  it('checks codes and their values at compile time', () => {
+    // @ts-expect-error -- no such code
+    expect(() => refusal('OPEN')).toThrow();
+    // @ts-expect-error -- a value is missing
+    expect(refusal('TOO_MANY', { most: 1 }).code).toBe('TOO_MANY');
+    // @ts-expect-error -- all values are missing
+    expect(refusal('TOO_MANY').code).toBe('TOO_MANY');
+  });
+
+  it('lists its sentences', () => {
+    expect(sentencesOf(table)).toEqual([
+      ['CLOSED', 'It is closed.'],
+      ['TOO_MANY', 'At most {most}, and {left} are left.'],
+      ['NOT_YET', 'It has not begun.'],
+      ['TAKEN', 'Somebody has it.'],
+    ]);
+  });
+});

@@ -1,0 +1,127 @@
+import { Type, type Static, type TObject, type TProperties, type TSchema } from '@sinclair/typebox';
+import type { ClockKind, Instant } from '../values/clock';
+import type { AssociationId, CommandId, EventId, PersonId, StreamId } from '../values/ids';
+import type { JsonObject } from '../values/json';
+import type { Figure, Remedy } from '../commands/remedy';
+
+/** A folded stream that a decision relied on, with the revision at which it was read. */
+export interface Authority {
+  readonly stream: StreamId;
+  readonly revision: number;
+}
+
+/** Why a command was refused. The person gets it as an answer; the log keeps it if the refused command left events. */
+export interface Refusal {
+  readonly code: string;
+  /** One sentence for the person: what happened and what to do. Never contains personal data. */
+  readonly message: string;
+  /** The input field that the refusal is about, named as in the API. */
+  readonly field?: string;
+  /** The figures in the message, by name. Never contains what another party does or pays. */
+  readonly values?: Readonly<Record<string, Figure>>;
+  readonly remedy: Remedy;
+}
+
+export interface EventMetadata {
+  readonly actor: PersonId;
+  /**
+   * The person who recorded how the actor signs in, and who could therefore have signed in as the actor. Absent where
+   * nobody signed in.
+   */
+  readonly signInBy?: PersonId;
+  /**
+   * The party that the actor acted for, where the actor is a delegate, a leader or somebody who records on behalf of
+   * others.
+   */
+  readonly onBehalfOf?: string;
+  /** Lists each stream once. The event's own stream is left out, since every decision relies on it. */
+  readonly authority: readonly Authority[];
+  /** Other values that the decision used, such as a rate or the version of a rule. */
+  readonly lookups?: JsonObject;
+  /**
+   * The type of the command that led to the event. The actor was allowed to act by the rules of this command. Present
+   * together with `commandId`.
+   */
+  readonly command?: string;
+  /** Absent on events that follow from no command, such as a deadline that passed. */
+  readonly commandId?: CommandId;
+  /** A keyed hash of the command's input. It shows whether a repeated command has the same input. */
+  readonly commandFingerprint?: string;
+  /** The name of the deadline that passed, on events that follow from no command. The event's id is derived from it. */
+  readonly deadline?: string;
+  /** Present on every event that a refused command left. */
+  readonly refusal?: Refusal;
+  /** Everything that follows from one request has the same one. */
+  readonly correlationId: string;
+  /** The id of the event that caused this one. Without such an event, the id of its command or its own. */
+  readonly causationId: string;
+  readonly clock: ClockKind;
+  /** 16 random bytes as base64url. Without them, the hash of an event could be found by guessing its content. */
+  readonly salt: string;
+}
+
+/** What happened, in the terms of the domain. */
+export interface DomainEvent<Type extends string = string, Data = JsonObject> {
+  readonly type: Type;
+  readonly data: Data;
+}
+
+/** An event as a decision returns it. */
+export type DecidedEvent<E extends DomainEvent = DomainEvent> = E & {
+  /** The names of the command's lookups that this event relies on. Absent where it relies on all of them. */
+  readonly reliesOn?: readonly string[];
+};
+
+/** A domain event with what the log knows about it. `evolve` and the translation into facts get events in this form. */
+export type RecordedEvent<E extends DomainEvent = DomainEvent> = E & {
+  readonly eventId: EventId;
+  readonly stream: StreamId;
+  readonly association: AssociationId;
+  readonly revision: number;
+  readonly occurredAt: Instant;
+  readonly recordedAt: Instant;
+  readonly metadata: EventMetadata;
+};
+
+/** An event as it is stored in the log, in the schema version that it was written with. */
+export interface StoredEvent extends RecordedEvent {
+  readonly schemaVersion: number;
+}
+
+export interface EventDefinition<Type extends string = string, Schema extends TSchema = TSchema> {
+  readonly type: Type;
+  readonly version: number;
+  readonly schema: Schema;
+  /** One sentence for the event catalogue. */
+  readonly description: string;
+  /**
+   * `upcasters[n]` turns version n into version n + 1. It must be pure, accept every event of version n, and never open
+   * a sealed value.
+   */
+  readonly upcasters: Readonly<Record<number, (data: JsonObject) => JsonObject>>;
+}
+
+/** The event type of a definition, or the union of those of a list of definitions. */
+export type EventOf<D extends EventDefinition | readonly EventDefinition[]> = D extends readonly EventDefinition[]
+  ? EventOf<D[number]>
+  : D extends EventDefinition<infer Type, infer Schema>
+    ? DomainEvent<Type, Static<Schema>>
+    : never;
+
+/**
+ * Declares an event: its name, its description and its fields. The name is permanent. A changed shape is a new version
+ * with an upcaster from the previous one.
+ */
+export const defineEvent = <const Name extends string, Fields extends TProperties>(
+  type: Name,
+  description: string,
+  fields: Fields,
+  newerVersion: Partial<Pick<EventDefinition, 'version' | 'upcasters'>> = {},
+): EventDefinition<Name, TObject<Fields>> => ({
+  version: 1,
+  upcasters: {},
+  ...newerVersion,
+  type,
+  description,
+  schema: Type.Object(fields, { additionalProperties: false }),
+});

@@ -1,0 +1,154 @@
+import type { Instant } from '../values/clock';
+import type { AssociationId, EnterpriseId } from '../values/ids';
+import type { Money } from '../values/money';
+import type { Quantity } from '../values/quantity';
+
+/**
+ * The joint action that a fact belongs to. `kind` is the category of its stream, such as bulkPurchase or sharedAsset.
+ */
+export interface ActionRef {
+  readonly kind: string;
+  readonly id: string;
+  /**
+   * The part of the action that the fact is about, such as one booking or run of a shared asset, where an enterprise
+   * takes part again and again. Facts about one part do not change those about others.
+   */
+  readonly part?: string;
+}
+
+export type SavingStage = 'ESTIMATED' | 'CONTRACTED' | 'REALISED' | 'VERIFIED';
+
+/**
+ * The basis that joint sales are compared with: what traders pay at the gate. Here more is better, and the
+ * `baselineCost` and `jointCost` of a saving hold income instead of costs.
+ */
+export const gatePrice = 'GATE_PRICE';
+
+/** The basis for what members sold because of a campaign. It is compared with zero, and more is better. */
+export const campaignSales = 'CAMPAIGN_SALES';
+
+/**
+ * The vocabulary that participation, savings and reliability are computed from. Each kind of joint action translates
+ * its events into facts, and the indicators read nothing else.
+ */
+export type FactBody =
+  | { readonly fact: 'invited'; readonly enterprise: EnterpriseId }
+  | {
+      readonly fact: 'responded';
+      readonly enterprise: EnterpriseId;
+      readonly response: 'JOINED' | 'DECLINED';
+      readonly reason?: string;
+    }
+  | { readonly fact: 'intended'; readonly enterprise: EnterpriseId; readonly quantity?: Quantity }
+  | {
+      readonly fact: 'committed';
+      readonly enterprise: EnterpriseId;
+      readonly quantity?: Quantity;
+      /** The most that the enterprise binds itself to pay; null where no money is involved. */
+      readonly value: Money | null;
+      /** False when the earlier commitment (see `supersedes`) was withdrawn. */
+      readonly binding: boolean;
+    }
+  | {
+      readonly fact: 'obligationDue';
+      readonly obligation: string;
+      readonly of: 'PAYMENT' | 'QUANTITY' | 'BOOKING' | 'RETURN' | 'CONTRIBUTION';
+      readonly enterprise: EnterpriseId;
+      readonly counterparty: string;
+      /** Present where the counterparty is a member too. */
+      readonly betweenMembers?: true;
+      readonly dueAt: Instant;
+      readonly graceDays: number;
+      readonly value: Money | null;
+      /** For a payment: the minor units that are open or were written off. Absent if there are none. */
+      readonly unpaid?: number;
+    }
+  /** A debt that is in no figure, such as dues. While it is overdue, the enterprise has no good record. */
+  | {
+      readonly fact: 'otherDebt';
+      readonly obligation: string;
+      readonly enterprise: EnterpriseId;
+      readonly dueAt: Instant;
+      readonly value: Money;
+      /** The minor units that are open or were written off. */
+      readonly unpaid: number;
+    }
+  | {
+      readonly fact: 'obligationDischarged';
+      readonly obligation: string;
+      readonly enterprise: EnterpriseId;
+      /** How well it was kept, from 0 (not at all) to 1 (fully), with at most 6 decimals. NEUTRAL does not count. */
+      readonly outcome: string;
+      /** The share of the obligation's value that this discharges, from 0 to 1, with at most 6 decimals. */
+      readonly share: string;
+      /** The time of discharge, or the due time plus the grace period if that is earlier. */
+      readonly observedAt: Instant;
+      /** Present if the enterprise paid this part itself: when it counts as paid. */
+      readonly paidAt?: Instant;
+      /** Present if nobody has paid this part: its grace period has ended, or it was written off. */
+      readonly unpaid?: true;
+    }
+  | {
+      readonly fact: 'obligationSetAside';
+      readonly obligation: string;
+      readonly enterprise: EnterpriseId;
+      /**
+       * If true, it is excused: what was not kept of it or of its parts does not count from here on. If false, it counts.
+       * The id of a part begins with the id of the whole.
+       */
+      readonly aside: boolean;
+      /** Present while a dispute about it is open. This changes no figure. */
+      readonly disputed?: true;
+    }
+  /**
+   * A price that savings are compared with was verified and can't change any more. It is `HARD` if it was quoted or paid
+   * independently of the offers, and `SOFT` if somebody could have chosen it to suit.
+   */
+  | {
+      readonly fact: 'baselineLocked';
+      readonly baseline: string;
+      /** What it is a price for, such as buying alone. Only savings on the same basis are added up. */
+      readonly basis: string;
+      readonly class: 'HARD' | 'SOFT';
+    }
+  | {
+      readonly fact: 'saving';
+      readonly stage: SavingStage;
+      readonly enterprise: EnterpriseId;
+      readonly baseline: string;
+      readonly basis: string;
+      readonly class: 'HARD' | 'SOFT';
+      readonly quantity: Quantity;
+      /** What the member would have paid alone: the baseline price times the quantity. */
+      readonly baselineCost: Money;
+      /** What the member pays in the joint action: the landed price times the quantity. */
+      readonly jointCost: Money;
+      /** The part of `jointCost` that others paid, such as a municipality. It is no saving. */
+      readonly subsidy?: Money;
+    }
+  /** How much the enterprise has committed itself to pay, and the part of it that is secured. */
+  | {
+      readonly fact: 'exposure';
+      readonly enterprise: EnterpriseId;
+      readonly value: Money;
+      readonly secured: Money;
+    }
+  /**
+   * The enterprise becomes a member, or is no longer one. Rates are measured against the members. Its `action` is the
+   * record of the enterprise.
+   */
+  | { readonly fact: 'membership'; readonly enterprise: EnterpriseId; readonly active: boolean }
+  /** These parties acted together. One fact names all of them; readers derive the pairs. */
+  | { readonly fact: 'tie'; readonly parties: readonly string[] };
+
+/** A fact as it is stored. Facts are never changed: a correction names the fact that it supersedes. */
+export type Fact = FactBody & {
+  readonly id: string;
+  readonly supersedes?: string;
+  readonly association: AssociationId;
+  readonly action: ActionRef;
+  readonly occurredAt: Instant;
+};
+
+/** What a translation returns. The projection adds id, association and time from the event. */
+export type NewFact = FactBody & { readonly action: ActionRef; readonly id?: string; readonly supersedes?: string };

@@ -1,0 +1,109 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { NamedError } from '../named-error';
+import { Decimal } from './decimal';
+import { money, type Money } from './money';
+
+/** One party to a sharing: its id, and the weight that its part is measured by (a quantity, or 1 for equal parts). */
+export interface Share {
+  readonly id: string;
+  readonly weight: Decimal;
+}
+
+/**
+ * Names what is being shared. It decides ties, so that the same parties are ordered differently on every line of every
+ * action.
+ */
+export interface TieBreak {
+  readonly action: string;
+  readonly line: string;
+}
+
+/**
+ * Thrown when a sharing is impossible: there are no parties, one party is listed twice, or the weights are negative or
+ * all zero.
+ */
+export class InvalidShares extends NamedError {}
+
+/**
+ * Shares an amount by weight, exact to the minor unit: the parts always add up to `total`. Uses the largest remainder
+ * (Hamilton) method: everybody gets the floor of the exact quota, and the units left over go to the largest remainders.
+ * Equal remainders are ordered by the SHA-256 of (action, line, id). So the order of `shares` has no effect, a replay
+ * gives the same result, and no member is favoured every time. A negative total (a credit note) is shared as its
+ * opposite.
+ * @throws InvalidShares
+ */
+export function allocate(total: Money, shares: readonly Share[], tie: TieBreak): ReadonlyMap<string, Money> {
+  const parts = apportion(BigInt(total.minor), shares, tie);
+  return mapValues(parts, (minor) => money(Number(minor), total.currency));
+}
+
+/**
+ * Shares a quantity by weight, by the same rule, in units of 10^-`decimals`. If `total` is at most the sum of the
+ * weights and the weights are whole numbers of such units, nobody gets more than its weight.
+ * @throws InvalidShares also when `total` has more than `decimals` decimals
+ */
+export function allocateQuantity(
+  total: Decimal,
+  shares: readonly Share[],
+  decimals: number,
+  tie: TieBreak,
+): ReadonlyMap<string, Decimal> {
+  if (!total.isFinite() || total.decimalPlaces() > decimals)
+    throw new InvalidShares(`${total.toFixed()} can't be shared in units of ${decimals} decimals.`);
+  const parts = apportion(scaled(total, decimals), shares, tie);
+  return mapValues(parts, (units) => new Decimal(units.toString()).times(new Decimal(10).pow(-decimals)));
+}
+
+function apportion(total: bigint, shares: readonly Share[], tie: TieBreak): Map<string, bigint> {
+  const weights = integerWeights(shares);
+  const sum = [...weights.values()].reduce((a, b) => a + b, 0n);
+  if (sum === 0n) throw new InvalidShares('There is nothing to share by: the weights add up to zero.');
+
+  const sign = total < 0n ? -1n : 1n;
+  const quotas = [...weights].map(([id, weight]) => {
+    // The exact quota is this product divided by `sum`. It is split into a whole number and a remainder.
+    const product = sign * total * weight;
+    return { id, floor: product / sum, remainder: product % sum, rank: precedence(tie, id) };
+  });
+  const unitsLeft = sign * total - quotas.reduce((given, { floor }) => given + floor, 0n);
+  quotas.sort((a, b) => compare(b.remainder, a.remainder) || compare(a.rank, b.rank));
+  const parts = new Map(
+    quotas.map(({ id, floor }, place) => [id, sign * (BigInt(place) < unitsLeft ? floor + 1n : floor)]),
+  );
+  return mapValues(weights, (_, id) => parts.get(id)!);
+}
+
+/** The weights as whole numbers of one common unit, so that quotas and remainders are exact. */
+function integerWeights(shares: readonly Share[]): Map<string, bigint> {
+  for (const { id, weight } of shares)
+    if (!weight.isFinite() || weight.lt(0)) throw new InvalidShares(`The weight of ${id} is ${weight.toFixed()}.`);
+  const decimals = Math.max(0, ...shares.map(({ weight }) => weight.decimalPlaces()));
+  const weights = new Map<string, bigint>();
+  for (const { id, weight } of shares) {
+    if (weights.has(id)) throw new InvalidShares(`${id} is named twice.`);
+    weights.set(id, scaled(weight, decimals));
+  }
+  return weights;
+}
+
+const scaled = (value: Decimal, decimals: number): bigint => BigInt(value.toFixed(decimals).replace('.', ''));
+
+/**
+ * The rank of a party among those with equal remainders: a hash that nobody can choose. Each part is preceded by its
+ * length (4 bytes, big-endian), so that two different triples never give the same bytes.
+ */
+function precedence({ action, line }: TieBreak, id: string): string {
+  const parts = [action, line, id].flatMap((part) => {
+    const bytes = utf8ToBytes(part);
+    const length = new Uint8Array(4);
+    new DataView(length.buffer).setUint32(0, bytes.length);
+    return [length, bytes];
+  });
+  return bytesToHex(sha256(concatBytes(...parts)));
+}
+
+const compare = <T extends bigint | string>(a: T, b: T): number => (a < b ? -1 : a > b ? 1 : 0);
+
+const mapValues = <A, B>(map: ReadonlyMap<string, A>, change: (value: A, key: string) => B): Map<string, B> =>
+  new Map([...map].map(([key, value]) => [key, change(value, key)]));

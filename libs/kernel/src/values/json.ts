@@ -1,0 +1,103 @@
+import { NamedError } from '../named-error';
+
+/** The values that an event may contain. `canonicalJson` refuses undefined, BigInt and floating-point numbers. */
+export type JsonValue = string | number | boolean | null | readonly JsonValue[] | JsonObject;
+export interface JsonObject {
+  readonly [key: string]: JsonValue;
+}
+
+/** A value that can't be written to the log, with its path. */
+export class NotCanonical extends NamedError {
+  constructor(
+    readonly path: string,
+    readonly why: string,
+  ) {
+    super(`${path} can't be written to the log: ${why}.`);
+  }
+}
+
+/** Text that JSON writes without escapes. Most text in a log is like this, and testing for it first halves the time. */
+const plainText = /^[\x20\x21\x23-\x5b\x5d-\x7e]*$/;
+
+/** Characters that make a program or a person read another text than the one that is stored. */
+const misleadingText: readonly (readonly [RegExp, why: string])[] = [
+  [/[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/, 'it holds half of a surrogate pair'],
+  [/\0/, 'it holds the character U+0000'],
+  [/[\u202A-\u202E\u2066-\u2069]/, 'it holds an invisible character that changes the direction of text'],
+];
+
+/**
+ * Writes RFC 8785 canonical JSON, limited to what the log allows: only safe integers as numbers (decimals are strings),
+ * no undefined, and no lone surrogates, U+0000 or characters that change the direction of text. Integers have the same
+ * canonical form in every programming language.
+ * @throws NotCanonical with the path of the first value that breaks a rule
+ */
+export function canonicalJson(value: unknown, path = '$'): string {
+  switch (typeof value) {
+    case 'string':
+      return canonicalString(value, path);
+    case 'number':
+      if (!Number.isSafeInteger(value)) throw new NotCanonical(path, `${value} is not a safe integer`);
+      return Object.is(value, -0) ? '0' : String(value);
+    case 'boolean':
+      return value ? 'true' : 'false';
+    case 'object':
+      if (value === null) return 'null';
+      return Array.isArray(value) ? canonicalArray(value, path) : canonicalObject(value, path);
+    default:
+      throw new NotCanonical(path, `${typeof value} has no JSON form`);
+  }
+}
+
+/** Characters that may have to be refused, raw or escaped. */
+const suspiciousText = /[\u202A-\u202E\u2066-\u2069]|\\u(?:0000|d)/;
+
+/**
+ * Whether `text` is the canonical JSON of the value that was read from it. Most text is recognised without writing it
+ * again.
+ * @throws NotCanonical as `canonicalJson` does
+ */
+export const isCanonical = (text: string, read: unknown): boolean =>
+  (!suspiciousText.test(text) && JSON.stringify(read) === text && isInOrder(read)) || canonicalJson(read) === text;
+
+/** Whether all keys are sorted and all numbers are integers. */
+function isInOrder(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isSafeInteger(value);
+  if (typeof value !== 'object' || value === null) return true;
+  if (Array.isArray(value)) return value.every(isInOrder);
+  let last = '';
+  for (const key in value) {
+    if (key < last || !isInOrder((value as Record<string, unknown>)[key])) return false;
+    last = key;
+  }
+  return true;
+}
+
+function canonicalString(value: string, path: string): string {
+  if (plainText.test(value)) return `"${value}"`;
+  for (const [part, why] of misleadingText) if (part.test(value)) throw new NotCanonical(path, why);
+  return JSON.stringify(value);
+}
+
+function canonicalArray(values: readonly unknown[], path: string): string {
+  let out = '[';
+  for (let i = 0; i < values.length; i++) out += (i > 0 ? ',' : '') + canonicalJson(values[i], `${path}[${i}]`);
+  return `${out}]`;
+}
+
+function canonicalObject(value: object, path: string): string {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype !== Object.prototype && prototype !== null)
+    throw new NotCanonical(path, `only plain objects and lists have a JSON form, and this is a ${kindOf(value)}`);
+  const record = value as Record<string, unknown>;
+  // UTF-16 code unit order, which is what JavaScript's default sort gives and RFC 8785 asks for.
+  let out = '{';
+  let first = true;
+  for (const key of Object.keys(record).sort()) {
+    out += `${first ? '' : ','}${canonicalString(key, `${path} (key)`)}:${canonicalJson(record[key], `${path}.${key}`)}`;
+    first = false;
+  }
+  return `${out}}`;
+}
+
+const kindOf = (value: object): string => Object.prototype.toString.call(value).slice(8, -1);

@@ -1,0 +1,106 @@
+import { spawn, type ChildProcess } from 'node:child_process';
+import { createSecretKey } from 'node:crypto';
+import { once } from 'node:events';
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { SealedFiles } from './sealed-files';
+import { SharedFolder } from './shared-folder';
+
+const built = resolve(__dirname, '../../../../dist/libs/privacy/src');
+
+describe('A sealed file', () => {
+  const parent = mkdtempSync(join(tmpdir(), 'jointly-sealed-'));
+  const directory = join(parent, 'bids');
+  afterAll(() => rmSync(parent, { recursive: true }));
+  const files = new SealedFiles<{ price?: string }>(new SharedFolder(directory), createSecretKey(Buffer.alloc(32, 7)));
+  const read = (name: string): Buffer => readFileSync(join(directory, name));
+
+  it('has a fixed size, and is rewritten at each access so that a change can’t be seen from outside', async () => {
+    await expect(files.touch('one')).rejects.toThrow('is lost');
+    await files.make('one');
+    const before = read('one');
+    await files.touch('one');
+    const looked = read('one');
+    await files.touch('one');
+    expect(read('one').equals(looked)).toBe(false);
+    await files.change('one', () => ({ price: '590' }));
+    expect(looked.equals(before)).toBe(false);
+    expect([before.length, looked.length]).toEqual([statSync(join(directory, 'one')).size, before.length]);
+    expect(await files.open('one')).toEqual({ price: '590' });
+    expect(read('one').includes('"price"')).toBe(false);
+    expect(readdirSync(directory)).toEqual(['one']);
+  });
+
+  it('is made once, and is not taken for an empty one when it is lost', async () => {
+    await files.make('one');
+    expect(await files.open('one')).toEqual({ price: '590' });
+    await files.make('lost');
+    await files.remove('lost');
+    expect(await files.has('lost')).toBe(false);
+    await expect(files.change('lost')).rejects.toThrow('The sealed file lost is lost.');
+  });
+
+  it('lets other work go on while many are written', async () => {
+    const names = Array.from({ length: 10 }, (_, n) => `many${n}`);
+    const { result, turns } = await besides(async () => {
+      await Promise.all(names.map((name) => files.make(name)));
+      return Promise.all(names.map((name) => files.open(name)));
+    });
+    expect(result).toHaveLength(10);
+    expect(turns).toBeGreaterThan(10);
+    await Promise.all(names.map((name) => files.remove(name)));
+  });
+
+  /** Starts a process that has the files, and can wait without letting anything else run. */
+  const start = (program: string): ChildProcess =>
+    spawn(process.execPath, [
+      '-e',
+      `const { createSecretKey } = require('node:crypto');
+      const { SealedFiles, SharedFolder } = require(${JSON.stringify(built)});
+      const files = new SealedFiles(new SharedFolder(${JSON.stringify(directory)}), createSecretKey(Buffer.alloc(32, 7)));
+      const wait = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+      (async () => { ${program} })();`,
+    ]);
+
+  it('is changed by one process after the other, also if one is killed, and nothing else waits', async () => {
+    await files.make('shared');
+    const killed = start(`await files.change('shared', () => { console.log('in'); wait(60_000); });`);
+    await once(killed.stdout!, 'data');
+    const others = [1, 2, 3].map(() =>
+      start(`for (let n = 0; n < 3; n++)
+        await files.change('shared', (all) => ({ ...all, [process.pid + '.' + n]: 'x' }));`),
+    );
+    const ended = Promise.all(others.map((other) => once(other, 'exit')));
+    const { turns } = await besides(
+      () => files.change('shared', (all) => ({ ...all, price: '590' })),
+      (turn) => turn === 20 && killed.kill('SIGKILL'),
+    );
+    expect(turns).toBeGreaterThanOrEqual(20);
+    await ended;
+    expect(Object.keys(await files.open('shared'))).toHaveLength(10);
+    await files.remove('shared');
+  });
+
+  it('stays as it was if it would become too large, and opens under no other name', async () => {
+    await expect(files.change('one', () => ({ price: 'x'.repeat(8_000_000) }))).rejects.toThrow(/out of range/);
+    expect(await files.open('one')).toEqual({ price: '590' });
+    copyFileSync(join(directory, 'one'), join(directory, 'two'));
+    await expect(files.change('two')).rejects.toThrow();
+  });
+});
+
+/** Counts how often a timer could run while something was done. `onTurn` is called each time. */
+async function besides<Result>(
+  work: () => Promise<Result>,
+  onTurn: (turn: number) => unknown = () => undefined,
+): Promise<{ result: Result; turns: number }> {
+  let turns = 0;
+  const timer = setInterval(() => onTurn(++turns), 1);
+  try {
+    const result = await work();
+    return { result, turns };
+  } finally {
+    clearInterval(timer);
+  }
+}

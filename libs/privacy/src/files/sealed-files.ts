@@ -1,0 +1,77 @@
+import type { KeyObject } from 'node:crypto';
+import { unwrap, wrap } from '../gcm';
+import type { SharedFiles } from './shared-folder';
+
+/** All files have this size in bytes, so that it does not show how much they contain. */
+const size = 7 * 1_048_576;
+
+/** Encrypted values that are kept beside the log until they are opened together, such as the bids of a tender. */
+export class SealedFiles<Value extends object> {
+  /** The files that this process has touched, or is touching. */
+  private readonly touched = new Map<string, Promise<void>>();
+
+  constructor(
+    private readonly files: SharedFiles,
+    private readonly key: KeyObject,
+  ) {}
+
+  /** Files are made before there is anything to keep in them, so that a lost file is not taken for an empty one. */
+  make(name: string): Promise<void> {
+    return this.files.change(name, (before) => before ?? this.seal(name, {}));
+  }
+
+  has(name: string): Promise<boolean> {
+    return this.files.has(name);
+  }
+
+  /**
+   * Resolves once the change is stored. A file is written again even if nothing changes.
+   * @throws Error if the file is lost
+   */
+  change(name: string, change: (value: Value) => Value = (value) => value): Promise<void> {
+    return this.files.change(name, (before) => this.seal(name, change(this.unseal(name, before))));
+  }
+
+  /**
+   * Writes a file again as it is, so that nobody can see from outside whether it was changed or only read. Where all
+   * versions are kept, a process does this only once for each file.
+   * @throws Error if the file is lost
+   */
+  touch(name: string): Promise<void> {
+    if (!this.files.keepsVersions) return this.change(name);
+    const touching =
+      this.touched.get(name) ??
+      this.change(name).catch((error: unknown) => {
+        this.touched.delete(name);
+        throw error;
+      });
+    this.touched.set(name, touching);
+    return touching;
+  }
+
+  /**
+   * Reads a file that is no longer secret, and writes it again. A change that another server makes at the same time is
+   * then either included, or called again so that it can refuse.
+   * @throws Error if the file is lost
+   */
+  async open(name: string): Promise<Value> {
+    let opened!: Value;
+    await this.change(name, (value) => (opened = value));
+    return opened;
+  }
+
+  remove(name: string): Promise<void> {
+    this.touched.delete(name);
+    return this.files.remove(name);
+  }
+
+  private unseal(name: string, sealed: Buffer | undefined): Value {
+    if (!sealed) throw new Error(`The sealed file ${name} is lost.`);
+    return JSON.parse(unwrap(this.key, sealed, name).toString()) as Value;
+  }
+
+  private seal(name: string, value: object): Buffer {
+    const text = Buffer.from(JSON.stringify(value));
+    return wrap(this.key, Buffer.concat([text, Buffer.alloc(size - text.length, ' ')]), name);
+  }
+}

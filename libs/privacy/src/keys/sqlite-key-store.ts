@@ -1,0 +1,298 @@
+import { createSecretKey, randomBytes, type KeyObject } from 'node:crypto';
+import { chmodSync, existsSync } from 'node:fs';
+import Database from 'better-sqlite3';
+import { LRUCache } from 'lru-cache';
+import { canonicalJson, NamedError, type AssociationId, type KeyRecord } from '@jointly/kernel';
+import { unwrap, wrap } from '../gcm';
+import { keyIdOf, newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from './key-store';
+import { isLogSecret, logSecretPurpose, logSecretRecord } from './log-secret';
+
+/** The key store was written with another master key, so that nothing in it can be opened. */
+export class WrongMasterKey extends NamedError {
+  constructor(path: string) {
+    super(`${path} belongs to another master key. Put back the master key it was made with.`);
+  }
+}
+
+/** Thrown when another process uses the keys. It would continue to use keys that are about to change. */
+export class KeysInUse extends NamedError {
+  constructor(path: string, cause: unknown) {
+    super(`${path} is in use. Stop the server on this data directory first.`, { cause });
+  }
+}
+
+export interface KeyStoreOptions {
+  /** The secret for a new store; random if left out. */
+  readonly logSecret?: Uint8Array;
+  /** Locks out all other processes until the store is closed. */
+  readonly alone?: boolean;
+}
+
+// Destroying a key empties its row and keeps the row. So an erased field can be distinguished from one whose key was
+// lost.
+const schema = `
+  CREATE TABLE IF NOT EXISTS keys (
+    association TEXT NOT NULL,
+    subject TEXT NOT NULL,
+    id TEXT NOT NULL UNIQUE,
+    wrapped BLOB,
+    PRIMARY KEY (association, subject)
+  ) STRICT, WITHOUT ROWID;
+  CREATE TABLE IF NOT EXISTS log_secret (only INTEGER PRIMARY KEY CHECK (only = 1), wrapped BLOB NOT NULL) STRICT;`;
+
+/** The most keys that stay unwrapped in memory. */
+const cachedKeys = 10_000;
+
+interface Row {
+  readonly association: AssociationId;
+  readonly subject: string;
+  readonly id: string;
+  readonly wrapped: Buffer | null;
+}
+
+/**
+ * A SQLite file of data keys. Each is bound to its row and wrapped with the wrapping key, which is derived from the
+ * master key.
+ */
+export class SqliteKeyStore implements KeyStore {
+  /** The secret from which all keyed hashes in the log are derived. */
+  readonly logSecret: Buffer;
+  private readonly db: Database.Database;
+  /** Called with each key that is made or destroyed here. */
+  onChange: (record: KeyRecord) => void = () => undefined;
+  private readonly opened = new LRUCache<string, DataKey>({ max: cachedKeys });
+  private readonly bySubject: Database.Statement<[AssociationId, string], Row>;
+  private readonly byId: Database.Statement<[string], Row>;
+  private readonly insert: Database.Statement<[AssociationId, string, string, Buffer | null]>;
+  /** Destroys the key of a subject, or marks a subject without a key as destroyed. */
+  private readonly blank: Database.Statement<[AssociationId, string, string]>;
+  /** Takes over a key of another server. A key that was destroyed stays destroyed. */
+  private readonly replace: Database.Statement<[string, string, string, Buffer | null]>;
+  private lastWriteFailed = false;
+  private retry: NodeJS.Timeout | undefined;
+
+  /** @throws WrongMasterKey, KeysInUse */
+  constructor(
+    path: string,
+    private wrapping: KeyObject,
+    { logSecret = randomBytes(32), alone = false }: KeyStoreOptions = {},
+  ) {
+    const isNew = !existsSync(path);
+    this.db = new Database(path);
+    if (isNew) chmodSync(path, 0o600);
+    if (alone) this.keepOthersOut(path);
+    // On macOS, a plain fsync leaves data in the disk's cache.
+    this.db.pragma('fullfsync = ON');
+    this.db.pragma('checkpoint_fullfsync = ON');
+    this.db.pragma('journal_mode = WAL');
+    this.db.pragma('synchronous = FULL');
+    // Overwrites freed pages, so that a destroyed key can't be recovered from unused parts of the file.
+    this.db.pragma('secure_delete = ON');
+    this.db.exec(schema);
+    this.logSecret = this.openLogSecret(path, logSecret);
+    this.emptyWriteAheadLog(); // a process that was killed may have left a destroyed key there
+    this.bySubject = this.db.prepare('SELECT * FROM keys WHERE association = ? AND subject = ?');
+    this.byId = this.db.prepare('SELECT * FROM keys WHERE id = ?');
+    this.insert = this.db.prepare('INSERT INTO keys VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING');
+    this.blank = this.db.prepare(
+      'INSERT INTO keys VALUES (?, ?, ?, NULL) ON CONFLICT (association, subject) DO UPDATE SET wrapped = NULL',
+    );
+    this.replace = this.db.prepare(
+      `INSERT INTO keys VALUES (?, ?, ?, ?) ON CONFLICT (association, subject)
+       DO UPDATE SET id = iif(excluded.wrapped IS NULL, id, excluded.id),
+                     wrapped = iif(wrapped IS NULL, NULL, excluded.wrapped)`,
+    );
+  }
+
+  /** Every key and the log's secret, which comes last. */
+  records(): KeyRecord[] {
+    const keys = this.db.prepare<[], Row>('SELECT * FROM keys').all();
+    return [...keys.map((row) => this.recordOf(row)), logSecretRecord(this.logSecret, this.wrapping)];
+  }
+
+  /** Takes over what another server made or destroyed. A key that was destroyed stays destroyed. */
+  take(records: readonly KeyRecord[]): void {
+    const masterKeyId = keyIdOf(this.wrapping);
+    // Keys that another master key wraps can't be opened here.
+    const keys = records.filter(
+      (record) => !isLogSecret(record) && (record.wrapped === null || record.by === masterKeyId),
+    );
+    this.write(() =>
+      this.db
+        .transaction(() => {
+          for (const { association, subject, id, wrapped } of keys) {
+            const before = this.bySubject.get(association as AssociationId, subject);
+            if (before && (wrapped === null || before.id !== id)) this.opened.delete(before.id);
+            this.replace.run(association, subject, id, wrapped === null ? null : Buffer.from(wrapped, 'base64'));
+          }
+        })
+        .immediate(),
+    );
+    if (keys.some(({ wrapped }) => wrapped === null)) this.emptyWriteAheadLog();
+  }
+
+  has(keyId: string): boolean {
+    return this.byId.get(keyId) !== undefined;
+  }
+
+  get isEmpty(): boolean {
+    return this.db.prepare('SELECT 1 FROM keys LIMIT 1').get() === undefined;
+  }
+
+  /** @param ifNew the key to store for a subject that has none; a random one if left out */
+  keyFor(association: AssociationId, subject: string, ifNew?: DataKey): DataKey {
+    const row = this.bySubject.get(association, subject) ?? this.create(association, subject, ifNew);
+    const key = this.open(row);
+    if (key === 'destroyed') throw new SubjectErased(association, subject);
+    return key;
+  }
+
+  createKeys(association: AssociationId, subjects: readonly string[]): void {
+    const missing = subjects.filter((subject) => !this.bySubject.get(association, subject));
+    if (missing.length === 0) return;
+    const insertAll = this.db.transaction(() => missing.forEach((subject) => this.insertKey(association, subject)));
+    this.write(() => insertAll.immediate());
+    for (const subject of missing) this.announce(association, subject);
+  }
+
+  find(keyId: string): DataKey | 'destroyed' {
+    const cached = this.opened.get(keyId);
+    if (cached) return cached;
+    const row = this.byId.get(keyId);
+    if (!row) throw new UnknownKey(keyId);
+    return this.open(row);
+  }
+
+  destroy(association: AssociationId, subject: string): void {
+    const known = this.bySubject.get(association, subject);
+    if (known) this.opened.delete(known.id);
+    this.write(() => {
+      // The new id is only stored if the subject never had a key.
+      this.blank.run(association, subject, newDataKey().id);
+      this.emptyWriteAheadLog();
+    });
+    if (known?.wrapped !== null) this.onChange(this.recordOf(this.bySubject.get(association, subject)!));
+  }
+
+  fault(): string | undefined {
+    if (!this.lastWriteFailed) return undefined;
+    try {
+      this.write(() => this.rehearse());
+      return undefined;
+    } catch (error) {
+      return (error as Error).message;
+    }
+  }
+
+  /**
+   * Wraps all keys with another wrapping key, in one transaction. Afterwards no file contains anything that the old key
+   * opens.
+   */
+  rewrap(wrapping: KeyObject): void {
+    const before = this.wrapping;
+    const wrapAgain = (wrapped: Buffer, purpose: string): Buffer =>
+      wrap(wrapping, unwrap(before, wrapped, purpose), purpose);
+    const update = this.db.prepare<[Buffer, string]>('UPDATE keys SET wrapped = ? WHERE id = ?');
+    const selectKeys = this.db.prepare<[], Row & { wrapped: Buffer }>('SELECT * FROM keys WHERE wrapped IS NOT NULL');
+    this.db
+      .transaction(() => {
+        for (const row of selectKeys.all()) update.run(wrapAgain(row.wrapped, boundTo(row)), row.id);
+        this.db.prepare('UPDATE log_secret SET wrapped = ?').run(wrap(wrapping, this.logSecret, logSecretPurpose));
+      })
+      .immediate();
+    this.wrapping = wrapping;
+    this.emptyWriteAheadLog();
+  }
+
+  close(): void {
+    clearTimeout(this.retry);
+    this.opened.clear();
+    this.db.close();
+  }
+
+  private create(association: AssociationId, subject: string, key?: DataKey): Row {
+    this.write(() => this.insertKey(association, subject, key));
+    return this.announce(association, subject);
+  }
+
+  private insertKey(association: AssociationId, subject: string, { id, secret } = newDataKey()): void {
+    const wrapped = wrap(this.wrapping, secret.export(), boundTo({ association, subject, id }));
+    this.insert.run(association, subject, id, wrapped);
+  }
+
+  private announce(association: AssociationId, subject: string): Row {
+    // Another process may have created the key first. That one is then the subject's key.
+    const row = this.bySubject.get(association, subject)!;
+    this.onChange(this.recordOf(row));
+    return row;
+  }
+
+  private recordOf({ wrapped, ...row }: Row): KeyRecord {
+    return { ...row, wrapped: wrapped && wrapped.toString('base64'), by: keyIdOf(this.wrapping) };
+  }
+
+  private write(work: () => void): void {
+    this.lastWriteFailed = true;
+    work();
+    this.lastWriteFailed = false;
+  }
+
+  /** Writes as much as a new key needs, and leaves no key. */
+  private rehearse(): void {
+    const remove = this.db.prepare<[string]>('DELETE FROM keys WHERE id = ?');
+    this.db
+      .transaction(() => {
+        this.insert.run('' as AssociationId, '', '', Buffer.alloc(64));
+        remove.run('');
+      })
+      .immediate();
+  }
+
+  private open(row: Row): DataKey | 'destroyed' {
+    if (!row.wrapped) return 'destroyed';
+    const cached = this.opened.get(row.id);
+    if (cached) return cached;
+    const key = { id: row.id, secret: createSecretKey(unwrap(this.wrapping, row.wrapped, boundTo(row))) };
+    this.opened.set(key.id, key);
+    return key;
+  }
+
+  /**
+   * The write-ahead log contains the old pages until it is truncated. SQLite can't truncate it while another connection
+   * reads, and returns `busy` instead of an error: then it is tried again until it works.
+   */
+  private emptyWriteAheadLog(): void {
+    clearTimeout(this.retry);
+    this.db.pragma('busy_timeout = 0'); // don't stop this thread while others read
+    const [{ busy }] = this.db.pragma('wal_checkpoint(TRUNCATE)') as [{ busy: number }];
+    this.db.pragma('busy_timeout = 5000');
+    if (busy) this.retry = setTimeout(() => this.emptyWriteAheadLog(), 500).unref();
+  }
+
+  private keepOthersOut(path: string): void {
+    try {
+      this.db.pragma('locking_mode = EXCLUSIVE');
+      this.db.exec('BEGIN EXCLUSIVE; COMMIT');
+    } catch (error) {
+      this.db.close();
+      throw new KeysInUse(path, error);
+    }
+  }
+
+  /** Opens the secret that the store was created with. If it opens, the master key is the right one. */
+  private openLogSecret(path: string, ifNew: Uint8Array): Buffer {
+    const wrapped = wrap(this.wrapping, Buffer.from(ifNew), logSecretPurpose);
+    this.db.prepare('INSERT INTO log_secret VALUES (1, ?) ON CONFLICT DO NOTHING').run(wrapped);
+    const wrappedSecret = this.db.prepare<[], Buffer>('SELECT wrapped FROM log_secret').pluck().get()!;
+    try {
+      return unwrap(this.wrapping, wrappedSecret, logSecretPurpose);
+    } catch {
+      this.db.close();
+      throw new WrongMasterKey(path);
+    }
+  }
+}
+
+/** The data that binds a wrapped key to its row: it opens in no other row. */
+const boundTo = ({ association, subject, id }: Omit<Row, 'wrapped'>): string =>
+  canonicalJson([association, subject, id]);

@@ -1,0 +1,114 @@
+import type { KeyObject } from 'node:crypto';
+import type { EventDefinition, JsonObject, JsonValue, SealedField, Sealer, SealPlace } from '@jointly/kernel';
+import { isSealed, parseStreamId } from '@jointly/kernel';
+import { fieldKey, openField, sealValue } from './envelope';
+import { UnknownKey, type DataKey, type KeyStore } from '../keys/key-store';
+import { sealPlan } from './seal-plan';
+import { hmac, type Secrets } from '../keys/secrets';
+
+/** Replaces a sealed value whose key was destroyed or lost. */
+export const erased = Object.freeze({ erased: true });
+export type Erased = typeof erased;
+
+/** The most texts of one subject that stay open. A member has a name or two, which are shown again and again. */
+const mostOpenTexts = 10;
+
+export interface Opener {
+  /** The key that opens only this field; undefined once the subject is erased. */
+  keyTo(field: SealedField, place: SealPlace): KeyObject | undefined;
+  /** The plain value. @throws BrokenSeal */
+  open(field: SealedField, place: SealPlace): JsonValue | Erased;
+  /** Like `open`, for a field that holds text by its schema. @throws TypeError when the value is no text */
+  openText(field: SealedField, place: SealPlace): string | Erased;
+}
+
+/** Returns a key by its id, or tells that it was destroyed or lost. */
+type FindKey = (keyId: string) => DataKey | 'destroyed';
+
+/**
+ * Seals personal fields with the key that their subject has in the stream's association, and opens them again.
+ * @param onLostKey called for a key that the log names and the store never had; its values read as erased
+ */
+export function createSealer(
+  store: KeyStore,
+  secrets: Pick<Secrets, 'hash' | 'fingerprint'>,
+  onLostKey: (keyId: string) => void = () => undefined,
+): Sealer & Opener {
+  const planOf = compiledOnce();
+  const findKey: FindKey = (keyId) => {
+    try {
+      return store.find(keyId);
+    } catch (error) {
+      if (!(error instanceof UnknownKey)) throw error;
+      onLostKey(keyId);
+      return 'destroyed';
+    }
+  };
+  return {
+    seal(definition, data, place): JsonObject {
+      const plan = planOf(definition);
+      if (!plan) return data;
+      const { association } = parseStreamId(place.stream);
+      return plan(data, (value, subject, path) => {
+        const { secret } = store.keyFor(association, subject);
+        return { ...sealValue(value, { secret, path, schemaVersion: definition.version, place }) };
+      });
+    },
+    hash: secrets.hash,
+    // Depends on the keys of the recorded data, so that nobody can find the input by guessing once one is destroyed.
+    fingerprint(input, recordedData) {
+      const keys = [...new Set(recordedData.flatMap(keysIn))].sort().map(findKey);
+      let print = secrets.fingerprint(input);
+      for (const key of keys) {
+        if (key === 'destroyed') return undefined;
+        print = hmac(key.secret, `jointly/1/fingerprint${print}`);
+      }
+      return print;
+    },
+    ...openerWith(findKey),
+  };
+}
+
+function openerWith(findKey: FindKey): Opener {
+  const keyTo = (field: SealedField, place: SealPlace): KeyObject | undefined => {
+    const key = findKey(field.keyId);
+    return key === 'destroyed' ? undefined : fieldKey(field, key.secret, place);
+  };
+  // The opened texts of a key stay in memory as long as the key. They are not shown any more once it is destroyed.
+  const openedTexts = new WeakMap<DataKey, Map<string, string>>();
+  return {
+    keyTo,
+    open(field, place) {
+      const key = keyTo(field, place);
+      return key ? openField(field, key, place) : erased;
+    },
+    openText(field, place) {
+      const key = findKey(field.keyId);
+      if (key === 'destroyed') return erased;
+      const texts = openedTexts.get(key) ?? new Map<string, string>();
+      // The text depends on all of these.
+      const id = [...Object.values(field), place.stream, place.eventId].join(' ');
+      const opened = texts.get(id);
+      if (opened !== undefined) return opened;
+      const text = openField(field, fieldKey(field, key.secret, place), place);
+      if (typeof text !== 'string')
+        throw new TypeError(`The sealed value ${field.path} of event ${place.eventId} is not a text.`);
+      if (texts.size < mostOpenTexts) openedTexts.set(key, texts.set(id, text));
+      return text;
+    },
+  };
+}
+
+/** The ids of all keys that parts of the value are sealed with. */
+export function keysIn(value: JsonValue): string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return isSealed(value) ? [value.keyId] : Object.values(value).flatMap(keysIn);
+}
+
+function compiledOnce(): (definition: EventDefinition) => ReturnType<typeof sealPlan> {
+  const plans = new Map<EventDefinition, ReturnType<typeof sealPlan>>();
+  return (definition) => {
+    if (!plans.has(definition)) plans.set(definition, sealPlan(definition));
+    return plans.get(definition);
+  };
+}

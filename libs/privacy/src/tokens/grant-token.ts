@@ -1,0 +1,115 @@
+// Tokens that give access to a calendar feed, or keep a person signed in.
+import type { KeyObject } from 'node:crypto';
+import {
+  canonicalJson,
+  instant,
+  type AssociationId,
+  type EnterpriseId,
+  type Instant,
+  type PersonId,
+} from '@jointly/kernel';
+import { unwrap, wrap } from '../gcm';
+
+/**
+ * What a calendar feed shows: the person whose rights it is read with, the calendar, the reason for access, and its
+ * end.
+ */
+export interface FeedGrant {
+  readonly association: AssociationId;
+  readonly person: PersonId;
+  readonly of: { readonly kind: 'ASSET' | 'ENTERPRISE'; readonly id: string };
+  /** The mandate that the access depends on; absent where it depends on a role of the person. */
+  readonly under?: { readonly enterpriseId: EnterpriseId; readonly mandateId: string };
+  /** Exclusive. */
+  readonly expiresAt: Instant;
+}
+
+/** A person who signed in by a code: the login that the code was linked to, and since when. */
+export interface SessionGrant {
+  readonly id: string;
+  readonly association: AssociationId;
+  readonly person: PersonId;
+  readonly subject: string;
+  readonly since: Instant;
+  /** The end of the cookie or of the access token. Exclusive. */
+  readonly expiresAt: Instant;
+}
+
+/** Turns a grant into opaque text and back. Anybody who has the text has the access that was granted. */
+export interface GrantTokens<Grant> {
+  /** The text is base64url. */
+  encode(grant: Grant): string;
+  /** Returns undefined for text that this installation did not issue. */
+  decode(token: string): Grant | undefined;
+}
+
+interface Form<Grant> {
+  write(grant: Grant): Buffer;
+  read(bytes: Buffer): Grant;
+}
+
+const asJson: Form<FeedGrant | SessionGrant> = {
+  write: (grant) => Buffer.from(canonicalJson({ ...grant })),
+  read: (bytes) => JSON.parse(bytes.toString()) as FeedGrant & SessionGrant,
+};
+
+/**
+ * All servers of an installation share the key, so each can read what another issued. A token can only be read for the
+ * `purpose` that it was issued for.
+ */
+const grantTokens =
+  <Grant extends FeedGrant | SessionGrant>(purpose: string, { write, read }: Form<Grant> = asJson as Form<Grant>) =>
+  (key: KeyObject): GrantTokens<Grant> => ({
+    encode: (grant) => wrap(key, write(grant), canonicalJson([purpose])).toString('base64url'),
+    decode: (token) => {
+      try {
+        return read(unwrap(key, Buffer.from(token, 'base64url'), canonicalJson([purpose])));
+      } catch {
+        return undefined;
+      }
+    },
+  });
+
+/** Some calendar programs take addresses of 255 characters at most, so the 32 digits of an id are written as 16 bytes. */
+const asShortText: Form<FeedGrant> = {
+  write: ({ association, person, of, under, expiresAt }) => {
+    const until = Date.parse(expiresAt).toString(36);
+    const fields = [
+      association,
+      person,
+      of.kind,
+      of.id,
+      until,
+      ...(under ? [under.enterpriseId, under.mandateId] : []),
+    ];
+    const text = fields.join(' ').replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
+    return Buffer.from(text, 'latin1');
+  },
+  read: (bytes) => {
+    // Addresses that were issued earlier are JSON.
+    if (bytes.toString('latin1', 0, 1) === '{') return asJson.read(bytes) as FeedGrant;
+    const text = bytes
+      .toString('latin1')
+      .replace(/\0([^]{16})/g, (_, id: string) => Buffer.from(id, 'latin1').toString('hex'));
+    const [association, person, kind, id, until, enterpriseId, mandateId] = text.split(' ') as [
+      AssociationId,
+      PersonId,
+      FeedGrant['of']['kind'],
+      string,
+      string,
+      EnterpriseId?,
+      string?,
+    ];
+    return {
+      association,
+      person,
+      of: { kind, id },
+      expiresAt: instant(parseInt(until, 36)),
+      ...(enterpriseId && mandateId && { under: { enterpriseId, mandateId } }),
+    };
+  },
+};
+
+export const feedTokens = grantTokens<FeedGrant>('calendar-feed', asShortText);
+export const sessionTokens = grantTokens<SessionGrant>('session');
+export const accessTokens = grantTokens<SessionGrant>('access-token');

@@ -1,0 +1,94 @@
+import { createSecretKey } from 'node:crypto';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { exportJWK, generateKeyPair, importJWK, SignJWT, type CryptoKey, type JWK } from 'jose';
+import { NamedError, type AssociationId } from '@jointly/kernel';
+import { makeOnce } from '../keys/durable-file';
+import { keyIdOf } from '../keys/key-store';
+import type { Keys } from '../keys/keys';
+import { signingKey } from '../keys/secrets';
+import { SharedKeys } from '../keys/shared-keys';
+
+/**
+ * The `iss` of tokens that an installation issues itself. It must never change, since the ids of identities are derived
+ * from it.
+ */
+export const localIssuerName = 'urn:jointly:local';
+
+/** Thrown when the file of the key that signs this installation's tokens holds no usable key. */
+export class UnusableTokenKey extends NamedError {
+  constructor(path: string, cause: unknown) {
+    super(`${path} is damaged. Delete it: a new one is made, and everybody needs a new token.`, { cause });
+  }
+}
+
+/**
+ * Issues the tokens of an installation without an identity provider. A token says who somebody is, never what they may
+ * do.
+ */
+export interface LocalIssuer {
+  readonly publicKey: CryptoKey;
+  /** Returns a bearer token for `subject` that is valid for `ttlSeconds` from now. */
+  mint(subject: string, ttlSeconds: number, audience?: string): Promise<string>;
+}
+
+/**
+ * Opens the key pair in `<directory>/auth`, which only its owner may read, or creates it at the first start.
+ * @param keys if servers share them, all of these servers sign with the same key
+ * @throws UnusableTokenKey
+ */
+export async function openLocalIssuer(directory: string, keys?: Keys): Promise<LocalIssuer> {
+  const place = join(directory, 'auth');
+  if (keys instanceof SharedKeys) await shareKeyPair(place, keys);
+  // `x` is the public part of the key pair, and `d` the private one.
+  const { x, d } = await keyPairIn(place);
+  const jwk = { kty: 'OKP', crv: 'Ed25519', x: x! };
+  const privateKey = await importJWK({ ...jwk, d: d! }, 'EdDSA');
+  return {
+    publicKey: (await importJWK(jwk, 'EdDSA')) as CryptoKey,
+    mint: (subject, ttlSeconds, audience = 'jointly') =>
+      // `iat` has whole seconds, which can't tell a token from just before a sign-out from one just after it.
+      new SignJWT({ iat_ms: Date.now() })
+        .setProtectedHeader({ alg: 'EdDSA' })
+        .setIssuer(localIssuerName)
+        .setAudience(audience)
+        .setSubject(subject)
+        .setIssuedAt()
+        .setExpirationTime(`${ttlSeconds}s`)
+        .sign(privateKey),
+  };
+}
+
+const fileIn = (directory: string): string => join(directory, 'token-key.json');
+
+/** The first server's key counts. The others replace theirs. */
+async function shareKeyPair(directory: string, keys: SharedKeys): Promise<void> {
+  const { d } = await keyPairIn(directory);
+  const secret = createSecretKey(Buffer.from(d!, 'base64url'));
+  // The key is stored like that of a person. No association has an empty id.
+  const keyName = ['' as AssociationId, 'token-key'] as const;
+  keys.store.keyFor(...keyName, { id: keyIdOf(secret), secret });
+  await keys.settled();
+  const shared = signingKey(keys.store.keyFor(...keyName).secret).export({ format: 'jwk' });
+  if (shared.d === d) return;
+  rmSync(fileIn(directory));
+  makeOnce(fileIn(directory), JSON.stringify(shared));
+}
+
+async function keyPairIn(directory: string): Promise<JWK> {
+  const path = fileIn(directory);
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  const newKeyPair = await exportJWK(
+    (await generateKeyPair('EdDSA', { crv: 'Ed25519', extractable: true })).privateKey,
+  );
+  // If a server and a command line start at the same time, both use the file that was created first.
+  makeOnce(path, JSON.stringify(newKeyPair));
+  // A file that this user may not read is not damaged. The error of the file system is shown, so that nobody deletes
+  // the file.
+  const text = readFileSync(path, 'utf8');
+  try {
+    return JSON.parse(text) as JWK;
+  } catch (cause) {
+    throw new UnusableTokenKey(path, cause);
+  }
+}

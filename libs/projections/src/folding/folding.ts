@@ -1,0 +1,87 @@
+import type { Database } from 'better-sqlite3';
+import { isDamage, isTransient } from '@jointly/event-store';
+import type { AssociationId } from '@jointly/kernel';
+import { FoldFailed } from '../errors';
+import type { PreparedEvent } from './incoming';
+import type { AnyProjection, StreamStates } from '../projection';
+import { writerOf, type Place, type TableWriter } from './table-writers';
+import type { Changed, Writers } from '../tables';
+
+const noStates: StreamStates = { before: undefined, after: undefined };
+
+/** Folds events into the tables of one projection's file. Changed documents stay in memory until `flush`. */
+export class Folding {
+  private readonly tables: Readonly<Record<string, TableWriter>>;
+  /** The place of the event that is being folded. The tables' writers store it with each change. */
+  private readonly place: Place = { association: '' as AssociationId, sequence: 0 };
+  /** The categories of the streams that the projection folds. */
+  private readonly follows: ReadonlySet<string>;
+  private readonly wantsStatesOf: ReadonlySet<string>;
+
+  constructor(
+    database: Database,
+    private readonly projection: AnyProjection,
+  ) {
+    this.tables = Object.fromEntries(
+      Object.entries(projection.tables).map(([name, table]) => [name, writerOf(database, name, table, this.place)]),
+    );
+    this.follows = new Set(projection.categories);
+    this.wantsStatesOf = new Set(projection.aggregates?.map(({ category }) => category));
+  }
+
+  /**
+   * @throws FoldFailed at the first event that can't be folded. Errors that may pass by themselves, and
+   * damage of the file, are thrown unchanged.
+   */
+  fold(events: readonly PreparedEvent[]): void {
+    const writers = this.tables as unknown as Writers<AnyProjection['tables']>;
+    for (let index = 0; index < events.length; index++) {
+      const { event, category, error, states = noStates, stateError } = events[index]!;
+      if (!this.follows.has(category)) continue;
+      const unreadable = error ?? (this.wantsStatesOf.has(category) ? stateError : undefined);
+      if (unreadable) throw new FoldFailed(index, unreadable);
+      try {
+        this.place.association = event.association;
+        this.place.sequence = event.sequence;
+        this.projection.fold(event, writers, states as StreamStates<never>);
+      } catch (cause) {
+        throw isTransient(cause) || isDamage(cause) ? cause : new FoldFailed(index, cause);
+      }
+    }
+  }
+
+  /** The number of documents that wait to be written. */
+  get waiting(): number {
+    return this.writers.reduce((sum, writer) => sum + writer.waiting, 0);
+  }
+
+  /** Writes the waiting documents. Must be called inside a transaction. */
+  flush(): void {
+    this.addUp();
+    for (const writer of this.writers) writer.flush();
+  }
+
+  /** Called after the transaction was committed. */
+  afterCommit(): void {
+    for (const writer of this.writers) writer.afterCommit();
+  }
+
+  /** Called after the transaction was rolled back, so that documents are read from the file again. */
+  afterRollback(): void {
+    for (const writer of this.writers) writer.afterRollback();
+  }
+
+  /** Updates the totals of each table from its documents that are about to be written. */
+  private addUp(): void {
+    for (const [table, total] of Object.entries(this.projection.totals ?? {}))
+      for (const changed of this.tables[table]!.changes()) {
+        this.place.association = changed.association;
+        this.place.sequence = changed.sequence;
+        (total as (changed: Changed<object>, tables: unknown) => void)(changed, this.tables);
+      }
+  }
+
+  private get writers(): readonly TableWriter[] {
+    return Object.values(this.tables);
+  }
+}

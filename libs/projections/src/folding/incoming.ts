@@ -1,0 +1,127 @@
+// Prepares events for all projections at once.
+import {
+  compactedIfDue,
+  updatedWeight,
+  type AnyAggregate,
+  type EventRegistry,
+  type RecordedEvent,
+  type StateWeight,
+  type StreamId,
+} from '@jointly/kernel';
+import {
+  resume,
+  StateCache,
+  type EventFeed,
+  type FeedBatch,
+  type SequencedEvent,
+  type SnapshotReader,
+} from '@jointly/event-store';
+import type { Recorded, StreamStates } from '../projection';
+
+/** An event that was prepared once for all projections, or the reason why it can't be folded. */
+export interface PreparedEvent {
+  readonly event: Recorded;
+  readonly category: string;
+  /** Why this build can't read the event. */
+  readonly error?: unknown;
+  /** The states of the event's stream, if a projection needs them. */
+  readonly states?: StreamStates;
+  /** Why the states are unknown. */
+  readonly stateError?: unknown;
+}
+
+/** The state of a stream at a revision. */
+interface Folded {
+  readonly revision: number;
+  readonly state: unknown;
+  /** The aggregate could not fold an event of this stream, so that its state is unknown from there on. */
+  readonly error?: unknown;
+  readonly weight?: StateWeight;
+}
+
+/** Upcasts a batch of events and folds the states of their aggregates, once for all projections. */
+export class Preparation {
+  private readonly known = new StateCache<Folded>();
+  private readonly aggregates: ReadonlyMap<string, AnyAggregate>;
+
+  /** @param snapshots avoid reading a long stream from its beginning; a rebuild works without them */
+  constructor(
+    private readonly feed: EventFeed,
+    private readonly registry: EventRegistry,
+    aggregates: readonly AnyAggregate[],
+    private readonly snapshots?: SnapshotReader,
+  ) {
+    this.aggregates = new Map(aggregates.map((aggregate) => [aggregate.category, aggregate]));
+  }
+
+  async prepare(batch: FeedBatch): Promise<PreparedEvent[]> {
+    const states = await this.statesBefore(batch.events);
+    const incoming = batch.events.map((stored) => this.incoming(stored, states));
+    for (const [stream, folded] of states) {
+      const weight = updatedWeight(folded.weight, folded.revision, folded.state);
+      this.known.set(stream, { ...folded, weight }, weight.bytes);
+    }
+    return incoming;
+  }
+
+  /**
+   * The states of the streams before the batch. They are collected first, since the cache could drop one in the middle
+   * of the batch.
+   */
+  private async statesBefore(events: readonly SequencedEvent[]): Promise<Map<StreamId, Folded>> {
+    const states = new Map<StreamId, Folded>();
+    for (const { stream, revision } of events) {
+      const aggregate = this.aggregates.get(categoryOf(stream));
+      if (!aggregate || states.has(stream)) continue;
+      const cached = this.known.get(stream);
+      states.set(stream, cached?.revision === revision - 1 ? cached : await this.read(aggregate, stream, revision - 1));
+    }
+    return states;
+  }
+
+  private async read(aggregate: AnyAggregate, stream: RecordedEvent['stream'], to: number): Promise<Folded> {
+    if (to < 0) return { revision: -1, state: aggregate.initial };
+    let folded = await this.beginning(aggregate, stream, to);
+    for await (const page of this.feed.readStream(stream, folded.revision + 1, to))
+      for (const stored of page) folded = this.evolve(aggregate, folded, () => this.registry.upcast(stored));
+    return folded;
+  }
+
+  /** The state from which a stream is folded: its latest snapshot that is not too new, or the initial state. */
+  private async beginning(aggregate: AnyAggregate, stream: RecordedEvent['stream'], to: number): Promise<Folded> {
+    const resumed = this.snapshots && (await resume(this.snapshots, aggregate, stream, this.feed));
+    if (resumed && resumed.event.revision <= to) return { revision: resumed.event.revision, state: resumed.state };
+    return { revision: -1, state: aggregate.initial };
+  }
+
+  private incoming(stored: SequencedEvent, states: Map<StreamId, Folded>): PreparedEvent {
+    const category = categoryOf(stored.stream);
+    const aggregate = this.aggregates.get(category);
+    let event: Recorded = stored;
+    let error: unknown;
+    try {
+      event = this.registry.upcast(stored) as Recorded;
+    } catch (unknownEvent) {
+      error = unknownEvent;
+    }
+    if (!aggregate) return { event, category, error };
+    const before = states.get(stored.stream)!;
+    const after = error ? { ...before, error } : this.evolve(aggregate, before, () => event);
+    states.set(stored.stream, after);
+    return { event, category, error, states: { before: before.state, after: after.state }, stateError: after.error };
+  }
+
+  /** @param event returns the event, or throws if this build can't read it */
+  private evolve(aggregate: AnyAggregate, folded: Folded, event: () => RecordedEvent): Folded {
+    if (folded.error) return folded;
+    try {
+      const happened = event();
+      const state = compactedIfDue(aggregate, aggregate.evolve(folded.state, happened), happened);
+      return { ...folded, revision: happened.revision, state };
+    } catch (error) {
+      return { ...folded, error };
+    }
+  }
+}
+
+const categoryOf = (stream: string): string => stream.slice(0, stream.indexOf('-'));

@@ -1,0 +1,189 @@
+import type Database from 'better-sqlite3';
+import { mkdirSync, renameSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { openDisposable, removeDatabase, type LogIdentity, type Position } from '@jointly/event-store';
+import { OwnershipLost } from '../errors';
+import { Folding } from './folding';
+import type { PreparedEvent } from './incoming';
+import type { AnyProjection } from '../projection';
+import { indexesOf, quote, tableDdl } from '../tables';
+
+/**
+ * The position up to which a projection has folded the log, and the event that shows whether the log is still the same.
+ */
+export interface Checkpoint {
+  readonly position: Position;
+  /** The last event that was folded or skipped. */
+  readonly lastEvent?: { readonly position: Position; readonly id: string };
+}
+
+/** The checkpoint of a projection that has folded `events`, the last ones up to `through`. */
+export function checkpointAt(through: Position, events: readonly PreparedEvent[]): Checkpoint {
+  const last = events.at(-1)?.event;
+  return { position: through, ...(last && { lastEvent: { position: last.position, id: last.eventId } }) };
+}
+
+interface CheckpointRow {
+  position: string;
+  event_position: string | null;
+  event_id: string | null;
+  log_id: string;
+  restore_epoch: number;
+}
+
+// The column `only` ensures that the table has a single row. Positions are stored as text, since JavaScript's numbers
+// can't hold all of SQLite's integers.
+const checkpointTable = `
+  CREATE TABLE checkpoint (
+    only INTEGER PRIMARY KEY CHECK (only = 1),
+    position TEXT NOT NULL, event_position TEXT, event_id TEXT,
+    log_id TEXT NOT NULL, restore_epoch INTEGER NOT NULL,
+    error TEXT
+  ) STRICT;`;
+
+/** The `user_version` of a file that has only a part of what it has to show. */
+const incomplete = 1;
+
+/** The SQLite file of a projection. A projector keeps it up to date, and its content can always be folded again. */
+export class ProjectionFile {
+  private readonly folding: Folding;
+  private readonly advance;
+  private readonly noteError;
+
+  private constructor(
+    private readonly database: Database.Database,
+    readonly path: string,
+    private readonly projection: AnyProjection,
+  ) {
+    this.folding = new Folding(database, projection);
+    this.advance = moveCheckpoint(database);
+    this.noteError = database.prepare<[string, string]>('UPDATE checkpoint SET error = ? WHERE position = ?');
+  }
+
+  /** Opens the file so that others can read it while it is written. It is created if it is missing or damaged. */
+  static open(path: string, projection: AnyProjection, identity: LogIdentity): ProjectionFile {
+    mkdirSync(dirname(path), { recursive: true });
+    return openDisposable(path, (database) => {
+      database.pragma('journal_mode = WAL');
+      database.pragma('synchronous = NORMAL');
+      const findCheckpointTable = database.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'checkpoint'`).pluck();
+      database
+        .transaction(() => {
+          if (findCheckpointTable.get()) return;
+          createTables(database, projection, identity);
+          createIndexes(database, projection);
+          database.pragma(`user_version = ${incomplete}`);
+        })
+        .immediate();
+      const file = new ProjectionFile(database, path, projection);
+      // Read here, so that a file with a damaged checkpoint is made again too.
+      file.row();
+      return file;
+    });
+  }
+
+  get checkpoint(): Checkpoint {
+    const { position, event_position, event_id } = this.row();
+    if (event_position === null || event_id === null) return { position: BigInt(position) };
+    return { position: BigInt(position), lastEvent: { position: BigInt(event_position), id: event_id } };
+  }
+
+  get foldedFrom(): Pick<LogIdentity, 'logId' | 'restoreEpoch'> {
+    const { log_id, restore_epoch } = this.row();
+    return { logId: log_id, restoreEpoch: restore_epoch };
+  }
+
+  /** Whether the file has ever reached the end of the log. */
+  get isComplete(): boolean {
+    return this.database.pragma('user_version', { simple: true }) !== incomplete;
+  }
+
+  markComplete(): void {
+    this.database.pragma('user_version = 0');
+  }
+
+  /**
+   * Writes the changes of `events` and the new checkpoint in one transaction. The transaction first moves the
+   * checkpoint from where the caller expects it. So of two projectors only one can continue, and no event is ever
+   * folded twice.
+   * @throws OwnershipLost, FoldFailed, SqliteError; nothing is written then
+   */
+  commit(from: Position, to: Checkpoint, events: readonly PreparedEvent[]): void {
+    try {
+      this.database
+        .transaction(() => {
+          if (!this.advance(from, to)) throw new OwnershipLost(this.projection.name, from);
+          this.folding.fold(events);
+          this.folding.flush();
+        })
+        .immediate();
+    } catch (error) {
+      this.folding.afterRollback();
+      throw error;
+    }
+    this.folding.afterCommit();
+  }
+
+  dropIndexes(): void {
+    for (const { name } of allIndexesOf(this.projection)) this.database.exec(`DROP INDEX IF EXISTS ${quote(name)}`);
+  }
+
+  /** Creates one of the indexes that the file lacks. Returns false if it has all. */
+  addMissingIndex(): boolean {
+    const present = this.database.prepare(`SELECT name FROM sqlite_schema WHERE type = 'index'`).pluck().all();
+    const missing = allIndexesOf(this.projection).find(({ name }) => !present.includes(name));
+    if (missing) this.database.exec(missing.ddl);
+    return missing !== undefined;
+  }
+
+  /** Stores a fault for people who look at the file while no projector runs. */
+  fault(at: Position, reason: string): void {
+    this.noteError.run(reason, `${at}`);
+  }
+
+  close(): void {
+    this.database.close();
+  }
+
+  private row(): CheckpointRow {
+    return this.database.prepare('SELECT * FROM checkpoint').get() as CheckpointRow;
+  }
+}
+
+/** Moves the checkpoint if it is still at `from`, and returns whether it was. */
+export function moveCheckpoint(database: Database.Database): (from: Position, to: Checkpoint) => boolean {
+  const move = database.prepare<[string, string | null, string | null, string]>(
+    `UPDATE checkpoint SET position = ?, event_position = coalesce(?, event_position),
+     event_id = coalesce(?, event_id), error = NULL WHERE position = ?`,
+  );
+  return (from, { position, lastEvent }) =>
+    move.run(`${position}`, lastEvent ? `${lastEvent.position}` : null, lastEvent?.id ?? null, `${from}`).changes > 0;
+}
+
+export function createTables(database: Database.Database, projection: AnyProjection, identity: LogIdentity): void {
+  database.exec(checkpointTable);
+  for (const [name, table] of Object.entries(projection.tables)) database.exec(tableDdl(name, table));
+  database
+    .prepare(`INSERT INTO checkpoint (only, position, log_id, restore_epoch) VALUES (1, '0', ?, ?)`)
+    .run(identity.logId, identity.restoreEpoch);
+}
+
+const allIndexesOf = ({ tables }: AnyProjection) =>
+  Object.entries(tables).flatMap(([name, table]) => indexesOf(name, table));
+
+export function createIndexes(database: Database.Database, projection: AnyProjection): void {
+  for (const { ddl } of allIndexesOf(projection)) database.exec(ddl);
+}
+
+/** The path of a projection's current version. */
+export const projectionPath = (directory: string, { name, foldVersion }: AnyProjection): string =>
+  join(directory, `${name}.v${foldVersion}.db`);
+
+/**
+ * Replaces a closed database by another. The old write-ahead log is deleted first, or SQLite would replay it into the
+ * new file. An interruption leaves no database, and the next start folds it again.
+ */
+export function replaceDatabase(path: string, by: string): void {
+  removeDatabase(path);
+  renameSync(by, path);
+}

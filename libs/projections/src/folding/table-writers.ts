@@ -1,0 +1,181 @@
+import type { Database, Statement } from 'better-sqlite3';
+import { LRUCache } from 'lru-cache';
+import type { AssociationId } from '@jointly/kernel';
+import { MissingDocument } from '../errors';
+import {
+  columnsOf,
+  indexesOf,
+  quote,
+  type AnyTable,
+  type Changed,
+  type DocumentTable,
+  type Documents,
+  type From,
+  type RowTable,
+  type Rows,
+  type SqlValue,
+} from '../tables';
+
+/** The place of the event that is being folded. All writers share one object, which changes with each event. */
+export interface Place {
+  association: AssociationId;
+  sequence: number;
+}
+
+/**
+ * Writes the changes of one table. Rows are written at once. Changed documents wait in memory and are written together,
+ * each once.
+ */
+export interface TableWriter {
+  /** The number of waiting documents. */
+  readonly waiting: number;
+  /** The waiting documents in the order of the events that changed them last, with the place of that event. */
+  changes(): Iterable<Changed<object> & Place>;
+  /** Writes the waiting documents. Called inside the transaction. */
+  flush(): void;
+  /** Called after the transaction was committed. */
+  afterCommit(): void;
+  /** Called after the transaction was rolled back, so that documents are read from disk again. */
+  afterRollback(): void;
+}
+
+export const writerOf = (database: Database, name: string, table: AnyTable, place: Place): TableWriter =>
+  table.kind === 'documents'
+    ? new DocumentWriter(database, name, table, place)
+    : new RowWriter(database, name, table, place);
+
+const maxCachedDocuments = 5_000;
+
+type Change<Document> = { readonly document: () => Document } & Readonly<Place>;
+
+class DocumentWriter<Document extends object> implements Documents<Document>, TableWriter {
+  /** Documents that wait to be written. */
+  private readonly changed = new Map<string, Change<Document>>();
+  /** A cache of documents as the file contains them. */
+  private readonly known = new LRUCache<string, Document>({ max: maxCachedDocuments });
+  private readonly select: Statement<[string], string>;
+  private readonly upsert: Statement<SqlValue[]>;
+  private readonly extract: readonly ((document: Document) => SqlValue)[];
+
+  constructor(
+    database: Database,
+    name: string,
+    table: DocumentTable<Document>,
+    private readonly place: Place,
+  ) {
+    const columns = columnsOf(table);
+    // The first column is the key, which stays the same.
+    const assignments = columns.slice(1).map((column) => `${quote(column)} = excluded.${quote(column)}`);
+    this.extract = Object.values<From<Document>>(table.columns).map((from) =>
+      typeof from === 'function' ? from : (document) => document[from] as SqlValue,
+    );
+    this.select = database.prepare<[string], string>(`SELECT document FROM ${quote(name)} WHERE key = ?`).pluck();
+    this.upsert = database.prepare<SqlValue[]>(
+      `${insert(name, columns)} ON CONFLICT (key) DO UPDATE SET ${assignments.join(', ')}`,
+    );
+  }
+
+  get waiting(): number {
+    return this.changed.size;
+  }
+
+  get(key: string): Document | undefined {
+    return this.changed.get(key)?.document() ?? this.known.get(key) ?? this.read(key);
+  }
+
+  getOrThrow(key: string): Document {
+    const document = this.get(key);
+    if (!document) throw new MissingDocument(key);
+    return document;
+  }
+
+  update(key: string, change: (document: Document) => Document): void {
+    this.put(key, change(this.getOrThrow(key)));
+  }
+
+  put(key: string, document: Document): void {
+    this.putLazily(key, () => document);
+  }
+
+  putLazily(key: string, document: () => Document): void {
+    this.changed.set(key, { document, association: this.place.association, sequence: this.place.sequence });
+  }
+
+  *changes(): Generator<Changed<Document> & Place> {
+    const inOrder = [...this.changed].sort(([, one], [, other]) => one.sequence - other.sequence);
+    for (const [key, { document, ...place }] of inOrder)
+      yield { key, before: this.known.get(key) ?? this.read(key), after: document(), ...place };
+  }
+
+  flush(): void {
+    for (const [key, { document: derive, association, sequence }] of this.changed) {
+      const document = derive();
+      const columns = this.extract.map((of) => of(document));
+      this.upsert.run(key, association, sequence, JSON.stringify(document), ...columns);
+      this.known.set(key, document);
+    }
+  }
+
+  afterCommit(): void {
+    this.changed.clear();
+  }
+
+  afterRollback(): void {
+    this.changed.clear();
+    this.known.clear();
+  }
+
+  private read(key: string): Document | undefined {
+    const text = this.select.get(key);
+    if (text === undefined) return undefined;
+    const document = JSON.parse(text) as Document;
+    this.known.set(key, document);
+    return document;
+  }
+}
+
+class RowWriter<Row extends { [Column in keyof Row]: SqlValue }> implements Rows<Row>, TableWriter {
+  readonly waiting = 0;
+  private readonly statement: Statement<SqlValue[]>;
+
+  constructor(
+    private readonly database: Database,
+    private readonly name: string,
+    private readonly table: RowTable<Row>,
+    private readonly place: Place,
+  ) {
+    this.statement = database.prepare<SqlValue[]>(insert(name, columnsOf(table)));
+  }
+
+  append(row: Row): void {
+    const { association, sequence } = this.place;
+    this.statement.run(association, sequence, ...this.table.columns.map((column) => row[column]));
+  }
+
+  amend(having: Partial<Row>, change: (row: Row) => Row): void {
+    const { database, name, table, place } = this;
+    // A file that is being folded from the start has no indexes yet, and each call would read the whole table.
+    for (const { ddl } of indexesOf(name, table)) database.exec(ddl);
+    const conditions = ['association', ...Object.keys(having)].map((column) => `${quote(column)} IS ?`).join(' AND ');
+    const assignments = table.columns.map((column) => `${quote(column)} = ?`).join(', ');
+    const found = database
+      .prepare<unknown[], Row & { rowid: number }>(`SELECT rowid, * FROM ${quote(name)} WHERE ${conditions}`)
+      .all(place.association, ...Object.values(having));
+    const update = database.prepare<SqlValue[]>(`UPDATE ${quote(name)} SET ${assignments} WHERE rowid = ?`);
+    for (const row of found) {
+      const changed = change(row);
+      update.run(...table.columns.map((column) => changed[column]), row.rowid);
+    }
+  }
+
+  *changes(): Generator<never> {}
+
+  flush(): void {}
+
+  afterCommit(): void {}
+
+  afterRollback(): void {}
+}
+
+const insert = (name: string, columns: readonly string[]): string =>
+  `INSERT INTO ${quote(name)} (${columns.map(quote).join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`;

@@ -1,0 +1,60 @@
+// Reads from the files how far projections have come, while no server runs.
+import { existsSync } from 'node:fs';
+import Database from 'better-sqlite3';
+import { isDamage, type EventFeed, type Position } from '@jointly/event-store';
+import { LogShortened } from '../errors';
+import type { AnyProjection } from '../projection';
+import { projectionPath } from '../folding/projection-file';
+
+/** The state of a projection's file, for people who look while no projector runs. */
+export interface FileStatus {
+  readonly projection: string;
+  /** 0 if there is no file yet. */
+  readonly position: Position;
+  /** The log and restore epoch that it was folded from. */
+  readonly foldedFrom?: string;
+  /** Why it stopped, if it did. */
+  readonly error?: string;
+}
+
+/** Reads the state from the projection's file without changing it. A projector may run meanwhile. */
+export function fileStatusOf(directory: string, projection: AnyProjection): FileStatus {
+  const path = projectionPath(directory, projection);
+  const nothing = { projection: projection.name, position: 0n };
+  if (!existsSync(path)) return nothing;
+  const database = new Database(path, { readonly: true });
+  try {
+    const row = database.prepare('SELECT * FROM checkpoint').get() as CheckpointRow;
+    const { position, log_id, restore_epoch, error } = row;
+    const foldedFrom = `${log_id} ${restore_epoch}`;
+    return { ...nothing, position: BigInt(position), foldedFrom, ...(error !== null && { error }) };
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    return { ...nothing, error: `${path} is damaged, and is made anew at the next start` };
+  } finally {
+    database.close();
+  }
+}
+
+/**
+ * Checks that the log has all events that read models were folded from. Only a restore may shorten the log, and it
+ * begins another epoch. This must be checked before anything is folded again, since the evidence would be lost.
+ * @throws LogShortened
+ */
+export async function requireWholeLog(
+  feed: EventFeed,
+  directory: string,
+  projections: readonly AnyProjection[],
+): Promise<void> {
+  const { logId, restoreEpoch } = feed.identity;
+  const head = await feed.head();
+  for (const { position, foldedFrom } of projections.map((projection) => fileStatusOf(directory, projection)))
+    if (foldedFrom === `${logId} ${restoreEpoch}` && position > head) throw new LogShortened(Number(position - head));
+}
+
+interface CheckpointRow {
+  readonly position: string;
+  readonly log_id: string;
+  readonly restore_epoch: number;
+  readonly error: string | null;
+}

@@ -1,0 +1,76 @@
+// How queries read the files of projections.
+import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler, type Driver } from 'kysely';
+import { LRUCache } from 'lru-cache';
+import type { Position } from '@jointly/event-store';
+import type { AnyProjection, Projection } from '../projection';
+import { projectionPath } from '../folding/projection-file';
+import { ReadModelFile, type Repairs } from './read-model-file';
+import type { ProjectionStatus } from './status';
+import type { Schema } from '../tables';
+
+type TablesOf<P> = P extends { readonly tables: infer Tables } ? Tables : never;
+export type SchemaOf<P> = Schema<TablesOf<P>>;
+
+/** Kysely's own driver lets one query in at a time. SQLite answers at once, so here no query waits for another. */
+const readingDriver = (file: ReadModelFile): Driver =>
+  Object.assign(new DummyDriver(), {
+    acquireConnection: async () => file,
+    beginTransaction: async () => {
+      throw new Error('Read models are only read.');
+    },
+    destroy: async () => file.close(),
+  });
+
+/**
+ * Opens a read-only connection to a projection's file. A projector must have opened the file before.
+ * @param repairs the status of the projector, if it runs in this process: damage of the file is reported to it
+ */
+export function openReadModel<P extends Pick<Projection, 'name' | 'foldVersion' | 'tables'>>(
+  directory: string,
+  projection: P,
+  repairs?: Repairs,
+): Kysely<SchemaOf<P>> {
+  const path = projectionPath(directory, projection as unknown as AnyProjection);
+  const file = new ReadModelFile(path, projection.name, repairs);
+  return new Kysely<SchemaOf<P>>({
+    dialect: {
+      createAdapter: () => new SqliteAdapter(),
+      createDriver: () => readingDriver(file),
+      createIntrospector: (database) => new SqliteIntrospector(database),
+      createQueryCompiler: () => new SqliteQueryCompiler(),
+    },
+  });
+}
+
+/**
+ * Keeps answers until their projection has folded more events. Answers are kept unfiltered: what a viewer may see is
+ * decided afterwards, so that no answer leaks from one viewer to another.
+ */
+export class AnswerCache {
+  private readonly answers: LRUCache<string, { readonly at: Position; readonly answer: Promise<object> }>;
+
+  constructor(
+    private readonly status: Pick<ProjectionStatus, 'position'> & Partial<Pick<ProjectionStatus, 'timesRemade'>>,
+    max = 500,
+  ) {
+    this.answers = new LRUCache({ max });
+  }
+
+  /** @param question the name of the query and its arguments, as text */
+  async answer<Answer extends object>(
+    projection: string,
+    question: string,
+    read: () => Promise<Answer>,
+  ): Promise<Answer> {
+    // The position is read before the answer. So an answer may be newer than its position says, and is then read once
+    // more, but it is never older.
+    const at = this.status.position(projection);
+    const key = `${projection} ${this.status.timesRemade?.(projection)} ${question}`;
+    const keptAnswer = this.answers.get(key);
+    if (keptAnswer?.at === at) return keptAnswer.answer as Promise<Answer>;
+    const answer = read();
+    this.answers.set(key, { at, answer });
+    answer.catch(() => this.answers.delete(key));
+    return answer;
+  }
+}

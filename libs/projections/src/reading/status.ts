@@ -1,0 +1,215 @@
+// Knows how far projections have come, while a server runs.
+import type { Position } from '@jointly/event-store';
+import { withoutGaps, type CountEvents } from '../running/count-events';
+import { beingMadeAgain, ProjectionBehind, ProjectionFaulted } from '../errors';
+import type { ProjectionProgress } from '../running/projector';
+import type { ProgressReport } from '../running/run-options';
+
+export interface ProjectionLag extends ProjectionProgress {
+  /** The number of events to the end of the log, as far as it is known here. */
+  readonly lagEvents: number;
+  /** Set while it is being prepared and can't be read: how much of that is done, from 0 to 99. */
+  readonly percent?: number;
+}
+
+/** What the status needs to know about the log. */
+export interface FollowedLog {
+  /** The end of the log when the server started. No projection is read before it has come that far. */
+  readonly endAtStart: Position;
+  readonly count: CountEvents;
+}
+
+interface Waiter {
+  readonly names: readonly string[];
+  readonly position: Position;
+  readonly settle: (error?: Error) => void;
+}
+
+const retryAfterMs = 250;
+const retryWhilePreparingMs = 5_000;
+/** More events than a machine folds in a millisecond. */
+const mostEventsPerMs = 10;
+
+/**
+ * What the server's main thread knows about the progress of the projections. Queries wait here for the events that they
+ * need.
+ */
+export class ProjectionStatus {
+  private readonly known = new Map<string, ProjectionProgress>();
+  private readonly waiters = new Set<Waiter>();
+  /** The position from which each projection can be read: the log's end at the start, or the highest that it has had. */
+  private readonly readableFrom = new Map<string, Position>();
+  /** Projections that have not been readable since the start, and have not stopped. */
+  private readonly starting = new Set<string>();
+  /** Projections whose file is damaged and was not made again yet. */
+  private readonly damaged = new Set<string>();
+  /** How often the file of each projection was made again. */
+  private readonly remade = new Map<string, number>();
+  private head: Position = 0n;
+  /** The bytes in use on the heap of the folding thread, by its last report. */
+  heapBytes = 0;
+
+  /**
+   * @param onDamage called for a projection whose file must be made again
+   * @param onWait called when a reader waits, and after each report that did not have what it waits for
+   */
+  constructor(
+    projections: readonly { readonly name: string; readonly foldVersion: number }[],
+    private readonly onDamage: (projection: string) => void = () => undefined,
+    private readonly onWait: () => void = () => undefined,
+    private readonly log: FollowedLog = { endAtStart: 0n, count: withoutGaps },
+  ) {
+    for (const { name, foldVersion: version } of projections) {
+      this.known.set(name, { projection: name, version, position: 0n, state: 'catching-up' });
+      this.readableFrom.set(name, log.endAtStart);
+      this.starting.add(name);
+    }
+  }
+
+  /** Whether every projection has reached the end that the log had at the start, or has stopped on the way. */
+  get hasStarted(): boolean {
+    return this.starting.size === 0;
+  }
+
+  /** Whether this server has all events that the log had at the start. A copy of a log may still be filled. */
+  get hasWholeLog(): boolean {
+    return this.head >= this.log.endAtStart;
+  }
+
+  report({ head, projections, heapBytes, replaced = [] }: ProgressReport): void {
+    this.heapBytes = heapBytes;
+    if (head > this.head) this.head = head;
+    for (const progress of projections) this.note(progress, replaced.includes(progress.projection));
+    this.notify();
+  }
+
+  /** False while the projection is being prepared. Its file then has only a part of what it has to show. */
+  isReadable(projection: string): boolean {
+    return this.position(projection) >= this.readableFrom.get(projection)!;
+  }
+
+  /** A reader found damage in the file of this projection. The file is made again. */
+  reportDamage(projection: string): void {
+    if (this.damaged.has(projection)) return;
+    this.damaged.add(projection);
+    const progress = { ...this.progress(projection), position: 0n };
+    this.known.set(projection, { ...progress, state: 'catching-up', error: beingMadeAgain });
+    this.onDamage(projection);
+  }
+
+  /** How often the file of this projection was made again. After each time, readers must open it again. */
+  timesRemade(projection: string): number {
+    return this.remade.get(projection) ?? 0;
+  }
+
+  /** The projector has ended, and all projections keep their last state. */
+  stopped(reason: string): void {
+    for (const [name, progress] of this.known)
+      this.known.set(name, { ...progress, state: 'stopped', error: progress.error ?? reason });
+    this.starting.clear();
+    this.notify();
+  }
+
+  position(projection: string): Position {
+    return this.progress(projection).position;
+  }
+
+  all(): ProjectionLag[] {
+    return [...this.known.values()].map((progress) => {
+      const { projection, position, state } = progress;
+      const lagEvents = this.log.count(position, this.needed(projection, this.head));
+      const percent = this.percentPrepared(projection);
+      if (percent === undefined || state === 'stopped') return { ...progress, lagEvents };
+      // The projector may be at the end of a copy that is still being filled.
+      return { ...progress, state: state === 'running' ? 'catching-up' : state, lagEvents, percent };
+    });
+  }
+
+  /**
+   * Resolves when every named projection can be read, and has folded all events up to `position`.
+   * @param signal ends the wait as if its time were over
+   * @throws ProjectionBehind after `withinMs`, or at once if preparing one takes far longer; ProjectionFaulted at once if
+   * one has stopped before that position
+   */
+  async waitFor(names: readonly string[], position: Position, withinMs: number, signal?: AbortSignal): Promise<void> {
+    if (this.reached(names, position)) return;
+    if (signal?.aborted || !names.every((name) => this.isReadable(name))) {
+      const behind = this.behind(names, position);
+      if (signal?.aborted || behind.lagEvents > withinMs * mostEventsPerMs) throw behind;
+    }
+    await new Promise<void>((resolve, reject) => {
+      const settle = (error?: Error): void => {
+        clearTimeout(timer);
+        signal?.removeEventListener('abort', giveUp);
+        this.waiters.delete(waiter);
+        if (error) reject(error);
+        else resolve();
+      };
+      const waiter: Waiter = { names, position, settle };
+      const giveUp = (): void => settle(this.behind(names, position));
+      const timer = setTimeout(giveUp, withinMs);
+      signal?.addEventListener('abort', giveUp);
+      this.waiters.add(waiter);
+      this.onWait();
+    });
+  }
+
+  private note(progress: ProjectionProgress, wasReplaced: boolean): void {
+    const { projection, position, state, hasLastGoodState } = progress;
+    // This report was sent before the projector knew of the damage.
+    if (this.damaged.has(projection) && position > 0n) return;
+    if (this.damaged.delete(projection) || wasReplaced || position < this.position(projection))
+      this.remade.set(projection, this.timesRemade(projection) + 1);
+    this.known.set(projection, progress);
+    if (this.isReadable(projection) || hasLastGoodState) this.readableFrom.set(projection, position);
+    if (this.isReadable(projection) || state === 'stopped') this.starting.delete(projection);
+  }
+
+  /** The position that a reader waits for. */
+  private needed(projection: string, position: Position): Position {
+    const least = this.readableFrom.get(projection)!;
+    return least > position ? least : position;
+  }
+
+  private percentPrepared(projection: string): number | undefined {
+    if (this.isReadable(projection)) return undefined;
+    return Number((100n * this.position(projection)) / this.readableFrom.get(projection)!);
+  }
+
+  private notify(): void {
+    for (const waiter of this.waiters) this.settleIfPossible(waiter);
+    if (this.waiters.size > 0) this.onWait();
+  }
+
+  private settleIfPossible(waiter: Waiter): void {
+    try {
+      if (this.reached(waiter.names, waiter.position)) waiter.settle();
+    } catch (error) {
+      waiter.settle(error as Error);
+    }
+  }
+
+  /** @throws ProjectionFaulted */
+  private reached(names: readonly string[], position: Position): boolean {
+    const missing = names
+      .map((name) => this.progress(name))
+      .filter((progress) => progress.position < this.needed(progress.projection, position));
+    for (const { projection, state, error } of missing)
+      if (state === 'stopped') throw new ProjectionFaulted(projection, error!);
+    return missing.length === 0;
+  }
+
+  private behind(names: readonly string[], position: Position): ProjectionBehind {
+    const last = names.map((name) => this.progress(name)).reduce((a, b) => (a.position <= b.position ? a : b));
+    const lagEvents = this.log.count(last.position, this.needed(last.projection, position));
+    const percent = this.percentPrepared(last.projection);
+    const retry = percent === undefined ? retryAfterMs : retryWhilePreparingMs;
+    return new ProjectionBehind(last.projection, lagEvents, retry, percent);
+  }
+
+  private progress(projection: string): ProjectionProgress {
+    const progress = this.known.get(projection);
+    if (!progress) throw new RangeError(`There is no projection ${projection}.`);
+    return progress;
+  }
+}

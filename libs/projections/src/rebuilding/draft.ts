@@ -1,0 +1,73 @@
+import Database from 'better-sqlite3';
+import { closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { removeDatabase, type LogIdentity } from '@jointly/event-store';
+import { FoldFailed, ProjectionFaulted } from '../errors';
+import { Folding } from '../folding/folding';
+import type { PreparedEvent } from '../folding/incoming';
+import type { AnyProjection } from '../projection';
+import { createIndexes, createTables, moveCheckpoint, type Checkpoint } from '../folding/projection-file';
+
+/**
+ * A projection that is folded from the start of the log into a file of its own. The file is unusable before `finish`:
+ * it is written in one transaction without a journal, and is deleted if the fold is interrupted. So changed documents
+ * can wait in memory, and are not written with each batch.
+ */
+export class Draft {
+  private readonly database: Database.Database;
+  private readonly folding: Folding;
+
+  /**
+   * @param heldDocuments the number of changed documents that may wait in memory, so that memory does not grow with the
+   * log
+   */
+  constructor(
+    private readonly path: string,
+    private readonly projection: AnyProjection,
+    identity: LogIdentity,
+    private readonly heldDocuments: number,
+  ) {
+    mkdirSync(dirname(path), { recursive: true });
+    removeDatabase(path);
+    this.database = new Database(path);
+    for (const setting of ['journal_mode = OFF', 'synchronous = OFF', 'cache_size = -65536'])
+      this.database.pragma(setting);
+    this.database.exec('BEGIN');
+    createTables(this.database, projection, identity);
+    this.folding = new Folding(this.database, projection);
+  }
+
+  /** @throws ProjectionFaulted */
+  fold(events: readonly PreparedEvent[]): void {
+    try {
+      this.folding.fold(events);
+    } catch (error) {
+      throw error instanceof FoldFailed ? new ProjectionFaulted(this.projection.name, error.message) : error;
+    }
+    if (this.folding.waiting > this.heldDocuments) this.write();
+  }
+
+  /** Completes the file: creates the indexes, which is cheaper at the end, and writes everything to disk. */
+  finish(at: Checkpoint): void {
+    this.write();
+    // A new file has its checkpoint at 0.
+    moveCheckpoint(this.database)(0n, at);
+    createIndexes(this.database, this.projection);
+    this.database.exec('COMMIT');
+    this.database.close();
+    const file = openSync(this.path, 'r+');
+    fsyncSync(file);
+    closeSync(file);
+  }
+
+  abandon(): void {
+    this.database.close();
+    removeDatabase(this.path);
+  }
+
+  private write(): void {
+    this.folding.flush();
+    // The transaction is still open, but a fault deletes the whole file. So written documents need not stay in memory.
+    this.folding.afterCommit();
+  }
+}

@@ -1,0 +1,77 @@
+import type { Position } from '@jointly/event-store';
+import { Draft } from './draft';
+import { Preparation } from '../folding/incoming';
+import type { AnyProjection } from '../projection';
+import { checkpointAt, projectionPath, replaceDatabase, type Checkpoint } from '../folding/projection-file';
+import { rebuiltPath, takeRebuiltFile } from './rebuilt-files';
+import type { ProjectionOptions } from '../running/run-options';
+
+export interface RebuildProgress {
+  readonly position: Position;
+  /** The end of the log when the rebuild began, where it will stop. */
+  readonly head: Position;
+}
+
+/** Small, so that few events are still in use when the garbage collector runs. Only these cost it time. */
+const rebuildBatchSize = 500;
+
+const rebuildHeldDocuments = 20_000;
+
+export type RebuildOptions = Omit<ProjectionOptions, 'onProgress'> & {
+  /**
+   * The most changed documents of one projection that wait in memory. The more wait, the fewer are written more than
+   * once.
+   */
+  readonly heldDocuments?: number;
+  /** Set if a projector runs on the directory. The new files are then left for it to take over. */
+  readonly isInUse?: boolean;
+  readonly onProgress?: (progress: RebuildProgress) => void;
+};
+
+/**
+ * Folds the whole log into new files, which then replace the present ones. The old files stay unchanged until then, and
+ * also if a fold fails.
+ * @throws ProjectionFaulted with the projection and the fault
+ */
+export async function rebuildProjections(options: RebuildOptions): Promise<void> {
+  const { feed, directory, projections, heldDocuments = rebuildHeldDocuments } = options;
+  const drafts = projections.map(
+    (projection) => new Draft(draftPath(directory, projection), projection, feed.identity, heldDocuments),
+  );
+  try {
+    const checkpoint = await foldToHead(drafts, options);
+    for (const draft of drafts) draft.finish(checkpoint);
+  } catch (error) {
+    for (const draft of drafts) draft.abandon();
+    throw error;
+  }
+  for (const projection of projections) {
+    replaceDatabase(rebuiltPath(directory, projection), draftPath(directory, projection));
+    if (!options.isInUse) takeRebuiltFile(directory, projection);
+  }
+}
+
+const draftPath = (directory: string, projection: AnyProjection): string =>
+  `${projectionPath(directory, projection)}.rebuild`;
+
+/** @returns the end of the log when the fold began, or a later position */
+async function foldToHead(drafts: readonly Draft[], options: RebuildOptions): Promise<Checkpoint> {
+  const { feed, registry, projections, batchSize = rebuildBatchSize, onProgress } = options;
+  const preparation = new Preparation(
+    feed,
+    registry,
+    projections.flatMap(({ aggregates = [] }) => aggregates),
+  );
+  const head = await feed.head();
+  let reached: Checkpoint = { position: 0n };
+  if (head === 0n) return reached;
+  const stopping = new AbortController();
+  for await (const batch of feed.subscribe({ after: 0n, signal: stopping.signal, batchSize })) {
+    const events = await preparation.prepare(batch);
+    for (const draft of drafts) draft.fold(events);
+    reached = { ...reached, ...checkpointAt(batch.through, events) };
+    onProgress?.({ position: batch.through, head });
+    if (batch.through >= head) stopping.abort();
+  }
+  return reached;
+}

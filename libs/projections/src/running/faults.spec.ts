@@ -1,0 +1,87 @@
+import { counter, logOf, type FixtureLog } from '../testing/fixture-log';
+import { ledger, superstitious, totals, uncountable } from '../testing/fixture-projections';
+import { contents, foldAll, removeTemporaryDirectories, temporaryDirectory } from '../testing/fixture-run';
+
+const projections = [totals, ledger];
+
+afterAll(removeTemporaryDirectories);
+
+describe('An event that makes a fold throw', () => {
+  const unlucky = (): FixtureLog => logOf([1, 2, 3, 13, 5, 6], 1);
+
+  it('stops that projection just before it, with its last good state, while the others go on', async () => {
+    const directory = temporaryDirectory();
+    const { projections: status } = await foldAll(unlucky(), directory, [superstitious, totals]);
+    expect(status).toEqual([
+      { projection: 'superstitious', version: 1, position: 3n, state: 'stopped', error: 'Error: 13 brings bad luck.' },
+      { projection: 'totals', version: 1, position: 6n, state: 'running' },
+    ]);
+    const good = temporaryDirectory();
+    await foldAll(logOf([1, 2, 3], 1), good, [superstitious]);
+    expect(contents(directory, superstitious)['documents']).toEqual(contents(good, superstitious)['documents']);
+  });
+
+  it('has its error stored with the checkpoint, where it can be read without a server', async () => {
+    const directory = temporaryDirectory();
+    await foldAll(unlucky(), directory, [superstitious]);
+    expect(contents(directory, superstitious)['checkpoint']).toMatchObject([
+      { position: '3', error: 'Error: 13 brings bad luck.' },
+    ]);
+  });
+
+  it('is folded again after a restart with a fold that takes it', async () => {
+    const directory = temporaryDirectory();
+    await foldAll(unlucky(), directory, [superstitious]);
+    const mended = { ...totals, name: 'superstitious' };
+    const {
+      projections: [status],
+    } = await foldAll(unlucky(), directory, [{ ...mended, tables: superstitious.tables }]);
+    expect(status).toMatchObject({ state: 'running', position: 6n });
+    expect(contents(directory, superstitious)['checkpoint']).toMatchObject([{ error: null }]);
+  });
+
+  it('is never skipped when this build does not know its type', async () => {
+    const log = logOf([1, 2], 1);
+    log.count(counter('c0'), 3, 'CountedInAnotherWay');
+    log.count(counter('c0'), 4);
+    const { projections: status } = await foldAll(log, temporaryDirectory(), projections);
+    for (const { state, position, error } of status) {
+      expect({ state, position }).toEqual({ state: 'stopped', position: 2n });
+      expect(error).toMatch(/CountedInAnotherWay version 1, which this build does not know/);
+    }
+  });
+
+  it('in an aggregate stops only the projections that use the aggregate’s state', async () => {
+    const { projections: status } = await foldAll(logOf([1, uncountable, 3], 1), temporaryDirectory(), projections);
+    expect(status).toMatchObject([
+      { projection: 'totals', state: 'running', position: 3n },
+      { projection: 'ledger', state: 'stopped', position: 1n, error: 'Error: Nobody can count this.' },
+    ]);
+  });
+
+  it('does not stop a projection that ignores its category', async () => {
+    const directory = temporaryDirectory();
+    const {
+      projections: [status],
+    } = await foldAll(unlucky(), directory, [{ ...superstitious, categories: ['other'] }]);
+    expect(status).toMatchObject({ state: 'running', position: 6n });
+  });
+
+  it('waits for a busy file instead of faulting', async () => {
+    const directory = temporaryDirectory();
+    const log = logOf([1, 2], 1);
+    let busy = 2;
+    const contended = {
+      ...totals,
+      fold(...args: Parameters<typeof totals.fold>) {
+        if (busy-- > 0) throw Object.assign(new Error('database is locked'), { code: 'SQLITE_BUSY' });
+        totals.fold(...args);
+      },
+    };
+    const {
+      projections: [status],
+    } = await foldAll(log, directory, [contended]);
+    expect(status).toMatchObject({ state: 'running', position: 2n });
+    expect(contents(directory, totals)['documents']).toHaveLength(2);
+  });
+});

@@ -1,0 +1,192 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import {
+  isDamage,
+  retryTransientFaults,
+  type EventFeed,
+  type FeedBatch,
+  type Position,
+  type Status,
+} from '@jointly/event-store';
+import { beingMadeAgain, FoldFailed, LogBehindReadModel, OwnershipLost, ReadModelDamaged } from '../errors';
+import type { PreparedEvent } from '../folding/incoming';
+import type { AnyProjection } from '../projection';
+import { checkpointAt, type Checkpoint, type ProjectionFile } from '../folding/projection-file';
+
+export interface ProjectionProgress extends Status {
+  readonly projection: string;
+  readonly version: number;
+  readonly position: Position;
+  /** Set if it has stopped after it was complete. It can then still be read. */
+  readonly hasLastGoodState?: true;
+}
+
+/** Keeps one projection up to date, batch by batch. If its fold fails, only this projection stops. */
+export class Projector {
+  private checkpoint: Checkpoint;
+  /** The checkpoint in the file. It may be behind if the projection had nothing to fold since. */
+  private saved: Checkpoint;
+  private caughtUp = false;
+  private hasIndexes = false;
+  private isComplete: boolean;
+  /** The position at which a new file is complete. */
+  private end: Position = 0n;
+  private defersIndexes = false;
+  private failure: Required<Status> | undefined;
+
+  /**
+   * @param onHeldUp called whenever a fault that may pass by itself prevents progress
+   * @param madeAgain whether the file was just made again because it was damaged
+   */
+  constructor(
+    readonly projection: AnyProjection,
+    readonly file: ProjectionFile,
+    private readonly onHeldUp: () => void = () => undefined,
+    private readonly madeAgain = false,
+  ) {
+    this.checkpoint = this.saved = file.checkpoint;
+    this.isComplete = file.isComplete;
+  }
+
+  get position(): Position {
+    return this.checkpoint.position;
+  }
+
+  get running(): boolean {
+    return this.failure?.state !== 'stopped';
+  }
+
+  get progress(): ProjectionProgress {
+    const { name, foldVersion } = this.projection;
+    const status: Status = this.caughtUp
+      ? { state: 'running' }
+      : { state: 'catching-up', ...(this.madeAgain && { error: beingMadeAgain }) };
+    const progress = { projection: name, version: foldVersion, position: this.position, ...status, ...this.failure };
+    return !this.running && this.isComplete ? { ...progress, hasLastGoodState: true } : progress;
+  }
+
+  /**
+   * @param end the end of the log
+   * @param defersIndexes lets a new file go without indexes until then, since it is much cheaper to make them at once. On
+   * a long log that blocks the thread for seconds, so it is only for a start at which no other projection can be read yet.
+   */
+  aimAt(end: Position, defersIndexes: boolean): void {
+    this.end = end;
+    this.defersIndexes = defersIndexes;
+  }
+
+  /** @throws LogBehindReadModel when the checkpoint can't come from this log */
+  async refuseRestoredLog(feed: EventFeed): Promise<void> {
+    const why = await whyLogIsBehind(feed, this.file.foldedFrom, this.checkpoint);
+    if (why) throw new LogBehindReadModel(this.projection.name, why);
+  }
+
+  /**
+   * Folds the events of the batch that it has not folded yet, up to the first that fails.
+   * @throws ReadModelDamaged
+   */
+  async apply(
+    batch: Pick<FeedBatch, 'through' | 'caughtUp'>,
+    events: readonly PreparedEvent[],
+    signal: AbortSignal,
+  ): Promise<void> {
+    if (!this.running) return;
+    const newEvents = events.filter(({ event }) => event.position > this.position);
+    try {
+      if (!this.hasIndexes) await this.prepareIndexes(batch.through, signal);
+      if (batch.through > this.position) await this.advance(newEvents, batch.through, signal);
+      if (!this.isComplete && this.position >= this.end) await this.complete(signal);
+      this.caughtUp ||= batch.caughtUp;
+    } catch (error) {
+      if (signal.aborted) throw error;
+      if (isDamage(error)) throw new ReadModelDamaged(this.projection.name, error);
+      if (error instanceof FoldFailed && error.index > 0) {
+        const foldableEvents = newEvents.slice(0, error.index);
+        await this.apply({ through: foldableEvents.at(-1)!.event.position, caughtUp: false }, foldableEvents, signal);
+      }
+      this.fault(error);
+    }
+  }
+
+  /**
+   * Saves the checkpoint if the file is behind. This is done once a second, because a transaction for each batch would
+   * cost more than to read the events of that second again after a crash.
+   */
+  saveCheckpoint(): void {
+    if (!this.running || this.saved === this.checkpoint) return;
+    this.file.commit(this.saved.position, this.checkpoint, []);
+    this.saved = this.checkpoint;
+  }
+
+  private async advance(events: readonly PreparedEvent[], through: Position, signal: AbortSignal): Promise<void> {
+    const to = { ...this.checkpoint, ...checkpointAt(through, events) };
+    if (events.some(({ category }) => this.projection.categories.includes(category)))
+      await this.commit(events, to, signal);
+    this.checkpoint = to;
+  }
+
+  /** A file gets the indexes that it lacks, also after an interrupted start, before it reaches the position for readers. */
+  private async prepareIndexes(through: Position, signal: AbortSignal): Promise<void> {
+    if (!this.defersIndexes || through >= this.end) {
+      while (await this.write(() => this.file.addMissingIndex(), signal)) await nextTurn();
+      this.hasIndexes = true;
+    } else if (this.position === 0n) await this.write(() => this.file.dropIndexes(), signal);
+  }
+
+  private async complete(signal: AbortSignal): Promise<void> {
+    await this.write(() => this.file.markComplete(), signal);
+    this.isComplete = true;
+  }
+
+  private async commit(events: readonly PreparedEvent[], to: Checkpoint, signal: AbortSignal): Promise<void> {
+    await this.write(() => this.file.commit(this.saved.position, to, events), signal);
+    this.saved = to;
+  }
+
+  // Writes to the file, and repeats this while the disk is at fault. All files of a directory are on one disk, so the
+  // other projections would have to wait too.
+  private async write<Result>(work: () => Result, signal: AbortSignal): Promise<Result> {
+    const result = await retryTransientFaults(work, signal, ({ message: error }) => {
+      this.failure = { state: 'retrying', error };
+      this.onHeldUp();
+    });
+    this.failure = undefined;
+    return result;
+  }
+
+  private fault(error: unknown): void {
+    if (!this.running) return;
+    const reason = error instanceof Error ? error.message : String(error);
+    this.failure = { state: 'stopped', error: reason };
+    // The file then belongs to another process, and this one must not write to it.
+    if (error instanceof OwnershipLost) return;
+    try {
+      this.file.fault(this.saved.position, reason);
+    } catch {
+      // The fault could not be stored in the file. The status reports it anyway.
+    }
+  }
+}
+
+/** Added where the log has not been told of a restore. Only EventStoreDB can be restored without Jointly. */
+const afterUnannouncedRestore =
+  'If EventStoreDB was restored from a backup, first stop every server and run `jointly store restored` on one of them';
+
+const afterMove =
+  'If the log was moved, its old place lacks all that was recorded since. Do not go on until JOINTLY_EVENT_STORE_URL names the new place';
+
+async function whyLogIsBehind(
+  feed: EventFeed,
+  foldedFrom: ProjectionFile['foldedFrom'],
+  { position, lastEvent }: Checkpoint,
+): Promise<string | undefined> {
+  const { logId, restoreEpoch } = feed.identity;
+  if (foldedFrom.logId !== logId)
+    return `it belongs to the log ${foldedFrom.logId}, and this is ${logId}. ${afterMove}`;
+  if (foldedFrom.restoreEpoch !== restoreEpoch) return 'the log was restored from a backup since';
+  const head = await feed.head();
+  if (position > head)
+    return `it has reached position ${position}, and the log ends at ${head}. ${afterUnannouncedRestore}`;
+  if (lastEvent && (await feed.eventAt(lastEvent.position)) !== lastEvent.id)
+    return `at position ${lastEvent.position} the log now holds another event. ${afterUnannouncedRestore}`;
+  return undefined;
+}

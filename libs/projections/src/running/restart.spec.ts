@@ -1,0 +1,50 @@
+import { withoutGaps } from './count-events';
+import { ProjectionFaulted } from '../errors';
+import type { AnyProjection } from '../projection';
+import { runProjections } from './run';
+import { ProjectionStatus } from '../reading/status';
+import { counter, logOf, registry, type FixtureLog } from '../testing/fixture-log';
+import { superstitious } from '../testing/fixture-projections';
+import { foldAll, removeTemporaryDirectories, temporaryDirectory } from '../testing/fixture-run';
+
+afterAll(removeTemporaryDirectories);
+
+/** Starts as a server does, and goes on until the projection has stopped. Then a reader asks for it. */
+async function readAfterStart(feed: FixtureLog, directory: string, projection: AnyProjection): Promise<void> {
+  const [endAtStart, stop] = [await feed.head(), new AbortController()];
+  const status = new ProjectionStatus([projection], undefined, undefined, { endAtStart, count: withoutGaps });
+  await runProjections({
+    ...{ feed, registry, directory, projections: [projection], signal: stop.signal },
+    onProgress(report) {
+      status.report(report);
+      if (report.projections[0]!.state === 'stopped') stop.abort();
+    },
+  });
+  await status.waitFor([projection.name], 0n, 0);
+}
+
+describe('A read model that has stopped', () => {
+  it('is not shown if it was never complete, however often the server starts', async () => {
+    const [log, directory] = [logOf([1, 2, 13, 4], 1), temporaryDirectory()];
+    for (let starts = 0; starts < 2; starts++)
+      await expect(readAfterStart(log, directory, superstitious)).rejects.toBeInstanceOf(ProjectionFaulted);
+  });
+
+  it('shows its last good state after a restart, if it had been complete', async () => {
+    const [log, directory] = [logOf([1, 2], 1), temporaryDirectory()];
+    await foldAll(log, directory, [superstitious]);
+    for (const amount of [3, 13]) log.count(counter('c0'), amount);
+    for (let starts = 0; starts < 2; starts++)
+      await expect(readAfterStart(log, directory, superstitious)).resolves.toBeUndefined();
+  });
+
+  it('is not taken for complete at the end of a copy of the log that is still being filled', async () => {
+    const [log, directory, stop] = [logOf([1, 2], 1), temporaryDirectory(), new AbortController()];
+    await runProjections({
+      ...{ feed: log, registry, directory, projections: [superstitious], endAtStart: 4n, signal: stop.signal },
+      onProgress: ({ projections }) => void (projections[0]!.position === 2n && stop.abort()),
+    });
+    for (const amount of [13, 4]) log.count(counter('c0'), amount);
+    await expect(readAfterStart(log, directory, superstitious)).rejects.toBeInstanceOf(ProjectionFaulted);
+  });
+});
