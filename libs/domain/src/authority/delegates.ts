@@ -16,13 +16,6 @@ export function withDelegate<Action extends { readonly delegates: Delegates }>(
   return { ...action, delegates };
 }
 
-/** Whether both people acted for the same enterprise. */
-export const actForSameEnterprise = (
-  { delegates }: { readonly delegates: Delegates },
-  one: PersonId,
-  other: PersonId,
-) => delegates.some((people) => people.has(one) && people.has(other));
-
 /** Whether the person acted for any enterprise. */
 export const isDelegate = ({ delegates }: { readonly delegates: Delegates }, person: PersonId): boolean =>
   delegates.some((people) => people.has(person));

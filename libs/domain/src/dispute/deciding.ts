@@ -11,21 +11,20 @@ import {
   type AssociationId,
   type StreamState,
 } from '@jointly/kernel';
-import { noSuch } from '../framework/refusals';
-import { batchStream } from '../accounts/dues-and-opening-lists/state';
 import { isJointAction } from '../accounts/chart';
 import { isTakenBack } from '../accounts/commands/reductions';
+import { batchStream } from '../accounts/dues-and-opening-lists/state';
 import { officeIn, requiresRole, type AccountLookups, type MemberLookups } from '../authority';
 import { isDelegate, type Delegates } from '../authority/delegates';
 import { requireExisting } from '../framework/existing';
 import { bookOfCommand, withEnterprise } from '../framework/lookups';
-import { moneyRefusal } from '../parts/amounts';
-import { decisionRefusal } from '../parts/another-person';
-import { everMandated } from '../parties/enterprise/state';
+import { noSuch } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
 import { accountStream } from '../framework/streams';
+import { everMandated } from '../parties/enterprise/state';
+import { moneyRefusal } from '../parts/amounts';
 import { DisputeOpened, outcomeFields } from './events';
-import { isSameDispute, memberField, disputeCommand, type DisputeRule } from './opening';
+import { isSameDispute, memberField, disputeCommand, disputeApproval, type DisputeRule } from './opening';
 import { refusal } from './refusals';
 
 /** The matter, and what the person who decides had to do with it. The API finds out the latter from the log. */
@@ -111,50 +110,43 @@ export const ProposeDisputeOutcome = disputeCommand({
   },
 });
 
-const onOutcome = { ...matterFields, outcomeId: described(idSchema, 'The proposal.') };
-
-const deciderIsNotProposer: DisputeRule<{ readonly outcomeId: string }> = ({ proposed }, { actor, data }) =>
-  decisionRefusal(
-    actor,
-    proposed?.outcomeId === data.outcomeId ? proposed : undefined,
-    noSuch('proposal', 'outcomeId'),
-  );
-
-const judging = {
-  lookups: withMatter,
-  allowed: [requiresRole('MEDIATOR', 'COMMISSION')],
-  allowedWhenClosed: true as const,
-  rules: [isSameDispute, hasNoPart, deciderIsNotProposer],
-};
-
 /** An amount that is decided while nothing is owed would have no effect on the corrected bill. */
-const isOwed: DisputeRule<unknown, AccountLookups> = ({ of: { lineId }, proposed }, _command, { account: { state } }) =>
+const isOwed: DisputeRule<unknown, MatterLookups & AccountLookups> = (
+  { of: { lineId }, proposed },
+  _command,
+  { account: { state } },
+) =>
   proposed?.amount && state.status === 'OPEN' && isTakenBack(state.items, lineId) ? refusal('BILL_VOIDED') : undefined;
 
-export const ApproveDisputeOutcome = disputeCommand<MatterLookups & AccountLookups, typeof onOutcome>({
-  ...judging,
-  lookups: ({ association, data }) => ({
-    ...withMatter({ association, data }),
-    account: accountStream(association, data.enterpriseId, bookOfCommand(data)),
-  }),
-  rules: [...judging.rules, isNotErased, isOwed],
-  type: 'ApproveDisputeOutcome',
-  description: 'Another person who has no part in the matter agrees with the mediator. This decides the dispute.',
-  fields: onOutcome,
-  decide: ({ now }, { of: disputeIds, proposed, outcomeId: earlierOutcomeId }, { association }) => {
-    const { by: _, ...outcome } = proposed!;
-    const dueAt = later(now, days(requireExisting(association.state).rules.paymentDueDays));
-    const replaces = earlierOutcomeId !== undefined && { replaces: earlierOutcomeId };
-    return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...replaces, dueAt } });
+export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
+  fields: { ...matterFields, outcomeId: described(idSchema, 'The proposal.') },
+  lookups: withMatter,
+  allowed: [requiresRole('MEDIATOR', 'COMMISSION')],
+  allowedWhenClosed: true,
+  rules: [isSameDispute, hasNoPart],
+  findProposal: ({ proposed }, { outcomeId }) =>
+    proposed?.outcomeId === outcomeId ? proposed : noSuch('proposal', 'outcomeId'),
+  approve: {
+    type: 'ApproveDisputeOutcome',
+    description: 'Another person who has no part in the matter agrees with the mediator. This decides the dispute.',
+    lookups: ({ association, data }) => ({
+      ...withMatter({ association, data }),
+      account: accountStream(association, data.enterpriseId, bookOfCommand(data)),
+    }),
+    rules: [isNotErased, isOwed],
+    decide: ({ now }, { of: disputeIds, proposed, outcomeId: earlierOutcomeId }, { association }) => {
+      const { by: _, ...outcome } = proposed!;
+      const dueAt = later(now, days(requireExisting(association.state).rules.paymentDueDays));
+      const replaces = earlierOutcomeId !== undefined && { replaces: earlierOutcomeId };
+      return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...replaces, dueAt } });
+    },
   },
-});
-
-export const TurnDownDisputeOutcome = disputeCommand({
-  ...judging,
-  type: 'TurnDownDisputeOutcome',
-  description:
-    'Another person who has no part in the matter disagrees with the mediator. A mediator can then propose another outcome.',
-  fields: { ...onOutcome, reason: described(reasonSchema, 'Why not.') },
-  decide: ({ data: { outcomeId, reason } }, { of: disputeIds }) =>
-    accept({ type: 'DisputeOutcomeTurnedDown', data: { ...disputeIds, outcomeId, reason } }),
+  reject: {
+    type: 'TurnDownDisputeOutcome',
+    description:
+      'Another person who has no part in the matter disagrees with the mediator. A mediator can then propose another outcome.',
+    fields: { reason: described(reasonSchema, 'Why not.') },
+    decide: ({ data: { outcomeId, reason } }, { of: disputeIds }) =>
+      accept({ type: 'DisputeOutcomeTurnedDown', data: { ...disputeIds, outcomeId, reason } }),
+  },
 });

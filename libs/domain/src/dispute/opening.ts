@@ -146,7 +146,7 @@ export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, Dispute
 
 const notFound = noSuch('dispute', 'disputeId');
 
-export const { command: disputeCommand } = commandsOn<Dispute, DisputeEvent, 'disputeId'>({
+export const { command: disputeCommand, approval: disputeApproval } = commandsOn<Dispute, DisputeEvent, 'disputeId'>({
   id: 'disputeId',
   idDescription: 'The dispute, as `disputes` lists it.',
   stream: disputeStream,

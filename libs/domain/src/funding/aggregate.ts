@@ -1,12 +1,12 @@
 import type { Aggregate, Deadline, Instant } from '@jointly/kernel';
+import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { requireExisting } from '../framework/existing';
+import { confirmationCommands } from '../joint-action/confirmation-commands';
 import { CancelFunding, RecordContributionStanding, ReturnUnspent } from './cancelling';
 import type { FundingEvent } from './events';
+import { fundingApproval } from './funding-command';
 import { BridgeGrant, EndPledgeOfLeaver, Pledge, RecordGrant, WithdrawGrant, WithdrawPledge } from './giving';
 import { CloseFunding, OpenFunding } from './opening';
-import { fundingCommand } from './funding-command';
-import type { PaperEvent } from '../authority/unconfirmed-commands';
-import { confirmationCommands } from '../joint-action/confirmation-commands';
 import { currentFunding, closingEvents } from './rules';
 import { evolveFund, noFund, type FundingHistory, type FundingState } from './state';
 
@@ -28,7 +28,7 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
     RecordContributionStanding,
     // A pledge, or its withdrawal, can be recorded from a signed paper. Another person then confirms or rejects the
     // record.
-    ...confirmationCommands<FundingHistory, FundingEvent, 'actionId'>('Funding', fundingCommand, [
+    ...confirmationCommands<FundingHistory, FundingEvent, 'actionId'>('Funding', fundingApproval, [
       Pledge,
       WithdrawPledge,
     ]),

@@ -15,6 +15,7 @@ export const whatIsFunded = 'The id of what is funded: a shared asset, a consort
 
 export const {
   command: fundingCommand,
+  approval: fundingApproval,
   memberCommand: memberFundingCommand,
   leavingCommand: leaverFundingCommand,
 } = commandsOn<FundingHistory, FundingEvent, 'actionId'>({

@@ -31,14 +31,15 @@ import {
   type OnBehalf,
   type PaperEvent,
 } from '../authority';
-import type { Role } from '../parties/association/roles';
-import type { MandateScope } from '../parties/enterprise/state';
-import { evidenceSchema, type Consent } from '../parts/evidence';
+import { splitApproval, type Approval } from '../framework/approval';
 import { requireExisting } from '../framework/existing';
-import { leavingEvents, type Leaving } from './leaving';
 import { enterpriseOfCommand, withAssociation, withEnterprise } from '../framework/lookups';
 import { enterpriseIdSchema, idSchema, objectSchema } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
+import type { Role } from '../parties/association/roles';
+import type { MandateScope } from '../parties/enterprise/state';
+import { evidenceSchema, type Consent } from '../parts/evidence';
+import { leavingEvents, type Leaving } from './leaving';
 
 /** A rule about the joint action itself. */
 export type ActionRule<Action, Data, Lookups = unknown> = (
@@ -175,6 +176,28 @@ export function commandsOn<Action extends { readonly status: string }, E extends
         WithFields<Fields> &
         WithLookups<Lookups, AssociationLookups>,
     ) => define(options, options.fields),
+
+    /** The two commands by which a second person approves or rejects a proposal. */
+    approval: <
+      Lookups extends Record<string, StreamState>,
+      Fields extends TProperties,
+      Approve extends TProperties = NoFields,
+      Reject extends TProperties = NoFields,
+      ApproveLookups extends Lookups = Lookups,
+    >(
+      declaration: Omit<Options<Action, E, Lookups, DataOf<Fields>>, 'type' | 'description' | 'decide'> &
+        WithFields<Fields> &
+        WithLookups<Lookups, AssociationLookups> &
+        Approval<
+          Action,
+          DataOf<Fields>,
+          Options<Action, E, ApproveLookups, DataOf<Fields & Approve>> & WithFields<Approve>,
+          Options<Action, E, Lookups, DataOf<Fields & Reject>> & WithFields<Reject>
+        >,
+    ) => {
+      const [approve, reject] = splitApproval(declaration);
+      return [define(approve, approve.fields), define(reject, reject.fields)] as const;
+    },
 
     /**
      * A command of a member, sent by a delegate with that mandate, or recorded by a coordinator from a signed paper. If

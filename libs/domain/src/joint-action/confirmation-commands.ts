@@ -9,12 +9,11 @@ import {
   type DomainEvent,
 } from '@jointly/kernel';
 import { mayConfirmRecorded, type MemberLookups, type PaperEvent, type UnconfirmedCommands } from '../authority';
-import type { commandsOn, ActionRule } from './commands-on';
-import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
-import { decisionRefusal } from '../parts/another-person';
-import { noSuch } from '../framework/refusals';
 import { getOrThrow } from '../framework/get-or-throw';
+import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
+import { noSuch } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
+import type { commandsOn, ActionRule } from './commands-on';
 
 /** Names of events and fields call a command that was recorded from a signed paper a "word". */
 const recordFields = {
@@ -31,21 +30,15 @@ interface HasUnconfirmedCommands {
   readonly words: UnconfirmedCommands;
 }
 
-const isWaiting: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ words: unconfirmed }, { data }) =>
-  unconfirmed.get(data.wordId)?.enterpriseId === data.enterpriseId ? undefined : noSuch('proposal');
-
-const deciderIsNotProposer: ActionRule<HasUnconfirmedCommands, OfRecord> = ({ words: unconfirmed }, { actor, data }) =>
-  decisionRefusal(actor, { by: getOrThrow(unconfirmed, data.wordId).recordedBy }, noSuch('proposal'));
-
 /**
  * Makes the commands by which another person decides on a member's command that a coordinator recorded from a signed
  * paper. Once confirmed, the command is decided as if it were sent now. `kind` is the stream's category with a capital
- * letter, `define` makes the kind's commands, `definitions` are the commands that can be recorded from a paper, and
+ * letter, `approval` is the kind's, `definitions` are the commands that can be recorded from a paper, and
  * `lookups` are the streams that their rules need.
  */
 export function confirmationCommands<Action extends HasUnconfirmedCommands, E extends DomainEvent, Id extends string>(
   kind: string,
-  define: ReturnType<typeof commandsOn<Action, E, Id>>['command'],
+  approval: ReturnType<typeof commandsOn<Action, E, Id>>['approval'],
   definitions: readonly AnyCommandDefinition[],
   lookups: (
     command: Command<OfRecord & Readonly<Record<Id, string>>>,
@@ -65,41 +58,44 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
     const [{ policies }, command] = recordedCommand(action, confirmation);
     return firstRefusal(policies, command, action, known);
   };
-  const confirm = define({
-    type: `Confirm${kind}Word`,
-    description:
-      'Another person confirms what a coordinator recorded from a member’s signed paper. From then on it is binding.',
+  const commands = approval({
     fields: recordFields,
-    lookups,
-    // The recorded command is decided now, so it needs the streams that it would look up itself.
-    lookupsOf: (action, association, data) =>
-      Object.fromEntries(
-        definitions.flatMap((one) => Object.entries(one.lookupsOf?.(action, association, data) ?? {})),
-      ),
-    allowed: [mayConfirmRecorded],
-    rules: [isWaiting, deciderIsNotProposer, isStillPossible],
-    // The rules of the recorded command say whether it is possible then.
-    allowedWhenClosed: true,
-    decide: (confirmation, action, known: MemberLookups) => {
-      const [definition, command] = recordedCommand(action, confirmation);
-      return definition.decide(command, action, known) as Decision<E | PaperEvent>;
-    },
-  });
-  const turnDown = define({
-    type: `TurnDown${kind}Word`,
-    description:
-      'Another person, or the person who recorded it, rejects what was recorded from a signed paper, because the paper says something else.',
-    fields: { ...recordFields, reason: described(reasonSchema, 'What is wrong with it.') },
     lookups: withEnterprise,
     allowed: [mayConfirmRecorded],
-    // The person who recorded it may reject it too, for example after a mistake.
-    rules: [isWaiting],
-    // What can't be confirmed any more can still be rejected, so that it does not wait for ever.
+    // The rules of the recorded command say whether it is still possible. If not, it can be rejected, so that it does
+    // not wait for ever.
     allowedWhenClosed: true,
-    decide: ({ data: { wordId, enterpriseId, reason } }) =>
-      accept({ type: 'WordTurnedDown', data: { wordId, enterpriseId, reason } }),
+    findProposal: ({ words: unconfirmed }, { wordId, enterpriseId }) => {
+      const record = unconfirmed.get(wordId);
+      return record?.enterpriseId === enterpriseId ? { by: record.recordedBy } : noSuch('proposal');
+    },
+    proposerMayReject: true,
+    approve: {
+      type: `Confirm${kind}Word`,
+      description:
+        'Another person confirms what a coordinator recorded from a member’s signed paper. From then on it is binding.',
+      lookups,
+      // The recorded command is decided now, so it needs the streams that it would look up itself.
+      lookupsOf: (action, association, data) =>
+        Object.fromEntries(
+          definitions.flatMap((one) => Object.entries(one.lookupsOf?.(action, association, data) ?? {})),
+        ),
+      rules: [isStillPossible],
+      decide: (confirmation, action, known: MemberLookups) => {
+        const [definition, command] = recordedCommand(action, confirmation);
+        return definition.decide(command, action, known) as Decision<E | PaperEvent>;
+      },
+    },
+    reject: {
+      type: `TurnDown${kind}Word`,
+      description:
+        'Another person, or the person who recorded it, rejects what was recorded from a signed paper, because the paper says something else.',
+      fields: { reason: described(reasonSchema, 'What is wrong with it.') },
+      decide: ({ data: { wordId, enterpriseId, reason } }) =>
+        accept({ type: 'WordTurnedDown', data: { wordId, enterpriseId, reason } }),
+    },
   });
-  return [confirm, turnDown].map((definition: AnyCommandDefinition) => ({
+  return commands.map((definition: AnyCommandDefinition) => ({
     ...definition,
     onBehalfOf: enterpriseOfCommand,
   }));

@@ -3,9 +3,9 @@ import type { Static } from '@sinclair/typebox';
 import type { Map } from 'immutable';
 import { enumSchema, newIdOf, type Instant, type PersonId } from '@jointly/kernel';
 import type { Delegates } from '../authority/delegates';
-import type { ActionRule } from '../joint-action/commands-on';
+import { secondPersonRefusal } from '../framework/approval';
 import { refusal, noSuch } from '../framework/refusals';
-import { decisionRefusal } from './another-person';
+import type { ActionRule } from '../joint-action/commands-on';
 
 /** `baselineClass` says how reliable each basis is. */
 export const baselineBasisSchema = enumSchema('BaselineBasis', 'What a saving is measured against.', {
@@ -46,20 +46,16 @@ export const isPast =
 export const isQuotedAlready = isPast('quotedAt');
 
 /** A person other than the one who declared a baseline must verify it, and only once. */
-export const isForAnotherToVerify =
+export const isDeclaredByAnother =
   <Baseline extends { readonly declaredBy: PersonId }>(
     isVerified: (baseline: Baseline) => boolean,
   ): ActionRule<
     { readonly baselines: Map<string, Baseline>; readonly delegates: Delegates },
     { readonly baselineId: string }
   > =>
-  (action, { actor, data }) => {
-    const baseline = action.baselines.get(data.baselineId);
-    const decided = baseline && isVerified(baseline) ? refusal('ALREADY_VERIFIED') : undefined;
-    // With `in`, the person must also not act for the same enterprise as the one who declared it.
-    return decisionRefusal(
-      actor,
-      baseline && { by: baseline.declaredBy, decided, in: action },
-      noSuch('baseline', 'baselineId'),
-    );
+  ({ baselines, delegates }, { actor, data }) => {
+    const baseline = baselines.get(data.baselineId);
+    if (!baseline) return noSuch('baseline', 'baselineId');
+    if (isVerified(baseline)) return refusal('ALREADY_VERIFIED');
+    return secondPersonRefusal(actor, { by: baseline.declaredBy, delegates });
   };

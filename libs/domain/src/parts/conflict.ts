@@ -1,9 +1,9 @@
 // Officers with an interest in a supplier take no part in choosing it.
 import type { PersonId } from '@jointly/kernel';
 import { requiresRole } from '../authority';
-import type { ActionRule } from '../joint-action/commands-on';
+import { secondPersonRefusal } from '../framework/approval';
 import { noSuch, refusal } from '../framework/refusals';
-import { decisionRefusal } from './another-person';
+import type { ActionRule } from '../joint-action/commands-on';
 
 interface WithConflicts {
   readonly conflicts: readonly PersonId[];
@@ -20,5 +20,5 @@ export const isStatedByAnother: ActionRule<WithConflicts, { readonly personId: s
   { actor, data },
 ) => {
   const person = conflicts.find((one) => one === data.personId);
-  return decisionRefusal(actor, person && { by: person }, noSuch('conflict of interest', 'personId'));
+  return secondPersonRefusal(actor, person ? { by: person } : noSuch('conflict of interest', 'personId'));
 };

@@ -1,9 +1,9 @@
 // What the costs of shared assets and campaigns have in common.
 import { described, type PersonId } from '@jointly/kernel';
-import type { ActionRule } from '../joint-action/commands-on';
+import { secondPersonRefusal } from '../framework/approval';
 import { refusal, noSuch } from '../framework/refusals';
 import { idSchema } from '../framework/schemas';
-import { decisionRefusal } from './another-person';
+import type { ActionRule } from '../joint-action/commands-on';
 
 /** A cost that one person recorded. It may wait for another person, and it can be voided. */
 export interface JudgedCost {
@@ -20,15 +20,12 @@ export const costIdField = { costId: described(idSchema, 'The cost, by the id th
 
 const notFound = noSuch('cost', 'costId');
 
-export const isForAnotherToApprove: CostRule = ({ costs }, { actor, data: { costId } }) => {
+export const isProposedByAnother: CostRule = ({ costs }, { actor, data: { costId } }) => {
   const cost = costs.get(costId);
-  // Why nobody can decide on the cost any more. Undefined while it waits for approval.
-  const decided = cost?.voided
-    ? refusal('COST_VOIDED')
-    : cost?.awaitsApproval
-      ? undefined
-      : refusal('ALREADY_DECIDED', { status: 'approved', field: 'costId' });
-  return decisionRefusal(actor, cost && { by: cost.by, decided }, notFound);
+  if (!cost) return notFound;
+  if (cost.voided) return refusal('COST_VOIDED');
+  if (!cost.awaitsApproval) return refusal('ALREADY_DECIDED', { status: 'approved', field: 'costId' });
+  return secondPersonRefusal(actor, cost);
 };
 
 /** The cost must exist and not be voided. */

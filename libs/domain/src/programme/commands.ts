@@ -38,6 +38,7 @@ export const CreateCluster = defineCommand<CreateClusterInput, ClusterState, Ass
  */
 export const {
   command: clusterCommand,
+  approval: clusterApproval,
   memberCommand: memberClusterCommand,
   leavingCommand: leaverClusterCommand,
 } = commandsOn<Cluster, ClusterEvent, 'clusterId'>({

@@ -1,12 +1,11 @@
 // Changes a cluster's stage. With evidence, a change waits for a second person.
-import { accept, newIdOf, optional, described, type Command, recordAs } from '@jointly/kernel';
+import { accept, newIdOf, optional, described, recordAs } from '@jointly/kernel';
 import { requiresOffice, requiresRole } from '../authority';
-import { evidenceSchema } from '../parts/evidence';
-import { decisionRefusal } from '../parts/another-person';
 import { refusal, noSuch } from '../framework/refusals';
 import { idSchema } from '../framework/schemas';
-import { clusterCommand } from './commands';
-import { clusterStageSchema, type Cluster } from './state';
+import { evidenceSchema } from '../parts/evidence';
+import { clusterCommand, clusterApproval } from './commands';
+import { clusterStageSchema } from './state';
 
 export const ChangeClusterStage = clusterCommand({
   type: 'ChangeClusterStage',
@@ -30,30 +29,20 @@ export const ChangeClusterStage = clusterCommand({
       : accept({ type: 'ClusterStageChanged', data: { clusterId, from, to } }),
 });
 
-const decision = {
+export const [ConfirmClusterStage, RejectClusterStage] = clusterApproval({
   fields: { stageId: described(idSchema, 'The proposed change.') },
   allowed: [requiresOffice],
-  rules: [
-    ({ proposedStage }: Cluster, { actor, data }: Command<{ readonly stageId: string }>) =>
-      decisionRefusal(
-        actor,
-        proposedStage?.stageId === data.stageId ? proposedStage : undefined,
-        noSuch('proposal', 'stageId'),
-      ),
-  ],
-};
-
-export const ConfirmClusterStage = clusterCommand({
-  ...decision,
-  type: 'ConfirmClusterStage',
-  description: 'Another person confirms by the evidence that a cluster has reached another stage.',
-  decide: ({ data }, { stage: from, proposedStage }) =>
-    accept({ type: 'ClusterStageChanged', data: { ...data, from, to: proposedStage!.to } }),
-});
-
-export const RejectClusterStage = clusterCommand({
-  ...decision,
-  type: 'RejectClusterStage',
-  description: 'Another person rejects the change of a cluster’s stage. It stays as it is.',
-  decide: recordAs('ClusterStageRejected'),
+  findProposal: ({ proposedStage }, { stageId }) =>
+    proposedStage?.stageId === stageId ? proposedStage : noSuch('proposal', 'stageId'),
+  approve: {
+    type: 'ConfirmClusterStage',
+    description: 'Another person confirms by the evidence that a cluster has reached another stage.',
+    decide: ({ data }, { stage: from, proposedStage }) =>
+      accept({ type: 'ClusterStageChanged', data: { ...data, from, to: proposedStage!.to } }),
+  },
+  reject: {
+    type: 'RejectClusterStage',
+    description: 'Another person rejects the change of a cluster’s stage. It stays as it is.',
+    decide: recordAs('ClusterStageRejected'),
+  },
 });

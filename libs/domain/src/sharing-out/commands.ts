@@ -14,21 +14,20 @@ import {
   type StreamState,
   type Policy,
 } from '@jointly/kernel';
-import { noSuch } from '../framework/refusals';
 import { wholeActionSchema, partySchema, takingSchema } from '../accounts/events';
 import type { AccountState } from '../accounts/state/account';
 import { netReceived } from '../accounts/state/takings';
 import { isNotClusterAgent, requiresRole, type AssociationLookups, type PolicyOn } from '../authority';
-import { commandsOn, type ActionRule } from '../joint-action/commands-on';
 import { requireExisting } from '../framework/existing';
-import { lossesAlreadyCovered } from '../funding/rules';
-import type { FundingLookups } from '../funding/state';
 import { withAssociation } from '../framework/lookups';
-import { decisionRefusal } from '../parts/another-person';
-import { actionIn, actionOf, withActions, type ActionsLookups } from '../parts/kinds';
+import { noSuch } from '../framework/refusals';
 import { idSchema, objectSchema } from '../framework/schemas';
 import { accountStream, bookOf, fundingStream, associationBook, sharingOutStream } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
+import { lossesAlreadyCovered } from '../funding/rules';
+import type { FundingLookups } from '../funding/state';
+import { commandsOn, type ActionRule } from '../joint-action/commands-on';
+import { actionIn, actionOf, withActions, type ActionsLookups } from '../parts/kinds';
 import { mostParts, sharingTerms, type SharingMethod, type SharingOutEvent } from './events';
 import { refusal } from './refusals';
 import { distributionOf, takenBack } from './rules';
@@ -44,7 +43,7 @@ const undoes = optional(
 
 const whatEarns = 'The id of the joint action that earned it: a shared asset.';
 
-const { command: poolCommand } = commandsOn<Pool, SharingOutEvent, 'actionId'>({
+const { command: poolCommand, approval: poolApproval } = commandsOn<Pool, SharingOutEvent, 'actionId'>({
   id: 'actionId',
   idDescription: whatEarns,
   stream: sharingOutStream,
@@ -231,44 +230,34 @@ export const ProposeDistribution = poolCommand<AllLookups, { undoes: typeof undo
   },
 });
 
-const notFound = noSuch('distribution', 'distributionId');
-
-const isProposed: PoolRule<{ readonly distributionId: string }> = ({ proposed }, { data }) =>
-  proposed?.distribution.distributionId === data.distributionId ? undefined : notFound;
-
-const isProposedByAnother: PoolRule<unknown> = ({ proposed }, { actor }) =>
-  decisionRefusal(actor, { by: proposed!.distribution.proposedBy }, notFound);
-
-/** What the approval and the rejection of a proposal have in common. */
-const decisionOnProposal = {
+export const [ApproveDistribution, RejectDistribution] = poolApproval({
   fields: { distributionId: described(idSchema, 'The proposal.') },
   allowed: [requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'), isNotClusterAgent],
-  rules: [isProposed],
-} as const;
-
-export const ApproveDistribution = poolCommand({
-  ...decisionOnProposal,
-  rules: [isProposed, isProposedByAnother],
-  type: 'ApproveDistribution',
-  description: 'A second person approves a distribution. Each enterprise’s part is credited to its account.',
-  decide: ({ data: { distributionId } }, { action, proposed }) => {
-    const { parts, surplus, putAside, undoes } = proposed!.distribution;
-    const of = { action, distributionId };
-    const creditOf = (distribution: string, id: string): string => partId('credit', distribution, id);
-    const shared = parts.map(({ enterpriseId, amount }): SharingOutEvent => {
-      const earlier = undoes !== undefined && { undoes: creditOf(undoes, enterpriseId) };
-      const itemId = creditOf(distributionId, enterpriseId);
-      return { type: 'SurplusShared', data: { ...of, enterpriseId, itemId, ...earlier, amount } };
-    });
-    return accept<SharingOutEvent>({ type: 'DistributionApproved', data: { ...of, surplus, putAside } }, ...shared);
+  findProposal: ({ proposed }, { distributionId }) =>
+    proposed?.distribution.distributionId === distributionId
+      ? { by: proposed.distribution.proposedBy }
+      : noSuch('distribution', 'distributionId'),
+  proposerMayReject: true,
+  approve: {
+    type: 'ApproveDistribution',
+    description: 'A second person approves a distribution. Each enterprise’s part is credited to its account.',
+    decide: ({ data: { distributionId } }, { action, proposed }) => {
+      const { parts, surplus, putAside, undoes } = proposed!.distribution;
+      const of = { action, distributionId };
+      const creditOf = (distribution: string, id: string): string => partId('credit', distribution, id);
+      const shared = parts.map(({ enterpriseId, amount }): SharingOutEvent => {
+        const earlier = undoes !== undefined && { undoes: creditOf(undoes, enterpriseId) };
+        const itemId = creditOf(distributionId, enterpriseId);
+        return { type: 'SurplusShared', data: { ...of, enterpriseId, itemId, ...earlier, amount } };
+      });
+      return accept<SharingOutEvent>({ type: 'DistributionApproved', data: { ...of, surplus, putAside } }, ...shared);
+    },
   },
-});
-
-export const RejectDistribution = poolCommand({
-  ...decisionOnProposal,
-  type: 'RejectDistribution',
-  description:
-    'Another person rejects a proposed distribution, or the person who proposed it withdraws it. Nothing is shared.',
-  decide: ({ data: { distributionId } }, { action }) =>
-    accept({ type: 'DistributionRejected', data: { action, distributionId } }),
+  reject: {
+    type: 'RejectDistribution',
+    description:
+      'Another person rejects a proposed distribution, or the person who proposed it withdraws it. Nothing is shared.',
+    decide: ({ data: { distributionId } }, { action }) =>
+      accept({ type: 'DistributionRejected', data: { action, distributionId } }),
+  },
 });

@@ -1,9 +1,9 @@
 // Approves the proposals of a story, and finds what each of them listed and what its approval recorded.
-import { parseStreamId, type JsonObject, type RecordedEvent } from '@jointly/kernel';
+import { parseStreamId, type JsonObject, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import { allAggregates, allCommands, allProposals } from '../catalogue/catalogue';
 import { changesOf } from '../catalogue/changes';
 import type { FieldChange } from '../framework/changes';
-import { lookUp } from '../framework/proposals';
+import { lookUp, type Proposal } from '../framework/proposals';
 import { confirmedPaperCommandId } from '../parties/proposals';
 import { officers } from './cast';
 import { identityOf } from './parties';
@@ -26,7 +26,10 @@ export function approvalsIn(world: World): Approval[] {
     const approval = approvalOf(opening, world);
     if (!approval) return [];
     const effects = world.log.filter(({ metadata }) => metadata.commandId === approval.metadata.commandId);
-    const present = { state: stateBefore(effects[0]!, opening, world), now: approval.recordedAt };
+    const present = {
+      state: stateAfter(world.log.slice(0, world.log.indexOf(effects[0]!)), opening.stream),
+      now: approval.recordedAt,
+    };
     return [{ opening, changes: changesOf(opening, present), effects }];
   });
 }
@@ -38,17 +41,21 @@ function approvalOf(opening: RecordedEvent, { log }: World): RecordedEvent | und
 }
 
 function approve(opening: RecordedEvent, world: World): void {
-  const { approve: type, data, personId } = lookUp(allProposals.opened, opening)!;
-  const definition = allCommands.find((one) => one.type === type)!;
-  const given: JsonObject = { ...data, identity: identityOf(personId ?? officers[0]![0]) };
-  const input = Object.fromEntries(Object.entries(given).filter(([field]) => field in definition.input.properties));
+  const proposal = lookUp(allProposals.opened, opening)!;
+  const { definition, input } = decidingCommand(proposal.approve, proposal);
   officers.some(([person]) => !world.ask(definition, input, person).refusal);
 }
 
-function stateBefore(event: RecordedEvent, { stream }: RecordedEvent, { log }: World): unknown {
+/** The command of this type, and the input with which it decides on the proposal. */
+export function decidingCommand(type: string, { data, personId }: Proposal) {
+  const definition = allCommands.find((one) => one.type === type)!;
+  const reason = type.startsWith('Approve') ? {} : { reason: 'The paper says something else.' };
+  const given: JsonObject = { ...data, ...reason, identity: identityOf(personId ?? officers[0]![0]) };
+  const input = Object.fromEntries(Object.entries(given).filter(([field]) => field in definition.input.properties));
+  return { definition, input };
+}
+
+export function stateAfter(log: readonly RecordedEvent[], stream: StreamId): unknown {
   const { initial, evolve } = allAggregates.find(({ category }) => category === parseStreamId(stream).category)!;
-  return log
-    .slice(0, log.indexOf(event))
-    .filter((earlier) => earlier.stream === stream)
-    .reduce((state, earlier) => evolve(state, earlier), initial);
+  return log.filter((event) => event.stream === stream).reduce((state, event) => evolve(state, event), initial);
 }

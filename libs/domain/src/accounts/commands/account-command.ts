@@ -1,26 +1,21 @@
 // What all commands on accounts by people have in common: who may give them, and for which party.
-import { type Static, type TObject, type TProperties } from '@sinclair/typebox';
+import type { Static, TObject } from '@sinclair/typebox';
 import {
-  defineCommand,
   named,
   described,
   streamId,
   enumSchema,
   type AssociationId,
   type Command,
-  type Decision,
   type StreamState,
   type Policy,
   type StreamId,
 } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
+import { commandsIn } from '../../framework/commands-in';
 import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
-import type { AssociationState } from '../../parties/association/state';
-import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
-import type { SupplierState } from '../../parties/supplier/state';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
-import type { SharingOutState } from '../../sharing-out/state';
 import {
   accountStream,
   associationStream,
@@ -29,6 +24,10 @@ import {
   sharingOutStream,
   supplierStream,
 } from '../../framework/streams';
+import type { AssociationState } from '../../parties/association/state';
+import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
+import type { SupplierState } from '../../parties/supplier/state';
+import type { SharingOutState } from '../../sharing-out/state';
 import type { AccountEvent, Action, Party } from '../events';
 import type { AccountState, Whose } from '../state/account';
 
@@ -103,37 +102,20 @@ const isNotOwnAccount: Policy<OfParty, unknown, PartyLookups> = ({ actor }, _sta
 /** A rule about the account. */
 export type AccountRule<Data> = Policy<Data & OfParty, AccountState, PartyLookups>;
 
-interface Definition<Fields extends TProperties> {
-  readonly type: string;
-  readonly description: string;
-  readonly fields: Fields;
-  readonly rules: readonly AccountRule<Static<TObject<Fields>>>[];
-  readonly decide: (
-    command: Command<Static<TObject<Fields>> & OfParty>,
-    state: AccountState,
-    known: PartyLookups,
-  ) => Decision<AccountEvent>;
-}
-
 export const mayKeepBooks = [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent];
 
 /**
- * Defines a command on an account: for treasurers and coordinators, never for a cluster development agent, and never
- * for a person's own enterprise.
+ * Defines commands on an account: for treasurers and coordinators, never for a cluster development agent, and never for
+ * a person's own enterprise.
  */
-export const accountCommand = <Fields extends TProperties>({
-  type,
-  description,
-  fields,
-  rules,
-  decide,
-}: Definition<Fields>) =>
-  defineCommand<Static<TObject<Fields>> & OfParty, AccountState, PartyLookups, AccountEvent>({
-    type,
-    description,
-    stream: ({ association, data }): StreamId => accountStream(association, data.party.id, bookOfCommand(data)),
-    lookups: withParty,
-    input: objectSchema({ ...ofParty, ...(fields as TProperties) }),
-    policies: [...mayKeepBooks, partyExists, isNotOwnAccount, ...rules],
-    decide,
-  });
+export const { command: accountCommand, approval: accountApproval } = commandsIn<
+  AccountState,
+  AccountEvent,
+  PartyLookups,
+  OfParty
+>({
+  stream: ({ association, data }) => accountStream(association, data.party.id, bookOfCommand(data)),
+  lookups: withParty,
+  input: (fields) => objectSchema({ ...ofParty, ...fields }),
+  allowed: [...mayKeepBooks, partyExists, isNotOwnAccount],
+});

@@ -1,19 +1,19 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
-import { accept, optional, described } from '@jointly/kernel';
-import { getOrThrow } from '../../framework/get-or-throw';
+import { accept, optional, described, type Refusal } from '@jointly/kernel';
+import type { Proposed } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
-import { decisionRefusal } from '../../parts/another-person';
+import { getOrThrow } from '../../framework/get-or-throw';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
+import type { Action } from '../events';
 import { postEntry, Postings } from '../rules/confirmed-items';
 import { rejectionEffectsOf } from '../rules/matching';
-import type { Action } from '../events';
 import type { AccountState, Entered } from '../state/account';
+import { accountApproval, type AccountRule } from './account-command';
 import { reversalRefusal } from './correcting';
 import { coverRefusal, jointActionSchema } from './entering';
 import { aboveBillRefusal } from './foreign-payment';
 import { repaymentsOf } from './loan';
-import { accountCommand, type AccountRule } from './account-command';
 
 interface OnItem {
   readonly itemId: string;
@@ -21,17 +21,13 @@ interface OnItem {
 
 const entryIn = (state: AccountState, id: string): Entered => getOrThrow(requireExisting(state).entered, id);
 
-const isUndecided: AccountRule<OnItem> = ({ data: { itemId } }, state) => {
-  if (state.status === 'OPEN' && state.entered.has(itemId)) return undefined;
-  if (state.status === 'OPEN' && state.items.has(itemId)) return refusal('ALREADY_DECIDED', { status: 'confirmed' });
-  if (state.status === 'OPEN' && state.rejected.has(itemId)) return refusal('ALREADY_DECIDED', { status: 'rejected' });
-  return notFound;
-};
-
-const notFound = noSuch('item', 'itemId');
-
-const isEnteredByAnother: AccountRule<OnItem> = ({ data: { itemId }, actor }, state) =>
-  decisionRefusal(actor, { by: entryIn(state, itemId).enteredBy }, notFound);
+function findEntry(account: AccountState, { itemId }: OnItem): Proposed | Refusal {
+  if (account.status === 'ABSENT') return noSuch('item', 'itemId');
+  const entry = account.entered.get(itemId);
+  if (entry) return { by: entry.enteredBy };
+  if (account.items.has(itemId)) return refusal('ALREADY_DECIDED', { status: 'confirmed' });
+  return account.rejected.has(itemId) ? refusal('ALREADY_DECIDED', { status: 'rejected' }) : noSuch('item', 'itemId');
+}
 
 interface Confirming extends OnItem {
   readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
@@ -54,41 +50,41 @@ const isStillPossible: AccountRule<Confirming> = ({ data: { itemId, party, advan
   return coverRefusal(withoutEntry, { amount, party, payer, action }, known);
 };
 
-const itemId = described(idSchema, 'The entry.');
-
-export const ConfirmItem = accountCommand({
-  type: 'ConfirmItem',
-  description:
-    'Another person confirms an entry on an account: a payment, a write-off, a transfer or a reversal. From then on it counts.',
-  fields: {
-    itemId,
-    advanceFor: optional(
-      jointActionSchema,
-      'The joint action that it is an advance for. If a consortium pays it, advances to others for that joint action count too.',
-    ),
+export const [ConfirmItem, RejectItem] = accountApproval({
+  fields: { itemId: described(idSchema, 'The entry.') },
+  findProposal: findEntry,
+  proposerMayReject: true,
+  approve: {
+    type: 'ConfirmItem',
+    description:
+      'Another person confirms an entry on an account: a payment, a write-off, a transfer or a reversal. From then on it counts.',
+    fields: {
+      advanceFor: optional(
+        jointActionSchema,
+        'The joint action that it is an advance for. If a consortium pays it, advances to others for that joint action count too.',
+      ),
+    },
+    rules: [isStillPossible],
+    decide: ({ now, data }, state, { association }) => {
+      const entry = entryIn(state, data.itemId);
+      const postings = new Postings(requireExisting(state), now);
+      postEntry(postings, entry, requireExisting(association.state).rules.smallDifferenceLimit);
+      // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
+      // the member does not owe the loan twice. For other payments there are no such items.
+      const repayments = repaymentsOf(entry, postings.account.whose, association.state, now);
+      const [settlement, ...instalments] = repayments.map((part) => ({ ...part, datedAt: entry.paidAt! }));
+      if (settlement) postings.post(settlement, entry.itemId);
+      for (const part of instalments) postings.post(part);
+      return accept(...postings.all.map((posting) => ({ type: 'ItemPosted' as const, data: posting })));
+    },
   },
-  rules: [isUndecided, isEnteredByAnother, isStillPossible],
-  decide: ({ now, data }, state, { association }) => {
-    const entry = entryIn(state, data.itemId);
-    const postings = new Postings(requireExisting(state), now);
-    postEntry(postings, entry, requireExisting(association.state).rules.smallDifferenceLimit);
-    // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
-    // the member does not owe the loan twice. For other payments there are no such items.
-    const repayments = repaymentsOf(entry, postings.account.whose, association.state, now);
-    const [settlement, ...instalments] = repayments.map((part) => ({ ...part, datedAt: entry.paidAt! }));
-    if (settlement) postings.post(settlement, entry.itemId);
-    for (const part of instalments) postings.post(part);
-    return accept(...postings.all.map((posting) => ({ type: 'ItemPosted' as const, data: posting })));
-  },
-});
-
-export const RejectItem = accountCommand({
-  type: 'RejectItem',
-  description: 'Another person, or the person who made the entry, rejects an entry on an account.',
-  fields: { itemId, reason: described(reasonSchema, 'Why the entry is wrong.') },
-  rules: [isUndecided],
-  decide: ({ now, data }, state) => {
-    const effects = rejectionEffectsOf(requireExisting(state), data.itemId, now);
-    return accept({ type: 'ItemRejected', data: { ...data, partyId: data.party.id, ...effects } });
+  reject: {
+    type: 'RejectItem',
+    description: 'Another person, or the person who made the entry, rejects an entry on an account.',
+    fields: { reason: described(reasonSchema, 'Why the entry is wrong.') },
+    decide: ({ now, data }, state) => {
+      const effects = rejectionEffectsOf(requireExisting(state), data.itemId, now);
+      return accept({ type: 'ItemRejected', data: { ...data, partyId: data.party.id, ...effects } });
+    },
   },
 });

@@ -4,11 +4,10 @@ import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
-import { decisionRefusal } from '../../parts/another-person';
 import { evidenceSchema } from '../../parts/evidence';
-import { paymentOfDifference } from '../state/differences';
 import type { AccountState, Item } from '../state/account';
-import { accountCommand, whoseIn, type AccountRule } from './account-command';
+import { paymentOfDifference } from '../state/differences';
+import { accountCommand, whoseIn, accountApproval, type AccountRule } from './account-command';
 
 const itemId = described(idSchema, 'The payment, as `accountItems` lists it.');
 
@@ -38,32 +37,26 @@ export const AddPaymentEvidence = accountCommand({
   },
 });
 
-const ofEvidence = { itemId, evidenceId: described(idSchema, 'The evidence that was added.') };
-type Deciding = Readonly<Record<keyof typeof ofEvidence, string>>;
-
-const notFound = noSuch('proposal', 'evidenceId');
-
-function waitingEvidence(state: AccountState, { itemId, evidenceId }: Deciding) {
-  const added = paymentIn(state, itemId)?.addedEvidence;
-  return added?.evidenceId === evidenceId ? added : undefined;
-}
-
-export const ConfirmPaymentEvidence = accountCommand({
-  type: 'ConfirmPaymentEvidence',
-  description: 'Another person confirms that the added evidence shows the payment and its date.',
-  fields: ofEvidence,
-  rules: [({ actor, data }, state) => decisionRefusal(actor, waitingEvidence(state, data), notFound)],
-  decide: ({ data }) =>
-    accept({
-      type: 'PaymentEvidenceConfirmed',
-      data: { ...whoseIn(data), itemId: data.itemId, evidenceId: data.evidenceId },
-    }),
-});
-
-export const RejectPaymentEvidence = accountCommand({
-  type: 'RejectPaymentEvidence',
-  description: 'Another person, or the person who added it, rejects the evidence of a payment.',
-  fields: { ...ofEvidence, reason: described(reasonSchema, 'Why the evidence is not enough.') },
-  rules: [({ data }, state) => (waitingEvidence(state, data) ? undefined : notFound)],
-  decide: ({ data }) => accept({ type: 'PaymentEvidenceRejected', data: { ...data, partyId: data.party.id } }),
+export const [ConfirmPaymentEvidence, RejectPaymentEvidence] = accountApproval({
+  fields: { itemId, evidenceId: described(idSchema, 'The evidence that was added.') },
+  findProposal: (account, { itemId, evidenceId }) => {
+    const added = paymentIn(account, itemId)?.addedEvidence;
+    return added?.evidenceId === evidenceId ? added : noSuch('proposal', 'evidenceId');
+  },
+  proposerMayReject: true,
+  approve: {
+    type: 'ConfirmPaymentEvidence',
+    description: 'Another person confirms that the added evidence shows the payment and its date.',
+    decide: ({ data }) =>
+      accept({
+        type: 'PaymentEvidenceConfirmed',
+        data: { ...whoseIn(data), itemId: data.itemId, evidenceId: data.evidenceId },
+      }),
+  },
+  reject: {
+    type: 'RejectPaymentEvidence',
+    description: 'Another person, or the person who added it, rejects the evidence of a payment.',
+    fields: { reason: described(reasonSchema, 'Why the evidence is not enough.') },
+    decide: ({ data }) => accept({ type: 'PaymentEvidenceRejected', data: { ...data, partyId: data.party.id } }),
+  },
 });

@@ -1,18 +1,17 @@
 // A second person approves or rejects a batch. Taking one back needs two people too.
-import { accept, described, newId, optional } from '@jointly/kernel';
+import { accept, described, newId, optional, type Refusal } from '@jointly/kernel';
+import type { Proposed } from '../../framework/approval';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { everMandated } from '../../parties/enterprise/state';
-import { decisionRefusal } from '../../parts/another-person';
-import { batchCommand, type BatchRule } from './batch-command';
+import { batchCommand, batchApproval, type BatchRule } from './batch-command';
 import { refusal } from './refusals';
 import type { Batch, Batches } from './state';
 
 const batchId = described(idSchema, 'The run of dues, or the opening list.');
 const partyId = optional(idSchema, 'The member or supplier whose lines are taken back. Absent for all lines.');
-const decided = { batchId, reversalId: optional(idSchema, 'The reversal. Absent for the batch itself.') };
 
 interface OnBatch {
   readonly batchId: string;
@@ -25,17 +24,13 @@ const batchIn = ({ batches }: Batches, data: OnBatch): Batch => getOrThrow(batch
 
 const exists: BatchRule<OnBatch> = ({ data }, { batches }) => (batches.has(data.batchId) ? undefined : notFound);
 
-const isWaiting: BatchRule<OnBatch> = ({ data }, state) => {
-  const { isApproved, postings, reversal } = batchIn(state, data);
-  if (data.reversalId !== undefined) return reversal?.reversalId === data.reversalId ? undefined : noSuch('proposal');
+function findBatchOrReversal(state: Batches, data: OnBatch): Proposed | Refusal {
+  const { isApproved, postings, reversal, proposedBy } = batchIn(state, data);
+  if (data.reversalId !== undefined)
+    return reversal?.reversalId === data.reversalId ? { by: reversal.proposedBy } : noSuch('proposal');
   if (isApproved) return refusal('ALREADY_DECIDED', { status: 'confirmed' });
-  return postings.lines.length === 0 ? refusal('ALREADY_DECIDED', { status: 'rejected' }) : undefined;
-};
-
-const isProposedByAnother: BatchRule<OnBatch> = ({ actor, data }, state) => {
-  const batch = batchIn(state, data);
-  return decisionRefusal(actor, { by: (batch.reversal ?? batch).proposedBy }, notFound);
-};
+  return postings.lines.length === 0 ? refusal('ALREADY_DECIDED', { status: 'rejected' }) : { by: proposedBy };
+}
 
 /** Nobody releases their own enterprise alone from a debt. A whole batch is about all members alike. */
 const isNotOwnAccount: BatchRule<OnBatch> = ({ actor }, _state, { member }) =>
@@ -47,26 +42,31 @@ const namesItsParty: BatchRule<OnBatch> = ({ data }, state) => {
   return !reversal || reversal.partyId === (data.partyId ?? bookOfCommand(data)) ? undefined : noSuch('proposal');
 };
 
-export const ApproveBatch = batchCommand({
-  type: 'ApproveBatch',
-  description:
-    'Another person approves a run of dues, an opening list, or the reversal of one. From then on it counts.',
-  fields: { ...decided, partyId },
-  rules: [exists, isWaiting, isProposedByAnother, namesItsParty, isNotOwnAccount],
-  decide: ({ data }, state) => {
-    const { postings, reversal } = batchIn(state, data);
-    if (!reversal) return accept({ type: 'BatchApproved', data: postings });
-    const { reversalId, lines } = reversal;
-    return accept({ type: 'BatchReversed', data: { ...postings, reversalId, lines } });
+export const [ApproveBatch, RejectBatch] = batchApproval({
+  fields: { batchId, reversalId: optional(idSchema, 'The reversal. Absent for the batch itself.') },
+  rules: [exists],
+  findProposal: findBatchOrReversal,
+  proposerMayReject: true,
+  approve: {
+    type: 'ApproveBatch',
+    description:
+      'Another person approves a run of dues, an opening list, or the reversal of one. From then on it counts.',
+    fields: { partyId },
+    rules: [namesItsParty, isNotOwnAccount],
+    decide: ({ data }, state) => {
+      const { postings, reversal } = batchIn(state, data);
+      if (!reversal) return accept({ type: 'BatchApproved', data: postings });
+      const { reversalId, lines } = reversal;
+      return accept({ type: 'BatchReversed', data: { ...postings, reversalId, lines } });
+    },
   },
-});
-
-export const RejectBatch = batchCommand({
-  type: 'RejectBatch',
-  description: 'Another person, or the person who proposed it, rejects a run of dues, an opening list, or a reversal.',
-  fields: { ...decided, reason: described(reasonSchema, 'What is wrong with it.') },
-  rules: [exists, isWaiting],
-  decide: ({ data }) => accept({ type: 'BatchRejected', data: { ...data, ownerId: bookOfCommand(data) } }),
+  reject: {
+    type: 'RejectBatch',
+    description:
+      'Another person, or the person who proposed it, rejects a run of dues, an opening list, or a reversal.',
+    fields: { reason: described(reasonSchema, 'What is wrong with it.') },
+    decide: ({ data }) => accept({ type: 'BatchRejected', data: { ...data, ownerId: bookOfCommand(data) } }),
+  },
 });
 
 const linesToReverse = (state: Batches, data: OnBatch) =>

@@ -1,18 +1,8 @@
 // A member reports a payment or takes the notice back, and an officer dismisses it.
-import type { Static, TObject, TProperties } from '@sinclair/typebox';
-import {
-  accept,
-  days,
-  defineCommand,
-  described,
-  later,
-  moneySchema,
-  optional,
-  type Command,
-  type Decision,
-  type Policy,
-} from '@jointly/kernel';
+import type { Static, TObject } from '@sinclair/typebox';
+import { accept, days, described, later, moneySchema, optional, type Policy } from '@jointly/kernel';
 import type { MemberLookups } from '../../authority';
+import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
@@ -41,27 +31,17 @@ const isDelegate: Rule<unknown> = ({ actor, now, data }, _account, { enterprise 
     ? undefined
     : refusal('NO_MANDATE', { scope: 'report its payments' });
 
-interface Definition<Fields extends TProperties, Data = Static<TObject<Fields>>> {
-  readonly type: string;
-  readonly description: string;
-  readonly fields: Fields;
-  readonly rules: readonly Rule<Data>[];
-  readonly decide: (command: Command<Data & OfBill>, account: AccountState) => Decision<AccountEvent>;
-}
-
-/** Any delegate may give it, also of a former member, which still pays what it owes. */
-const delegateCommand = <Fields extends TProperties>({ fields, rules, ...definition }: Definition<Fields>) =>
-  defineCommand<Static<TObject<Fields>> & OfBill, AccountState, MemberLookups, AccountEvent>({
-    ...definition,
-    stream: ({ association, data }) => accountStream(association, data.party.id, bookOfCommand(data)),
-    onBehalfOf: ({ data }) => data.party.id,
-    lookups: ({ association, data }) => ({
-      ...withAssociation({ association, data }),
-      enterprise: enterpriseStream(association, data.party.id),
-    }),
-    input: objectSchema({ ...ofBill, ...(fields as TProperties) }),
-    policies: [isDelegate, ...rules],
-  });
+/** Any delegate may give these commands, also of a former member, which still pays what it owes. */
+const { command: delegateCommand } = commandsIn<AccountState, AccountEvent, MemberLookups, OfBill>({
+  stream: ({ association, data }) => accountStream(association, data.party.id, bookOfCommand(data)),
+  onBehalfOf: ({ data }) => data.party.id,
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    enterprise: enterpriseStream(association, data.party.id),
+  }),
+  input: (fields) => objectSchema({ ...ofBill, ...fields }),
+  allowed: [isDelegate],
+});
 
 const isOpenBill: Rule<unknown> = ({ data }, account) => {
   const bill = itemIn(account, data.itemId);
@@ -104,7 +84,6 @@ export const ReportPayment = delegateCommand({
 export const WithdrawPaymentNotice = delegateCommand({
   type: 'WithdrawPaymentNotice',
   description: 'A delegate takes back the notice that a bill was paid, unless an officer has entered the payment.',
-  fields: {},
   rules: [hasOpenNotice],
   decide: ({ data }) => accept({ type: 'PaymentNoticeWithdrawn', data: { ...whoseIn(data), itemId: data.itemId } }),
 });

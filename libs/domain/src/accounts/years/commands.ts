@@ -1,27 +1,24 @@
 // Two people close or reopen a year of a book. Accounts are streams of their own and never wait for this one, so the
 // order of the log decides which postings a closed year contains.
-import { Type, type Static, type TObject, type TProperties } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import {
   accept,
-  defineCommand,
   described,
   moneySchema,
   named,
   newIdOf,
   optional,
-  type Command,
-  type Decision,
   type Instant,
   type Money,
   type Policy,
 } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
+import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, objectSchema, reasonSchema } from '../../framework/schemas';
 import { financialYearsStream } from '../../framework/streams';
-import { decisionRefusal } from '../../parts/another-person';
 import { evidenceSchema } from '../../parts/evidence';
 import { calendarLater } from '../../parts/time-zone';
 import { mayKeepBooks } from '../commands/account-command';
@@ -33,31 +30,18 @@ import { refusal } from './refusals';
 import type { YearsState } from './state';
 
 type Rule<Data> = Policy<Data, YearsState, AssociationLookups>;
-type Input<Fields extends TProperties> = Static<TObject<Fields>> & { readonly book?: string };
 
-/** Defines a command for those who keep a book. */
-const yearCommand = <Fields extends TProperties>({
-  fields,
-  rules = [],
-  ...definition
-}: {
-  readonly type: string;
-  readonly description: string;
-  readonly fields: Fields;
-  readonly rules?: readonly Rule<Input<Fields>>[];
-  readonly decide: (
-    command: Command<Input<Fields>>,
-    state: YearsState,
-    known: AssociationLookups,
-  ) => Decision<YearEvent>;
-}) =>
-  defineCommand<Input<Fields>, YearsState, AssociationLookups, YearEvent>({
-    ...definition,
-    stream: ({ association, data }) => financialYearsStream(association, bookOfCommand(data)),
-    lookups: withAssociation,
-    input: objectSchema({ ...bookField, ...(fields as TProperties) }),
-    policies: [...mayKeepBooks, ...rules],
-  });
+const { command: yearCommand, approval: yearApproval } = commandsIn<
+  YearsState,
+  YearEvent,
+  AssociationLookups,
+  { readonly book?: string }
+>({
+  stream: ({ association, data }) => financialYearsStream(association, bookOfCommand(data)),
+  lookups: withAssociation,
+  input: (fields) => objectSchema({ ...bookField, ...fields }),
+  allowed: mayKeepBooks,
+});
 
 interface OfYear {
   readonly yearEndsAt: Instant;
@@ -134,29 +118,26 @@ export const ReopenYear = yearCommand({
   },
 });
 
-const thisChange = { yearChangeId: described(idSchema, 'The proposal to close or reopen a year.') };
-
-const waitingAs = ({ waiting }: YearsState, id: string) => (waiting?.yearChangeId === id ? waiting : undefined);
-
-export const ConfirmYearChange = yearCommand({
-  type: 'ConfirmYearChange',
-  description: 'Another person approves that a year is closed or reopened.',
-  fields: thisChange,
-  rules: [({ actor, data }, state) => decisionRefusal(actor, waitingAs(state, data.yearChangeId), noSuch('proposal'))],
-  decide: ({ data }, { waiting, statements }) => {
-    const { startsAt: yearStartsAt, endsAt: yearEndsAt, isReopening } = waiting!;
-    const year = { ...data, yearStartsAt, yearEndsAt };
-    if (isReopening) return accept({ type: 'YearReopened', data: year });
-    return accept({ type: 'YearClosed', data: { ...year, statementNumber: (statements[yearStartsAt] ?? 0) + 1 } });
+export const [ConfirmYearChange, RejectYearChange] = yearApproval({
+  fields: { yearChangeId: described(idSchema, 'The proposal to close or reopen a year.') },
+  findProposal: ({ waiting }, { yearChangeId }) =>
+    waiting?.yearChangeId === yearChangeId ? waiting : noSuch('proposal'),
+  proposerMayReject: true,
+  approve: {
+    type: 'ConfirmYearChange',
+    description: 'Another person approves that a year is closed or reopened.',
+    decide: ({ data }, { waiting, statements }) => {
+      const { startsAt: yearStartsAt, endsAt: yearEndsAt, isReopening } = waiting!;
+      const year = { ...data, yearStartsAt, yearEndsAt };
+      if (isReopening) return accept({ type: 'YearReopened', data: year });
+      return accept({ type: 'YearClosed', data: { ...year, statementNumber: (statements[yearStartsAt] ?? 0) + 1 } });
+    },
   },
-});
-
-export const RejectYearChange = yearCommand({
-  type: 'RejectYearChange',
-  description: 'Another person rejects that a year is closed or reopened, or the proposer takes it back.',
-  fields: thisChange,
-  rules: [({ data }, state) => (waitingAs(state, data.yearChangeId) ? undefined : noSuch('proposal'))],
-  decide: ({ data }) => accept({ type: 'YearChangeRejected', data }),
+  reject: {
+    type: 'RejectYearChange',
+    description: 'Another person rejects that a year is closed or reopened, or the proposer takes it back.',
+    decide: ({ data }) => accept({ type: 'YearChangeRejected', data }),
+  },
 });
 
 const numberedGroup = named(

@@ -2,7 +2,7 @@
 import type { Aggregate } from '@jointly/kernel';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import * as commands from './commands';
-import { purchaseCommand } from './commands/purchase-command';
+import { purchaseApproval } from './commands/purchase-command';
 import { passPurchaseDeadline, purchaseDeadlines } from './deadlines';
 import type { BulkPurchaseEvent } from './events';
 import { evolveBulkPurchase } from './state/evolve';
@@ -42,7 +42,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
     commands.CancelBulkPurchase,
     // If a coordinator records from a signed paper that a member commits or withdraws, another person confirms or
     // rejects it.
-    ...confirmationCommands<Purchase, BulkPurchaseEvent, 'purchaseId'>('BulkPurchase', purchaseCommand, [
+    ...confirmationCommands<Purchase, BulkPurchaseEvent, 'purchaseId'>('BulkPurchase', purchaseApproval, [
       commands.MakeCommitment,
       commands.WithdrawFromPurchase,
     ]),

@@ -7,11 +7,10 @@ import {
   newIdOf,
   described,
   sumMoney,
+  recordAs,
   type StreamState,
   type Money,
-  recordAs,
 } from '@jointly/kernel';
-import { noSuch } from '../../framework/refusals';
 import {
   clusterExists,
   isNotClusterAgent,
@@ -19,15 +18,15 @@ import {
   type AssociationLookups,
   type ClusterLookups,
 } from '../../authority';
-import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
-import { evidenceSchema } from '../../parts/evidence';
 import { requireExisting } from '../../framework/existing';
 import { firstRefusalIn } from '../../framework/first-refusal';
 import { withAssociation, withCluster } from '../../framework/lookups';
-import { moneyRefusal } from '../../parts/amounts';
-import { decisionRefusal } from '../../parts/another-person';
+import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema, objectSchema } from '../../framework/schemas';
 import { campaignStream, sharedAssetStream } from '../../framework/streams';
+import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
+import { moneyRefusal } from '../../parts/amounts';
+import { evidenceSchema } from '../../parts/evidence';
 import { budgetFields, campaignFields, type BudgetLine, type CampaignEvent } from './events';
 import { refusal } from './refusals';
 import type { Campaign, CampaignState } from './state';
@@ -59,11 +58,11 @@ export const OpenCampaign = defineCommand<
   },
 });
 
-export const { command: campaignCommand, memberCommand: memberCampaignCommand } = commandsOn<
-  Campaign,
-  CampaignEvent,
-  'campaignId'
->({
+export const {
+  command: campaignCommand,
+  approval: campaignApproval,
+  memberCommand: memberCampaignCommand,
+} = commandsOn<Campaign, CampaignEvent, 'campaignId'>({
   id: 'campaignId',
   idDescription: 'The campaign, as `campaigns` lists it.',
   stream: campaignStream,
@@ -133,38 +132,28 @@ export const ProposeCampaignBudget = campaignCommand<
   },
 });
 
-const isProposedByAnother: CampaignRule<{ readonly budgetId: string }> = (campaign, { actor, data }) => {
-  const { proposed } = campaign;
-  // With `in`, a delegate can't decide on a proposal by a delegate of the same enterprise.
-  const proposal = proposed?.budgetId === data.budgetId ? { by: proposed.proposedBy, in: campaign } : undefined;
-  return decisionRefusal(actor, proposal, noSuch('budget', 'budgetId'));
-};
+/** Money may have been spent since the budget was proposed. */
+const stillKeepsWhatWasSpentOn: CampaignRule<object> = (campaign, command, known) =>
+  keepsWhatWasSpentOn(campaign, { ...command, data: { lines: campaign.proposed!.lines } }, known);
 
-const decisionOptions = {
+export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
   fields: { budgetId: described(idSchema, 'The proposal.') },
   allowed: [requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'), isNotClusterAgent],
-} as const;
-
-export const ApproveCampaignBudget = campaignCommand({
-  ...decisionOptions,
-  type: 'ApproveCampaignBudget',
-  description: 'Another person approves a campaign’s budget, and what members would pay alone.',
-  rules: [
-    isProposedByAnother,
-    (campaign, command, known) =>
-      keepsWhatWasSpentOn(campaign, { ...command, data: { lines: campaign.proposed!.lines } }, known),
-  ],
-  decide: ({ data }, { proposed }) => {
-    const { lines, assetIds } = proposed!;
-    return accept({ type: 'CampaignBudgetApproved', data: { ...data, lines, assetIds } });
+  findProposal: ({ proposed, delegates }, { budgetId }) =>
+    proposed?.budgetId === budgetId ? { by: proposed.proposedBy, delegates } : noSuch('budget', 'budgetId'),
+  approve: {
+    type: 'ApproveCampaignBudget',
+    description: 'Another person approves a campaign’s budget, and what members would pay alone.',
+    rules: [stillKeepsWhatWasSpentOn],
+    decide: ({ data }, { proposed }) => {
+      const { lines, assetIds } = proposed!;
+      return accept({ type: 'CampaignBudgetApproved', data: { ...data, lines, assetIds } });
+    },
   },
-});
-
-export const RejectCampaignBudget = campaignCommand({
-  type: 'RejectCampaignBudget',
-  description: 'Another person rejects a campaign’s budget. The previous one stays valid.',
-  fields: { ...decisionOptions.fields, reason: described(reasonSchema, 'Why it is rejected.') },
-  allowed: decisionOptions.allowed,
-  rules: [isProposedByAnother],
-  decide: recordAs('CampaignBudgetRejected'),
+  reject: {
+    type: 'RejectCampaignBudget',
+    description: 'Another person rejects a campaign’s budget. The previous one stays valid.',
+    fields: { reason: described(reasonSchema, 'Why it is rejected.') },
+    decide: recordAs('CampaignBudgetRejected'),
+  },
 });

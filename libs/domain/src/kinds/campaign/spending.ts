@@ -6,7 +6,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { withEnterprise } from '../../framework/lookups';
 import { areValidAmounts } from '../../parts/amounts';
 import { notInOwnMatter } from '../../parts/another-person';
-import { costStands, isForAnotherToApprove, costIdField } from '../../parts/cost';
+import { costStands, isProposedByAnother, costIdField } from '../../parts/cost';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../parts/creditor';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { amountSchema, enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
@@ -50,7 +50,7 @@ export const ApproveCampaignCost = campaignCommand({
   description: 'Another person approves a cost that exceeds its line. From then on it counts.',
   fields: costIdField,
   allowed: mayKeepBooks,
-  rules: [isForAnotherToApprove],
+  rules: [isProposedByAnother],
   decide: ({ data }, { costs }) => {
     const { by: _, awaitsApproval: __, voided: ___, ...cost } = getOrThrow(costs, data.costId);
     return accept({ type: 'CampaignCostApproved', data: { ...data, ...cost } });

@@ -1,7 +1,7 @@
 import type { Aggregate } from '@jointly/kernel';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import * as commands from './commands';
-import { consortiumCommand } from './commands/consortium-command';
+import { consortiumApproval } from './commands/consortium-command';
 import { consortiumDeadlines, passConsortiumDeadline } from './deadlines';
 import type { ConsortiumEvent } from './events';
 import { noConsortium, type Consortium, type ConsortiumState } from './state/consortium';
@@ -39,7 +39,7 @@ export const consortium: Aggregate<ConsortiumState, ConsortiumEvent> = {
     commands.RejectVotes,
     commands.MakeOfficerDecision,
     // If a coordinator records one of these from a member's signed paper, another person confirms or rejects it.
-    ...confirmationCommands<Consortium, ConsortiumEvent, 'consortiumId'>('Consortium', consortiumCommand, [
+    ...confirmationCommands<Consortium, ConsortiumEvent, 'consortiumId'>('Consortium', consortiumApproval, [
       commands.SignStatutes,
       commands.AgreeToShareTransfer,
       commands.LeaveConsortium,

@@ -1,7 +1,7 @@
 import type { Aggregate } from '@jointly/kernel';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import * as commands from './commands';
-import { saleCommand } from './commands/sale-command';
+import { saleApproval } from './commands/sale-command';
 import { passSaleDeadline, saleDeadlines } from './deadlines';
 import type { JointSaleEvent } from './events';
 import { evolveJointSale, noSale, type JointSaleState, type Sale } from './state';
@@ -26,7 +26,7 @@ export const jointSale: Aggregate<JointSaleState, JointSaleEvent> = {
     commands.CancelJointSale,
     commands.RecordSaleSettlement,
     // These can be recorded from a signed paper. Another person then confirms or rejects the record.
-    ...confirmationCommands<Sale, JointSaleEvent, 'saleId'>('JointSale', saleCommand, [
+    ...confirmationCommands<Sale, JointSaleEvent, 'saleId'>('JointSale', saleApproval, [
       commands.PromiseToSell,
       commands.RecordSaleDelivery,
       commands.ExcuseSalePromise,

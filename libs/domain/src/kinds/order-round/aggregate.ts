@@ -1,8 +1,8 @@
 // Joins the state, the commands and the deadlines of an order round.
 import { days, Decimal, later, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
-import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import { requireExisting } from '../../framework/existing';
 import { plainSnapshot } from '../../framework/snapshot';
+import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import { progressDeadline, progressDeadlines, stepOf } from '../../parts/progress';
 import { DropBasket, SetBasket } from './commands/basket';
 import { BillRound } from './commands/bill';
@@ -10,7 +10,7 @@ import { RecordRoundHandOut, RecordRoundReceipt } from './commands/goods';
 import { ApproveRoundInvoice, RecordRoundInvoice, VoidRoundInvoice } from './commands/invoice';
 import { CancelOrderRound, ChangeRoundDeadline, OpenOrderRound } from './commands/open';
 import { ContinueRound, PlaceRoundOrder } from './commands/order';
-import { roundCommand } from './commands/round-command';
+import { roundApproval } from './commands/round-command';
 import type { RoundEvent } from './events';
 import { evolveRound } from './evolve';
 import { sumOfMinor } from './rules/order';
@@ -47,7 +47,7 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
     OpenOrderRound,
     ChangeRoundDeadline,
     SetBasket,
-    ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundCommand, [SetBasket]),
+    ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundApproval, [SetBasket]),
     DropBasket,
     PlaceRoundOrder,
     ContinueRound,

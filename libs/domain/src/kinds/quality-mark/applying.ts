@@ -37,6 +37,7 @@ export const SetUpQualityMark = defineCommand<
 
 export const {
   command: markCommand,
+  approval: markApproval,
   memberCommand: memberMarkCommand,
   leavingCommand: leaverMarkCommand,
 } = commandsOn<QualityMark, QualityMarkEvent, 'markId'>({

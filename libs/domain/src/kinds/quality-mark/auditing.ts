@@ -8,19 +8,19 @@ import {
   newId,
   optional,
   described,
+  recordAs,
   type CommandId,
   type EnterpriseId,
   type Instant,
-  recordAs,
 } from '@jointly/kernel';
-import { noSuch } from '../../framework/refusals';
 import { isNotClusterAgent, requiresRole } from '../../authority';
-import { evidenceSchema } from '../../parts/evidence';
-import { withEnterprise } from '../../framework/lookups';
-import { decisionRefusal, notInOwnMatter } from '../../parts/another-person';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { withEnterprise } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, reasonSchema } from '../../framework/schemas';
-import { memberMarkCommand, markCommand, type MarkRule } from './applying';
+import { notInOwnMatter } from '../../parts/another-person';
+import { evidenceSchema } from '../../parts/evidence';
+import { memberMarkCommand, markCommand, markApproval, type MarkRule } from './applying';
 import { auditFields, type MarkDecision, type MarkSubject } from './events';
 import { refusal } from './refusals';
 import { holderIn, licenceAt, type MarkLicence, type QualityMark } from './state';
@@ -105,22 +105,9 @@ interface OnAudit {
   readonly auditId: string;
 }
 
-const isForAnotherToDecide: MarkRule<OnAudit> = (mark, { actor, data }) => {
-  const pending = holderIn(mark, data.enterpriseId).pending.get(data.subject);
-  // With `in`, the person must also not act for the same enterprise as the auditor.
-  const audit = pending?.auditId === data.auditId ? { by: pending.auditedBy, in: mark } : undefined;
-  return decisionRefusal(actor, audit, noSuch('audit', 'auditId'));
-};
-
 const hadTimeToAnswer: MarkRule<OnAudit> = (mark, { now, data }) => {
   const { decidableAt: until } = getOrThrow(holderIn(mark, data.enterpriseId).pending, data.subject);
   return until <= now ? undefined : refusal('NOTICE_RUNS', { until });
-};
-
-const onAudit = {
-  enterpriseId: described(enterpriseIdSchema, 'The member whose licence it is.'),
-  subject: auditFields.subject,
-  auditId: described(idSchema, 'The audit that the decision is based on.'),
 };
 
 /** The code that is printed on products: 12 digits of a new id. Nobody can guess it from another code. */
@@ -131,33 +118,42 @@ function yearsLater(from: Instant, years: number): Instant {
   return instant(end.setUTCFullYear(end.getUTCFullYear() + years));
 }
 
-export const ApproveMarkDecision = markCommand({
-  type: 'ApproveMarkDecision',
-  description:
-    'A person other than the auditor gives, suspends, restores or revokes a licence, as follows from the audit.',
-  fields: onAudit,
-  lookups: withEnterprise,
-  allowed: [requiresRole('COORDINATOR', 'COMMISSION'), isNotClusterAgent],
-  rules: [notInOwnMatter, isForAnotherToDecide, hadTimeToAnswer],
-  decide: ({ id, now, data }, mark) => {
-    const { application, licences, pending, code = newCode(id) } = holderIn(mark, data.enterpriseId);
-    const { decision } = getOrThrow(pending, data.subject);
-    // `years` has the duration of a licence for each version of the criteria, from version 1 on.
-    const { products, criteriaVersion, endsAt } =
-      decision === 'GRANT'
-        ? { ...application!, endsAt: yearsLater(now, mark.years[application!.criteriaVersion - 1]!) }
-        : licences.at(-1)!;
-    const licence = { code, products: [...products], criteriaVersion, endsAt };
-    return accept({ type: 'MarkLicenceDecided', data: { ...data, decision, ...licence } });
+export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
+  fields: {
+    enterpriseId: described(enterpriseIdSchema, 'The member whose licence it is.'),
+    subject: auditFields.subject,
+    auditId: described(idSchema, 'The audit that the decision is based on.'),
   },
-});
-
-export const TurnDownMarkDecision = markCommand({
-  type: 'TurnDownMarkDecision',
-  description: 'A person other than the auditor decides that an audit has no consequence.',
-  fields: { ...onAudit, reason: described(reasonSchema, 'Why not. Stored encrypted.') },
   lookups: withEnterprise,
   allowed: [requiresRole('COORDINATOR', 'COMMISSION'), isNotClusterAgent],
-  rules: [notInOwnMatter, isForAnotherToDecide],
-  decide: recordAs('MarkDecisionTurnedDown'),
+  rules: [notInOwnMatter],
+  findProposal: (mark, data) => {
+    const audit = holderIn(mark, data.enterpriseId).pending.get(data.subject);
+    return audit?.auditId === data.auditId
+      ? { by: audit.auditedBy, delegates: mark.delegates }
+      : noSuch('audit', 'auditId');
+  },
+  approve: {
+    type: 'ApproveMarkDecision',
+    description:
+      'A person other than the auditor gives, suspends, restores or revokes a licence, as follows from the audit.',
+    rules: [hadTimeToAnswer],
+    decide: ({ id, now, data }, mark) => {
+      const { application, licences, pending, code = newCode(id) } = holderIn(mark, data.enterpriseId);
+      const { decision } = getOrThrow(pending, data.subject);
+      // `years` has the duration of a licence for each version of the criteria, from version 1 on.
+      const { products, criteriaVersion, endsAt } =
+        decision === 'GRANT'
+          ? { ...application!, endsAt: yearsLater(now, mark.years[application!.criteriaVersion - 1]!) }
+          : licences.at(-1)!;
+      const licence = { code, products: [...products], criteriaVersion, endsAt };
+      return accept({ type: 'MarkLicenceDecided', data: { ...data, decision, ...licence } });
+    },
+  },
+  reject: {
+    type: 'TurnDownMarkDecision',
+    description: 'A person other than the auditor decides that an audit has no consequence.',
+    fields: { reason: described(reasonSchema, 'Why not. Stored encrypted.') },
+    decide: recordAs('MarkDecisionTurnedDown'),
+  },
 });

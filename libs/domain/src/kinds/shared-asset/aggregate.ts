@@ -2,7 +2,7 @@
 import type { Aggregate } from '@jointly/kernel';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import * as commands from './commands';
-import { assetCommand } from './commands/asset-command';
+import { assetApproval } from './commands/asset-command';
 import { assetDeadlines, passAssetDeadline } from './deadlines';
 import type { SharedAssetEvent } from './events';
 import { evolveSharedAsset } from './state/evolve';
@@ -58,7 +58,7 @@ export const sharedAsset: Aggregate<SharedAssetState, SharedAssetEvent> = {
     // These can be recorded from a signed paper. Another person then confirms or rejects the record.
     ...confirmationCommands<Asset, SharedAssetEvent, 'assetId'>(
       'SharedAsset',
-      assetCommand,
+      assetApproval,
       [
         commands.RequestBooking,
         commands.ConfirmBooking,

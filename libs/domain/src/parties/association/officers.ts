@@ -5,12 +5,11 @@ import {
   defineCommand,
   optional,
   described,
+  recordAs,
   type Command,
   type PersonId,
   type Policy,
-  recordAs,
 } from '@jointly/kernel';
-import { lookUpPerson } from '../../framework/lookups';
 import {
   holdsOffice,
   personIsKnown,
@@ -21,8 +20,9 @@ import {
   type EnterpriseLookups,
   type PersonLookups,
 } from '../../authority';
+import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
-import { decisionRefusal } from '../../parts/another-person';
+import { lookUpPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, instantSchema, personIdSchema, reasonSchema, objectSchema } from '../../framework/schemas';
 import { associationStream, enterpriseStream, personStream } from '../../framework/streams';
@@ -174,9 +174,9 @@ const isSecondPerson: ConfirmRoleRule = (command, association, { enterprise: { s
   return refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or a delegate of another member' });
 };
 
-const deciderIsNotProposer: ConfirmRoleRule = ({ actor, data }, association) => {
+const isProposedByAnother: ConfirmRoleRule = ({ actor, data }, association) => {
   const by = waitingGrant(requireExisting(association).grants, data)?.awaits;
-  return decisionRefusal(actor, by && { by }, noSuch('proposal'));
+  return secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
 };
 
 /** Other coordinators may have left since the role was granted. */
@@ -200,7 +200,7 @@ export const ConfirmRole = defineCommand<ConfirmRoleInput, AssociationState, Con
   input: confirmRoleInput,
   policies: [
     isSecondPerson,
-    deciderIsNotProposer,
+    isProposedByAnother,
     personIsKnown,
     personIsNoDuplicate,
     loginIsKnown,

@@ -1,10 +1,10 @@
 // The account that members pay to. A person who could change it alone could receive all payments, so each change needs
 // a second person.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, newIdOf, described, type Policy, recordAs } from '@jointly/kernel';
+import { accept, defineCommand, newIdOf, described, recordAs, type Policy } from '@jointly/kernel';
 import { roleRefusal } from '../../authority';
+import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
-import { decisionRefusal } from '../../parts/another-person';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
@@ -32,29 +32,25 @@ export const ProposePaymentAccount = defineCommand<PaymentAccount, AssociationSt
     accept({ type: 'PaymentAccountProposed', data: { paymentAccountId: newPaymentAccountId(id), ...data } }),
 });
 
-const thisAccount = objectSchema({ paymentAccountId: described(idSchema, 'The account.') });
-type Decision = Static<typeof thisAccount>;
-
-const deciderIsNotProposer: Policy<Decision, AssociationState, unknown> = ({ actor, data }, association) => {
-  const { proposedAccount } = requireExisting(association);
-  const isThisOne = proposedAccount?.paymentAccountId === data.paymentAccountId;
-  return decisionRefusal(actor, isThisOne ? { by: proposedAccount.proposedBy } : undefined, noSuch('proposal'));
-};
-
-export const ConfirmPaymentAccount = defineCommand<Decision, AssociationState, NoLookups, AssociationEvent>({
-  type: 'ConfirmPaymentAccount',
-  description: 'Another person confirms the account that members pay to.',
+const { approval } = commandsIn<AssociationState, AssociationEvent, NoLookups>({
   stream: ({ association }) => associationStream(association),
-  input: thisAccount,
-  policies: [keepsBooks, deciderIsNotProposer],
-  decide: ({ data: { paymentAccountId } }) => accept({ type: 'PaymentAccountConfirmed', data: { paymentAccountId } }),
+  allowed: [keepsBooks],
 });
 
-export const RejectPaymentAccount = defineCommand<Decision, AssociationState, NoLookups, AssociationEvent>({
-  type: 'RejectPaymentAccount',
-  description: 'Another person rejects a proposed account for members’ payments. The previous one stays.',
-  stream: ({ association }) => associationStream(association),
-  input: thisAccount,
-  policies: [keepsBooks, deciderIsNotProposer],
-  decide: recordAs('PaymentAccountRejected'),
+export const [ConfirmPaymentAccount, RejectPaymentAccount] = approval({
+  fields: { paymentAccountId: described(idSchema, 'The account.') },
+  findProposal: (association, data) => {
+    const { proposedAccount: proposed } = requireExisting(association);
+    return proposed?.paymentAccountId === data.paymentAccountId ? { by: proposed.proposedBy } : noSuch('proposal');
+  },
+  approve: {
+    type: 'ConfirmPaymentAccount',
+    description: 'Another person confirms the account that members pay to.',
+    decide: ({ data: { paymentAccountId } }) => accept({ type: 'PaymentAccountConfirmed', data: { paymentAccountId } }),
+  },
+  reject: {
+    type: 'RejectPaymentAccount',
+    description: 'Another person rejects a proposed account for members’ payments. The previous one stays.',
+    decide: recordAs('PaymentAccountRejected'),
+  },
 });

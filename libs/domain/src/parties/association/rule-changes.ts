@@ -3,11 +3,11 @@
 import type { Static } from '@sinclair/typebox';
 import { accept, canonicalJson, Decimal, defineCommand, newIdOf, optional, type Policy } from '@jointly/kernel';
 import { holdsOffice, roleRefusal, type EnterpriseLookups } from '../../authority';
+import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
-import { decisionRefusal } from '../../parts/another-person';
 import { byCoordinator, isDelegateOfAnother, lookUpMember, memberIdField } from './officers';
 import { isInForce, isLimited, type Role } from './roles';
 import { foreignAmount, someRulesSchema, statedRulesOf, withRules, type SomeRules, type StatedRules } from './rules';
@@ -105,29 +105,26 @@ const waitingChange = (association: AssociationState, { ruleChangeId }: Decision
   return proposedRules?.ruleChangeId === ruleChangeId ? proposedRules : undefined;
 };
 
-const onProposedRules = {
-  stream: ({ association }: Parameters<typeof lookUpMember>[0]) => associationStream(association),
+const { approval } = commandsIn<AssociationState, AssociationEvent, EnterpriseLookups, Decision>({
+  stream: ({ association }) => associationStream(association),
   lookups: lookUpMember,
-  input: thisChange,
-};
-
-export const ConfirmRules = defineCommand<Decision, AssociationState, EnterpriseLookups, AssociationEvent>({
-  ...onProposedRules,
-  type: 'ConfirmRules',
-  description: 'Another person confirms proposed rules.',
-  policies: [
-    mayDecide,
-    ({ actor, data }, association) => decisionRefusal(actor, waitingChange(association, data), noSuch('proposal')),
-  ],
-  decide: ({ data }, association) =>
-    accept(rulesChangedEvent(requireExisting(association), waitingChange(association, data)!.rules, true)),
+  allowed: [mayDecide],
 });
 
-export const RejectRules = defineCommand<Decision, AssociationState, EnterpriseLookups, AssociationEvent>({
-  ...onProposedRules,
-  type: 'RejectRules',
-  description: 'Another person rejects proposed rules, or their proposer takes them back. All stay as they are.',
-  policies: [mayDecide, ({ data }, association) => (waitingChange(association, data) ? undefined : noSuch('proposal'))],
-  // A rejection records the present rules again, because RulesChanged removes the proposal.
-  decide: (_, association) => accept(rulesChangedEvent(requireExisting(association), {})),
+export const [ConfirmRules, RejectRules] = approval({
+  fields: thisChange.properties,
+  findProposal: (association, data) => waitingChange(association, data) ?? noSuch('proposal'),
+  proposerMayReject: true,
+  approve: {
+    type: 'ConfirmRules',
+    description: 'Another person confirms proposed rules.',
+    decide: ({ data }, association) =>
+      accept(rulesChangedEvent(requireExisting(association), waitingChange(association, data)!.rules, true)),
+  },
+  reject: {
+    type: 'RejectRules',
+    description: 'Another person rejects proposed rules, or their proposer takes them back. All stay as they are.',
+    // A rejection records the present rules again, because RulesChanged removes the proposal.
+    decide: (_, association) => accept(rulesChangedEvent(requireExisting(association), {})),
+  },
 });

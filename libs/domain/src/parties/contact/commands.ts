@@ -1,9 +1,9 @@
 // A second person confirms or rejects the telephone numbers and e-mail addresses to which sign-in codes are sent.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, newIdOf, described, type Policy, recordAs } from '@jointly/kernel';
+import { accept, defineCommand, newIdOf, described, recordAs, type Policy } from '@jointly/kernel';
 import { requiresOffice, type AssociationLookups } from '../../authority';
+import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
-import { decisionRefusal } from '../../parts/another-person';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { personStream } from '../../framework/streams';
@@ -20,38 +20,36 @@ const thisContact = objectSchema({
 });
 type Decision = Static<typeof thisContact>;
 
-const deciderIsNotProposer: Policy<Decision, PersonState, AssociationLookups> = ({ actor, data }, { contacts }) => {
-  const proposed = contacts?.proposed[data.contact];
-  return decisionRefusal(actor, proposed?.contactId === data.contactId ? proposed : undefined, noSuch('proposal'));
-};
-
 /** Whoever recorded a login could have signed in with it, and entered the contact in its owner's name. */
 const deciderDidNotRecordLogin: Policy<Decision, PersonState, AssociationLookups> = (
   { actor, data },
   { contacts, login },
 ) => (contacts?.proposed[data.contact]?.signInBy === actor && login?.by === actor ? refusal('SAME_PERSON') : undefined);
 
-const decisionOptions = {
-  stream: ({ association, data }: Parameters<typeof withAssociation>[0] & { readonly data: Decision }) =>
-    personStream(association, data.personId),
+const { approval } = commandsIn<PersonState, PersonEvent, AssociationLookups, Decision>({
+  stream: ({ association, data }) => personStream(association, data.personId),
   lookups: withAssociation,
-  input: thisContact,
-  policies: [requiresOffice, deciderIsNotProposer],
-};
-
-export const ConfirmContact = defineCommand<Decision, PersonState, AssociationLookups, PersonEvent>({
-  ...decisionOptions,
-  type: 'ConfirmContact',
-  description: 'Another person confirms a new telephone number or e-mail address. Sign-in codes go there from now on.',
-  policies: [...decisionOptions.policies, deciderDidNotRecordLogin],
-  decide: recordAs('ContactConfirmed'),
+  allowed: [requiresOffice],
 });
 
-export const RejectContact = defineCommand<Decision, PersonState, AssociationLookups, PersonEvent>({
-  ...decisionOptions,
-  type: 'RejectContact',
-  description: 'Another person rejects a new telephone number or e-mail address. The previous one stays.',
-  decide: recordAs('ContactRejected'),
+export const [ConfirmContact, RejectContact] = approval({
+  fields: thisContact.properties,
+  findProposal: ({ contacts }, data) => {
+    const proposed = contacts?.proposed[data.contact];
+    return proposed?.contactId === data.contactId ? proposed : noSuch('proposal');
+  },
+  approve: {
+    type: 'ConfirmContact',
+    description:
+      'Another person confirms a new telephone number or e-mail address. Sign-in codes go there from now on.',
+    rules: [deciderDidNotRecordLogin],
+    decide: recordAs('ContactConfirmed'),
+  },
+  reject: {
+    type: 'RejectContact',
+    description: 'Another person rejects a new telephone number or e-mail address. The previous one stays.',
+    decide: recordAs('ContactRejected'),
+  },
 });
 
 const contactKinds = Object.keys(contactSchema.words) as Contact[];

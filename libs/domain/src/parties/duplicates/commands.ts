@@ -13,11 +13,11 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { holdsOffice, isClusterAgent, requiresOffice, requiresRole, type AssociationLookups } from '../../authority';
+import { secondPersonRefusal } from '../../framework/approval';
 import { withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { accountStream } from '../../framework/streams';
-import { decisionRefusal } from '../../parts/another-person';
 import { everMandated, isMember, type EnterpriseEvent, type EnterpriseState } from '../enterprise/state';
 import { partyStream } from '../entry/commands';
 import type { PersonState } from '../person/state';
@@ -143,7 +143,7 @@ export const ConfirmJoin = defineCommand<Static<typeof confirmation>, Entry, Loo
     requiresOffice,
     ({ actor, data }, duplicate) => {
       const join = waiting(duplicate, data.joinId);
-      return decisionRefusal(actor, join?.terms.originalId === data.originalId ? join : undefined, noSuch('proposal'));
+      return secondPersonRefusal(actor, join?.terms.originalId === data.originalId ? join : noSuch('proposal'));
     },
     ...joiningRules,
     ({ now }, duplicate, known) => holderRefusal(joinOf(duplicate)!.terms, now, known),

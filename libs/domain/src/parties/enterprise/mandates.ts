@@ -7,9 +7,9 @@ import {
   newIdOf,
   optional,
   described,
+  recordAs,
   type Command,
   type Policy,
-  recordAs,
 } from '@jointly/kernel';
 import {
   enterpriseRefusal,
@@ -23,13 +23,13 @@ import {
   type AssociationLookups,
   type PersonLookups,
 } from '../../authority';
-import { evidenceSchema } from '../../parts/evidence';
+import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { withAssociation, withPerson } from '../../framework/lookups';
-import { decisionRefusal } from '../../parts/another-person';
 import { refusal, noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
+import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isMandateInForce, mandateScopesSchema, type EnterpriseEvent, type EnterpriseState } from './state';
 
@@ -121,11 +121,11 @@ const confirmMandateInput = objectSchema({
 type ConfirmMandateInput = Static<typeof confirmMandateInput>;
 type ConfirmMandateRule = Policy<ConfirmMandateInput, EnterpriseState, AppointDelegateLookups>;
 
-const deciderIsNotProposer: ConfirmMandateRule = ({ actor, data }, enterprise) => {
+const isProposedByAnother: ConfirmMandateRule = ({ actor, data }, enterprise) => {
   const mandate = requireExisting(enterprise).mandates.get(data.mandateId);
   // Until the mandate is confirmed, `awaits` is the person who recorded it.
   const isWaiting = mandate?.awaits !== undefined && !mandate.endedAt && mandate.personId === data.personId;
-  const refused = decisionRefusal(actor, isWaiting ? { by: mandate.awaits } : undefined, noSuch('proposal'));
+  const refused = secondPersonRefusal(actor, isWaiting ? { by: mandate.awaits } : noSuch('proposal'));
   return refused ?? (data.personId === actor ? refusal('OWN_MATTER') : undefined);
 };
 
@@ -144,7 +144,7 @@ export const ConfirmMandate = defineCommand<
   policies: [
     isRegistered,
     (command, enterprise, { association }) => confirmingRefusal(association.state, enterprise, command),
-    deciderIsNotProposer,
+    isProposedByAnother,
     personIsKnown,
     // The login must be right. It is not checked for somebody with a role, since two people have done so before.
     (command, _enterprise, known) => loginRefusal(known.association.state, command, known),

@@ -3,11 +3,11 @@
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, described, newIdOf, optional, type Command, type Policy } from '@jointly/kernel';
 import { holdsOffice, requiresRole, type AssociationLookups, type MemberLookups } from '../../authority';
+import { secondPersonRefusal } from '../../framework/approval';
 import { withAssociation } from '../../framework/lookups';
 import { noSuch, refusal } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 import { associationStream, enterpriseStream, personStream } from '../../framework/streams';
-import { decisionRefusal } from '../../parts/another-person';
 import { actsFor, everMandated, isMember } from '../enterprise/state';
 import { signedOutEverywhere } from '../person/sessions';
 import type { PersonEvent, PersonState } from '../person/state';
@@ -78,9 +78,9 @@ const isSecondPerson: Rule = (command, { lostPhone }, known) => {
     : notPermitted;
 };
 
-const waitsForAnother: Rule = ({ actor, now, data }, { lostPhone }) => {
+const isProposedByAnother: Rule = ({ actor, now, data }, { lostPhone }) => {
   const waits = lostPhone?.reportId === data.reportId && lostPhoneStatus(lostPhone, now) === 'REPORTED';
-  return decisionRefusal(actor, waits ? { by: lostPhone.reportedBy } : undefined, noReport);
+  return secondPersonRefusal(actor, waits ? { by: lostPhone.reportedBy } : noReport);
 };
 
 export const ConfirmLostPhone = defineCommand<Decision, PersonState, MemberLookups, PersonEvent>({
@@ -88,7 +88,7 @@ export const ConfirmLostPhone = defineCommand<Decision, PersonState, MemberLooku
   type: 'ConfirmLostPhone',
   description:
     'Another officer or a member’s delegate confirms that a person has lost their phone. The person is signed out again, no codes are sent to their contacts, and all members are told. A day later, the two each get one half of a new code.',
-  policies: [isSecondPerson, isSomebodyElse, waitsForAnother],
+  policies: [isSecondPerson, isSomebodyElse, isProposedByAnother],
   decide: ({ data: { personId, reportId } }, person) =>
     accept<PersonEvent>(
       { type: 'LostPhoneConfirmed', data: { personId, reportId } },

@@ -24,15 +24,15 @@ import {
   type AssociationLookups,
   type PersonLookups,
 } from '../../authority';
-import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
-import { evidenceSchema } from '../../parts/evidence';
+import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { withAssociation, withPerson } from '../../framework/lookups';
-import { moneyRefusal } from '../../parts/amounts';
-import { decisionRefusal } from '../../parts/another-person';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, nameSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { networkStream, personStream } from '../../framework/streams';
+import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
+import { moneyRefusal } from '../../parts/amounts';
+import { evidenceSchema } from '../../parts/evidence';
 import { branchFollowedEvents, confirmedLeader, FollowBranch, waitingElection } from './branches';
 import {
   evolveNetwork,
@@ -194,11 +194,11 @@ function waitingIn(network: Network, { personId }: Confirming) {
 }
 
 /** Whoever recorded a list can confirm only those that others recorded. */
-const deciderIsNotProposer: ActionRule<Network, Confirming> = (network, { actor, data }) => {
+const isProposedByAnother: ActionRule<Network, Confirming> = (network, { actor, data }) => {
   const waiting = waitingIn(network, data);
   const electionBy = waiting.get(network.leadership?.electionId ?? '');
   const by = electionBy ?? waiting.find((recorder) => recorder !== actor) ?? waiting.first();
-  return decisionRefusal(actor, by && { by }, nothingWaits);
+  return secondPersonRefusal(actor, by ? { by } : nothingWaits);
 };
 const nothingWaits = noSuch('proposal');
 
@@ -212,7 +212,7 @@ export const ConfirmNetwork = networkCommand({
     person: personStream(association, data.personId ?? ('none' as PersonId)),
   }),
   allowed: [requiresOffice],
-  rules: [deciderIsNotProposer, (network, command, known: LeaderLookups) => hasThisLogin(command, network, known)],
+  rules: [isProposedByAnother, (network, command, known: LeaderLookups) => hasThisLogin(command, network, known)],
   decide: ({ data, actor }, network) => {
     const { networkId, leadership: elected, enterprises, awaits } = network;
     const waitingLists = waitingIn(network, data).filter((recorder) => recorder !== actor);

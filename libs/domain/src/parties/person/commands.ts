@@ -6,11 +6,11 @@ import {
   newId,
   optional,
   described,
+  recordAs,
   type Aggregate,
   type CommandId,
   type PersonId,
   type Policy,
-  recordAs,
 } from '@jointly/kernel';
 import {
   administersPeople,
@@ -20,8 +20,8 @@ import {
   type AssociationLookups,
   type PlatformLookups,
 } from '../../authority';
+import { secondPersonRefusal } from '../../framework/approval';
 import { withAssociation } from '../../framework/lookups';
-import { decisionRefusal } from '../../parts/another-person';
 import { refusal, noSuch } from '../../framework/refusals';
 import {
   emailSchema,
@@ -38,8 +38,8 @@ import { ConfirmContact, ConfirmFirstContacts, RejectContact } from '../contact/
 import { ChangeOwnContacts } from '../contact/own';
 import { joinCommands } from '../duplicates/commands';
 import { CorrectEntry, EraseEntry } from '../entry/commands';
-import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';
 import { ConfirmCorrection, RejectCorrection } from '../entry/confirming';
+import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';
 import { personDetails } from './details';
 import { EndCopiedSession, EndSession, signedOutEverywhere } from './sessions';
 import { evolvePerson, noPerson, type PersonEvent, type PersonState } from './state';
@@ -117,8 +117,8 @@ const confirmation = objectSchema({ personId: personIdSchema, identity: loginHas
 type ConfirmsLogin = Policy<Static<typeof confirmation>, PersonState, AssociationLookups>;
 
 /** `corrected` is the new login that waits for confirmation, with the person who entered it. */
-const deciderIsNotProposer: ConfirmsLogin = ({ actor }, { corrected }) =>
-  decisionRefusal(actor, corrected, noSuch('proposal'));
+const isProposedByAnother: ConfirmsLogin = ({ actor }, { corrected }) =>
+  secondPersonRefusal(actor, corrected ?? noSuch('proposal'));
 
 /**
  * The person who confirms the login must have learned it from its owner. Otherwise the person who entered it could sign
@@ -133,7 +133,7 @@ export const ConfirmLogin = defineCommand<Static<typeof confirmation>, PersonSta
   stream: ({ association, data }) => personStream(association, data.personId),
   lookups: withAssociation,
   input: confirmation,
-  policies: [requiresOffice, deciderIsNotProposer, isTheirs],
+  policies: [requiresOffice, isProposedByAnother, isTheirs],
   decide: ({ data }, { login }) =>
     accept({ type: 'LoginConfirmed', data: { ...data, ...(login && { formerly: login.identity }) } }),
 });

@@ -1,26 +1,22 @@
 // Two people give a program a key. One person is enough to take it back.
-import type { Static, TObject, TProperties } from '@sinclair/typebox';
 import {
   accept,
   commandRefusals,
   days,
-  defineCommand,
   later,
   logStream,
   newIdOf,
   refusals,
-  type Command,
-  type Decision,
   type Policy,
   type RefusalTable,
   type StreamState,
 } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../authority';
+import { secondPersonRefusal } from '../../framework/approval';
+import { commandsIn } from '../../framework/commands-in';
 import { commonRefusals, noSuch } from '../../framework/refusals';
-import { objectSchema } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
 import type { Restores } from '../../invoices/restores';
-import { decisionRefusal } from '../../parts/another-person';
 import { bookkeepingRoles } from '../association/leaving-office';
 import {
   hasKeyEnded,
@@ -51,25 +47,11 @@ export const newProgramKeyId = newIdOf('programKey');
 type Known = AssociationLookups & { readonly restores: StreamState<Restores> };
 type Rule<Data> = Policy<Data, KeysState, Known>;
 
-/** Defines a command for coordinators and treasurers. */
-const keyCommand = <Fields extends TProperties>({
-  fields,
-  rules,
-  ...definition
-}: {
-  readonly type: string;
-  readonly description: string;
-  readonly fields: Fields;
-  readonly rules: readonly Rule<Static<TObject<Fields>>>[];
-  readonly decide: (command: Command<Static<TObject<Fields>>>, state: KeysState, known: Known) => Decision<KeyEvent>;
-}) =>
-  defineCommand<Static<TObject<Fields>>, KeysState, Known, KeyEvent>({
-    ...definition,
-    stream: ({ association }) => programKeysStream(association),
-    lookups: ({ association }) => ({ association: associationStream(association), restores: logStream(association) }),
-    input: objectSchema(fields as TProperties),
-    policies: [requiresRole(...bookkeepingRoles), ...rules],
-  });
+const { command: keyCommand } = commandsIn<KeysState, KeyEvent, Known>({
+  stream: ({ association }) => programKeysStream(association),
+  lookups: ({ association }) => ({ association: associationStream(association), restores: logStream(association) }),
+  allowed: [requiresRole(...bookkeepingRoles)],
+});
 
 const hasRoom: Rule<unknown> = ({ now }, { keys }, known) =>
   keys.filter((key) => !hasKeyEnded(keyStatusOf(key, known, now))).length < mostKeys
@@ -104,16 +86,16 @@ const exists: Rule<OfKey> = ({ data }, state) => (keyIn(state, data) ? undefined
 const hasNotEnded: Rule<OfKey> = ({ data, now }, state, known) =>
   hasKeyEnded(keyStatusOf(keyIn(state, data)!, known, now)) ? refusal('KEY_ENDED') : undefined;
 
-const waitsForAnother: Rule<OfKey> = ({ actor, data }, state) => {
+const isProposedByAnother: Rule<OfKey> = ({ actor, data }, state) => {
   const by = keyIn(state, data)?.proposedBy;
-  return decisionRefusal(actor, by && { by }, noSuch('proposal'));
+  return secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
 };
 
 export const ApproveProgramKey = keyCommand({
   type: 'ApproveProgramKey',
   description: 'Another coordinator or treasurer approves a program’s key, or that it is resumed.',
   fields: { programKeyId },
-  rules: [waitsForAnother, hasNotEnded],
+  rules: [isProposedByAnother, hasNotEnded],
   decide: ({ data }, _state, { restores }) =>
     accept({ type: 'ProgramKeyApproved', data: { ...data, epoch: restores.state.epoch } }),
 });

@@ -8,19 +8,19 @@ import {
   newIdOf,
   optional,
   described,
+  recordAs,
   type Aggregate,
   type StreamState,
   type Policy,
-  recordAs,
 } from '@jointly/kernel';
 import { personIsKnown, requiresRole, type AssociationLookups } from '../../authority';
+import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
-import { decisionRefusal } from '../../parts/another-person';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { personStream, signInStream } from '../../framework/streams';
-import type { Role } from '../association/roles';
 import { systemOnly } from '../../framework/system-only';
+import type { Role } from '../association/roles';
 import { contactSchema } from '../contact/state';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isContactConfirmed, type PersonState } from '../person/state';
@@ -63,16 +63,6 @@ export const PrepareSignInSheet = defineCommand<
   decide: ({ id, data }) => accept({ type: 'SignInSheetPrepared', data: { sheetId: newSheetId(id), ...data } }),
 });
 
-const aSheet = objectSchema({ sheetId: described(idSchema, 'The sheet.') });
-type OnSheet = Static<typeof aSheet>;
-
-/** Each of the two people gets half of every code, since a person with a whole code could sign in as its owner. */
-const isForAnotherToApprove: Policy<OnSheet, SignInState, unknown> = ({ actor, data }, { sheets }) => {
-  const sheet = sheets.find(({ sheetId }) => sheetId === data.sheetId);
-  const decided = sheet?.handedOut && refusal('ALREADY_DECIDED', { status: 'approved', field: 'sheetId' });
-  return decisionRefusal(actor, sheet && { by: sheet.preparedBy, decided }, noSuch('sheet', 'sheetId'));
-};
-
 export const mayApproveSheets: readonly Role[] = [
   'COORDINATOR',
   'TREASURER',
@@ -83,30 +73,37 @@ export const mayApproveSheets: readonly Role[] = [
   'MEDIATOR',
 ];
 
-const onSheet = {
-  stream: ({ association }: { readonly association: Parameters<typeof signInStream>[0] }) => signInStream(association),
+const { approval } = commandsIn<SignInState, SignInEvent, AssociationLookups>({
+  stream: ({ association }) => signInStream(association),
   lookups: withAssociation,
-  input: aSheet,
-  policies: [requiresRole(...mayApproveSheets), isForAnotherToApprove],
-};
-
-export const ApproveSignInSheet = defineCommand<OnSheet, SignInState, AssociationLookups, SignInEvent>({
-  ...onSheet,
-  type: 'ApproveSignInSheet',
-  description:
-    'Another person approves a sheet. Each code can be used once, within three days or until the end of the meeting that the sheet is for.',
-  decide: ({ now, data }, { sheets }) => {
-    const usual = later(now, validFor);
-    const { expiresAt: asked = usual } = sheets.find(({ sheetId }) => sheetId === data.sheetId)!;
-    return accept({ type: 'SignInSheetApproved', data: { ...data, expiresAt: asked > usual ? asked : usual } });
-  },
+  allowed: [requiresRole(...mayApproveSheets)],
 });
 
-export const RejectSignInSheet = defineCommand<OnSheet, SignInState, AssociationLookups, SignInEvent>({
-  ...onSheet,
-  type: 'RejectSignInSheet',
-  description: 'Another person rejects a sheet.',
-  decide: recordAs('SignInSheetRejected'),
+/** Each of the two people gets half of every code, since a person with a whole code could sign in as its owner. */
+export const [ApproveSignInSheet, RejectSignInSheet] = approval({
+  fields: { sheetId: described(idSchema, 'The sheet.') },
+  findProposal: ({ sheets }, data) => {
+    const sheet = sheets.find(({ sheetId }) => sheetId === data.sheetId);
+    if (!sheet) return noSuch('sheet', 'sheetId');
+    return sheet.handedOut
+      ? refusal('ALREADY_DECIDED', { status: 'approved', field: 'sheetId' })
+      : { by: sheet.preparedBy };
+  },
+  approve: {
+    type: 'ApproveSignInSheet',
+    description:
+      'Another person approves a sheet. Each code can be used once, within three days or until the end of the meeting that the sheet is for.',
+    decide: ({ now, data }, { sheets }) => {
+      const usual = later(now, validFor);
+      const { expiresAt: asked = usual } = sheets.find(({ sheetId }) => sheetId === data.sheetId)!;
+      return accept({ type: 'SignInSheetApproved', data: { ...data, expiresAt: asked > usual ? asked : usual } });
+    },
+  },
+  reject: {
+    type: 'RejectSignInSheet',
+    description: 'Another person rejects a sheet.',
+    decide: recordAs('SignInSheetRejected'),
+  },
 });
 
 type ActorLookups = { readonly person: StreamState<PersonState> };

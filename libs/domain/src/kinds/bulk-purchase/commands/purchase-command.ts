@@ -8,6 +8,7 @@ import type { Purchase } from '../state/purchase';
 
 export const {
   command: purchaseCommand,
+  approval: purchaseApproval,
   memberCommand: memberPurchaseCommand,
   leavingCommand: leaverPurchaseCommand,
 } = commandsOn<Purchase, BulkPurchaseEvent, 'purchaseId'>({

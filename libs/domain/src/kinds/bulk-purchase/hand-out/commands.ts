@@ -4,11 +4,10 @@ import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
-import { decisionRefusal } from '../../../parts/another-person';
 import { appendCount, maxMembersPerAppend } from '../../../parts/appends';
 import { evidenceSchema } from '../../../parts/evidence';
 import { quantityRefusal } from '../../../parts/item';
-import { purchaseCommand } from '../commands/purchase-command';
+import { purchaseCommand, purchaseApproval } from '../commands/purchase-command';
 import type { BulkPurchaseEvent } from '../events';
 import { refusal } from '../refusals';
 import { sumQuantities } from '../rules/pricing';
@@ -67,47 +66,40 @@ export const RecordHandOut = purchaseCommand({
   decide: ({ id, data }) => accept({ type: 'HandOutRecorded', data: { ...data, handOutId: newHandOutId(id) } }),
 });
 
-const aHandOut = { handOutId: described(idSchema, 'The hand-out.') };
-type DecisionRule = PurchaseRule<{ readonly handOutId: string }>;
-
-const notFound = noSuch('hand-out that waits for approval', 'handOutId');
-
-const isWaiting: DecisionRule = ({ recordedHandOut }, { data }) =>
-  recordedHandOut?.handOutId === data.handOutId ? undefined : notFound;
-
-const isRecordedByAnother: DecisionRule = (purchase, { actor }) =>
-  decisionRefusal(actor, { by: purchase.recordedHandOut!.by, in: purchase }, notFound);
-
-const isNotOwnQuantity: DecisionRule = (purchase, { actor }) =>
+const isNotOwnQuantity: PurchaseRule<unknown> = (purchase, { actor }) =>
   membersChangedBy(purchase, purchase.recordedHandOut!.taken).some((id) => purchase.delegates.get(id)?.has(actor))
     ? refusal('OWN_MATTER')
     : undefined;
 
-export const ApproveHandOut = purchaseCommand({
-  type: 'ApproveHandOut',
-  description:
-    'A treasurer or coordinator who did not record a hand-out approves it. Members that were billed already get a credit note or another invoice for the difference.',
-  fields: aHandOut,
+export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
+  fields: { handOutId: described(idSchema, 'The hand-out.') },
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
-  rules: [isWaiting, isRecordedByAnother, everyMemberIsRecorded, isNotOwnQuantity],
   allowedWhenClosed: true,
-  decide: ({ data }, purchase) => {
-    const after = afterHandOut(purchase, purchase.recordedHandOut!.taken);
-    const members = deliveryEvents(after, acceptedIn(purchase));
-    const totals = { accepted: after.handOut.of, surplus: after.surplus, members: members.length };
-    return accept<BulkPurchaseEvent>(
-      { type: 'HandOutApproved', data: { ...data, ...totals, parts: appendCount(members) } },
-      ...members.slice(0, maxMembersPerAppend()),
-    );
+  findProposal: ({ recordedHandOut: handOut, delegates }, { handOutId }) =>
+    handOut?.handOutId === handOutId
+      ? { by: handOut.by, delegates }
+      : noSuch('hand-out that waits for approval', 'handOutId'),
+  proposerMayReject: true,
+  approve: {
+    type: 'ApproveHandOut',
+    description:
+      'A treasurer or coordinator who did not record a hand-out approves it. Members that were billed already get a credit note or another invoice for the difference.',
+    rules: [everyMemberIsRecorded, isNotOwnQuantity],
+    decide: ({ data }, purchase) => {
+      const after = afterHandOut(purchase, purchase.recordedHandOut!.taken);
+      const members = deliveryEvents(after, acceptedIn(purchase));
+      const totals = { accepted: after.handOut.of, surplus: after.surplus, members: members.length };
+      return accept<BulkPurchaseEvent>(
+        { type: 'HandOutApproved', data: { ...data, ...totals, parts: appendCount(members) } },
+        ...members.slice(0, maxMembersPerAppend()),
+      );
+    },
   },
-});
-
-export const RejectHandOut = purchaseCommand({
-  type: 'RejectHandOut',
-  description: 'Another person rejects a hand-out, or the person who recorded it takes it back.',
-  fields: { ...aHandOut, reason: described(reasonSchema, 'What is wrong with it.') },
-  allowed: [requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR'), isNotClusterAgent],
-  rules: [isWaiting],
-  allowedWhenClosed: true,
-  decide: ({ data }) => accept({ type: 'HandOutRejected', data }),
+  reject: {
+    type: 'RejectHandOut',
+    description: 'Another person rejects a hand-out, or the person who recorded it takes it back.',
+    fields: { reason: described(reasonSchema, 'What is wrong with it.') },
+    allowed: [requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR'), isNotClusterAgent],
+    decide: ({ data }) => accept({ type: 'HandOutRejected', data }),
+  },
 });

@@ -14,19 +14,19 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../../authority';
-import { evidenceSchema } from '../../../parts/evidence';
-import { withAssociation } from '../../../framework/lookups';
-import { decisionRefusal } from '../../../parts/another-person';
-import type { SupplierState } from '../../../parties/supplier/state';
-import { noSuch } from '../../../framework/refusals';
+import { secondPersonRefusal } from '../../../framework/approval';
 import { getOrThrow } from '../../../framework/get-or-throw';
+import { withAssociation } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
 import { supplierStream } from '../../../framework/streams';
+import type { SupplierState } from '../../../parties/supplier/state';
+import { hasNoConflict } from '../../../parts/conflict';
+import { evidenceSchema } from '../../../parts/evidence';
 import { baselineIsVerified, demandIsClosed, nothingAwarded } from '../commands/awarding/award';
-import { purchaseCommand } from '../commands/purchase-command';
+import { purchaseCommand, purchaseApproval } from '../commands/purchase-command';
 import { bidTimes, offerFields, type BulkPurchaseEvent } from '../events';
 import { refusal } from '../refusals';
-import { hasNoConflict } from '../../../parts/conflict';
 import { hasDemand, type PurchaseRule } from '../rules/purchase';
 import type { Purchase } from '../state/purchase';
 import { answerFields, invitationFields, mostSuppliers } from './events';
@@ -76,11 +76,13 @@ export const InviteSuppliers = purchaseCommand({
 });
 
 const officers = requiresRole('COORDINATOR', 'AWARD_COMMITTEE');
-const canBeApprovedByActor: PurchaseRule<unknown> = ({ tender }, { actor, now }) => {
-  const decided = tender?.approvedById && refusal('ALREADY_APPROVED');
-  const refused = decisionRefusal(actor, tender && { by: tender.preparedBy, decided }, tenderNotFound);
-  return refused ?? (tender!.closesAt <= now ? refusal('DEADLINE_PASSED') : undefined);
+const isProposedByAnother: PurchaseRule<unknown> = ({ tender }, { actor }) => {
+  if (!tender) return tenderNotFound;
+  return tender.approvedById ? refusal('ALREADY_APPROVED') : secondPersonRefusal(actor, { by: tender.preparedBy });
 };
+
+const closesLater: PurchaseRule<unknown> = ({ tender }, { now }) =>
+  tender!.closesAt <= now ? refusal('DEADLINE_PASSED') : undefined;
 
 const tenderIdOf = ({ tender }: Purchase) => ({ tenderId: tender!.tenderId });
 
@@ -89,7 +91,7 @@ export const ApproveInvitation = purchaseCommand({
   description:
     'Another person approves the invitation of suppliers, and sends each of them the other half of its link.',
   allowed: [officers],
-  rules: [hasNoConflict, canBeApprovedByActor],
+  rules: [hasNoConflict, isProposedByAnother, closesLater],
   decide: ({ data }, purchase) => accept({ type: 'InvitationApproved', data: { ...data, ...tenderIdOf(purchase) } }),
 });
 
@@ -184,34 +186,30 @@ export const OpenBids = purchaseCommand({
       : accept({ type: 'BidOpeningAgreed', data: { ...data, ...tenderIdOf(purchase) } }),
 });
 
-const ofPaperBid = { offerId: described(idSchema, 'The bid.') };
-
-const isEnteredByAnother: PurchaseRule<{ readonly offerId: string }> = ({ offers }, { actor, data }) => {
-  const enteredBy = offers.get(data.offerId)?.enteredBy;
-  return decisionRefusal(actor, enteredBy && { by: enteredBy }, noSuch('offer', 'offerId'));
-};
-
-const paperBidDecision = { allowed: [officers], rules: [hasNoConflict, isEnteredByAnother] };
-
 const withSupplier = <Data extends { readonly offerId: string }>(data: Data, { offers }: Purchase) => ({
   ...data,
   supplierId: getOrThrow(offers, data.offerId).supplierId,
 });
 
-export const ConfirmPaperBid = purchaseCommand({
-  ...paperBidDecision,
-  type: 'ConfirmPaperBid',
-  description: 'Another person confirms what an officer entered from a bid on paper.',
-  fields: ofPaperBid,
-  decide: ({ data }, purchase) => accept({ type: 'PaperBidConfirmed', data: withSupplier(data, purchase) }),
-});
-
-export const RejectPaperBid = purchaseCommand({
-  ...paperBidDecision,
-  type: 'RejectPaperBid',
-  description: 'Another person rejects what was entered from a bid on paper, because the paper says something else.',
-  fields: { ...ofPaperBid, reason: described(reasonSchema, 'What is wrong with it.') },
-  decide: ({ data }, purchase) => accept({ type: 'PaperBidRejected', data: withSupplier(data, purchase) }),
+export const [ConfirmPaperBid, RejectPaperBid] = purchaseApproval({
+  fields: { offerId: described(idSchema, 'The bid.') },
+  allowed: [officers],
+  rules: [hasNoConflict],
+  findProposal: ({ offers }, { offerId }) => {
+    const by = offers.get(offerId)?.enteredBy;
+    return by ? { by } : noSuch('offer', 'offerId');
+  },
+  approve: {
+    type: 'ConfirmPaperBid',
+    description: 'Another person confirms what an officer entered from a bid on paper.',
+    decide: ({ data }, purchase) => accept({ type: 'PaperBidConfirmed', data: withSupplier(data, purchase) }),
+  },
+  reject: {
+    type: 'RejectPaperBid',
+    description: 'Another person rejects what was entered from a bid on paper, because the paper says something else.',
+    fields: { reason: described(reasonSchema, 'What is wrong with it.') },
+    decide: ({ data }, purchase) => accept({ type: 'PaperBidRejected', data: withSupplier(data, purchase) }),
+  },
 });
 
 const { supplierId, ...bidFields } = offerFields;

@@ -11,6 +11,7 @@ export type ConsortiumRule<Data, Lookups = unknown> = ActionRule<Consortium, Dat
 
 export const {
   command: consortiumCommand,
+  approval: consortiumApproval,
   memberCommand: memberConsortiumCommand,
   leavingCommand: leaverConsortiumCommand,
 } = commandsOn<Consortium, ConsortiumEvent, 'consortiumId'>({

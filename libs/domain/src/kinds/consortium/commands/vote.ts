@@ -1,20 +1,20 @@
 // Votes on the items of an agenda: by ballot here, or counted by tellers in the room.
-import { accept, newId, optional, described, type EnterpriseId, recordAs } from '@jointly/kernel';
-import { noSuch } from '../../../framework/refusals';
+import { accept, newId, optional, described, recordAs, type EnterpriseId } from '@jointly/kernel';
 import { isNotClusterAgent } from '../../../authority';
-import { evidenceSchema } from '../../../parts/evidence';
-import { decisionRefusal } from '../../../parts/another-person';
+import { noSuch } from '../../../framework/refusals';
 import { enterpriseIdSchema, idSchema } from '../../../framework/schemas';
+import { evidenceSchema } from '../../../parts/evidence';
 import { BallotCast, countFields } from '../events';
 import { refusal } from '../refusals';
 import { sum } from '../rules/members';
 import { countConfirmed, electorateOf, isCounted } from '../rules/votes';
-import { neededRule, numberIn } from '../state/statutes';
 import type { Consortium } from '../state/consortium';
+import { neededRule, numberIn } from '../state/statutes';
 import {
   memberConsortiumCommand,
   consortiumCommand,
   isOfficerOrCoordinator,
+  consortiumApproval,
   type ConsortiumRule,
 } from './consortium-command';
 
@@ -150,32 +150,27 @@ const reportedIn = ({ meetings }: Consortium, { reportId }: { readonly reportId:
   return items.find((item) => item.report?.reportId === reportId && !isCounted(item));
 };
 
-const isReportedByAnother: ConsortiumRule<{ readonly reportId: string }> = (consortium, { actor, data }) =>
-  decisionRefusal(actor, reportedIn(consortium, data)?.report, noSuch('count', 'reportId'));
-
-const reportDecision = {
+export const [ConfirmVotes, RejectVotes] = consortiumApproval({
   fields: { reportId: described(idSchema, 'The count.') },
   allowed: [isNotClusterAgent],
-  rules: [isOfficerOrCoordinator, isReportedByAnother],
-} as const;
-
-export const ConfirmVotes = consortiumCommand({
-  ...reportDecision,
-  type: 'ConfirmVotes',
-  description:
-    'Another person confirms that the tellers’ count matches the signed list. This decides the vote. Several candidates for an office are decided with the last of their counts.',
-  decide: ({ now, data }, consortium) => {
-    const { meetingId, itemId: id } = reportedIn(consortium, data)!;
-    return accept(...countConfirmed(consortium, { ...data, meetingId, itemId: id }, now));
+  rules: [isOfficerOrCoordinator],
+  findProposal: (consortium, data) => reportedIn(consortium, data)?.report ?? noSuch('count', 'reportId'),
+  approve: {
+    type: 'ConfirmVotes',
+    description:
+      'Another person confirms that the tellers’ count matches the signed list. This decides the vote. Several candidates for an office are decided with the last of their counts.',
+    decide: ({ now, data }, consortium) => {
+      const { meetingId, itemId: id } = reportedIn(consortium, data)!;
+      return accept(...countConfirmed(consortium, { ...data, meetingId, itemId: id }, now));
+    },
   },
-});
-
-export const RejectVotes = consortiumCommand({
-  ...reportDecision,
-  type: 'RejectVotes',
-  description: 'Another person rejects a count that does not match the signed list. The tellers have to report again.',
-  decide: ({ data }, consortium) => {
-    const { meetingId, itemId: id } = reportedIn(consortium, data)!;
-    return accept({ type: 'ReportRejected', data: { ...data, meetingId, itemId: id } });
+  reject: {
+    type: 'RejectVotes',
+    description:
+      'Another person rejects a count that does not match the signed list. The tellers have to report again.',
+    decide: ({ data }, consortium) => {
+      const { meetingId, itemId: id } = reportedIn(consortium, data)!;
+      return accept({ type: 'ReportRejected', data: { ...data, meetingId, itemId: id } });
+    },
   },
 });

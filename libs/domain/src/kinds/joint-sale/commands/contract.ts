@@ -1,6 +1,5 @@
 // Buyers' offers, the prices that traders pay, and the contract with one buyer.
-import { accept, Decimal, newId, described, type Instant, recordAs } from '@jointly/kernel';
-import { noSuch } from '../../../framework/refusals';
+import { accept, Decimal, newId, described, recordAs, type Instant } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -9,18 +8,19 @@ import {
   type SupplierLookups,
   type PolicyOn,
 } from '../../../authority';
-import { evidenceSchema } from '../../../parts/evidence';
 import { requireExisting } from '../../../framework/existing';
-import { withSupplier } from '../../../framework/lookups';
-import { amountRefusal } from '../../../parts/amounts';
-import { isNoDelegate, decisionRefusal } from '../../../parts/another-person';
-import { isPast } from '../../../parts/baseline';
 import { getOrThrow } from '../../../framework/get-or-throw';
+import { withSupplier } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
+import { amountRefusal } from '../../../parts/amounts';
+import { isNoDelegate } from '../../../parts/another-person';
+import { isPast } from '../../../parts/baseline';
+import { evidenceSchema } from '../../../parts/evidence';
 import { gatePriceFields, newSaleOfferFields } from '../events';
 import { refusal } from '../refusals';
 import { arePrices, poolValue, type SaleRule } from '../rules';
-import { saleCommand } from './sale-command';
+import { saleCommand, saleApproval } from './sale-command';
 
 const buyerIsActive: PolicyOn<SupplierLookups> = (...asked) => {
   const refusal = supplierIsActive(...asked);
@@ -97,42 +97,32 @@ export const ProposeSaleContract = saleCommand({
   },
 });
 
-const isProposedByAnother: SaleRule<{ readonly contractId: string }> = (sale, { actor, data }) => {
-  const { proposed } = sale;
-  // `in` excludes people who act for the same member as the person who proposed it.
-  const proposal = proposed?.contractId === data.contractId ? { by: proposed.proposedBy, in: sale } : undefined;
-  return decisionRefusal(actor, proposal, noSuch('contract', 'contractId'));
-};
-
-const decides = {
-  fields: { contractId: described(idSchema, 'The proposal.') },
-  allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
-} as const;
-
 const isNotExpired: SaleRule<unknown> = ({ proposed }, { now }) =>
   proposed!.expiresAt > now && proposed!.deliveryDueAt > now
     ? undefined
     : refusal('OFFER_EXPIRED', { field: 'contractId' });
 
-export const ApproveSaleContract = saleCommand({
-  ...decides,
-  type: 'ApproveSaleContract',
-  description: 'Another person approves the contract. Members are then bound to what they promised at its prices.',
-  rules: [isProposedByAnother, isNotExpired],
-  decide: ({ data }, { proposed }, { association }) => {
-    const { buyerId, prices, exchange, deliveryDueAt } = proposed!;
-    // The amount from which a payment counts fully in its payer's reliability.
-    const { paymentReference: reference } = requireExisting(association.state).rules;
-    const contract = { buyerId, prices, ...(exchange && { exchange }), deliveryDueAt };
-    return accept({ type: 'SaleContracted', data: { ...data, ...contract, reference } });
+export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
+  fields: { contractId: described(idSchema, 'The proposal.') },
+  allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
+  findProposal: ({ proposed, delegates }, { contractId }) =>
+    proposed?.contractId === contractId ? { by: proposed.proposedBy, delegates } : noSuch('contract', 'contractId'),
+  approve: {
+    type: 'ApproveSaleContract',
+    description: 'Another person approves the contract. Members are then bound to what they promised at its prices.',
+    rules: [isNotExpired],
+    decide: ({ data }, { proposed }, { association }) => {
+      const { buyerId, prices, exchange, deliveryDueAt } = proposed!;
+      // The amount from which a payment counts fully in its payer's reliability.
+      const { paymentReference: reference } = requireExisting(association.state).rules;
+      const contract = { buyerId, prices, ...(exchange && { exchange }), deliveryDueAt };
+      return accept({ type: 'SaleContracted', data: { ...data, ...contract, reference } });
+    },
   },
-});
-
-export const RejectSaleContract = saleCommand({
-  type: 'RejectSaleContract',
-  description: 'Another person rejects the contract. Another offer can then be proposed.',
-  fields: { ...decides.fields, reason: described(reasonSchema, 'Why it is rejected.') },
-  allowed: decides.allowed,
-  rules: [isProposedByAnother],
-  decide: recordAs('SaleContractRejected'),
+  reject: {
+    type: 'RejectSaleContract',
+    description: 'Another person rejects the contract. Another offer can then be proposed.',
+    fields: { reason: described(reasonSchema, 'Why it is rejected.') },
+    decide: recordAs('SaleContractRejected'),
+  },
 });

@@ -16,11 +16,10 @@ import {
   roundMoney,
   described,
   subtractMoney,
+  recordAs,
   type EnterpriseId,
   type Quantity,
-  recordAs,
 } from '@jointly/kernel';
-import { noSuch } from '../../../framework/refusals';
 import {
   enterpriseRefusal,
   isNotClusterAgent,
@@ -28,17 +27,19 @@ import {
   requiresRole,
   type MemberLookups,
 } from '../../../authority';
-import { evidenceSchema } from '../../../parts/evidence';
+import { secondPersonRefusal } from '../../../framework/approval';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { amountAt } from '../../../framework/price';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema, nameSchema, objectSchema } from '../../../framework/schemas';
 import { amountRefusal, inMinor, moneyRefusal } from '../../../parts/amounts';
-import { isNoDelegate, decisionRefusal, notInOwnMatter } from '../../../parts/another-person';
+import { isNoDelegate, notInOwnMatter } from '../../../parts/another-person';
 import { isPast } from '../../../parts/baseline';
+import { evidenceSchema } from '../../../parts/evidence';
 import { toBookCurrency } from '../../../parts/exchange';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
-import { amountAt } from '../../../framework/price';
-import { getOrThrow } from '../../../framework/get-or-throw';
-import { idSchema, nameSchema, objectSchema } from '../../../framework/schemas';
 import { lotResultFields, saleDeliveryFields, SalePromiseExcused, type LotResult } from '../events';
 import { refusal } from '../refusals';
 import {
@@ -231,9 +232,9 @@ export const SendSaleLot = saleCommand({
 
 type Judged = LotResult & { readonly lotId: string };
 
-const isSentByAnother: SaleRule<Judged> = (sale, { actor, data }) => {
-  const lot = sale.lots.get(data.lotId);
-  return decisionRefusal(actor, lot && { by: lot.sentBy, in: sale }, noSuch('lot', 'lotId'));
+const isSentByAnother: SaleRule<Judged> = ({ lots, delegates }, { actor, data }) => {
+  const lot = lots.get(data.lotId);
+  return lot ? secondPersonRefusal(actor, { by: lot.sentBy, delegates }) : noSuch('lot', 'lotId');
 };
 
 /**

@@ -14,7 +14,6 @@ import {
   subtractMoney,
   recordAs,
 } from '@jointly/kernel';
-import { noSuch } from '../../../framework/refusals';
 import {
   isStillTrue,
   withCausingAccount,
@@ -22,15 +21,17 @@ import {
 } from '../../../accounts/commands/causing-account';
 import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, type AccountLookups, type AssociationLookups } from '../../../authority';
-import { evidenceSchema } from '../../../parts/evidence';
+import { secondPersonRefusal } from '../../../framework/approval';
 import { requireExisting } from '../../../framework/existing';
 import { withAssociation } from '../../../framework/lookups';
-import { areValidAmounts } from '../../../parts/amounts';
-import { isNoDelegate, decisionRefusal } from '../../../parts/another-person';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../parts/creditor';
+import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { ownAccountStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
+import { areValidAmounts } from '../../../parts/amounts';
+import { isNoDelegate } from '../../../parts/another-person';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../parts/creditor';
+import { evidenceSchema } from '../../../parts/evidence';
 import { saleCostFields, type JointSaleEvent } from '../events';
 import { isComplete } from '../phase';
 import { refusal } from '../refusals';
@@ -153,11 +154,10 @@ const isUpToDate: SaleRule<{ readonly shareId: string }> = (sale, { data }) => {
   return isLatest && (!sale.shared || isGainOutdated(sale)) ? refusal('GAIN_OUTDATED') : undefined;
 };
 
-const isSharedByAnother: SaleRule<{ readonly shareId: string }> = (sale, { actor, data }) => {
-  const { shared } = sale;
-  const decided = shared?.isVerified ? refusal('ALREADY_DECIDED', { status: 'verified', field: 'shareId' }) : undefined;
-  const gain = shared?.isFinal && shared.shareId === data.shareId ? { by: shared.by, decided } : undefined;
-  return decisionRefusal(actor, gain, noSuch('gain', 'shareId'));
+const isProposedByAnother: SaleRule<{ readonly shareId: string }> = ({ shared }, { actor, data }) => {
+  if (!shared?.isFinal || shared.shareId !== data.shareId) return noSuch('gain', 'shareId');
+  if (shared.isVerified) return refusal('ALREADY_DECIDED', { status: 'verified', field: 'shareId' });
+  return secondPersonRefusal(actor, shared);
 };
 
 export const VerifySaleGain = saleCommand({
@@ -166,7 +166,7 @@ export const VerifySaleGain = saleCommand({
     'A verifier who sells nothing in this sale confirms what members gained over selling alone, by the documents of the buyer and of the traders’ prices.',
   fields: { shareId: described(idSchema, 'The distribution.') },
   allowed: [requiresRole('VERIFIER')],
-  rules: [isNoDelegate, isUpToDate, isSharedByAnother],
+  rules: [isNoDelegate, isUpToDate, isProposedByAnother],
   decide: recordAs('SaleGainVerified'),
 });
 

@@ -8,6 +8,7 @@ import type { Sale } from '../state';
 
 export const {
   command: saleCommand,
+  approval: saleApproval,
   memberCommand: memberSaleCommand,
   leavingCommand: leaverSaleCommand,
 } = commandsOn<Sale, JointSaleEvent, 'saleId'>({

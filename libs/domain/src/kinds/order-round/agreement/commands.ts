@@ -1,12 +1,11 @@
 // Others decide on a proposed version. An agreement can be ended, and counts the orders of its rounds.
 import { accept, described, money, recordAs, type Aggregate, type StreamState } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
-import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, personIdSchema, reasonSchema } from '../../../framework/schemas';
 import { orderRoundStream, supplyAgreementStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
-import { decisionRefusal } from '../../../parts/another-person';
+import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
 import { hasNoConflict, isStatedByAnother, officersWhoChoose } from '../../../parts/conflict';
 import { refusal } from '../refusals';
 import type { RoundState } from '../state';
@@ -14,7 +13,7 @@ import { versionNumberSchema, type AgreementEvent } from './events';
 import { lapsedTermsEvents, ProposeSupplyTerms } from './propose';
 import { evolveAgreement, type Agreement, type AgreementState } from './state';
 
-const { command } = commandsOn<Agreement, AgreementEvent, 'agreementId'>({
+const { command, approval } = commandsOn<Agreement, AgreementEvent, 'agreementId'>({
   id: 'agreementId',
   idDescription: 'The agreement, as `supplyAgreements` lists it.',
   stream: supplyAgreementStream,
@@ -23,41 +22,39 @@ const { command } = commandsOn<Agreement, AgreementEvent, 'agreementId'>({
   isUnderway: ({ status, proposed }) => (status === 'ACTIVE' || proposed ? undefined : refusal('AGREEMENT_ENDED')),
 });
 
-/** A decision names the version, so that a person who looked at one does not approve the next by mistake. */
-const aVersion = { version: described(versionNumberSchema, 'The proposed version.') };
 type VersionRule = ActionRule<Agreement, { readonly version: number }>;
 
-const isProposedByAnother: VersionRule = ({ proposed }, { actor, data }) =>
-  decisionRefusal(actor, proposed && { by: proposed.proposedBy }, noSuch('proposal')) ??
-  (data.version === proposed!.version ? undefined : noSuch('proposal'));
+/** A decision names the version, so that a person who looked at one does not approve the next by mistake. */
+const isTheNamedVersion: VersionRule = ({ proposed }, { data }) =>
+  data.version === proposed!.version ? undefined : noSuch('proposal');
 
 const canBeApproved: VersionRule = ({ proposed }, { actor, now }) => {
   if (proposed?.approvedBy.includes(actor)) return refusal('ALREADY_APPROVED');
   return proposed && proposed.terms.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'version' }) : undefined;
 };
 
-const approvers = [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent];
-
-export const ApproveSupplyTerms = command({
-  type: 'ApproveSupplyTerms',
-  description:
-    'A person other than the proposer approves a version of a supply agreement, with its prices alone. After the last approval, new rounds use it.',
-  fields: aVersion,
-  allowed: approvers,
-  rules: [hasNoConflict, isProposedByAnother, canBeApproved],
-  decide: ({ data }, { supplierId, proposed }) => {
-    const approvalsOutstanding = proposed!.approvalsOutstanding - 1;
-    return accept({ type: 'SupplyTermsApproved', data: { ...data, supplierId, approvalsOutstanding } });
+export const [ApproveSupplyTerms, RejectSupplyTerms] = approval({
+  fields: { version: described(versionNumberSchema, 'The proposed version.') },
+  allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
+  rules: [hasNoConflict],
+  findProposal: ({ proposed }) => (proposed ? { by: proposed.proposedBy } : noSuch('proposal')),
+  approve: {
+    type: 'ApproveSupplyTerms',
+    description:
+      'A person other than the proposer approves a version of a supply agreement, with its prices alone. After the last approval, new rounds use it.',
+    rules: [isTheNamedVersion, canBeApproved],
+    decide: ({ data }, { supplierId, proposed }) => {
+      const approvalsOutstanding = proposed!.approvalsOutstanding - 1;
+      return accept({ type: 'SupplyTermsApproved', data: { ...data, supplierId, approvalsOutstanding } });
+    },
   },
-});
-
-export const RejectSupplyTerms = command({
-  type: 'RejectSupplyTerms',
-  description: 'A person other than the proposer rejects a version of a supply agreement.',
-  fields: { ...aVersion, reason: described(reasonSchema, 'Why it is rejected.') },
-  allowed: approvers,
-  rules: [hasNoConflict, isProposedByAnother],
-  decide: ({ data }, { supplierId }) => accept({ type: 'SupplyTermsRejected', data: { ...data, supplierId } }),
+  reject: {
+    type: 'RejectSupplyTerms',
+    description: 'A person other than the proposer rejects a version of a supply agreement.',
+    fields: { reason: described(reasonSchema, 'Why it is rejected.') },
+    rules: [isTheNamedVersion],
+    decide: ({ data }, { supplierId }) => accept({ type: 'SupplyTermsRejected', data: { ...data, supplierId } }),
+  },
 });
 
 export const EndSupplyAgreement = command({

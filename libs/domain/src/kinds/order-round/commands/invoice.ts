@@ -2,7 +2,9 @@
 import { Type, type Static, type TObject } from '@sinclair/typebox';
 import { accept, Decimal, described, money, named, newIdOf, optional, quantityValueSchema } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, type AccountLookups } from '../../../authority';
+import { secondPersonRefusal } from '../../../framework/approval';
 import { requireExisting } from '../../../framework/existing';
+import { unitPriceSchema } from '../../../framework/price';
 import { noSuch } from '../../../framework/refusals';
 import {
   amountSchema,
@@ -15,9 +17,7 @@ import {
 } from '../../../framework/schemas';
 import { accountStream } from '../../../framework/streams';
 import { amountRefusal, moneyRefusal } from '../../../parts/amounts';
-import { decisionRefusal } from '../../../parts/another-person';
 import { evidenceSchema } from '../../../parts/evidence';
-import { unitPriceSchema } from '../../../framework/price';
 import { dueByTerms, usedNumberRefusal } from '../../../parts/supplier-invoice';
 import { articleCodeSchema } from '../price-list/article';
 import { articleLimits, articlesOf } from '../price-list/price-list';
@@ -135,10 +135,12 @@ type OnInvoice = RoundRule<{ readonly invoiceId: string }>;
 const noInvoice = noSuch('invoice', 'invoiceId');
 const invoiceIn = ({ invoices }: Round, id: string) => invoices.find(({ owed }) => owed.invoiceId === id);
 
-const isForAnotherToApprove: OnInvoice = (round, { actor, data }) => {
+const isProposedByAnother: OnInvoice = (round, { actor, data }) => {
   const found = invoiceIn(round, data.invoiceId);
-  const decided = found?.approval === 'AWAITED' ? undefined : refusal('ALREADY_APPROVED');
-  return decisionRefusal(actor, found && { by: found.recordedBy, decided }, noInvoice);
+  if (!found) return noInvoice;
+  return found.approval === 'AWAITED'
+    ? secondPersonRefusal(actor, { by: found.recordedBy })
+    : refusal('ALREADY_APPROVED');
 };
 
 const approval = { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs.') };
@@ -150,7 +152,7 @@ export const ApproveRoundInvoice = roundCommand<RoundLookups, typeof approval>({
   fields: approval,
   lookups: withRound,
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
-  rules: [isForAnotherToApprove],
+  rules: [isProposedByAnother],
   decide: ({ data }, { invoices }) =>
     accept({ type: 'RoundInvoiceApproved', data: { ...invoices.at(-1)!.owed, ...data } }),
 });

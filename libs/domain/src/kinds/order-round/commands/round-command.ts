@@ -29,6 +29,7 @@ const notFound = noSuch('order round', 'roundId');
 
 export const {
   command: roundCommand,
+  approval: roundApproval,
   memberCommand: memberRoundCommand,
   leavingCommand,
 } = commandsOn<Round, RoundEvent, 'roundId'>({

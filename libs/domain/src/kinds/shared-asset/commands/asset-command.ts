@@ -8,6 +8,7 @@ import type { Asset } from '../state/asset';
 
 export const {
   command: assetCommand,
+  approval: assetApproval,
   memberCommand: memberAssetCommand,
   leavingCommand: leaverAssetCommand,
 } = commandsOn<Asset, SharedAssetEvent, 'assetId'>({

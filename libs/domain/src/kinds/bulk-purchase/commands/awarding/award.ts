@@ -1,7 +1,5 @@
 // Suppliers' offers, and the award of one of them, which other people approve.
 import { accept, newIdOf, optional, described, type Money, type Quantity, type Refusal } from '@jointly/kernel';
-import { quantityRefusal } from '../../../../parts/item';
-import { noSuch } from '../../../../framework/refusals';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -10,28 +8,29 @@ import {
   type SupplierLookups,
   type PolicyOn,
 } from '../../../../authority';
-import { evidenceSchema } from '../../../../parts/evidence';
+import { spendingRefusal } from '../../../../book-owner/spending';
 import { requireExisting } from '../../../../framework/existing';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withSupplier } from '../../../../framework/lookups';
+import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
-import { amountRefusal, highestTotal, toMoney } from '../../rules/bounds';
+import { hasNoConflict } from '../../../../parts/conflict';
+import { evidenceSchema } from '../../../../parts/evidence';
+import { quantityRefusal } from '../../../../parts/item';
+import type { Tier } from '../../../../parts/tiers';
 import { offerFields } from '../../events';
+import type { OfferCharge } from '../../events/schemas';
+import { refusal } from '../../refusals';
+import { amountRefusal, highestTotal, toMoney } from '../../rules/bounds';
 import { isBestOffer } from '../../rules/compare-offers';
-import { inPurchaseCurrency, quotedIn } from '../../state/exchange';
 import { demandPool } from '../../rules/pool';
 import { landedTotal } from '../../rules/pricing';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
-import { refusal } from '../../refusals';
-import { hasNoConflict } from '../../../../parts/conflict';
-import type { Tier } from '../../../../parts/tiers';
 import { positiveAmountRefusal, scheduleRefusal, hasDemand, type PurchaseRule } from '../../rules/purchase';
-import { areBidsSealed, needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
-import type { OfferCharge } from '../../events/schemas';
+import { inPurchaseCurrency, quotedIn } from '../../state/exchange';
 import type { Offer, Purchase } from '../../state/purchase';
-import { purchaseCommand } from '../purchase-command';
-import { decisionRefusal } from '../../../../parts/another-person';
-import { spendingRefusal } from '../../../../book-owner/spending';
+import { areBidsSealed, needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
+import { purchaseCommand, purchaseApproval } from '../purchase-command';
 
 const offer = {
   ...offerFields,
@@ -182,16 +181,6 @@ export function awardProposedEvent(
   return { type: 'AwardProposed' as const, data };
 }
 
-const isProposedByAnother: PurchaseRule<unknown> = (purchase, { actor }) => {
-  const { award } = purchase;
-  const decided = award?.approvalsOutstanding === 0 ? refusal('ALREADY_APPROVED') : undefined;
-  return decisionRefusal(actor, award && { by: award.proposedBy, decided, in: purchase }, refusal('NOT_AWARDED'));
-};
-
-const awardFields = {
-  offerId: optional(idSchema, 'The offer whose award this is about. Absent for the award that waits for a decision.'),
-};
-
 /** The approval names the offer, so that a person who looked at one award does not approve the next by mistake. */
 const isTheNamedAward: PurchaseRule<{ readonly offerId?: string }> = ({ award }, { data }) =>
   data.offerId === undefined || data.offerId === award!.offerId ? undefined : refusal('NOT_AWARDED');
@@ -204,28 +193,35 @@ const isOfferStillValid: PurchaseRule<unknown> = (purchase) =>
   offerRefusal(purchase, purchase.offers.get(purchase.award!.offerId));
 
 /** The last approval accepts the offer, which then no longer expires. */
-export const ApproveAward = purchaseCommand({
-  type: 'ApproveAward',
-  description: 'A person other than the proposer approves the award. After the last approval, members can commit.',
-  fields: awardFields,
-  allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
-  rules: [hasNoConflict, isProposedByAnother, isTheNamedAward, isNotApprovedByActor, isOfferStillValid],
-  decide: ({ data: { purchaseId } }, { award }) => {
-    const { offerId, approvalsOutstanding } = award!;
-    const approvalsLeft = approvalsOutstanding - 1;
-    return accept({ type: 'AwardApproved', data: { purchaseId, offerId, approvalsOutstanding: approvalsLeft } });
+export const [ApproveAward, RejectAward] = purchaseApproval({
+  fields: {
+    offerId: optional(idSchema, 'The offer whose award this is about. Absent for the award that waits for a decision.'),
   },
-});
-
-export const RejectAward = purchaseCommand({
-  type: 'RejectAward',
-  description:
-    'A person other than the proposer rejects the award. Another offer can then be awarded, or the terms changed.',
-  fields: { ...awardFields, reason: described(reasonSchema, 'Why the award is rejected.') },
   allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
-  rules: [hasNoConflict, isProposedByAnother, isTheNamedAward],
-  decide: ({ data }, { award, offers }) => {
-    const { offerId, supplierId } = getOrThrow(offers, award!.offerId);
-    return accept({ type: 'AwardRejected', data: { ...data, offerId, supplierId } });
+  rules: [hasNoConflict],
+  findProposal: ({ award, delegates }) => {
+    if (!award) return refusal('NOT_AWARDED');
+    return award.approvalsOutstanding === 0 ? refusal('ALREADY_APPROVED') : { by: award.proposedBy, delegates };
+  },
+  approve: {
+    type: 'ApproveAward',
+    description: 'A person other than the proposer approves the award. After the last approval, members can commit.',
+    rules: [isTheNamedAward, isNotApprovedByActor, isOfferStillValid],
+    decide: ({ data: { purchaseId } }, { award }) => {
+      const { offerId, approvalsOutstanding } = award!;
+      const approvalsLeft = approvalsOutstanding - 1;
+      return accept({ type: 'AwardApproved', data: { purchaseId, offerId, approvalsOutstanding: approvalsLeft } });
+    },
+  },
+  reject: {
+    type: 'RejectAward',
+    description:
+      'A person other than the proposer rejects the award. Another offer can then be awarded, or the terms changed.',
+    fields: { reason: described(reasonSchema, 'Why the award is rejected.') },
+    rules: [isTheNamedAward],
+    decide: ({ data }, { award, offers }) => {
+      const { offerId, supplierId } = getOrThrow(offers, award!.offerId);
+      return accept({ type: 'AwardRejected', data: { ...data, offerId, supplierId } });
+    },
   },
 });

@@ -25,7 +25,7 @@ import { memberPriceSchema, type MemberPrice } from '../../events/schemas';
 import type { Baseline, Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 import {
-  isForAnotherToVerify,
+  isDeclaredByAnother,
   isQuotedAlready,
   newBaselineId,
   oldestDays,
@@ -101,21 +101,19 @@ const isTheOnlyOneOfItsBasis: PurchaseRule<{ readonly baselineId: string }> = ({
     : undefined;
 };
 
-const isDeclaredByAnother = isForAnotherToVerify(({ status }: Baseline) => status === 'VERIFIED');
-
 export const VerifyBaseline = purchaseCommand({
   type: 'VerifyBaseline',
   description:
     'A verifier who did not declare the baseline confirms that the evidence supports it. This fixes the baseline, and offers can be recorded.',
   fields: oneBaseline,
   allowed: [requiresRole('VERIFIER')],
-  rules: [noOfferYet, isDeclaredByAnother, isTheOnlyOneOfItsBasis],
+  rules: [noOfferYet, isDeclaredByAnother(({ status }: Baseline) => status === 'VERIFIED'), isTheOnlyOneOfItsBasis],
   decide: ({ data }, { baselines }) =>
     accept({ type: 'BaselineVerified', data: { ...data, basis: getOrThrow(baselines, data.baselineId).basis } }),
 });
 
 /** Unlike a verification, a rejection is still possible when the baseline is verified. */
-const canBeRejected = isForAnotherToVerify(() => false);
+const canBeRejected = isDeclaredByAnother(() => false);
 
 export const RejectBaseline = purchaseCommand({
   type: 'RejectBaseline',

@@ -1,19 +1,18 @@
 // The association bears costs that members' maximum prices don't cover.
 import { Type } from '@sinclair/typebox';
 import { accept, money, newIdOf, optional } from '@jointly/kernel';
-import { noSuch } from '../../../../framework/refusals';
 import { freeReserve } from '../../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, type AccountLookups, type AssociationLookups } from '../../../../authority';
+import { secondPersonRefusal } from '../../../../framework/approval';
 import { requireExisting } from '../../../../framework/existing';
-import { bookOfCommand, withAssociation } from '../../../../framework/lookups';
-import { decisionRefusal } from '../../../../parts/another-person';
 import { getOrThrow } from '../../../../framework/get-or-throw';
+import { bookOfCommand, withAssociation } from '../../../../framework/lookups';
+import { ownAccountStream } from '../../../../framework/streams';
 import { refusal } from '../../refusals';
 import { allocationOf } from '../../rules/allocation';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
 import { costAllocationEvents, approvedInvoices, isAsAgreed, waitsForHandOut } from '../../rules/share-costs';
 import type { Purchase } from '../../state/purchase';
-import { ownAccountStream } from '../../../../framework/streams';
 import { purchaseCommand } from '../purchase-command';
 
 export const newAllocationId = newIdOf('allocation');
@@ -35,9 +34,7 @@ const invoicesCanBeShared: PurchaseRule<unknown, AssociationLookups> = (purchase
 
 const invoicesAreRecordedByOthers: PurchaseRule<unknown> = (purchase, { actor }) =>
   approvedInvoices(purchase)
-    .map((id) =>
-      decisionRefusal(actor, { by: getOrThrow(purchase.invoices, id).recordedBy }, noSuch('invoice', 'invoiceId')),
-    )
+    .map((id) => secondPersonRefusal(actor, { by: getOrThrow(purchase.invoices, id).recordedBy }))
     .find((refusal) => refusal !== undefined);
 
 /** The free reserve in minor units, without what this purchase added to it. */

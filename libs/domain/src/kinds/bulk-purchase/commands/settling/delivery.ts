@@ -10,24 +10,24 @@ import {
   described,
   type Quantity,
 } from '@jointly/kernel';
-import { quantityRefusal } from '../../../../parts/item';
-import { noSuch } from '../../../../framework/refusals';
 import { isNotClusterAgent, requiresRole } from '../../../../authority';
+import { secondPersonRefusal } from '../../../../framework/approval';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
-import { evidenceSchema } from '../../../../parts/evidence';
+import { noSuch } from '../../../../framework/refusals';
 import { idSchema, nameSchema, reasonSchema } from '../../../../framework/schemas';
-import { inspectionFields, type BulkPurchaseEvent } from '../../events';
-import { sumQuantities } from '../../rules/pricing';
-import { closingEvents } from '../../rules/closing';
-import { isNotBefore } from '../../../../parts/in-order';
-import { refusal } from '../../refusals';
-import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule } from '../../rules/purchase';
 import { maxMembersPerAppend, appendCount } from '../../../../parts/appends';
+import { evidenceSchema } from '../../../../parts/evidence';
+import { isNotBefore } from '../../../../parts/in-order';
+import { quantityRefusal } from '../../../../parts/item';
+import { inspectionFields, type BulkPurchaseEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { closingEvents } from '../../rules/closing';
+import { sumQuantities } from '../../rules/pricing';
+import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule } from '../../rules/purchase';
 import { acceptedIn, deliveryEvents, surplusOf } from '../../rules/sharing';
 import { withoutAcceptedGoods } from '../../state/evolve/settlement';
 import type { Delivery, Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
-import { decisionRefusal } from '../../../../parts/another-person';
 
 export const newDeliveryId = newIdOf('delivery');
 
@@ -80,14 +80,11 @@ interface InspectionInput {
   readonly rejectionReason?: string;
 }
 
-const isUninspectedByAnother: PurchaseRule<InspectionInput> = (purchase, { data, actor }) => {
-  const delivery = purchase.deliveries.get(data.deliveryId);
-  const decided = delivery?.inspection && refusal('ALREADY_INSPECTED');
-  return decisionRefusal(
-    actor,
-    delivery && { by: delivery.recordedBy, decided, in: purchase },
-    noSuch('delivery', 'deliveryId'),
-  );
+const isUninspectedByAnother: PurchaseRule<InspectionInput> = ({ deliveries, delegates }, { data, actor }) => {
+  const delivery = deliveries.get(data.deliveryId);
+  if (!delivery) return noSuch('delivery', 'deliveryId');
+  if (delivery.inspection) return refusal('ALREADY_INSPECTED');
+  return secondPersonRefusal(actor, { by: delivery.recordedBy, delegates });
 };
 
 const isPossibleInspection: PurchaseRule<InspectionInput> = (purchase, { data }) => {

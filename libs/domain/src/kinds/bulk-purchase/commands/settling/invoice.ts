@@ -13,7 +13,6 @@ import {
   type Instant,
   type Money,
 } from '@jointly/kernel';
-import { noSuch } from '../../../../framework/refusals';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -22,28 +21,29 @@ import {
   type SupplierLookups,
   type PolicyOn,
 } from '../../../../authority';
-import { evidenceSchema } from '../../../../parts/evidence';
+import { spendingRefusal } from '../../../../book-owner/spending';
+import { secondPersonRefusal } from '../../../../framework/approval';
 import { requireExisting } from '../../../../framework/existing';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { bookOfCommand, withSupplier } from '../../../../framework/lookups';
+import { noSuch } from '../../../../framework/refusals';
 import { amountSchema, idSchema, instantSchema, nameSchema, reasonSchema } from '../../../../framework/schemas';
+import { accountStream, associationBook } from '../../../../framework/streams';
 import { moneyRefusal } from '../../../../parts/amounts';
-import { amountRefusal } from '../../rules/bounds';
-import { firstRefusalIn } from '../../../../framework/first-refusal';
-import { refusal } from '../../refusals';
-import { everyMemberIsRecorded, isOrdered, positiveAmountRefusal, type PurchaseRule } from '../../rules/purchase';
-import { newInvoiceLineSchema, type InvoiceLine } from '../../events/schemas';
-import { purchaseCommand } from '../purchase-command';
+import { evidenceSchema } from '../../../../parts/evidence';
 import { usedNumberRefusal } from '../../../../parts/supplier-invoice';
-import type { Purchase } from '../../state/purchase';
+import { newInvoiceLineSchema, type InvoiceLine } from '../../events/schemas';
+import { refusal } from '../../refusals';
+import { amountRefusal } from '../../rules/bounds';
 import { isAboveContract } from '../../rules/contract';
 import { dueByOffer } from '../../rules/due-date';
 import { convertedInvoice, invoicedIn } from '../../rules/foreign-invoice';
+import { everyMemberIsRecorded, isOrdered, positiveAmountRefusal, type PurchaseRule } from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
 import { withTotal, grossOfAll, netOfAll, outputTax, roundingOf } from '../../rules/tax';
-import { accountStream, associationBook } from '../../../../framework/streams';
-import { decisionRefusal } from '../../../../parts/another-person';
-import { spendingRefusal } from '../../../../book-owner/spending';
+import type { Purchase } from '../../state/purchase';
+import { purchaseCommand } from '../purchase-command';
 
 const invoice = {
   supplierId: described(
@@ -207,14 +207,12 @@ export const RecordInvoice = purchaseCommand({
 const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
 type OnInvoice = Static<TObject<typeof anInvoice>>;
 
-const isForAnotherToApprove: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
-  const recorded = invoices.get(data.invoiceId);
-  const decided = recorded?.voided
-    ? refusal('INVOICE_VOIDED')
-    : recorded?.approval === 'GIVEN'
-      ? refusal('ALREADY_APPROVED')
-      : undefined;
-  return decisionRefusal(actor, recorded && { by: recorded.recordedBy, decided }, noSuch('invoice', 'invoiceId'));
+const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
+  const invoice = invoices.get(data.invoiceId);
+  if (!invoice) return noSuch('invoice', 'invoiceId');
+  if (invoice.voided) return refusal('INVOICE_VOIDED');
+  if (invoice.approval === 'GIVEN') return refusal('ALREADY_APPROVED');
+  return secondPersonRefusal(actor, { by: invoice.recordedBy });
 };
 
 /**
@@ -241,7 +239,7 @@ export const ApproveInvoice = purchaseCommand({
     'Another person approves an invoice that does not match the agreement. It is then owed and shared among the members.',
   fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.') },
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
-  rules: [isForAnotherToApprove, isApprovedByOwner],
+  rules: [isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ data }, { invoices }) => {
     const { supplierId, number, total, foreignAmount, recovered, invoicedAt, dueAt } = getOrThrow(

@@ -7,20 +7,23 @@ import {
   quantitySchema,
   quantityToDecimal,
   described,
-  type EnterpriseId,
   recordAs,
+  type EnterpriseId,
 } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../../../authority';
-import { getOrThrow } from '../../../../framework/get-or-throw';
+import { secondPersonRefusal } from '../../../../framework/approval';
 import { requireExisting } from '../../../../framework/existing';
+import { getOrThrow } from '../../../../framework/get-or-throw';
 import { amountSchema, enterpriseIdSchema, idSchema } from '../../../../framework/schemas';
-import { mayBook } from '../../rules/booking-terms';
-import { runTerms, type SharedAssetEvent } from '../../events';
-import { withPromotions } from '../../rules/freeing';
+import { areValidAmounts } from '../../../../parts/amounts';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
 import { isNotBefore } from '../../../../parts/in-order';
+import { runTerms, type SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { isCommissioned, type AssetRule } from '../../rules/asset';
+import { mayBook } from '../../rules/booking-terms';
 import { costRefusal } from '../../rules/costs';
+import { withPromotions } from '../../rules/freeing';
 import {
   costSharedEvents,
   costStated,
@@ -33,11 +36,8 @@ import {
   runIsUnderway,
 } from '../../rules/runs';
 import { runRefusal } from '../../rules/slots';
-import { memberAssetCommand, assetCommand } from '../asset-command';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
-import { areValidAmounts } from '../../../../parts/amounts';
-import { decisionRefusal } from '../../../../parts/another-person';
 import type { Run, RunBill } from '../../state/asset';
+import { memberAssetCommand, assetCommand } from '../asset-command';
 
 const runIdField = { runId: described(idSchema, 'The joint run, by the id that it got when it was scheduled.') };
 
@@ -186,8 +186,8 @@ const statedBill = ({ stated }: Run): RunBill => {
   return bill;
 };
 
-const isStatedByAnother = onRun(({ stated }, { actor }) =>
-  decisionRefusal(actor, stated, refusal('NO_COST_TO_APPROVE')),
+const isProposedByAnother = onRun(({ stated }, { actor }) =>
+  secondPersonRefusal(actor, stated ?? refusal('NO_COST_TO_APPROVE')),
 );
 
 /** A consortium may spend on its asset what its members approved, plus the amount that its officers decide alone. */
@@ -199,7 +199,7 @@ export const ApproveRunCost = assetCommand({
   description: 'Another person approves the cost of a run that is far above the estimate. The members then share it.',
   fields: runIdField,
   allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
-  rules: [runExists, isStatedByAnother, isApprovedByOwner],
+  rules: [runExists, isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ now, data }, asset) => {
     const run = getOrThrow(asset.runs, data.runId);

@@ -1,29 +1,29 @@
 // How an asset is acquired, put into service and, in the end, retired.
-import { accept, instant, optional, described, type Instant, type Money, recordAs } from '@jointly/kernel';
-import { noSuch } from '../../../../framework/refusals';
+import { accept, instant, optional, described, recordAs, type Instant, type Money } from '@jointly/kernel';
 import { isNotClusterAgent, bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
+import { secondPersonRefusal } from '../../../../framework/approval';
 import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
-import { evidenceSchema } from '../../../../parts/evidence';
-import { heldRefusal } from '../../../../funding/rules';
-import type { FundingLookups } from '../../../../funding/state';
 import { withAssociation } from '../../../../framework/lookups';
+import { noSuch } from '../../../../framework/refusals';
 import { reasonSchema } from '../../../../framework/schemas';
 import { fundingStream } from '../../../../framework/streams';
+import { heldRefusal } from '../../../../funding/rules';
+import type { FundingLookups } from '../../../../funding/state';
+import { areValidAmounts } from '../../../../parts/amounts';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
+import { evidenceSchema } from '../../../../parts/evidence';
 import { AssetAcquired, AssetCommissioned, type SharedAssetEvent, type RecordedSharedAssetEvent } from '../../events';
+import { refusal } from '../../refusals';
+import type { AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
 import { depreciationCorrectionEvents, priceOf, writeDownEvents } from '../../rules/depreciation';
 import { displaceBookings } from '../../rules/freeing';
 import { fitsTheMeter } from '../../rules/meter';
-import { refusal } from '../../refusals';
-import { type AssetRule } from '../../rules/asset';
-import type { Asset } from '../../state/asset';
 import { displacementRefusal } from '../../rules/upkeep';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
-import { assetCommand } from '../asset-command';
+import type { Asset } from '../../state/asset';
 import { currentUse, bookingIds } from '../../state/bookings';
-import { areValidAmounts } from '../../../../parts/amounts';
-import { decisionRefusal } from '../../../../parts/another-person';
+import { assetCommand } from '../asset-command';
 
 const isPlausiblePrice: AssetRule<{ readonly price: Money; readonly salvage: Money }> = (_asset, { data }) =>
   data.salvage.minor <= data.price.minor ? undefined : refusal('SALVAGE_ABOVE_PRICE');
@@ -94,8 +94,8 @@ function acquisitionEvents(
 }
 
 /** `recorded` is a price that waits for approval. */
-const isForAnotherToApprove: AssetRule<unknown> = ({ recorded }, { actor }) =>
-  decisionRefusal(actor, recorded, noSuch('proposal', 'assetId'));
+const isProposedByAnother: AssetRule<unknown> = ({ recorded }, { actor }) =>
+  secondPersonRefusal(actor, recorded ?? noSuch('proposal', 'assetId'));
 
 /** Other costs may have been approved since the price was recorded. */
 const isStillApprovedByOwner: AssetRule<unknown, AssociationLookups> = (asset, _command, known) =>
@@ -106,7 +106,7 @@ export const ApproveAssetPrice = assetCommand({
   description:
     'Another person approves an asset’s price that is above the association’s limit. The asset then counts as acquired.',
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
-  rules: [isForAnotherToApprove, isStillApprovedByOwner],
+  rules: [isProposedByAnother, isStillApprovedByOwner],
   decide: ({ now }, asset) => {
     const { by: _, ...data } = asset.recorded!;
     return accept(...acquisitionEvents(asset, data, now));

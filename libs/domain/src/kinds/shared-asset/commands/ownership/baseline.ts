@@ -16,7 +16,7 @@ import type { HireBaseline } from '../../state/asset';
 import { assetCommand } from '../asset-command';
 import type { HireBasis } from '../../events/enums';
 import { moneyRefusal } from '../../../../parts/amounts';
-import { isForAnotherToVerify, isQuotedAlready, newBaselineId } from '../../../../parts/baseline';
+import { isDeclaredByAnother, isQuotedAlready, newBaselineId } from '../../../../parts/baseline';
 
 const { basis, per, ownership, quotedAt } = HireBaselineDeclared.schema.properties;
 interface Declared {
@@ -90,7 +90,7 @@ export const VerifyHireBaseline = assetCommand({
     'A verifier who did not declare a rate of comparison confirms that the evidence supports it. It applies to uses handed over from now on.',
   fields: { baselineId: described(idSchema, 'The rate of comparison.') },
   allowed: [requiresRole('VERIFIER')],
-  rules: [isNoDelegate, isForAnotherToVerify(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined)],
+  rules: [isNoDelegate, isDeclaredByAnother(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined)],
   decide: ({ data }, { baselines }) =>
     accept({ type: 'HireBaselineVerified', data: { ...data, basis: getOrThrow(baselines, data.baselineId).basis } }),
 });

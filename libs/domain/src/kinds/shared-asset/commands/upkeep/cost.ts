@@ -11,7 +11,7 @@ import type { AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
 import { assetCommand } from '../asset-command';
 import { moneyRefusal } from '../../../../parts/amounts';
-import { costStands, isForAnotherToApprove, costIdField } from '../../../../parts/cost';
+import { costStands, isProposedByAnother, costIdField } from '../../../../parts/cost';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
 
 const { category, variable, amount } = AssetCostRecorded.schema.properties;
@@ -64,7 +64,7 @@ export const ApproveAssetCost = assetCommand({
   description: 'Another person approves a cost that is above the association’s limit. From then on it counts.',
   fields: costIdField,
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
-  rules: [isForAnotherToApprove, isApprovedByOwner],
+  rules: [isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ data }, { costs }) => {
     const { by: _, awaitsApproval: __, voided: ___, ...cost } = getOrThrow(costs, data.costId);

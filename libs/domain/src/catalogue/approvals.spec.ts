@@ -1,0 +1,117 @@
+import { uniq } from 'es-toolkit';
+import { decide, type PersonId, type RecordedEvent, type StreamId } from '@jointly/kernel';
+import { lookUp } from '../framework/proposals';
+import { approvalsIn, decidingCommand, officers, stateAfter } from '../testing';
+import { allProposals } from './catalogue';
+import { stories } from './changes.fixture';
+
+/** Every proposal of the stories, with the log before and after its approval. The stories have all kinds of proposals. */
+const cases = Object.values(stories).flatMap((story) => {
+  const { world } = story();
+  return approvalsIn(world).map(({ opening, effects }) => {
+    const proposal = lookUp(allProposals.opened, opening)!;
+    return {
+      world,
+      opening,
+      proposal,
+      proposer: proposal.proposedById ?? opening.metadata.actor,
+      approver: effects[0]!.metadata.actor,
+      now: effects[0]!.recordedAt,
+      before: world.log.slice(0, world.log.indexOf(effects[0]!)),
+      after: world.log.slice(0, world.log.indexOf(effects.at(-1)!) + 1),
+    };
+  });
+});
+type Case = (typeof cases)[number];
+
+/** The arguments of `decide` for a command on the proposal. */
+function commandOn({ world, proposal, now }: Case, type: string, actor: PersonId, log: readonly RecordedEvent[]) {
+  const { definition, input } = decidingCommand(type, proposal);
+  const command = { ...world.command(definition, input, actor), now, occurredAt: now };
+  const state = stateAfter(log, definition.stream(command));
+  const streams: Record<string, StreamId> = {
+    ...definition.lookups?.(command),
+    ...definition.lookupsOf?.(state, command.association, input),
+  };
+  const known = Object.entries(streams).map(
+    ([name, stream]) => [name, { stream, revision: 0, state: stateAfter(log, stream) }] as const,
+  );
+  return [definition, command, state, Object.fromEntries(known)] as const;
+}
+
+/** Asks every rule, since the proposer in a story may lack the role too. */
+function refusesProposer(one: Case, type: string): boolean {
+  const [{ policies }, ...rest] = commandOn(one, type, one.proposer, one.before);
+  return policies.some((policy) => policy(...rest)?.code === 'SAME_PERSON');
+}
+
+const commandsOf = (all: readonly Case[], step: 'approve' | 'reject'): string[] =>
+  uniq(all.map(({ proposal }) => proposal[step]!)).sort();
+
+const rejectable = cases.filter(({ proposal }) => proposal.reject);
+
+describe('Every command that approves a proposal', () => {
+  it('refuses the proposer, except for a member’s own request, where it refuses the member’s delegates', () => {
+    const unchecked = cases.filter((one) => !refusesProposer(one, one.proposal.approve));
+    expect(commandsOf(unchecked, 'approve')).toEqual(['ApproveBooking', 'VerifyCampaignSales']);
+  });
+
+  it('refuses a second approval by the same person', () => {
+    const repeatable = cases.filter(
+      (one) => !decide(...commandOn(one, one.proposal.approve, one.approver, one.after)).refusal,
+    );
+    expect(commandsOf(repeatable, 'approve')).toEqual([]);
+  });
+});
+
+/** The rejecting commands that the proposer may send too, by the reason. */
+const openToProposer = {
+  'It takes the proposal back': [
+    'RejectBatch',
+    'RejectCorrection',
+    'RejectDistribution',
+    'RejectHandOut',
+    'RejectItem',
+    'RejectJoin',
+    'RejectPaymentEvidence',
+    'RejectRules',
+    'RejectYearChange',
+    'TurnDownBulkPurchaseWord',
+    'TurnDownJointSaleWord',
+    'TurnDownSharedAssetWord',
+  ],
+  'It also ends what is in force, which needs no second person': [
+    'DismissLeader',
+    'EndMandate',
+    'RevokeProgramKey',
+    'RevokeRole',
+    'VoidAssetCost',
+    'VoidCampaignCost',
+    'VoidInvoice',
+    'VoidRoundInvoice',
+    'WithdrawInvitation',
+  ],
+  'It refuses the member’s delegates instead': ['DeclineBooking'],
+};
+
+describe('Every command that rejects a proposal', () => {
+  function endsProposal(one: Case, actor: PersonId): boolean {
+    const { events } = decide(...commandOn(one, one.proposal.reject!, actor, one.before));
+    return events.some((event) =>
+      [allProposals.rejected, allProposals.lapsed]
+        .flatMap((table) => lookUp(table, { ...one.opening, ...event }))
+        .includes(one.proposal.id),
+    );
+  }
+
+  it('records an event that ends the proposal', () => {
+    const deciders = ({ approver }: Case) => [approver, ...officers.map(([person]) => person)];
+    const stillOpen = rejectable.filter((one) => !deciders(one).some((actor) => endsProposal(one, actor)));
+    expect(commandsOf(stillOpen, 'reject')).toEqual([]);
+  });
+
+  it('refuses the proposer, unless it is listed here', () => {
+    const open = rejectable.filter((one) => !refusesProposer(one, one.proposal.reject!));
+    expect(commandsOf(open, 'reject')).toEqual(Object.values(openToProposer).flat().sort());
+  });
+});

@@ -1,0 +1,71 @@
+// A second person decides. `commandsOn` and `commandsIn` each give an `approval`, which makes the approving and the
+// rejecting command from one declaration. `proposals.ts` lists what waits for these commands.
+import type { Map, Set } from 'immutable';
+import type { Command, EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
+import { refusal } from './refusals';
+
+/** A proposal that waits for a decision. */
+export interface Proposed {
+  readonly by: PersonId;
+  /** Who acted for each enterprise in the joint action. If given, the proposer's fellow delegates can't decide either. */
+  readonly delegates?: Map<EnterpriseId, Set<PersonId>>;
+}
+
+/**
+ * The refusal if the actor can't be the second person.
+ * @param found the proposal, or the refusal if it does not exist or is decided already
+ */
+export function secondPersonRefusal(actor: PersonId, found: Proposed | Refusal): Refusal | undefined {
+  if (!('by' in found)) return found;
+  if (found.by === actor) return refusal('SAME_PERSON');
+  const isSameEnterprise = found.delegates?.some((people) => people.has(found.by) && people.has(actor));
+  return isSameEnterprise ? refusal('SAME_ENTERPRISE') : undefined;
+}
+
+/**
+ * Declares the two commands that decide on a proposal. Options that both have stand beside `approve` and `reject`.
+ * Refusals come in this order: the shared `rules`, `findProposal`, the second person, then the command's own `rules`.
+ */
+export interface Approval<State, Data, Approve, Reject> {
+  /** Returns the proposal that the input names, or the refusal if it does not exist or is decided already. */
+  readonly findProposal: (state: State, data: Data) => Proposed | Refusal;
+  /** Set if the proposer may take the proposal back by rejecting it. */
+  readonly proposerMayReject?: true;
+  readonly approve: Approve;
+  readonly reject: Reject;
+}
+
+interface FieldsAndRules {
+  readonly fields?: object;
+  readonly rules?: readonly unknown[];
+}
+
+type Check<State, Data> = (state: State, command: Command<Data>) => Refusal | undefined;
+
+/**
+ * Returns the whole options of the approving and of the rejecting command. Their fields and rules are added to the
+ * shared ones, and their other options replace the shared ones.
+ * @param asRule gives a check the form that the other rules have
+ */
+export function splitApproval<State, Data, Approve extends FieldsAndRules, Reject extends FieldsAndRules>(
+  declaration: FieldsAndRules & Approval<State, Data, Approve, Reject>,
+  asRule: (check: Check<State, Data>) => unknown = (check) => check,
+): [approve: Approve, reject: Reject] {
+  const { findProposal, proposerMayReject, approve, reject, ...shared } = declaration;
+  const isProposedByAnother: Check<State, Data> = (state, { actor, data }) =>
+    secondPersonRefusal(actor, findProposal(state, data));
+  const isWaiting: Check<State, Data> = (state, { data }) => {
+    const found = findProposal(state, data);
+    return 'by' in found ? undefined : found;
+  };
+  const withShared = <Own extends FieldsAndRules>(own: Own, check: Check<State, Data>): Own => ({
+    ...shared,
+    ...own,
+    fields: { ...shared.fields, ...own.fields },
+    rules: [...(shared.rules ?? []), asRule(check), ...(own.rules ?? [])],
+  });
+  return [
+    withShared(approve, isProposedByAnother),
+    withShared(reject, proposerMayReject ? isWaiting : isProposedByAnother),
+  ];
+}

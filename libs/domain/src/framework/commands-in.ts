@@ -1,0 +1,71 @@
+// Defines commands that have the same stream, lookups and rights, such as those on an account. Commands on a joint
+// action have more in common; see `commandsOn`.
+import type { Static, TObject, TProperties } from '@sinclair/typebox';
+import {
+  defineCommand,
+  type CommandDefinition,
+  type DomainEvent,
+  type Policy,
+  type StreamState,
+} from '@jointly/kernel';
+import { splitApproval, type Approval } from './approval';
+import { objectSchema } from './schemas';
+
+type NoFields = Record<never, never>;
+
+/** `Common` is the part of the input that all these commands have. */
+export function commandsIn<
+  State,
+  E extends DomainEvent,
+  Lookups extends Record<string, StreamState>,
+  Common = unknown,
+>({
+  allowed,
+  input = objectSchema,
+  ...common
+}: Pick<CommandDefinition<Common, State, Lookups, E>, 'stream' | 'lookups' | 'onBehalfOf'> & {
+  /** These are checked before a command's own rules. */
+  readonly allowed: readonly Policy<Common, State, Lookups>[];
+  /** Adds the common fields to a command's own. */
+  readonly input?: (fields: TProperties) => TObject;
+}) {
+  type Data<Fields extends TProperties> = Static<TObject<Fields>> & Common;
+
+  interface Options<Fields, Input> extends Pick<
+    CommandDefinition<Input, State, Lookups, E>,
+    'type' | 'description' | 'decide'
+  > {
+    readonly fields?: Fields;
+    readonly rules?: readonly Policy<Input, State, Lookups>[];
+  }
+
+  const define = <Input extends Common>({ fields = {}, rules = [], ...own }: Options<TProperties, Input>) =>
+    defineCommand<Input, State, Lookups, E>({
+      ...common,
+      ...own,
+      input: input(fields),
+      policies: [...allowed, ...rules],
+    });
+
+  return {
+    command: <Fields extends TProperties = NoFields>(options: Options<Fields, Data<Fields>>) => define(options),
+
+    /** The two commands by which a second person approves or rejects a proposal. */
+    approval: <
+      Fields extends TProperties,
+      Approve extends TProperties = NoFields,
+      Reject extends TProperties = NoFields,
+    >(
+      declaration: Pick<Options<Fields, Data<Fields>>, 'fields' | 'rules'> &
+        Approval<State, Data<Fields>, Options<Approve, Data<Fields & Approve>>, Options<Reject, Data<Fields & Reject>>>,
+    ) => {
+      const [approve, reject] = splitApproval(
+        declaration,
+        (check): Policy<Data<Fields>, State, Lookups> =>
+          (command, state) =>
+            check(state, command),
+      );
+      return [define(approve), define(reject)] as const;
+    },
+  };
+}
