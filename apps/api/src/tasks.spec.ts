@@ -78,7 +78,7 @@ describe('The tasks of a delegate', () => {
     expect([await tasks(delegateOf(own)), await tasks(hawi)]).toEqual([['castBallot'], []]);
   });
 
-  it('include the answer to a finding only until somebody decided that nothing follows from it', async () => {
+  it('include answering an audit finding on a quality mark, until the finding is rejected', async () => {
     const story = new MarkStory().licenses(1);
     const audit = story.audits(1, 'LICENCE', false);
     const { decidableAt } = audit.events[0]!.data;

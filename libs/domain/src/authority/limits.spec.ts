@@ -32,7 +32,7 @@ describe('a role that is limited to a cluster', () => {
   const limits = { clusterIds: [oilCluster] };
   const agent = { association: associationWith(roleGranted(hawi, 'CDA', limits)) };
 
-  it('gives its rights there and nowhere else', () => {
+  it('gives rights in that cluster only', () => {
     const by = { actor: hawi };
     given(clusterCreated)
       .known(agent)
@@ -69,7 +69,7 @@ describe('a role that is limited to a cluster', () => {
     given().known({ association }).when(CreateCluster, town, by).refuses('NOT_PERMITTED');
   });
 
-  it('gives a coordinator no say about members, not even those of that cluster', () => {
+  it('does not let a coordinator admit, change or remove members, not even those of that cluster', () => {
     const story = new Story();
     story.world.tell(associationStream(testAssociation), roleGranted(hawi, 'COORDINATOR', limits));
     const [enterpriseId, former] = [memberId(1), memberId(2)];

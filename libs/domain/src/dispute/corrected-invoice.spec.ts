@@ -83,7 +83,7 @@ describe('The decision on a disputed bill', () => {
     expect(corrects(28_500)).toEqual([9_500, 19_000, 0]);
   });
 
-  it.each([900, 20_000])('still counts after a credit note of %d was recorded by mistake', (birr) => {
+  it.each([900, 20_000])('still applies after a mistaken credit note of %d is voided', (birr) => {
     const { story, losses } = loweredBill();
     const { invoiceId: credits } = story.events.findLast(({ type }) => type === 'InvoiceRecorded')!.data as {
       invoiceId: string;
@@ -93,14 +93,14 @@ describe('The decision on a disputed bill', () => {
     expect([story.owes(first), losses()]).toEqual([4_000_00, [5_500, 0]]);
   });
 
-  it('gives nothing back twice if the invoice is taken back', () => {
+  it('leaves no credit and no loss if the invoice is voided', () => {
     const { story, voidsInvoice, losses } = loweredBill();
     voidsInvoice();
     expect(story.members.map((id) => story.owes(id))).toEqual([0, 0, 0]);
     expect(losses()).toEqual([0, 0]);
   });
 
-  it.each([0, 4_000])('does not count for other bills of the purchase, after %d were decided', (birr) => {
+  it.each([0, 4_000])('does not lower a later invoice of the purchase (decided amount: %d)', (birr) => {
     const { story } = loweredBill(birr);
     story.invoice([{ kind: 'FREIGHT', minor: 300_00 }], 'F-1');
     expect(story.owes(first)).toBe((birr + 100) * 100);
@@ -113,7 +113,7 @@ describe('The decision on a disputed bill', () => {
     expect(story.owes(first)).toBe(6_000_00);
   });
 
-  it('does not count for the corrected invoice if it was replaced while the invoice was voided', () => {
+  it('no longer applies to the corrected invoice if mediators lifted it while the invoice was voided', () => {
     const { story, disputes, opened, voidsInvoice, losses } = loweredBill();
     voidsInvoice();
     disputes.decides(opened);
@@ -122,7 +122,7 @@ describe('The decision on a disputed bill', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it.each([900, 20_000])('does not count again if it was replaced while a credit note of %d stood', (birr) => {
+  it.each([900, 20_000])('stays lifted if mediators lifted it during a mistaken credit note of %d', (birr) => {
     const { story, disputes, opened, losses } = loweredBill();
     const credits = story.purchase.invoices.keySeq().first()!;
     const invoiceId = story.invoice([{ kind: 'GOODS', minor: birr * 100 }], 'N-1', { credits });
@@ -132,17 +132,20 @@ describe('The decision on a disputed bill', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it.each([900, 9_000, 20_000])('counts after a wrong credit note of %d under which it replaced another', (birr) => {
-    const { story, disputes, opened, losses } = loweredBill();
-    const credits = story.purchase.invoices.keySeq().first()!;
-    const invoiceId = story.invoice([{ kind: 'GOODS', minor: birr * 100 }], 'N-1', { credits });
-    disputes.decides(opened, { amount: etb(2_000) });
-    story.does(VoidInvoice, { invoiceId, reason: 'It was another buyer’s.' }, treasurer);
-    expect([story.owes(first), losses()]).toEqual([2_000_00, [7_500, 0]]);
-    expect(story.world.startOver()).toEqual([]);
-  });
+  it.each([900, 9_000, 20_000])(
+    'applies if it replaced an earlier decision during a mistaken credit note of %d',
+    (birr) => {
+      const { story, disputes, opened, losses } = loweredBill();
+      const credits = story.purchase.invoices.keySeq().first()!;
+      const invoiceId = story.invoice([{ kind: 'GOODS', minor: birr * 100 }], 'N-1', { credits });
+      disputes.decides(opened, { amount: etb(2_000) });
+      story.does(VoidInvoice, { invoiceId, reason: 'It was another buyer’s.' }, treasurer);
+      expect([story.owes(first), losses()]).toEqual([2_000_00, [7_500, 0]]);
+      expect(story.world.startOver()).toEqual([]);
+    },
+  );
 
-  it('is what the member owes, whichever wrong credit notes and invoices were voided before or after it', () => {
+  it('determines what the member owes, whichever credit notes and invoices are voided before or after it', () => {
     const step = fc.oneof(
       fc.record({ notes: fc.subarray([900, 7_000, 20_000], { minLength: 1 }), lastFirst: fc.boolean() }),
       fc.record({ decided: fc.constantFrom(0, 2_000, 8_000, undefined) }),

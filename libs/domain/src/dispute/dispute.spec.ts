@@ -110,7 +110,7 @@ describe('A dispute about a bill', () => {
     expect([story.balance('loss'), story.balance(/^action:/)]).toEqual([owed[0]! - 1, shared]);
   });
 
-  it('gives nothing for a bill that was taken back before it was decided', () => {
+  it('gives no credit if the bill was cancelled before the decision', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     corrects(story, line.action, -800);
@@ -162,7 +162,7 @@ describe('A dispute about a bill', () => {
     return { story, disputes, line, sharesAll };
   }
 
-  it('can raise what a member is owed, such as for what was weighed too low, once nothing more is shared out', () => {
+  it('can raise a member’s proceeds, but only after the final sharing', () => {
     const { story, disputes, line, sharesAll } = advanced();
     const opened = disputes.opens(line);
     expect(code(disputes.proposes(opened, { amount: etb(78) }))).toBe('STILL_AN_ADVANCE');
@@ -231,7 +231,7 @@ describe('A dispute can’t be misused', () => {
     expect(code(disputes.proposes(opened, { amount: etb(0) }))).toBeUndefined();
   });
 
-  it('as a favour: nobody decides who spoke in it, recorded it, or acts for a member', () => {
+  it('by an interested mediator: nobody decides who made a statement, recorded the bill or acts for a member', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     story.uses(2, tomorrow(15), tomorrow(16));

@@ -62,7 +62,7 @@ describe('a commitment that a coordinator recorded from a signed paper', () => {
     expect([bound(withPaper), confirms(treasurer).refusal?.code]).toEqual([1, 'NOT_FOUND']);
   });
 
-  it('is confirmed by the member’s own delegate too', () => {
+  it('can also be confirmed by the member’s own delegate', () => {
     const withPaper = recorded();
     expect(
       decides(withPaper.story, 'ConfirmBulkPurchaseWord', withPaper.answer, delegateOf(first)).refusal,
@@ -70,7 +70,7 @@ describe('a commitment that a coordinator recorded from a signed paper', () => {
     expect(bound(withPaper)).toBe(1);
   });
 
-  it('is decided on by the rules as they are when it is confirmed', () => {
+  it('can’t be confirmed once commitments are closed', () => {
     const { story, answer } = recorded(new PurchaseStory().award());
     story.commitmentOf(second, '200');
     story.commitmentOf(memberId(3), '300');
@@ -95,7 +95,7 @@ describe('a commitment that a coordinator recorded from a signed paper', () => {
     expect(events).toMatchObject([{ type: 'CommitmentMade', data: { quantity: kg(50) } }]);
   });
 
-  it('is replaced by a no', () => {
+  it('can’t be confirmed after the member has declined the invitation', () => {
     const { story, answer } = recorded();
     story.does(DeclineInvitation, { enterpriseId: first, reason: 'OTHER', evidence: paper }, coordinator);
     expect(decides(story, 'ConfirmBulkPurchaseWord', answer, treasurer).refusal?.code).toBe('NOT_FOUND');
@@ -128,7 +128,7 @@ describe('a withdrawal that a coordinator recorded from a signed paper', () => {
     expect(story.purchase.confirmation?.shares.has(first)).toBe(false);
   });
 
-  it('takes effect at once for a demand, which binds nobody', () => {
+  it('takes effect at once if the member only had a demand', () => {
     const { events } = new PurchaseStory().demand().does(WithdrawFromPurchase, withdrawal, coordinator);
     expect(events.map(({ type }) => type)).toEqual(['DemandWithdrawn', 'InvitationDeclined']);
   });
@@ -179,7 +179,7 @@ describe('a pledge on paper', () => {
     expect(story.funding.contributions.has(first)).toBe(false);
   });
 
-  it('is not owed if its withdrawal was recorded before the funding closed, and nobody rejected that', () => {
+  it('is not called if a withdrawal on paper was still waiting when the funding closed', () => {
     const story = opened();
     for (const enterpriseId of [first, second])
       story.does(Pledge, { enterpriseId, amount: etb(300) }, delegateOf(enterpriseId));
@@ -197,7 +197,7 @@ describe('a pledge on paper', () => {
     expect(decides(story, 'ConfirmFundingWord', earlier, treasurer).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('that was left over when the funding closed can still be turned down', () => {
+  it('that still waits after the funding closed can be rejected, but not confirmed', () => {
     const story = opened();
     const recorded = story.does(Pledge, onPaper, coordinator);
     const [{ type, data, stream }] = recorded.events as [(typeof recorded.events)[0]];

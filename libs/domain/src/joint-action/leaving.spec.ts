@@ -53,7 +53,7 @@ describe('A member that leaves during a purchase', () => {
     expect(story.facts('committed').at(-1)).toMatchObject({ enterprise: leaver, binding: false });
   });
 
-  it('leaves no signed paper behind that would hold up the order', () => {
+  it('does not block the order with a withdrawal on paper that still waits', () => {
     const story = new PurchaseStory().commit();
     story.does(WithdrawFromPurchase, { enterpriseId: leaver, reason: 'No money.', evidence: paper });
     leaves(story);
@@ -95,7 +95,7 @@ describe('A member that leaves while it has booked a machine', () => {
     expect(story.takesBack(bookingId, tomorrow(10)).wait(1).owes(leaver)).toBe(400_00);
   });
 
-  it('keeps what it books afterwards at the price for non-members', () => {
+  it('loses its bookings, but keeps those that it makes afterwards as a non-member', () => {
     const story = new AssetStory({ rules: { nonMembers: true } });
     const asMember = story.book(1, tomorrow(8), tomorrow(10));
     leaves(story);
@@ -127,7 +127,7 @@ describe('A member that leaves during a sale', () => {
     expect(story.facts('saving').findLast(({ enterprise }) => enterprise === leaver)!.quantity).toEqual(kg('0'));
   });
 
-  it('keeps a promise that a contract made binding, and loses one that it did not', () => {
+  it('keeps a promise that the contract made binding, and loses any other promise', () => {
     const bound = new SaleStory().contracts(100, 100);
     const free = new SaleStory();
     free.promises(2, 100, { leastPrice: { amount: '1', currency: 'ETB' } });
@@ -177,7 +177,7 @@ describe('A member that leaves', () => {
     expect([story.holder(1).application, story.licence(1)?.standing]).toEqual([undefined, 'VALID']);
   });
 
-  it('no longer counts among those that would take part in a planned activity', () => {
+  it('is removed from the members that are ready for a planned activity', () => {
     const story = new Story();
     const plan = { vision: 'Export', endsAt: later(morning, days(400)), objectives: [], targets: [] };
     story.does(AdoptClusterPlan, { clusterId: oilCluster, ...plan, activities: [{ name: 'Refinery', actionIds: [] }] });

@@ -52,7 +52,7 @@ describe('a cluster', () => {
     outcome.next.when(ChangeClusterStage, { clusterId: oilCluster, stage: 'PERFORMING' }).refuses('STAGE_UNCHANGED');
   });
 
-  describe('with evidence', () => {
+  describe('a change of a cluster’s stage with evidence', () => {
     const evidence = { uri: 'file:study.pdf', sha256: 'a'.repeat(64) };
     const two = { association: associationWith(roleGranted(stranger, 'TREASURER')) };
     const propose = () =>
@@ -75,7 +75,7 @@ describe('a cluster', () => {
       rejected.next.when(ConfirmClusterStage, which, another).refuses('NOT_FOUND');
     });
 
-    it('never moves without evidence again, once it was confirmed', () => {
+    it('makes evidence necessary for all later changes, once it is confirmed', () => {
       const proposed = propose();
       const back = { clusterId: oilCluster, stage: 'UNDERPERFORMING' as const };
       proposed.next
@@ -85,7 +85,7 @@ describe('a cluster', () => {
     });
   });
 
-  it('that does not exist can’t move', () => {
+  it('is refused for a cluster that does not exist', () => {
     given().known(known).when(ChangeClusterStage, { clusterId: oilCluster, stage: 'PERFORMING' }).refuses('NOT_FOUND');
   });
 });

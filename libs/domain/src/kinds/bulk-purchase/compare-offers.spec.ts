@@ -92,7 +92,7 @@ describe('The comparison of offers', () => {
     expect(compareOffers(story.purchase)).not.toHaveProperty('alone');
   });
 
-  it('is not there while nobody demands anything', () => {
+  it('is undefined while there is no demand', () => {
     expect(compareOffers(new PurchaseStory().invite().purchase)).toBeUndefined();
   });
 });

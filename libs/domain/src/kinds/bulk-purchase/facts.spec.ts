@@ -15,7 +15,7 @@ const savings = (story: PurchaseStory, stage: string, enterprise: EnterpriseId) 
   story.facts('saving').filter((saving) => saving.stage === stage && saving.enterprise === enterprise);
 
 describe('the facts of a bulk purchase record', () => {
-  it('who was invited, who joined, what was intended', () => {
+  it('invitations, responses and intended quantities', () => {
     const story = new PurchaseStory().demand(['100']);
     expect(story.facts('invited')).toHaveLength(3);
     expect(story.facts('responded')).toMatchObject([{ enterprise: first, response: 'JOINED' }]);
@@ -79,7 +79,7 @@ describe('the facts of a bulk purchase record', () => {
     ]);
   });
 
-  it('one tie of all who bought together, however many invoices there are', () => {
+  it('one tie between the members who bought together, however many invoices there are', () => {
     const story = new PurchaseStory().order().deliver('600');
     for (const number of ['A-1', 'A-2']) {
       story.invoice([{ kind: 'GOODS', minor: 54_000_00 }], number);
@@ -91,7 +91,7 @@ describe('the facts of a bulk purchase record', () => {
     expect(new PurchaseStory().close().baseline().facts('baselineLocked')).toMatchObject([{ class: 'HARD' }]);
   });
 
-  it('estimated and contracted savings against the price alone of the committed quantity', () => {
+  it('estimated and contracted savings against the baseline tier of the member’s own quantity', () => {
     const story = new PurchaseStory({ rules: { disclosure: 'OPEN' } }).close(['100', '200', '300']);
     story.baseline([
       { from: '0', unitPrice: story.price('120') },

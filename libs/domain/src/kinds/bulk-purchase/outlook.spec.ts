@@ -29,7 +29,7 @@ function committed({ wants, maxima, freight, fee, withdrawn }: Scenario): Purcha
   return story;
 }
 
-it('the outlook is negative if a withdrawal moves the rest to a tier above the awarded price', () => {
+it('a purchase can’t be confirmed if a withdrawal raises its price above the limit for direct awards', () => {
   const price = (amount: string) => ({ amount, currency: 'ETB' });
   const tiers = [
     { from: '1', unitPrice: price('100') },
@@ -43,11 +43,11 @@ it('the outlook is negative if a withdrawal moves the rest to a tier above the a
   expect(story.tries(ConfirmPurchase, {}).refusal?.code).toBe('DIRECT_AWARD_LIMIT_EXCEEDED');
 });
 
-describe('The prices that members have to agree to', () => {
+describe('orderPrices', () => {
   const charges = [{ kind: 'FREIGHT' as const, amount: { minor: 600_00, currency: 'ETB' } }];
   const held = ({ purchase }: PurchaseStory) => orderPrices(purchase).map(({ holdsBack }) => holdsBack);
 
-  it('let the purchase go ahead at its threshold, though more was asked for', () => {
+  it('gives prices at which the purchase can go ahead with only the threshold quantity', () => {
     const story = new PurchaseStory({ charges }).award(['200', '200', '200']);
     const prices = orderPrices(story.purchase);
     expect(prices.map(({ unitPrice }) => unitPrice.amount)).toEqual(['97', '97', '97']);
@@ -57,7 +57,7 @@ describe('The prices that members have to agree to', () => {
     expect(held(story)).toEqual([false, false, false]);
   });
 
-  it('name who agreed to less, if enough is ordered and the purchase still can’t go ahead', () => {
+  it('marks the members whose maximum price blocks an order that is large enough', () => {
     const story = new PurchaseStory({ charges }).award(['200', '200', '200']);
     story.commitmentOf(story.members[0]!, '150', '91');
     expect(held(story)).toEqual([false, false, false]);
@@ -82,7 +82,7 @@ describe('for any commitments and withdrawals, the outlook', () => {
     );
   });
 
-  it('has everybody either bound or released, and a threshold met by the bound alone', () => {
+  it('binds or releases every member, and counts only bound members towards the threshold', () => {
     fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);

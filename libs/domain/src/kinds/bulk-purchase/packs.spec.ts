@@ -68,7 +68,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     expect(Decimal.sum(...shares).toFixed()).toBe(came);
   });
 
-  it('can begin with new terms, under which members ask again', () => {
+  it('can be introduced by new terms, and renewed demands must then be whole bags', () => {
     const story = new PurchaseStory().demand(['110', '200']);
     const terms = { ...story.terms, packSize: '25' };
     story.does(commands.ChangeTerms, { termsVersion: 1, terms });
@@ -95,13 +95,13 @@ describe('an offer in bags of 25 kg', () => {
     expect([...story.purchase.accepted!.values()].map(({ value }) => value).sort()).toEqual(['25', '25', '50']);
   });
 
-  it('still tells a member the price of what it asked for before the award', () => {
+  it('still quotes the quantity that a member demanded before the award, but no other part of a bag', () => {
     const story = awarded();
     expect(quoteRefusal(story.purchase, story.kg(30), first)).toBeUndefined();
     expect(quoteRefusal(story.purchase, story.kg(40), first)?.code).toBe('NOT_WHOLE_PACKS');
   });
 
-  it('fills both kinds of package if the terms name bags of 10 kg', () => {
+  it('makes the pack size 50 kg if the terms name bags of 10 kg', () => {
     expect(packSizeOf(new PurchaseStory({ offer, terms: { packSize: '10' } }).award().purchase)).toBe('50');
   });
 

@@ -75,7 +75,7 @@ describe('The progress of a pool', () => {
     expect(toldAfter(5, story)).toBe(0);
   });
 
-  it('has steps whose edges are secretly up to 5 % higher', () => {
+  it('has steps whose thresholds are raised by a secret amount of up to 5 %', () => {
     const reached = (pool: number, secret: string) => stepOf(new Decimal(pool), new Decimal(1000), secret as EventId);
     expect(['00000000', 'ffffffff'].map((secret) => reached(500, secret))).toEqual([50, 25]);
     expect(['00000000', 'ffffffff'].map((secret) => reached(525, secret))).toEqual([50, 50]);

@@ -23,17 +23,14 @@ describe('a quote', () => {
     });
   });
 
-  it.each([true, false])(
-    'names the highest price that a printed list names too, whatever is asked for: %s',
-    (banded) => {
-      const { purchase } = new PurchaseStory(freight).award(['200', '200', '200']).wait(1);
-      const { highest } = quote(purchase, first, kg(200), { banded })!;
-      expect(highest.unitPrice.amount).toBe('97');
-      expect(orderPrices(purchase)[0]!.unitPrice).toEqual(highest.unitPrice);
-    },
-  );
+  it.each([true, false])('names the same highest price as the printed order list (banded: %s)', (banded) => {
+    const { purchase } = new PurchaseStory(freight).award(['200', '200', '200']).wait(1);
+    const { highest } = quote(purchase, first, kg(200), { banded })!;
+    expect(highest.unitPrice.amount).toBe('97');
+    expect(orderPrices(purchase)[0]!.unitPrice).toEqual(highest.unitPrice);
+  });
 
-  it('names a highest price that is enough where large orders raise an equal fee', () => {
+  it('includes the association’s fee in the highest price', () => {
     const tiers = [{ from: '1', unitPrice: { amount: '95', currency: 'ETB' } }];
     const story = new PurchaseStory({ tiers, rules: { purchaseFee: '0.01', disclosure: 'OPEN' } });
     const { purchase } = story.award(['200', '200', '200']);
@@ -56,14 +53,14 @@ describe('a quote', () => {
     expect(quote(story.purchase, first, story.kg(500), open)).not.toHaveProperty('atNextTier');
   });
 
-  it('shows that one more unit costs less at the edge of a tier', () => {
+  it('shows the lower total if one more unit reaches a cheaper tier', () => {
     const story = new PurchaseStory().award(['100', '200', '199']);
     const { present, oneUnitMore } = quote(story.purchase, third, story.kg(199), open)!;
     expect(present).toEqual({ unitPrice: story.price('95'), total: story.money(18_905_00) });
     expect(oneUnitMore).toEqual({ unitPrice: story.price('90'), total: story.money(18_000_00) });
   });
 
-  it('counts what others committed in place of what they had demanded', () => {
+  it('counts the others’ commitments instead of their demands, once they have committed', () => {
     const story = new PurchaseStory().award();
     story.commitmentOf(third, '100');
     expect(quote(story.purchase, first, story.kg(100), open)).toMatchObject({
@@ -119,7 +116,7 @@ describe('a quote', () => {
     expect(new Set(pools.map(({ value }) => value)).size).toBe(1);
   });
 
-  it('falls to a cheaper tier a day after the pool is seen to reach it', () => {
+  it('uses a cheaper tier only after the pool’s progress is published, a day later', () => {
     const story = new PurchaseStory({ members: 5 }).award();
     const shown = () => quote(story.purchase, first, story.kg(1), { banded: true })!;
     expect(shown()).toMatchObject({ basis: 'THRESHOLD', present: { unitPrice: story.price('95') } });
@@ -137,7 +134,7 @@ describe('a quote', () => {
     expect(outlookOf(story.purchase).released.size).toBe(0);
   });
 
-  it('names a price that is enough as a maximum, whatever the rounding', () => {
+  it('names a unit price with which a commitment is never released, whatever the rounding', () => {
     const scenarios = fc.record({
       currency: fc.constantFrom('XOF', 'ETB', 'TND'),
       wants: fc.array(fc.integer({ min: 1, max: 5_000_000 }), { minLength: 2, maxLength: 5 }),

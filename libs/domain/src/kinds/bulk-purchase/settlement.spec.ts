@@ -13,7 +13,7 @@ function settled(): PurchaseStory {
 }
 
 describe('settlement', () => {
-  it('posts what members, supplier and association owe, and reports what is settled', () => {
+  it('posts the debts of members, supplier and association, and reports paid charges to the purchase', () => {
     const asked = settled().world.log.flatMap((event) => settlementProcess.react(event));
     expect(asked.map(({ type }) => type).sort()).toEqual([
       ...Array<string>(4).fill('ContinuePurchase'),

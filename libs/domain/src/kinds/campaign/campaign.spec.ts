@@ -35,14 +35,14 @@ function settled(story: CampaignStory): CampaignStory {
 }
 
 describe('A campaign', () => {
-  it('stays called off when it is ended again, which needs the reason again', () => {
+  it('that was called off needs a reason again when it is ended a second time', () => {
     const story = atTheFair();
     story.ends('The fair was cancelled.');
     expect(story.ends().refusal).toMatchObject({ code: 'INVALID_INPUT', field: 'reason' });
     expect(code(story.ends('The fair was cancelled.'))).toBeUndefined();
   });
 
-  it('spends by a budget that another person approved; beyond a line a second one agrees to each cost', () => {
+  it('needs an approved budget before any cost, and a second person for each cost above its budget line', () => {
     const story = new CampaignStory();
     const line = { name: 'Stands', amount: etb(1_000) };
     expect(code(story.proposes(line, line))).toBe('LINE_TWICE');
@@ -61,7 +61,7 @@ describe('A campaign', () => {
     expect(code(story.agrees(more))).toBe('COST_VOIDED');
   });
 
-  it('names the stands that members book, which are shared assets like any other', () => {
+  it('can name existing shared assets as its stands', () => {
     const story = new CampaignStory();
     const stand = new AssetStory({ tariff: null }, story.world);
     const lines = [{ name: 'Stands', amount: etb(1_000) }];
@@ -71,7 +71,7 @@ describe('A campaign', () => {
     expect(names(stand.id, 'asset_none')).toMatchObject({ code: 'NOT_FOUND', field: 'assetIds.1' });
   });
 
-  it('fixes what members would pay alone before anything is spent on it', () => {
+  it('can’t change the baseline of a budget line once money was spent on it', () => {
     const story = new CampaignStory().budgets(2_100);
     const dearer = story.proposes({ name: 'Stands', amount: etb(2_500), alone: etb(1_500) });
     story.spends(700);
@@ -106,7 +106,7 @@ describe('A campaign', () => {
     ['FIRST', [300, 300, 300, 600]],
     ['ALIKE', [214.29, 214.29, 214.28, 857.14]],
     ['NEVER', [100, 100, 100, 1_200]],
-  ])('gives back what is left in the order of its grants: %s', (goesBack, bear) => {
+  ])('refunds what is left by each grant’s rule for refunds: %s', (goesBack, bear) => {
     const story = atTheFair({ goesBack });
     story.spends(1_500);
     story.ends();
@@ -114,7 +114,7 @@ describe('A campaign', () => {
     expect(settled(story).left).toBe(0);
   });
 
-  it('gives everything back where it is called off, and takes no more money', () => {
+  it('refunds everything when it is called off, and accepts no new funding', () => {
     const story = settled(atTheFair());
     story.does(OpenFunding, { target: etb(50), closesAt: '2026-03-01T00:00:00.000Z' as never });
     story.grants(20);
@@ -147,7 +147,7 @@ describe('A campaign', () => {
     expect(owed(story)).toEqual([-200, -200, -200, -1_200]);
   });
 
-  it('recalculates when costs arrive after its end', () => {
+  it('recalculates refunds and savings if costs change after its end', () => {
     const story = settled(atTheFair());
     const bill = story.spends(1_500);
     story.ends();
@@ -159,7 +159,7 @@ describe('A campaign', () => {
     expect(story.facts('saving').slice(-3)).toMatchObject(Array(3).fill({ jointCost: etb(100), subsidy: etb(0) }));
   });
 
-  it('has a bill that came after it was over recorded on a line of its own', () => {
+  it('takes a late bill on a new budget line after its end', () => {
     const story = atTheFair();
     story.ends();
     const stands = { name: 'Stands', amount: etb(2_100), alone: etb(900) };
@@ -180,7 +180,7 @@ describe('A campaign', () => {
     }
   });
 
-  it('keeps back money for a cost that is not posted yet', () => {
+  it('does not refund money that is needed for a cost that is not posted yet', () => {
     const story = atTheFair();
     const cost = { campaignId: story.id, costId: 'cost_late', line: 'Stands', amount: etb(2_100), evidence: paper };
     story.world.tell(story.stream, { type: 'CampaignCostRecorded', data: cost });
@@ -210,7 +210,7 @@ describe('A grant that is paid late', () => {
     return story;
   };
 
-  it('is advanced by somebody who is owed that back once it is paid, and not where the payment bounced', () => {
+  it('can be advanced by a member, who is repaid when the grant arrives, unless that payment bounces', () => {
     const story = paysLate();
     expect(story.owes(second)).toBe(1_500_00);
     story.pay(second, 1_500_00);
@@ -239,7 +239,7 @@ describe('A grant that is paid late', () => {
     expect(code(story.bridges('supplier_nobody'))).toBe('NOT_FOUND');
   });
 
-  it('may be withdrawn: what was paid of it goes back, and members bear what is spent as far as they were called', () => {
+  it('can be withdrawn: the grantor gets its part payment back, and members pay no more than was called', () => {
     const story = paysLate();
     story.pay(second, 1_500_00);
     story.pay(municipality, 500_00, { direction: 'IN' });
@@ -250,7 +250,7 @@ describe('A grant that is paid late', () => {
     expect(owed(story)).toEqual([300, -1_200, 300, -500]);
   });
 
-  it('can be withdrawn once money that came in for it was taken back, and not before', () => {
+  it('can’t be withdrawn once it is paid, unless that payment is reversed', () => {
     const story = paysLate();
     const paid = story.pay(municipality, 1_200_00, { direction: 'IN' });
     expect(code(story.withdrawsGrant())).toBe('GRANT_SETTLED');
@@ -259,7 +259,7 @@ describe('A grant that is paid late', () => {
     expect([story.owes(municipality), story.owes(second)]).toEqual([0, 300_00]);
   });
 
-  it('is the association’s loss if it never comes: the advance is repaid, and members get no less', () => {
+  it('is the association’s loss if it is written off, and the member who advanced it is repaid', () => {
     const story = paysLate();
     story.pay(second, 1_500_00);
     story.spends(1_800);

@@ -56,7 +56,7 @@ describe('A member’s delivery', () => {
     expect(story.sale.deliveries.get(corrected)!.plots).toEqual(['North']);
   });
 
-  it('is taken from a former member that had promised it, and corrected, but from no other former member', () => {
+  it('is accepted from a former member only if it had promised to deliver', () => {
     const story = new SaleStory().contracts(500);
     for (const enterpriseId of [first, second]) {
       const ended = { type: 'MembershipEnded', data: { enterpriseId, reason: 'Moved away.' } };
@@ -120,7 +120,7 @@ describe('A lot', () => {
     expect(story.tries(SendSaleLot, { reference: 'B', deliveries: [] }, inspector).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is owed by the buyer as far as it was accepted, which another person records and can correct', () => {
+  it('is billed to the buyer for the accepted quantity, which another person records and can correct', () => {
     const { story, deliveries } = two();
     const lotId = story.sends(...deliveries);
     const judged = (...judgement: [number | null, object?]) => story.judges(lotId, ...judgement).refusal?.code;
@@ -147,7 +147,7 @@ describe('A lot', () => {
 });
 
 describe('A harvest that was lost', () => {
-  it('is excused by two people who do not act for the member, and counts neither way; also taken back', () => {
+  it('counts as neutral once two uninvolved people excuse it, and they can undo that', () => {
     const story = new SaleStory().contracts(100, 100).ends();
     const outcome = () =>
       story.facts('obligationDischarged').findLast(({ enterprise }) => enterprise === first)?.outcome;

@@ -28,14 +28,14 @@ describe('A buyer who pays in another currency', () => {
     expect(story.offers('1', '1', { prices: mixed, ...at('62.5') }).refusal?.field).toBe('prices.1.unitPrice');
   });
 
-  it('owes the euros of its bill at that rate, less what it takes off in euros', () => {
+  it('owes its bill less deductions in euros, converted at the stated rate', () => {
     const { story, lotId } = sold();
     expect(story.judges(lotId, 1_000, { deduction: etb(5) }).refusal?.code).toBe('WRONG_CURRENCY');
     story.judges(lotId, 1_000, { deduction: { minor: 5_00, currency: 'EUR' } });
     expect(story.owes(exporter)).toBe(2_400_00 * 62.5);
   });
 
-  it('owes what its euros were worth when it paid, and again the earlier amount if that rate was wrong', () => {
+  it('owes the bill at the rate of its payment once that rate is recorded, and the rate can be corrected back', () => {
     const { story, lotId } = sold();
     story.judges(lotId, 1_000);
     story.buyerPays(2_405_00 * 60);
@@ -57,7 +57,7 @@ describe('A buyer who pays in another currency', () => {
     expect(proposed?.data).toMatchObject({ estimatedValue: etb(15_000), ...at('62.5') });
   });
 
-  it('leaves nothing over when the proceeds are shared, whatever the rate', () => {
+  it('has its payment shared out to the last cent, at any rate', () => {
     const figure = (max: number) => fc.integer({ min: 10_000, max }).map((value) => String(value / 1_000_000));
     fc.assert(
       fc.property(figure(900_000_000), figure(9_000_000), figure(900_000_000), (rate, price, paid) => {

@@ -61,7 +61,7 @@ describe('The proceeds of a sale', () => {
     expect([gainOf(story, 'CONTRACTED'), gainOf(story, 'REALISED')]).toEqual([20_000_00, 10_400_00]);
   });
 
-  it('are no gain while the buyer’s payment is returned', () => {
+  it('count as no gain while the buyer’s payment is reversed', () => {
     const story = harvest();
     story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId }, verifier);
     const payment = story.account(exporter).items.findKey(({ kind }) => kind === 'PAYMENT')!;
@@ -71,7 +71,7 @@ describe('The proceeds of a sale', () => {
     expect([gainOf(story, 'REALISED'), gainOf(story, 'VERIFIED')]).toEqual([10_400_00, 10_400_00]);
   });
 
-  it('are no verified gain if they are verified while the buyer’s payment is returned', () => {
+  it('count as a verified gain only once a reversed payment of the buyer is made again', () => {
     const story = harvest();
     story.reverse(
       exporter,
@@ -141,7 +141,7 @@ describe('The proceeds of a sale', () => {
     expect(story.shares().refusal?.code).toBe('NOTHING_TO_SHARE');
   });
 
-  it('are paid from the buyer’s advance, whose rest is released at the end', () => {
+  it('can be paid from the buyer’s advance, whose rest is refundable after the sharing', () => {
     const story = new SaleStory().contracts(100, 100);
     story.pay(exporter, 600_00, { direction: 'IN', advanceFor: { kind: 'jointSale', id: story.id } });
     const lotId = story.sends(story.delivers(1, 100), story.delivers(2, 100));
@@ -185,7 +185,7 @@ describe('The proceeds of a sale', () => {
     expect(story.owes(first)).toBe(-1_599_00);
   });
 
-  it('are shared again when the buyer changes its judgement, and count as paid out once members are paid', () => {
+  it('are shared again if the buyer corrects the accepted quantity, which reopens a closed sale', () => {
     const story = new SaleStory().contracts(100);
     const lotId = story.sends(story.delivers(1, 100));
     story.judges(lotId, 100);
@@ -259,7 +259,7 @@ describe('The members’ gain', () => {
     expect(gainOf(story, 'CONTRACTED')).toBe(135_000_00);
   });
 
-  it('is estimated when a contract is proposed, at what traders paid then', () => {
+  it('is estimated from the traders’ price when a contract is proposed', () => {
     const story = new SaleStory();
     story.promises(1, 100);
     story.gate().offers();

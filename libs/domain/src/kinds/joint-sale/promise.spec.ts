@@ -28,7 +28,7 @@ import { bindingPromisesOf } from './rules';
 const first = memberId(1);
 
 describe('A promise to sell', () => {
-  it('is made grade by grade, takes the place of the one before, and is taken back by promising nothing', () => {
+  it('replaces the earlier promise, and an empty one withdraws it', () => {
     const story = new SaleStory();
     story.promises(1, 500);
     story.promises(1, 700);
@@ -147,7 +147,7 @@ it('A sale takes at most 500 members, who can all still change their promises', 
 });
 
 describe('A sale that is called off', () => {
-  it('binds nobody, and the association loses what it had cost', () => {
+  it('releases all promises, and its costs are the association’s loss', () => {
     const story = new SaleStory().contracts(500);
     const cost = { what: 'Samples', amount: { minor: 40_00, currency: 'ETB' }, borneBy: 'ALL' as const, supplierId };
     story.does(RecordSaleCost, cost, treasurer);
@@ -167,7 +167,7 @@ describe('A sale that is called off', () => {
     expect(cancelled()).toBeUndefined();
   });
 
-  it('leaves what a member had in advance as a debt like any other', () => {
+  it('turns a member’s advance into an ordinary debt', () => {
     const story = new SaleStory().contracts(500);
     const advanceFor = { kind: 'jointSale', id: story.id };
     story.pay(first, 100_00, { direction: 'OUT', advanceFor });

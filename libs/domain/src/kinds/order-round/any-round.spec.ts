@@ -96,7 +96,7 @@ function expectListPricesAtMost({ round, articles }: RoundStory): void {
       expect(minor).toBeLessThanOrEqual(rounds.minorAt(rounds.listPriceOf(articles.get(code)!), quantity!));
 }
 
-it('in any round, shares are whole steps that members accepted, and the books add up after every billing', () => {
+it('in any round, members get whole steps within their limits, and the books balance after every billing', () => {
   const holds = (plan: Plan): void => {
     const story = ordered(plan);
     fc.pre(story !== undefined);

@@ -107,7 +107,7 @@ describe('billing a round', () => {
     expect(sums(story)?.goods).toBe(875_00);
   });
 
-  it('needs a signed slip for what a member did not accept, and another person to bill the hand-out', () => {
+  it('needs a signed slip for goods that a member did not order, and a biller who did not record the hand-out', () => {
     const story = received();
     const members = [{ enterpriseId: ama, lines: [{ article: 'SALT', quantity: '1' }] }];
     expect(story.tries(rounds.RecordRoundHandOut, { members }).refusal?.code).toBe('SLIP_NEEDED');
@@ -165,7 +165,7 @@ describe('the supplier’s invoice for a round', () => {
     });
   });
 
-  it('is compared with the receipt again if that is corrected afterwards, which its recorder can’t do', () => {
+  it('is checked again if the receipt is corrected, and whoever recorded the invoice can’t correct the receipt', () => {
     const story = received();
     story.grant(treasurer, 'INSPECTOR');
     story.invoice();

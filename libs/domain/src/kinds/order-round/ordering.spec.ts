@@ -40,7 +40,7 @@ describe('a basket', () => {
     ['a quantity that no member can take', { SOAP: 60_000_000 }, 'QUANTITY_TOO_LARGE'],
   ])('is refused with %s', (_what, wanted, code) => expect(open().fill(ama, wanted).refusal?.code).toBe(code));
 
-  it('needs a mandate for the most that it accepts, with all the freight and the fee', () => {
+  it('needs a mandate that covers its maximum quantities, the whole freight and the fee', () => {
     const story = open({ freight: etb(20) }, { purchaseFee: '0.1' });
     const leader = delegateOf(memberId(9));
     const limited = delegateAppointed(leader, { enterpriseId: ama, scopes: ['COMMIT'] });
@@ -155,7 +155,7 @@ describe('the order of a round', () => {
     expect(story.round.status).toBe('FAILED');
   });
 
-  it('tells members a step towards the minimum order only a day after three of them changed their baskets', () => {
+  it('publishes progress towards the minimum order only a day after three members changed their baskets', () => {
     const story = open({ minimumOrder: etb(100) });
     const aDayAfter = (member: typeof ama): number => {
       story.fill(member, { SOAP: 2 });

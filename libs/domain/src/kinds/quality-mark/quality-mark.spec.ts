@@ -59,7 +59,7 @@ describe('A quality mark', () => {
     expect(story.licence(1)).toMatchObject({ standing: 'VALID', endsAt });
   });
 
-  it('is revoked where a suspended member fails again, and can be given back', () => {
+  it('is revoked if a suspended member fails another audit, and restored after a passed one', () => {
     const story = new MarkStory().licenses(1);
     for (const _ of ['suspended', 'revoked']) story.decides(story.audits(1, 'LICENCE', false, { endangers: true }));
     expect(story.licence(1)?.standing).toBe('REVOKED');
@@ -87,7 +87,7 @@ describe('A quality mark', () => {
     expect(story.holder(1).code).toBe(before.code);
   });
 
-  it('ends an application that is withdrawn, rejected or failed; without one, withdrawing ends the licence', () => {
+  it('closes an application that is withdrawn, rejected or failed, and lets a holder give up its licence', () => {
     const story = new MarkStory().licenses(1);
     story.applies(2);
     const audit = story.audits(2, 'APPLICATION', true);
@@ -116,7 +116,7 @@ describe('A quality mark', () => {
     expect(story.licence(1)?.standing).toBe('GIVEN_UP');
   });
 
-  it('stays valid if another person rejects the finding, or a later audit finds it mended in time', () => {
+  it('stays valid if the finding is rejected, or if a later audit is passed in time', () => {
     const story = new MarkStory().licenses(1).licenses(2);
     story.turnsDown(story.audits(1, 'LICENCE', false));
     const fault = story.audits(2, 'LICENCE', false);

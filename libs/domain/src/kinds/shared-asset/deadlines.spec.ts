@@ -80,7 +80,7 @@ describe('deadlines of an asset', () => {
   });
 });
 
-describe('a booking that nobody fetches', () => {
+describe('a booking that is not picked up', () => {
   it('is a no-show, costs the fee, and leaves the rest of its slot to others', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('14:00'));
@@ -128,7 +128,7 @@ describe('a booking that nobody fetches', () => {
     });
   });
 
-  it('is no no-show once it was handed over', () => {
+  it('does not become a no-show after a hand-over', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('12:00'));
     story.at(monday('10:00')).tell(handedOver(id));

@@ -42,7 +42,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     expect(unpaid()).toEqual(story.members);
   });
 
-  it('knows who has paid in full, and gives shares to nobody else', () => {
+  it('issues shares only to members that have paid their contribution in full', () => {
     story.pay(first, 200_000_00);
     story.pay(second, 199_999_00);
     expect(unpaid()).toEqual([second, third]);
@@ -71,7 +71,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     story.pay(first, 30_000_00);
   });
 
-  it('costs what a supplier is owed, and what the association advances', () => {
+  it('posts a cost as owed to its supplier, or to the association if there is none', () => {
     const repair = { category: 'MAINTENANCE', variable: false, amount: etb(9_000), supplierId } as const;
     const costId = idIn(story.does(commands.RecordAssetCost, repair, treasurer), 'costId');
     story.does(commands.ApproveAssetCost, { costId });
@@ -88,7 +88,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     expect(story.members.map((member) => story.owes(member) / 100)).toEqual([-8_000, 20_000 - 8_000, -4_000]);
   });
 
-  it('leaves books that balance, and in clearing what came in less what went out', () => {
+  it('leaves balanced books, with income less costs on the asset’s accounts', () => {
     const events = story.of(/^account-/).map(({ data }) => (data as { lines?: EntryLine[] }).lines ?? []);
     for (const lines of events) expect(lines.reduce((sum, { minor }) => sum + minor, 0)).toBe(0);
     const [contributed, used, spent, shared] = [600_000_00, 50_000_00, 10_000_00, 20_000_00];
@@ -97,7 +97,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     for (const member of story.members) expect(story.balance(`party:${member}`)).toBe(story.owes(member));
   });
 
-  it('posts only what happened, and can repeat all its commands', () => {
+  it('records nothing new when its settlement commands are repeated', () => {
     const processes = [assetSettlementProcess, fundingSettlementProcess, sharingOutProcess];
     const { fund, pool } = story;
     const last = { RecordContributionStanding: true, CountTakings: true };
@@ -220,7 +220,7 @@ describe('a machine that one enterprise owns', () => {
     expect(owed(story)).toEqual([20_000, -18_000]);
   });
 
-  it('whose user never pays is written off on both sides: what the association kept is its loss', () => {
+  it('leaves the association’s share as a loss if the user’s bill and the owner’s claim are written off', () => {
     const story = owned();
     story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
     story.wait(24 * 31);

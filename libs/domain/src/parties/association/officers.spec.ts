@@ -47,7 +47,7 @@ describe('a role that a coordinator gave', () => {
     outcome.next.known(known).when(ConfirmRole, confirmation, { actor: treasurer, key: 'again' }).refuses('NOT_FOUND');
   });
 
-  it('ends that of the person who hands it over, once it is confirmed', () => {
+  it('ends the role of a named predecessor once it is confirmed', () => {
     const handedOver = roleGranted(hawi, role, { awaitsConfirmation: true, predecessorId: stranger });
     const agent = roleGranted(stranger, role);
     const story = given(
@@ -68,7 +68,7 @@ describe('a role that a coordinator gave', () => {
       .refuses('SIGNS_IN_OTHERWISE');
   });
 
-  it('is also confirmed by a member’s delegate, unless whoever gave it speaks for that member', () => {
+  it('can be confirmed by a member’s delegate, unless the coordinator also acts for that member', () => {
     const asMember = { ...confirmation, memberId: press };
     const by = (...enterprise: DomainEvent[]) =>
       start
@@ -95,7 +95,7 @@ describe('a role that a coordinator gave', () => {
     expect(grants(turnedDown)).toEqual([{ personId: hawi, role }]);
   });
 
-  it('is turned down by whoever could confirm it', () => {
+  it('can be rejected by anybody who could confirm it', () => {
     const revoked = { type: 'RoleRevoked', data: { personId: hawi, role } };
     start.when(RevokeRole, { personId: hawi, role }, { actor: treasurer }).then(revoked);
   });

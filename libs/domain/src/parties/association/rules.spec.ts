@@ -63,7 +63,7 @@ describe('A coordinator changes rules', () => {
     expect(rulesIn(story)).toMatchObject(change);
   });
 
-  it('by sending all of them, and only those that are loosened wait', () => {
+  it('by sending all of them, and only those that are loosened wait for approval', () => {
     const story = new Story(usual);
     const { version: _, ...all } = rulesIn(story) as SomeRules & { version: number };
     const same = { purchaseFee: '0', invoiceTolerance: '0.020' };

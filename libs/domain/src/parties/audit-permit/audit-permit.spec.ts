@@ -16,7 +16,7 @@ describe('an auditor', () => {
       .then({ type: 'LogInspected', data: { personId: hawi, ...look } });
   });
 
-  it('sees what the permit names, and nothing else', () => {
+  it('may look only at the joint actions that the permit names', () => {
     const start = given().known(under({ actions: ['purchase_seed'] }));
     start.when(InspectLog, look, { actor: hawi }).then({ type: 'LogInspected', data: { personId: hawi, ...look } });
     start.when(InspectLog, { ...look, about: 'purchase_press' }, { actor: hawi }).refuses('OUTSIDE_PERMIT');

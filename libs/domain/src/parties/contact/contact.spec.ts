@@ -22,7 +22,7 @@ describe('a telephone number that codes are sent to', () => {
     return { story, personId, isConfirmed, proposes };
   };
 
-  it('is confirmed with the role or mandate of the person, by somebody who did not enter it', () => {
+  it('is confirmed together with the person’s role or mandate, by somebody who did not enter it', () => {
     const { story, personId, isConfirmed } = enters();
     story.does(ConfirmFirstContacts, { personId }, coordinator);
     expect(isConfirmed()).toBe(false);
@@ -60,7 +60,7 @@ describe('a telephone number that codes are sent to', () => {
     expect(isConfirmed('EMAIL')).toBe(true);
   });
 
-  it('is removed by a coordinator, with what waits in its place', () => {
+  it('can be removed by a coordinator, which also drops a proposed new number', () => {
     const { story, personId, isConfirmed, proposes } = enters();
     story.does(ConfirmFirstContacts, { personId }, treasurer);
     const contactId = proposes({ phone: '+251922000001' });
@@ -71,7 +71,7 @@ describe('a telephone number that codes are sent to', () => {
     );
   });
 
-  it('signs nobody in any more by a code that was sent before it was lost, changed or removed', () => {
+  it('invalidates the codes that were sent to it once it is lost, changed or removed', () => {
     const { story, personId, proposes } = enters();
     story.does(ConfirmFirstContacts, { personId }, treasurer);
     const sent = () => {
@@ -89,7 +89,7 @@ describe('a telephone number that codes are sent to', () => {
     expect(beforeRemoval()).toBe('CODE_NOT_GOOD');
   });
 
-  it('gets five codes a day at most, and another address gets some after it was removed', () => {
+  it('gets five codes a day at most, and e-mail is used only after the number is removed', () => {
     const { story, personId, proposes } = enters();
     story.does(ConfirmFirstContacts, { personId }, treasurer);
     const contactId = proposes({ email: 'hawi@example.org' });
@@ -101,7 +101,7 @@ describe('a telephone number that codes are sent to', () => {
     expect(sends('EMAIL')).toBe(1);
   });
 
-  it('counts as recorded by one person where an earlier version corrected it at once', () => {
+  it('counts as unconfirmed if an earlier version changed it without a second person', () => {
     const { story, personId, isConfirmed } = enters();
     story.does(ConfirmFirstContacts, { personId }, treasurer);
     const corrected = { type: 'EntryCorrected', data: { subjectId: personId, phone: '+251922000001' } };

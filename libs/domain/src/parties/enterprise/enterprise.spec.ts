@@ -152,7 +152,7 @@ describe('a mandate', () => {
     start.when(EndMandate, ending).next.when(EndMandate, ending, { key: 'again' }).refuses('NOT_FOUND');
   });
 
-  it('that was ended or is over lets nobody act, and stays known', () => {
+  it('that has ended gives no right to act, but stays on record', () => {
     const end = later(anHourLater, days(1));
     const state = (...more: readonly DomainEvent[]) =>
       given(...memberPress(delegateAppointed(hawi, { end }), ...more))

@@ -44,7 +44,7 @@ describe('a delegate', () => {
     start.when(AppointDelegate, unsigned).refuses('EVIDENCE_NEEDED');
   });
 
-  it('is appointed by a coordinator, or by a delegate who hands on what they were given, and no more', () => {
+  it('is appointed by a coordinator, or by another delegate within that delegate’s own mandate', () => {
     start.when(AppointDelegate, appointment, { actor: stranger }).refuses('NOT_PERMITTED');
     const byDelegate = (scopes: ('COMMIT' | 'VOTE')[], identity = identityOf(hawi), end?: Instant) =>
       given(...memberPress(delegateAppointed(stranger, { scopes, ...(end && { end }) })))
@@ -84,7 +84,7 @@ describe('a delegate', () => {
     start.when(AppointDelegate, { ...appointment, scopes: [] }).refuses('INVALID_INPUT');
   });
 
-  describe('by a paper that a coordinator recorded', () => {
+  describe('a delegate whom a coordinator appointed from a signed paper', () => {
     const signed = start.when(AppointDelegate, appointment);
     const { mandateId: id } = signed.events[0]!.data as { readonly mandateId: string };
     const confirmation = { enterpriseId: press, mandateId: id, personId: hawi, identity: identityOf(hawi) };
@@ -92,7 +92,7 @@ describe('a delegate', () => {
     const waiting = signed.next.known({ association: officers, person: [personRegistered(hawi)] });
     const ending = { enterpriseId: press, mandateId: id };
 
-    it('speaks for nobody until a second person has confirmed it', () => {
+    it('can’t act until a second person has confirmed the mandate', () => {
       expect(actsFor(signed.state(), hawi, anHourLater)).toBe(false);
       waiting.when(ConfirmMandate, confirmation).refuses('SAME_PERSON');
       waiting.when(ConfirmMandate, confirmation, { actor: hawi }).refuses('NOT_PERMITTED');
@@ -116,7 +116,7 @@ describe('a delegate', () => {
       confirmed.then({ type: 'MandateConfirmed', data: ending });
     });
 
-    it('is turned down by whoever could confirm it', () => {
+    it('can be rejected by anybody who could confirm the mandate', () => {
       const alone = given(...memberPress(...signed.events)).known({ association: officers });
       alone.when(EndMandate, ending, { actor: treasurer }).then({ type: 'MandateEnded', data: ending });
       alone.when(EndMandate, ending, { actor: stranger }).refuses('NOT_PERMITTED');

@@ -48,7 +48,7 @@ describe('a wrong entry', () => {
     given(personRegistered(hawi), erased).known(known).when(CorrectEntry, correction).refuses('NOT_FOUND');
   });
 
-  it('is also a supplier’s name, and its telephone number, which waits because links to bid go there', () => {
+  it('of a supplier is corrected at once for its name, and after approval for its telephone number', () => {
     const supplier = given(supplierRegistered(supplierId)).known(known);
     const { name, phone } = correction;
     supplier
@@ -79,7 +79,7 @@ describe('a wrong entry', () => {
     expect(confirms(rejected, treasurer)).toBe('NOT_FOUND');
   });
 
-  it('is also a title, which leaves everything else as it is, and can’t be erased', () => {
+  it('of a joint action can have its title corrected, but can’t be erased', () => {
     const title = 'Niger seed for the rainy season';
     const story = new PurchaseStory().open();
     const { world } = story;

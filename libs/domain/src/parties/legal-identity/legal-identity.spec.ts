@@ -14,7 +14,7 @@ describe('a legal identity', () => {
       .then({ type: 'LegalIdentityReserved', data: { enterpriseId: press } });
   });
 
-  it('that is reserved stays with its owner, whoever asks for it next', () => {
+  it('stays with the first enterprise if another one tries to reserve it', () => {
     const other = { ...reservation, enterpriseId: 'enterprise_other' as EnterpriseId };
     const again = given().known(known).when(ReserveLegalIdentity, reservation).next.when(ReserveLegalIdentity, other);
     again.then();

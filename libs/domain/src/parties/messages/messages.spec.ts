@@ -32,7 +32,7 @@ describe('a message', () => {
     ]);
   });
 
-  it('is not sent again by a server that wrote it while another one sent it', () => {
+  it('is not claimed by a server that has not seen that another one sent it', () => {
     sent.next.when(ClaimMessage, { ...claim, seen: 'none' }, by(minutes(1))).then();
   });
 
@@ -71,19 +71,19 @@ describe('A person gets a message', () => {
       .state<MessagesState>();
   const noon = minutes(240);
 
-  it('at once of what is due within a day, and of what can’t go on without them', () => {
+  it('at once for a task that is due within a day or has no deadline', () => {
     expect(isMessageDue(nothing, [task(later(noon, days(1) - 1))], noon, 12)).toBe(true);
     expect(isMessageDue(nothing, [task(null)], noon, 12)).toBe(true);
     expect(isMessageDue(nothing, [task(later(noon, days(1)))], noon, 12)).toBe(false);
   });
 
-  it('of everything else at the hour of the daily message, which they can choose', () => {
+  it('for other tasks at the hour of the daily message, which they can choose', () => {
     const far = [task(later(noon, days(9)))];
     expect([8, 17].map((hour) => isMessageDue(nothing, far, noon, hour))).toEqual([true, false]);
     expect([8, 17].map((hour) => isMessageDue(chosen, far, noon, hour))).toEqual([false, true]);
   });
 
-  it('once, and again on the day before the deadline', () => {
+  it('once for a task, and again on the day before its deadline', () => {
     const due = later(noon, days(3));
     expect(isMessageDue(afterMessage(due), [task(due)], noon, 8)).toBe(false);
     expect(isMessageDue(afterMessage(due), [task(due)], later(due, 1 - days(1)), 12)).toBe(true);

@@ -144,7 +144,7 @@ describe('A network', () => {
   });
 });
 
-it('A leader binds an enterprise to what the mandate allows at most', () => {
+it('A leader can’t commit an enterprise above the mandate’s limit', () => {
   const story = new PurchaseStory().award();
   knows(story, leader);
   const networkId = formed(story, 'Bonanza');
@@ -164,7 +164,7 @@ it('A leader binds an enterprise to what the mandate allows at most', () => {
 it.each([
   [1_000, 2_000],
   [2_000, 1_000],
-])('A leader with mandates up to %i and %i binds an enterprise to what either allows', (...limits) => {
+])('A leader with mandates up to %i and %i can commit up to the higher limit', (...limits) => {
   const story = new PurchaseStory().award();
   knows(story, leader);
   for (const [place, limit] of limits.entries()) {
@@ -180,7 +180,7 @@ it.each([
   expect([commits(21), commits(20)]).toEqual(['ABOVE_MANDATE', undefined]);
 });
 
-it('A leader promises no more of a harvest than the mandate allows at what traders pay, however low a price it names', () => {
+it('A leader’s promise to sell is valued at the traders’ price against the mandate’s limit', () => {
   const story = new SaleStory();
   knows(story, leader);
   const networkId = formed(story, 'Bonanza');
@@ -211,20 +211,23 @@ describe('The leader of a larger network', () => {
   }
   const led = (story: Story, by = upper) => [first, second].map((member) => mandate(story, member, by) !== undefined);
 
-  it.each(['country', 'regional'] as const)('of a %s promises for families below as far as their own can', (where) => {
-    const { story, [where]: networkId } = region();
-    const promises = (quantity: number) => {
-      const promised = [{ grade: 'ordinary', quantity: kg(quantity) }];
-      return story.tries(PromiseToSell, { enterpriseId: first, promised }, upper).refusal?.code;
-    };
-    story.gate('1');
-    expect(promises(10)).toBe('NO_MANDATE');
-    elected(story, networkId, upper, { scopes: ['COMMIT', 'PLEDGE'], most: etb(5_000) });
-    expect([promises(1_001), promises(1_000)]).toEqual(['ABOVE_MANDATE', undefined]);
-    expect(mandate(story, first, upper)?.scopes).toEqual(['COMMIT']);
-  });
+  it.each(['country', 'regional'] as const)(
+    'of a %s can promise for a family only within the limit of the family’s own leader',
+    (where) => {
+      const { story, [where]: networkId } = region();
+      const promises = (quantity: number) => {
+        const promised = [{ grade: 'ordinary', quantity: kg(quantity) }];
+        return story.tries(PromiseToSell, { enterpriseId: first, promised }, upper).refusal?.code;
+      };
+      story.gate('1');
+      expect(promises(10)).toBe('NO_MANDATE');
+      elected(story, networkId, upper, { scopes: ['COMMIT', 'PLEDGE'], most: etb(5_000) });
+      expect([promises(1_001), promises(1_000)]).toEqual(['ABOVE_MANDATE', undefined]);
+      expect(mandate(story, first, upper)?.scopes).toEqual(['COMMIT']);
+    },
+  );
 
-  it('leads who joins below, until they leave, their own leader goes, or the larger network has none', () => {
+  it('acts for members of smaller networks until they leave, or until either leader is dismissed', () => {
     const { story, country, local } = region();
     elected(story, country, upper);
     joins(story, local, second);

@@ -67,7 +67,7 @@ it('A key ends with its maker’s role, and stays ended when they get the role b
   story.does(ApproveProgramKey, { programKeyId: idIn(story.does(CreateProgramKey, key, treasurer), 'programKeyId') });
 });
 
-it('A key outlasts a term that is extended in time, but not one that has ended', () => {
+it('A key stays active if its maker’s term is extended in time, and ends for good when the term ends', () => {
   const story = new KeyStory().approve();
   story.changeRoles(treasurerUntil(inDays(10)), treasurerUntil(inDays(20)), roleGranted(hawi, 'MEDIATOR'));
   story.world.now = inDays(19);

@@ -4,7 +4,7 @@ import { RecordClusterMinutes, SeatClusterBody, VoidClusterMinutes } from '..';
 const body = 'COMMISSION' as const;
 
 describe('A body of a cluster', () => {
-  it('has seats by kind of stakeholder, which people who work for all members fill', () => {
+  it('has seats by kind of stakeholder, which only officers can fill', () => {
     const story = new Story();
     const seated = { clusterId, body, seats: [{ stakeholder: 'FINANCE' as const, name: 'Awash Bank' }] };
     expect(story.does(SeatClusterBody, seated).events).toMatchObject([{ type: 'ClusterBodySeated', data: seated }]);

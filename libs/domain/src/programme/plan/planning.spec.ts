@@ -15,7 +15,7 @@ const plan = {
 const jobs = { clusterId: oilCluster, name: 'Jobs', value: '90', method: 'Survey', evidence: paper };
 
 describe('A cluster’s plan', () => {
-  it('gets a new version each time, whose targets begin now unless it says otherwise', () => {
+  it('gets a new version at each adoption, and starts now unless it names a date', () => {
     const story = new Story();
     const first = story.does(AdoptClusterPlan, plan as never);
     expect(first.events).toMatchObject([{ data: { ...plan, version: 1, startsAt: story.world.now } }]);

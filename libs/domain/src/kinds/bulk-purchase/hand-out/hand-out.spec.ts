@@ -57,7 +57,7 @@ describe('A hand-out', () => {
     ]);
   });
 
-  it('after the bill gives the difference to the members that it changes, and states their savings again', () => {
+  it('after billing corrects the bills and the savings of the members whose quantity changed', () => {
     const story = new CheeseStory({ wants: ['5', '5', '5'] });
     story.bill();
     story.handsOut(weighed);
@@ -93,13 +93,13 @@ describe('A hand-out', () => {
     });
   });
 
-  it('is taken back by an empty one', () => {
+  it('is undone by recording an empty hand-out', () => {
     const story = new CheeseStory();
     story.bill();
     expect(story.handsOut(weighed).handsOut({}).owed).toEqual([50_00, 50_00]);
   });
 
-  it('leaves what nobody took to the association, and gives it back when somebody takes it', () => {
+  it('charges uncollected goods to the association, until a member takes them', () => {
     const story = new CheeseStory();
     story.bill();
     story.handsOut({ [ana]: '0' });
@@ -133,7 +133,7 @@ describe('A hand-out', () => {
     expect(story.owed).toEqual([50_00, 50_00]);
   });
 
-  it('stays if the same quantity is accepted again, and ends if another one is', () => {
+  it('stays valid if a new inspection accepts the same quantity, and is dropped otherwise', () => {
     const story = new CheeseStory().handsOut(weighed);
     story.bill();
     const deliveryId = story.purchase.deliveries.keySeq().first()!;
@@ -198,7 +198,7 @@ describe('A hand-out', () => {
     ]);
   }, 180_000);
 
-  it('leaves bills as if it had come first, whatever was handed out before, and a void leaves nothing', () => {
+  it('gives the same bills before or after the invoice, and voiding the invoice clears them', () => {
     const handOut = fc.array(fc.integer({ min: 0, max: 5_200 }), { minLength: 3, maxLength: 3 });
     const play = (before: number[][], after: number[][]) => {
       const story = new CheeseStory({ wants: ['5', '5', '5'], rules: { salesTax: '0.15', purchaseFee: '0.02' } }, [

@@ -66,7 +66,7 @@ describe('An invitation to sealed bids', () => {
     expect(invites({ closesAt: story.terms.commitmentsCloseAt }).refusal?.code).toBe('DEADLINES_OUT_OF_ORDER');
   });
 
-  it('is needed above the association’s limit, and for nothing else', () => {
+  it('is required for an order above the association’s limit, and not up to it', () => {
     const limit = (minor: number) => ({ sealedBidsAbove: { minor, currency: 'ETB' } });
     const recorded = (minor?: number) => offers(invited(minor === undefined ? {} : limit(minor)).story, supplierId);
     expect([recorded(), recorded(600 * 80_00), recorded(600 * 80_00 - 1)]).toEqual([
@@ -102,7 +102,7 @@ describe('An invitation to sealed bids', () => {
 });
 
 describe('Invited suppliers', () => {
-  it('get their links from the two people who have a half of each, who both say when they sent them', () => {
+  it('get their links in two halves from two officers, who each record that they sent theirs', () => {
     const { story } = tendered();
     const sends = (actor: PersonId) => story.tries(commands.RecordLinksSent, {}, actor).refusal?.code;
     const awaited = () => commands.linksAwaitedFrom(story.purchase.tender, story.world.now);
@@ -152,7 +152,7 @@ describe('The opening of the bids', () => {
     expect(offers(story, suppliers[0]!)).toBe('BIDS_WERE_OPENED');
   });
 
-  it('is final: nobody withdraws the invitation or repeats it while an opened bid is valid', () => {
+  it('is final: the invitation can’t be withdrawn or repeated while an opened bid is valid', () => {
     const { story, suppliers } = tendered();
     story.wait(closesIn);
     confirms(story, enters(story, suppliers[0]!));
@@ -218,7 +218,7 @@ describe('A bid on paper', () => {
     ]);
   });
 
-  it('of every supplier opens nothing: two people still have to agree, and sealed bids are read too', () => {
+  it('from every supplier does not replace the opening by two people, which also reads the sealed bids', () => {
     const { story, suppliers } = tendered();
     const sealed = bidOf(story, suppliers[0]!, '70');
     story.wait(closesIn);

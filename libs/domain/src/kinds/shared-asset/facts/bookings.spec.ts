@@ -116,7 +116,7 @@ describe('the facts of a booking record', () => {
       '09:30',
     ],
     ['displaced, as nobody’s fault', (story) => story.breaks('09:30'), 'NEUTRAL', '1', '09:30'],
-  ])('%s, and binding no longer', (_what, ends, outcome, share, seen) => {
+  ])('%s, and the end of its commitment', (_what, ends, outcome, share, seen) => {
     const story = ends(new BookedPress());
     const [made, takenBack] = story.facts('committed');
     expect(takenBack).toMatchObject({ binding: false, supersedes: made!.id, value: etb(0) });
@@ -134,7 +134,7 @@ describe('the facts of a booking record', () => {
     for (const story of ended) expect(story.facts('committed', 'exposure', 'obligationDischarged')).toEqual([]);
   });
 
-  it('a no-show, as broken and still a commitment', () => {
+  it('a no-show as a broken obligation, while the commitment stays', () => {
     const story = missed();
     expect(story.facts('obligationDischarged')).toMatchObject([{ outcome: '0', observedAt: monday('10:30') }]);
     expect(story.facts('committed')).toHaveLength(1);
@@ -149,7 +149,7 @@ describe('the facts of a booking record', () => {
     expect(story.facts('committed')).toHaveLength(1);
   });
 
-  it('an excused late release as neutral, and still not binding', () => {
+  it('an excused late release as neutral, while the commitment stays withdrawn', () => {
     const story = new BookedPress().releases('09:30').excuses();
     const [late, neutral] = story.facts('obligationDischarged');
     expect(neutral).toMatchObject({ outcome: 'NEUTRAL', supersedes: late!.id, observedAt: monday('09:30') });
@@ -200,7 +200,7 @@ describe('the facts of a use record', () => {
     expect(used().back(time).returns.at(-1)).toMatchObject({ outcome, observedAt: monday(seen) });
   });
 
-  it('that it did not come back, once its grace is over, and the same when it does', () => {
+  it('a missing return as broken when its grace period ends, also if the asset comes back later', () => {
     const story = used().at(monday('17:00'));
     const missing = { outcome: '0', observedAt: monday('16:00') };
     expect(story.returns).toMatchObject([missing]);
@@ -219,7 +219,7 @@ describe('the facts of a use record', () => {
     expect(used().breaks('11:00').at(monday('16:00')).returns).toMatchObject([{ outcome: 'NEUTRAL' }]);
   });
 
-  it('that it was late, where it broke down only after it was due back', () => {
+  it('a late return as late, if the breakdown came only after the asset was due back', () => {
     expect(used().breaks('13:00').back('14:00').returns).toMatchObject([{ outcome: '0.5' }]);
     expect(used().breaks('18:00').back('20:00').returns.at(-1)).toMatchObject({ outcome: '0' });
   });

@@ -15,7 +15,7 @@ describe('the facts of a joint run record', () => {
     return { story, runId, action: { kind: 'sharedAsset', id: story.id, part: runId } };
   };
 
-  it('who takes part with how much, and who takes no part after all', () => {
+  it('each member’s quantity as a commitment, and its withdrawal when the member leaves', () => {
     const { story, runId, action } = scheduled([
       [first, 100],
       [first, 150],
@@ -27,7 +27,7 @@ describe('the facts of a joint run record', () => {
     expect(left).toMatchObject({ enterprise: second, binding: false, supersedes: other!.id });
   });
 
-  it('that one which does not take place binds nobody', () => {
+  it('that commitments are withdrawn if the run is cancelled', () => {
     const joined = [
       [first, 100],
       [second, 50],
@@ -37,7 +37,7 @@ describe('the facts of a joint run record', () => {
     expect(story.facts('committed').slice(2)).toMatchObject([{ binding: false }, { binding: false }]);
   });
 
-  it('who was there, who was not, and who acted together', () => {
+  it('a kept obligation for those present, a broken one for the absent, and a tie between those present', () => {
     const { story, runId, action } = scheduled([
       [first, 100],
       [second, 50],

@@ -47,7 +47,7 @@ describe('the value of a bought asset', () => {
     expect(story.balance(`cost:sharedAsset:${filterPressId}`)).toBe(540_000_00);
   });
 
-  it('is corrected where its price was recorded wrong, by another person who approved it before', () => {
+  it('can be corrected after a wrong price, which needs approval again', () => {
     const story = new AssetStory();
     const corrected = { price: etb(100), salvage: etb(0), lifeYears: 10, supplierId };
     const [dealer, year] = ['supplier_dealer', later(monday('08:00'), days(365))];
@@ -69,7 +69,7 @@ describe('the value of a bought asset', () => {
     expect(worth(story)).toBe(0);
   });
 
-  it('is what its users and grants paid, and the supplier is owed both, less what it had in advance', () => {
+  it('includes the granted amount, and the supplier is owed the whole less its advance', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     const supplierId = 'supplier_adama';
     story.pay(supplierId, 200_000_00, { advanceFor: { kind: 'sharedAsset', id: story.id } });

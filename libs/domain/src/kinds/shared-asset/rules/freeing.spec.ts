@@ -72,7 +72,7 @@ describe('taking an asset out of use', () => {
     ]);
   });
 
-  it('for good offers no other slots', () => {
+  it('offers no other slots if the asset is retired', () => {
     const { story } = aDay();
     const events = displaceBookings(story.asset, morning, story.world.now, 'RETIREMENT');
     expect(events.map(({ data }) => (data as { alternatives: unknown }).alternatives)).toEqual([[], []]);

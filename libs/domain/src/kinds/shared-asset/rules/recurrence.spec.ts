@@ -21,7 +21,7 @@ function startsOf(
 const berlin = (day: string, hour: number): Instant =>
   instant(Temporal.PlainDateTime.from(day).add({ hours: hour }).toZonedDateTime('Europe/Berlin').epochMilliseconds);
 
-describe('a series', () => {
+describe('a series of bookings', () => {
   it.each([
     ['forward', '2026-03-24T08:00Z', '2026-03-31T07:00Z'],
     ['back', '2026-10-20T07:00Z', '2026-10-27T08:00Z'],
@@ -42,24 +42,24 @@ describe('a series', () => {
     expect(days.slice(1).map(({ start: next }) => next)).toEqual(days.slice(0, -1).map((one) => one.end));
   });
 
-  it('is as much later as the clocks went forward on the night whose 02:30 doesn’t exist', () => {
+  it('at 02:30 begins at 03:30 on the night when the clocks go forward', () => {
     const nights = ['2026-03-28T01:30Z', '2026-03-29T01:30Z', '2026-03-30T00:30Z'];
     expect(startsOf(nights[0]!, nights[2]!, { every: 'DAY' })).toEqual(nights.map(instant));
   });
 
-  it('may begin at the second of two 02:30, and takes the first where it comes to them', () => {
+  it('uses the first 02:30 on the night when the clocks go back, unless it starts at the second', () => {
     const second = ['2026-10-25T01:30Z', '2026-10-26T01:30Z'];
     expect(startsOf(second[0]!, second[1]!, { every: 'DAY' })).toEqual(second.map(instant));
     const first = ['2026-10-24T00:30Z', '2026-10-25T00:30Z'];
     expect(startsOf(first[0]!, first[1]!, { every: 'DAY' })).toEqual(first.map(instant));
   });
 
-  it('of every other week leaves one out', () => {
+  it('with an interval of two weeks skips every other week', () => {
     const starts = ['2026-05-05T08:00Z', '2026-05-19T08:00Z'];
     expect(startsOf(starts[0]!, '2026-06-01T00:00Z', { every: 'WEEK', interval: 2 })).toEqual(starts.map(instant));
   });
 
-  it('of every month has its last day where there is no 31st, and the 31st again after that', () => {
+  it('on the 31st of each month uses the last day of shorter months', () => {
     const starts = ['2026-01-31T08:00Z', '2026-02-28T08:00Z', '2026-03-31T07:00Z'];
     expect(startsOf(starts[0]!, starts[2]!, { every: 'MONTH' })).toEqual(starts.map(instant));
   });

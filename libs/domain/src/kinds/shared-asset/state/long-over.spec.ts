@@ -5,11 +5,11 @@ import { CorrectMeterReading, ExcuseBooking } from '../commands';
 const reading = { reading: '103', reason: 'Misread.' };
 const tariff = { basis: 'METER', member: { amount: '500', currency: 'ETB' } } as const;
 
-describe('after some quiet weeks', () => {
+describe('an old booking', () => {
   it.each([
     [30, undefined],
     [35, 'NOT_FOUND'],
-  ])('a reading %d days old is corrected with its bill, or is too old for that', (count, refusal) => {
+  ])('can have its reading corrected for a limited time (after %d days)', (count, refusal) => {
     const story = new AssetStory({ meterUnit: 'h', tariff });
     const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
     const readingId = story.booking(bookingId)!.usage!.inReadingId!;
@@ -21,7 +21,7 @@ describe('after some quiet weeks', () => {
   it.each([
     [30, undefined],
     [35, 'NOT_FOUND'],
-  ])('a no-show %d days ago is excused with its fee, or is too old for that', (count, refusal) => {
+  ])('can have its no-show excused for a limited time (after %d days)', (count, refusal) => {
     const story = new AssetStory();
     const bookingId = story.book(1, tomorrow(8), tomorrow(10));
     const named = story.naming(bookingId);

@@ -42,7 +42,7 @@ describe('a baseline', () => {
     expect(declares(story).refusal?.code).toBe('BASELINES_ARE_FIXED');
   });
 
-  it('is neither verified nor rejected any more once an offer came in', () => {
+  it('can’t be verified or rejected once an offer is recorded', () => {
     const story = new PurchaseStory().close().baseline();
     const budget = declared(story, { basis: 'BUDGET' });
     const benchmark = declared(story, { basis: 'BENCHMARK' });
@@ -61,7 +61,7 @@ describe('a baseline', () => {
     expect(story.tries(commands.VerifyBaseline, { baselineId }).refusal?.code).toBe('SAME_PERSON');
   });
 
-  it('is verified once for each basis, unless that is taken back', () => {
+  it('can’t be verified while another one with the same basis is verified', () => {
     const story = new PurchaseStory().close().baseline();
     expect(() => story.baseline()).toThrow('BASIS_TAKEN');
     const baselineId = story.purchase.baselines.findKey(({ status }) => status === 'VERIFIED')!;
@@ -69,7 +69,7 @@ describe('a baseline', () => {
     expect(() => story.baseline()).not.toThrow();
   });
 
-  it('may be what each member paid last, beside a schedule', () => {
+  it('can list the price that each member paid last', () => {
     const story = new PurchaseStory().close().baseline();
     const memberPrices = [{ enterpriseId: memberId(1), unitPrice: story.price('98.5') }];
     const lastPaid = { ...usual, basis: 'LAST_PAID' as const, memberPrices };
@@ -100,7 +100,7 @@ describe('the age of a baseline', () => {
   it.each([
     ['STANDALONE', 30],
     ['LAST_PAID', 365],
-  ])('%s is %d days older than the purchase at most', (basis, oldest) => {
+  ])('with the basis %s is at most %d days', (basis, oldest) => {
     const story = new PurchaseStory().close();
     const at = (age: number) => {
       const memberPrices = [{ enterpriseId: memberId(1), unitPrice: story.price('98') }];
@@ -178,7 +178,7 @@ describe('a direct award', () => {
     expect(story.tries(commands.ApproveAward, {}, committee).refusal?.code).toBe('ALREADY_APPROVED');
   });
 
-  it('is made once', () => {
+  it('is refused if the purchase is awarded already', () => {
     const { story, offerId } = proposed();
     expect(story.tries(commands.AwardDirectly, { offerId, reason }).refusal?.code).toBe('ALREADY_AWARDED');
   });

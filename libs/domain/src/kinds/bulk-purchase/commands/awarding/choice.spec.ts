@@ -78,14 +78,14 @@ describe('An award that falls through', () => {
     expect([[...bound.keys()], [...released.keys()]]).toEqual([[memberId(2), memberId(3)], [memberId(1)]]);
   });
 
-  it('leaves the terms as they are, since members are committed under them', () => {
+  it('does not allow new terms while members are committed', () => {
     const { story } = awarded();
     story.wait(18).does(commands.WithdrawAward, why);
     const changes = () => story.tries(commands.ChangeTerms, { terms: story.terms, termsVersion: 1 }).refusal?.code;
     expect(changes()).toBe('MEMBERS_ARE_COMMITTED');
   });
 
-  it('leaves the way to new offers if no other is valid, and can’t fall through after the order', () => {
+  it('allows new offers if no other one is valid, and is refused after the order', () => {
     const { story } = awarded();
     story.wait(18);
     expect(story.does(commands.WithdrawAward, why).events.at(-1)!.type).toBe('AwardWithdrawn');

@@ -19,7 +19,7 @@ describe('a commitment', () => {
     expect(commits(new PurchaseStory().close()).refusal?.code).toBe('NOT_AWARDED');
   });
 
-  it('fixes what the member would pay alone, and what it is expected to pay now', () => {
+  it('records the member’s baseline price and its estimated cost', () => {
     const story = new PurchaseStory({ rules: { disclosure: 'OPEN' } }).award();
     const unitPrice = story.price('100');
     expect(commits(story).events[0]?.data).toMatchObject({
@@ -67,7 +67,7 @@ describe('the threshold', () => {
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });
 
-  it('asks for members as well as for quantity', () => {
+  it('needs a minimum number of members as well as a quantity', () => {
     const story = new PurchaseStory().commit(['900']);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });
@@ -115,7 +115,7 @@ describe('a purchase that can go ahead and is not confirmed', () => {
   });
 });
 
-describe('confirming', () => {
+describe('confirming a purchase', () => {
   it('releases a member whose rounded share exceeds its maximum', () => {
     const story = new PurchaseStory({
       currency: 'XOF',
@@ -130,14 +130,14 @@ describe('confirming', () => {
 
   const confirmed = (story: PurchaseStory) => story.does(commands.ConfirmPurchase, {}).events;
 
-  it('takes the tier that the commitments reach, not the one that was demanded', () => {
+  it('uses the price tier of the committed quantity, not of the demanded one', () => {
     const story = new PurchaseStory().award(['500', '500', '500']);
     story.commitmentOf(first, '200');
     story.commitmentOf(second, '200');
     expect(confirmed(story)[0]?.data).toMatchObject({ unitPrice: story.price('95'), quantity: story.kg(400) });
   });
 
-  it('releases members who would pay above their maximum, and uses the tier of the rest', () => {
+  it('releases members who would pay above their maximum, and prices the remaining quantity', () => {
     const story = new PurchaseStory().commit(['200', '200', '200'], ['95', '95', '89']);
     expect(confirmed(story)).toMatchObject([
       { type: 'PurchaseConfirmed', data: { unitPrice: story.price('95'), members: 2, released: 1 } },

@@ -86,7 +86,7 @@ describe('a demand', () => {
     expect(registers(story).refusal).toBeUndefined();
   });
 
-  it('is not stated any more once demand is closed', () => {
+  it('is refused once demand is closed', () => {
     expect(registers(new PurchaseStory().close()).refusal?.code).toBe('DEMAND_CLOSED');
   });
 });

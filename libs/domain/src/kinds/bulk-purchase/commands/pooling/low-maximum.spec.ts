@@ -14,14 +14,14 @@ describe('a commitment with a maximum below the present price', () => {
     expect(counts(story)).toBe(true);
   });
 
-  it('tells a member nothing of the others’ quantities that the published step does not', () => {
+  it('counts only by the published progress, so that it does not reveal the others’ quantities', () => {
     const story = new PurchaseStory().award();
     story.commitmentOf(first, '100', '85');
     story.commitmentOf(second, '700');
     expect(counts(story, true)).toBe(false);
   });
 
-  it('does not count after the order either, while those of the others do', () => {
+  it('is not part of the order, while the other commitments are', () => {
     const story = new PurchaseStory().order(['100', '200', '300'], ['1']);
     expect([counts(story), commitmentCounts(story.purchase, third, { banded: true })]).toEqual([false, true]);
   });

@@ -102,7 +102,7 @@ describe('sharing costs', () => {
     });
   });
 
-  it('follows from the invoice or from the delivery, whichever comes last', () => {
+  it('happens once both the invoice and the delivery are recorded', () => {
     const story = new PurchaseStory().order();
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     expect([story.purchase.charges.size, bears(story)]).toEqual([0, 'DELIVERY_INCOMPLETE']);
@@ -143,7 +143,7 @@ describe('a wrong invoice', () => {
 });
 
 describe('a delivery of which nothing was accepted', () => {
-  it('leaves its costs to the association if that is chosen, and the purchase closes when they are paid', () => {
+  it('lets the association bear the costs, and the purchase closes when they are paid', () => {
     const story = new PurchaseStory().order().deliver('600', '0');
     story.invoice([{ kind: 'FREIGHT', minor: 700_00 }]);
     story.bear();
@@ -155,8 +155,8 @@ describe('a delivery of which nothing was accepted', () => {
   });
 });
 
-describe('more than was ordered', () => {
-  it('goes to the association with its part of the cost: no member gets or pays beyond its commitment', () => {
+describe('a delivery of more than was ordered', () => {
+  it('charges the excess to the association, and no member gets or pays more than it committed to', () => {
     const story = new PurchaseStory().order().deliver('630');
     story.invoice([
       { kind: 'GOODS', minor: 63_000_00 },
@@ -173,8 +173,8 @@ describe('more than was ordered', () => {
   });
 });
 
-describe('closing', () => {
-  it('follows from the last payment, the supplier’s included, and is taken back when one bounces', () => {
+describe('closing a purchase', () => {
+  it('happens when members and supplier are paid, and is undone if a payment bounces', () => {
     const story = delivered();
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     for (const [index, member] of story.members.entries()) story.pay(member, (index + 1) * 9_000_00);
@@ -239,7 +239,7 @@ describe('for any members, quantities, currencies and invoices,', () => {
     return { story, ordered, accepted, allocations };
   }
 
-  it('allocations equal the invoices to the minor unit, what is shared out is what was accepted, nobody pays above the maximum', () => {
+  it('allocations add up to the invoices and to the accepted quantity, and nobody pays above their maximum', () => {
     fc.assert(
       fc.property(stories, (scenario) => {
         const result = tell(scenario);

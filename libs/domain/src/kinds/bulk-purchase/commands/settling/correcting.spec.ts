@@ -30,7 +30,7 @@ const voids = (story: PurchaseStory, invoiceId: string) =>
   story.does(VoidInvoice, { invoiceId, reason: 'Not what was agreed.' }, treasurer);
 
 describe('an invoice that was shared already', () => {
-  it('is shared again with a credit note, maximum prices included, and without it everything is as before', () => {
+  it('is shared again after a credit note, and as before once the credit note is voided', () => {
     const story = delivered().saves(1_000_00);
     const credits = story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     story.bear(false);
@@ -44,7 +44,7 @@ describe('an invoice that was shared already', () => {
     expect(story.members.map((id) => story.openOn(id))).toEqual(before);
   });
 
-  it('is borne by the association no further than its reserve goes, unless it takes the rest as a loss', () => {
+  it('can be borne by the association above its reserve only if the rest is accepted as a loss', () => {
     const story = delivered().saves(600_00);
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const bears = (data: object) => story.tries(AbsorbExcessCost, data, secondTreasurer).refusal;
@@ -98,7 +98,7 @@ describe('a purchase', () => {
     expect(phaseOf(story.state)).toBe('CLOSED');
   });
 
-  it('counts an advance against the supplier’s invoice, and claims the rest back when it closes', () => {
+  it('sets an advance against the supplier’s invoice, and makes the rest due when it closes', () => {
     const story = delivered();
     const advanceFor = { kind: 'bulkPurchase', id: story.id };
     const paid = idIn(story.pay(supplierId, 60_000_00, { advanceFor }), 'itemId');
@@ -109,7 +109,7 @@ describe('a purchase', () => {
     expect([open, dues[0]!.dueAt]).toEqual([15_000_00, story.world.now]);
   });
 
-  it('that is called off leaves members’ deposits for it to whatever else they owe', () => {
+  it('that is cancelled frees members’ deposits to pay their other debts', () => {
     const first = delivered();
     first.invoice([{ kind: 'GOODS', minor: 51_000_00 }]);
     const [member] = first.members as [EnterpriseId];
@@ -120,7 +120,7 @@ describe('a purchase', () => {
     expect(Object.values(first.openOn(member))).toEqual([14_000_00]);
   });
 
-  it('that is closed still shares a late invoice; beyond maximum prices the association bears it', () => {
+  it('that is closed still shares a late invoice, and the association bears what exceeds maximum prices', () => {
     const story = settled();
     story.pay(supplierId, 51_000_00);
     story.invoice([{ kind: 'DUTY', minor: 3_000_00 }], 'D-1');
@@ -208,7 +208,7 @@ describe('tax', () => {
     expect(taxed('0').books()).toEqual([12_980, -12_980, 0]);
   });
 
-  it('is what the invoice’s own total says, where that rounds it otherwise: 22.11 for twice 10.05 with 10 %', () => {
+  it('follows the invoice’s own total if that is rounded differently: 22.11 for two lines of 10.05 with 10 %', () => {
     const story = new PurchaseStory().order();
     const line = { kind: 'GOODS' as const, amount: etb(10.05), taxRate: '0.1' };
     const records = (total: number, more: object = {}) =>
@@ -274,7 +274,7 @@ describe('an invoice', () => {
     expect(story.members.map((id) => story.owes(id) / 100)).toEqual([18_000, 18_000, 0]);
   });
 
-  it('needs a second person once if less is accepted afterwards', () => {
+  it('needs one approval if the accepted quantity later turns out lower than the invoiced one', () => {
     const story = new PurchaseStory({ wants: ['300', '300'] }).order();
     const invoiceId = idIn(records(story, 54_000_00), 'invoiceId');
     story.deliver('600', '400');

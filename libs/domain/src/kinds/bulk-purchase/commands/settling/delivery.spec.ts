@@ -79,7 +79,7 @@ describe('a delivery', () => {
     expect([phaseOf(story.state), ...shares(story)]).toEqual(['SETTLING', '100', '200', '300']);
   });
 
-  it('is inspected again where the inspection was wrong', () => {
+  it('can be inspected again after a wrong inspection is withdrawn', () => {
     const story = new PurchaseStory().order();
     const deliveryId = recorded(story, '600');
     const withdraws = () =>
@@ -125,7 +125,7 @@ describe('a shortage', () => {
     expect(shares(story).every((value) => /^\d+$/.test(value!))).toBe(true);
   });
 
-  it('of everything leaves a purchase that can be called off', () => {
+  it('of the whole order lets the coordinator cancel the purchase', () => {
     const story = new PurchaseStory().order();
     story.does(commands.DeclareDeliveryComplete, {});
     story.does(commands.CancelBulkPurchase, { reason: 'The supplier has no seed left.' });

@@ -17,7 +17,7 @@ const until = (story: PurchaseStory, at: Instant): PurchaseStory => {
   return story;
 };
 
-describe('money before the order', () => {
+describe('a prepayment', () => {
   it('is asked for with each commitment, and the order waits for it', () => {
     const story = half().commit();
     expect(story.members.map((id) => story.owes(id))).toEqual([4_750_00, 9_500_00, 14_250_00]);
@@ -52,7 +52,7 @@ describe('money before the order', () => {
     expect(story.members.map((id) => story.owes(id))).toEqual([4_250_00, 8_500_00, 12_750_00]);
   });
 
-  it('counts against every bill until all that was agreed is invoiced', () => {
+  it('is set against each bill, until the whole agreed amount is invoiced', () => {
     const charges = [{ kind: 'FREIGHT' as const, amount: { minor: 6_000_00, currency: 'ETB' as const } }];
     const story = new PurchaseStory({ charges, terms: { prepayment: { share: '1', dueAt: payBy } } }).commit();
     const asked = story.members.map((id) => story.owes(id));
@@ -87,7 +87,7 @@ describe('money before the order', () => {
       expect(story.purchase.status).toBe('CLOSED');
     });
 
-    it('counts against another invoice until then', () => {
+    it('is set against a further invoice that comes before then', () => {
       const story = billed(20_000_00);
       story.invoice([{ kind: 'GOODS', minor: 34_000_00 }], 'G-2');
       expect(story.members.map((id) => story.owes(id))).toEqual([-500_00, -1_000_00, -1_500_00]);

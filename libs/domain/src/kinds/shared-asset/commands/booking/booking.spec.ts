@@ -190,8 +190,8 @@ describe('rules that count days and hours', () => {
   });
 });
 
-describe('a slot that comes free for a member that has left', () => {
-  it('is held for the next in line at once', () => {
+describe('a released slot', () => {
+  it('skips a waiting member that has left, and is held for the next in line', () => {
     const story = new AssetStory();
     const taken = story.book(1, monday('10:00'), monday('12:00'));
     const waits = (enterpriseId: EnterpriseId) =>

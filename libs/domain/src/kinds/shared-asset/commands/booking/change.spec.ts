@@ -14,8 +14,8 @@ function booked(setting: AssetSetting = {}) {
   return { story, id, change };
 }
 
-describe('A booking that is changed to a part of its time', () => {
-  it('stays the member’s, and the rest goes to whoever waits for it', () => {
+describe('A booking that is shortened', () => {
+  it('stays confirmed, and the freed time is held for the waitlist', () => {
     const { story, id, change } = booked();
     const early = story.waits(2, wednesday('08:00'), wednesday('09:00'));
     const whole = story.waits(3, wednesday('08:00'), wednesday('12:00'));
@@ -35,7 +35,7 @@ describe('A booking that is changed to a part of its time', () => {
     expect([id, early, whole].map((one) => story.booking(one)?.status)).toEqual(['RELEASED', 'HELD', 'WAITLISTED']);
   });
 
-  it('waits for an approval if the whole time from the waitlist did', () => {
+  it('still needs approval if it came from the waitlist and was not approved yet', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
     const [from, until] = [wednesday('08:00'), wednesday('12:00')];
     const declined = story.book(1, from, until);
@@ -47,7 +47,7 @@ describe('A booking that is changed to a part of its time', () => {
     expect(events[1]).toMatchObject({ type: 'BookingRequested', data: { decideBy: expiresAt } });
   });
 
-  it('costs nothing until the cut-off, and afterwards the part of the fee for the time that is given back', () => {
+  it('costs no fee before the cut-off, and afterwards a fee in proportion to the freed time', () => {
     const fees = (at: Instant) => {
       const { story, change } = booked();
       story.at(at);
@@ -58,7 +58,7 @@ describe('A booking that is changed to a part of its time', () => {
     expect(fees(january(6, '08:00'))).toMatchObject([{ cause: 'LATE_RELEASE', amount: { minor: 12_50 } }]);
   });
 
-  it('never costs more than a late release of the whole time, and counts as missed only for the rest', () => {
+  it('costs at most one late release in all, and counts as missed only for the freed time', () => {
     const { story, change } = booked();
     story.at(january(6, '08:00'));
     const { events } = change(wednesday('08:00'), wednesday('11:00'));
@@ -85,7 +85,7 @@ describe('A booking that is changed to a part of its time', () => {
     expect(again()).toBeUndefined();
   });
 
-  it('is not approved again, and waits as long as before if nobody decided yet', () => {
+  it('keeps its approval, or keeps its deadline for approval', () => {
     const statuses = [false, true].map((isApproved) => {
       const { story, id, change } = booked({ rules: { approval: 'REQUIRED' } });
       const { expiresAt } = story.booking(id)!;

@@ -74,7 +74,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(handsOver('10:10').refusal).toMatchObject({ code: 'NOT_CONFIRMED', field: 'bookingId' });
   });
 
-  it('is refused where somebody was promoted into its time', () => {
+  it('is refused if its time has gone to somebody on the waitlist', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('14:00'));
     const slot = { start: monday('12:00'), end: monday('14:00') };
@@ -89,7 +89,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(refused?.code).toBe('NOT_CONFIRMED');
   });
 
-  it('is refused where somebody else had it then, however long they had booked it for', () => {
+  it('is refused for a time at which another member still had the asset', () => {
     const story = new AssetStory();
     const before = story.book(2, monday('09:00'), monday('10:00'));
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
@@ -103,7 +103,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(late(bookingId, '10:20').refusal).toBeUndefined();
   });
 
-  it('can follow an earlier use that had ended by then', () => {
+  it('is accepted only if the use ends before the next member’s hand-over', () => {
     const { story, bookingId, handsOver } = missed({}, monday('13:00'));
     const next = story.book(2, monday('14:00'), monday('16:00'));
     story.at(monday('14:00')).does(RecordHandOver, { ...story.naming(next), ...good }, custodian);
@@ -124,7 +124,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(refusal?.code).toBe('TOO_EARLY');
   });
 
-  it('is kept as long as any use, however late it comes back', () => {
+  it('keeps the booking in use, however late the asset comes back', () => {
     const { story, bookingId, handsOver } = missed();
     handsOver('10:10');
     story.at(later(monday('18:00'), days(60)));

@@ -157,7 +157,7 @@ describe('a release', () => {
     ]);
   });
 
-  it('is never late while the asset is out of service for longer than anybody knows', () => {
+  it('is never late while a downtime lasts longer than expected', () => {
     const story = new AssetStory();
     const id = story.book(1, tomorrow('10:00'), tomorrow('12:00'));
     const down = { expectedEndAt: tomorrow('09:00'), cause: 'BREAKDOWN' as const };
@@ -165,7 +165,7 @@ describe('a release', () => {
     expect(releases(story.at(tomorrow('09:30')), id).events).toMatchObject([{ data: { late: false } }]);
   });
 
-  it('is never late while another keeps the asset beyond its time', () => {
+  it('is never late while the previous user is overdue with the asset', () => {
     const late = (time: string) => {
       const story = new AssetStory();
       const kept = story.book(2, tomorrow('08:00'), tomorrow('10:00'));
@@ -186,7 +186,7 @@ describe('a release', () => {
     expect(late('10:00')).toEqual([false]);
   });
 
-  it('of what was never confirmed is never late', () => {
+  it('of an unconfirmed booking is never late', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
     const id = story.book(1, monday('12:00'), monday('13:00'));
     expect(releases(story, id).events).toMatchObject([{ data: { late: false } }]);

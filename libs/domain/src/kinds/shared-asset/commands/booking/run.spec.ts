@@ -77,7 +77,7 @@ describe('a joint run', () => {
     expect(new AssetStory().tries(ScheduleRun, run, treasurer).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('answers a member who tries one quantity after the other the same, whatever a rival brings', () => {
+  it('does not reveal a rival’s quantity to a member who tries different quantities', () => {
     const answers = (rivals: string) => {
       const { story, runId } = scheduled();
       joins(story, runId, first, rivals);
@@ -90,7 +90,7 @@ describe('a joint run', () => {
     });
   });
 
-  it('goes ahead with those who joined first where more was announced than it takes', () => {
+  it('that is oversubscribed takes the members who joined first', () => {
     const { story, runId } = scheduled();
     for (const [minute, [member, quantity]] of (
       [
@@ -140,7 +140,7 @@ describe('a joint run', () => {
   it.each([
     ['too little', ['299']],
     ['nothing', []],
-  ])('is cancelled where %s came together, and its time is free', (_what, quantities) => {
+  ])('is cancelled and frees its time if %s was announced', (_what, quantities) => {
     const { story, runId } = scheduled();
     for (const quantity of quantities) joins(story, runId, first, quantity);
     story.at(monday('12:00'));
@@ -184,7 +184,7 @@ describe('a completed run', () => {
       .filter(({ type }) => type === 'RunCostShared')
       .map(({ data }) => [data['enterpriseId'], (data['amount'] as { minor: number }).minor, data['attended']]);
 
-  it('shares its cost by what each brought, to the cent, also among those who were not there', () => {
+  it('shares its cost by quantity, to the cent, also among absent members', () => {
     const { story, runId } = over();
     const { events } = completes(story, runId, { absent: [second] });
     expect(shares(events)).toEqual([
@@ -209,7 +209,7 @@ describe('a completed run', () => {
     expect(completes(story, runId, {}, monday('13:59')).refusal?.code).toBe('TOLD_OUT_OF_ORDER');
   });
 
-  it('is due from when it is recorded, however long ago it took place', () => {
+  it('is due for payment counting from the day it is recorded, not from the day of the run', () => {
     const { story, runId } = over();
     const { events } = completes(story.at(later(monday('18:00'), 60 * 86_400_000)), runId);
     expect(events[2]!.data).toMatchObject({
@@ -218,7 +218,7 @@ describe('a completed run', () => {
     });
   });
 
-  it('that had begun is cancelled by no downtime or maintenance that is recorded later', () => {
+  it('can be recorded although a downtime was entered for its time afterwards', () => {
     const { story, runId } = over();
     const back = monday('20:00');
     story.does(ReportDowntime, { expectedEndAt: back, cause: 'BREAKDOWN' }, custodian, monday('13:50'));

@@ -33,7 +33,7 @@ describe('a series of bookings', () => {
     expect(new Set(events.map(({ data }) => data['seriesId']).filter(Boolean)).size).toBe(1);
   });
 
-  it('waits for approval booking by booking where that is asked for', () => {
+  it('needs approval for each booking if the asset’s rules require approval', () => {
     const { events } = asks(new AssetStory({ rules: { approval: 'REQUIRED' } }), weekly(2));
     expect(events.map(({ type }) => type)).toEqual([
       'RecurringBookingRequested',
@@ -87,7 +87,7 @@ describe('a series of bookings', () => {
     expect(asks(new AssetStory(), { every: 'WEEK' }).events[0]?.data).toMatchObject({ booked: 13, skipped: [] });
   });
 
-  it('is limited to what fits into one append, which is less with a long text', () => {
+  it('is refused if its events would not fit into one append', () => {
     const far = () => new AssetStory({ rules: { horizonDays: 1000 } });
     expect(asks(far(), daily(300)).refusal).toBeUndefined();
     expect(asks(far(), daily(300), { purpose: 'x'.repeat(200) }).refusal?.code).toBe('TOO_MANY_OCCURRENCES');

@@ -89,7 +89,7 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[1])?.status).toBe('WAITLISTED');
   });
 
-  it('passes it on when the hold runs out', () => {
+  it('offers the slot to the next in line when a hold expires', () => {
     const { story, booked, waiting } = queue();
     releases(story, booked);
     story.at(monday('10:00'));
@@ -112,7 +112,7 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[0])?.status).toBe('CONFIRMED');
   });
 
-  it('serves two at once where both find room', () => {
+  it('holds a freed slot for two members if their times do not overlap', () => {
     const story = new AssetStory();
     const booked = story.book(1, monday('12:00'), monday('14:00'));
     const [early, late] = [waits(story, second, '12:00', '13:00'), waits(story, third, '13:00', '14:00')];
@@ -127,7 +127,7 @@ describe('the waitlist', () => {
     expect(waiting.map((id) => story.booking(id)?.status)).toEqual(['WAITLISTED', 'HELD']);
   });
 
-  it('ends when its time has come', () => {
+  it('drops a place when the time that it waits for begins', () => {
     const { story, waiting } = queue({ noShowMinutes: 60 });
     story.at(monday('12:00'));
     expect(waiting.map((id) => story.booking(id))).toEqual([undefined, undefined]);

@@ -89,7 +89,7 @@ describe('an asset', () => {
     expect(registering({ owner: { kind: 'SHAREHOLDERS' }, shareCapital }).refusal).toBeUndefined();
   });
 
-  it('needs a cap that allows at least one share', () => {
+  it('needs a limit on holdings that allows at least one share', () => {
     registering({ shareCapital: { shares: 3, capPercent: 10 } }).refuses('SHARE_CAP_TOO_LOW');
     expect(registering({ shareCapital: { shares: 3, capPercent: 34 } }).refusal).toBeUndefined();
   });
@@ -112,7 +112,7 @@ describe('rules of access', () => {
     ['a quota below the shortest booking', { minimumMinutes: 90, quota: { period: 'DAY', minutes: 60 } }],
     ['hours that end before they begin', { openingHours: [opening('18:00', '08:00')] }],
     ['hours of one day that overlap', { openingHours: [opening('08:00', '12:00'), opening('11:59', '18:00')] }],
-  ])('contradict themselves with %s', (_, rules) => {
+  ])('are refused as contradictory with %s', (_, rules) => {
     registering({ rules: { ...easyRules, ...rules } }).refuses('ACCESS_RULES_CONTRADICT');
   });
 

@@ -38,7 +38,7 @@ const verifies = (story: AssetStory, baselineId: string, actor: PersonId = verif
   story.tries(VerifyHireBaseline, { baselineId }, actor).refusal?.code;
 
 describe('the cost of owning an asset alone', () => {
-  it('is wear, capital and fixed cost by the unit, and what each unit adds', () => {
+  it('is depreciation, interest and fixed costs per unit, plus the variable cost', () => {
     expect(ownershipRate(ownership).toFixed()).toBe('30');
     expect(ownershipRate({ ...ownership, annualUnits: '300' }).toFixed()).toBe('38.333333');
   });
@@ -90,7 +90,7 @@ describe('a baseline', () => {
   });
 });
 
-describe('the cost of a use elsewhere', () => {
+describe('the baseline cost of a use', () => {
   function baselinesOf(
     setting: AssetSetting,
     before: (story: AssetStory) => void,
@@ -120,7 +120,7 @@ describe('the cost of a use elsewhere', () => {
     ]);
   });
 
-  it('goes by the meter where the rate does', () => {
+  it('is calculated from the meter if the baseline’s rate is per meter unit', () => {
     const baselines = baselinesOf({ meterUnit: 'kg' }, (story) =>
       verifies(story, declared(story, { ...hire, per: 'METER' })),
     );

@@ -79,7 +79,7 @@ describe('shares', () => {
     expect(answer.refusal).toMatchObject({ code: 'NOT_A_MEMBER', field: 'to' });
   });
 
-  it('never exceed the capital or the cap, and no transfer makes or loses any', () => {
+  it('never exceed the total or the limit per holder, and transfers keep their sum', () => {
     const member = fc.integer({ min: 1, max: 4 });
     const move = fc.record({ from: fc.option(member), to: member, shares: fc.integer({ min: 1, max: 45 }) });
     fc.assert(

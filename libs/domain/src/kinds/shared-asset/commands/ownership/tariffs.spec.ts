@@ -45,7 +45,7 @@ describe('a tariff', () => {
     ['a fee for a no-show', { ...dear, noShowFee: { minor: 100_01, currency: 'ETB' } }],
     ['a fee for a late release', { ...dear, lateReleaseFee: { minor: 50_01, currency: 'ETB' } }],
     ['another measure', { ...dear, basis: 'BOOKING', member: etb('1') }],
-  ])('that is dearer by %s begins when bookings can still be given back free of charge', (_, terms) => {
+  ])('that raises %s needs enough notice for members to release their bookings for free', (_, terms) => {
     const story = new AssetStory().at(monday('09:00'));
     const earliest = later(monday('09:00'), 2 * days(1));
     const { refusal } = sets(story, terms);
@@ -55,7 +55,7 @@ describe('a tariff', () => {
     expect(sets(story, { ...terms, startsAt: earliest }).refusal).toBeUndefined();
   });
 
-  it('that is dearer waits for those too whose bookings are from before the time of free release was shortened', () => {
+  it('that raises prices gives the old notice if the cut-off was shortened after a booking was made', () => {
     const story = new AssetStory().at(monday('09:00'));
     story.book(1, later(monday('10:00'), days(5)), later(monday('12:00'), days(5)));
     const { rules, rulesVersion } = story.asset;
@@ -65,7 +65,7 @@ describe('a tariff', () => {
     expect(sets(story, { ...tomorrow, startsAt: later(monday('09:00'), days(2)) }).refusal).toBeUndefined();
   });
 
-  it('that is dearer makes no fee more than it was when the booking was confirmed', () => {
+  it('that raises fees does not raise them for bookings that were confirmed before', () => {
     const story = new AssetStory().at(monday('09:00'));
     const on = (time: string) => later(monday(time), days(5));
     const [before, given] = [story.book(1, on('10:00'), on('11:00')), story.book(1, on('12:00'), on('13:00'))];
@@ -99,7 +99,7 @@ describe('the expected cost of a booking', () => {
     return expectedCharge(asset, slot, member)?.minor ?? null;
   };
 
-  it('is known before it where it goes by the hour or the booking, and nothing where use is free', () => {
+  it('is exact for a tariff by the hour or by the booking, and zero without a tariff', () => {
     expect([expected({}), expected({}, false), expected({ basis: 'BOOKING' })]).toEqual([300_00, 450_00, 200_00]);
     expect(expected(null)).toBe(0);
   });

@@ -194,7 +194,7 @@ describe('a maintenance plan', () => {
     story.book(1, monday('12:00'), monday('14:00'));
   });
 
-  it('counts from the last one done, at what the meter showed then', () => {
+  it('counts meter units from the reading at the last maintenance', () => {
     const story = new AssetStory(metered);
     story.does(SetMaintenancePlan, { everyUnits: '50' });
     reads(story, '150');
@@ -214,7 +214,7 @@ describe('a maintenance plan', () => {
     expect(events.map(({ type }) => type)).toEqual(['MeterReadingCorrected', 'MaintenanceFellDue']);
   });
 
-  it('is due no longer where the reading that reached it was wrong', () => {
+  it('is no longer due if the reading that made it due is corrected downwards', () => {
     const story = new AssetStory(metered);
     story.does(SetMaintenancePlan, { everyUnits: '50' });
     reads(story, '150');
@@ -228,7 +228,7 @@ describe('a maintenance plan', () => {
     expect(reads(story, '150')).toContain('MaintenanceFellDue');
   });
 
-  it('stays due by date whatever the meter showed', () => {
+  it('stays due by date when a reading is corrected', () => {
     const story = new AssetStory(metered);
     story.does(SetMaintenancePlan, { everyUnits: '50', everyDays: 30 });
     reads(story, '110');
@@ -258,7 +258,7 @@ describe('a maintenance plan', () => {
     expect(story.asset.plan?.due).toBe('DATE');
   });
 
-  it('is due again when what was scheduled instead is cancelled', () => {
+  it('is due again if the scheduled maintenance is cancelled', () => {
     const story = new AssetStory();
     story.does(SetMaintenancePlan, { everyDays: 10 });
     story.at(inDays(10, '08:00'));
@@ -269,7 +269,7 @@ describe('a maintenance plan', () => {
     expect(eventsOfType(story, 'MaintenanceFellDue')).toHaveLength(2);
   });
 
-  it('made for an asset that is overdue is due at once', () => {
+  it('is due at once if the last maintenance is already too long ago', () => {
     const story = new AssetStory();
     const { events } = story
       .at(inDays(20, '08:00'))

@@ -64,7 +64,7 @@ describe('a cost that was recorded wrongly', () => {
     expect(code(story, costId)).toBeUndefined();
   });
 
-  it('is voided also after a surplus was shared that it had lessened: the next one is larger', () => {
+  it('can be voided after a surplus was shared, and then no longer counts as a cost', () => {
     const story = used();
     story.pay(memberId(1), 20_000_00);
     const costId = spends(story, 60);
@@ -97,15 +97,15 @@ describe('a cost above what one person records alone', () => {
     expect([story.owes(supplierId), story.balance(incomeAndCostAccounts)]).toEqual([-9_000_000_00, 9_000_000_00]);
   });
 
-  it('is voided instead where it is wrong, and was never owed', () => {
+  it('can be voided before approval, and is then never owed', () => {
     const { story, costId, approves } = large();
     expect(code(story, costId, coordinator)).toBeUndefined();
     expect([approves(coordinator), story.owes(supplierId)]).toEqual(['COST_VOIDED', 0]);
   });
 });
 
-describe('the posting of a voided cost', () => {
-  it('is owed to the supplier no longer, who gives back what it was paid', () => {
+describe('a voided cost', () => {
+  it('is no longer owed to the supplier, who owes back what it was paid', () => {
     const story = new AssetStory();
     const costId = spends(story, 90, { supplierId });
     spends(story, 30, { supplierId });
@@ -114,7 +114,7 @@ describe('the posting of a voided cost', () => {
     expect([story.owes(supplierId), story.balance(incomeAndCostAccounts)]).toEqual([70_00, 30_00]);
   });
 
-  it('is the association’s own no longer, and its books balance', () => {
+  it('is no longer owed to the association, and the books balance', () => {
     const story = new AssetStory();
     const costId = spends(story, 90);
     spends(story, 30);
@@ -122,7 +122,7 @@ describe('the posting of a voided cost', () => {
     expect([story.balance('party:association'), story.balance(incomeAndCostAccounts)]).toEqual([-30_00, 30_00]);
   });
 
-  it('is taken back once, however often it is asked for, and not where it was never posted', () => {
+  it('is reversed in the books only once, and only if it was posted', () => {
     const story = new AssetStory();
     const costId = spends(story, 90);
     voids(story, costId);

@@ -109,7 +109,7 @@ describe('A custodian who reports a breakdown just before a booking of its own e
     return { story, bookingId, statuses };
   }
 
-  it('does not avoid a no-show, and displaces the bookings of others', () => {
+  it('still gets a no-show, while other members’ bookings are displaced', () => {
     expect(reportedBy(own).statuses()).toEqual(['NO_SHOW', 'DISPLACED']);
   });
 

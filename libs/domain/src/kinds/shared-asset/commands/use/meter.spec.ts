@@ -135,7 +135,7 @@ const histories = fc.record({
 });
 
 describe('for any readings and corrections,', () => {
-  it('no intervals overlap, and bills come to what the readings give', () => {
+  it('the metered intervals of uses never overlap, and bills match the readings', () => {
     fc.assert(
       fc.property(histories, ({ uses, corrections, minimum }) => {
         const minimumCharge = minimum === null ? {} : { minimumCharge: { minor: minimum, currency: 'ETB' } };

@@ -100,7 +100,7 @@ describe('a hand-over', () => {
     other.story.does(RecordReturn, had, custodian);
   });
 
-  it('names the enterprise whose booking it is', () => {
+  it('is refused if it names another enterprise than the booking does', () => {
     const { story, bookingId } = tenToTwelve();
     const code = (enterpriseId: EnterpriseId) =>
       story.tries(RecordHandOver, { bookingId, enterpriseId, ...good }, custodian).refusal?.code;
@@ -129,7 +129,7 @@ describe('a hand-over', () => {
     expect(story.tries(RequestBooking, untilThen, delegateOf(memberId(2))).refusal?.code).toBe('SLOT_TAKEN');
   });
 
-  it('needs the asset in service and in nobody else’s hands', () => {
+  it('is refused while the asset is out of service or with another member', () => {
     const { story, bookingId } = tenToTwelve();
     const next = story.book(2, monday('12:00'), monday('14:00'));
     story.does(RecordHandOver, { ...story.naming(bookingId), ...good }, custodian);
@@ -198,7 +198,7 @@ describe('the bill for a use', () => {
     expect(story.booking(bookingId)).toMatchObject({ status: 'BILLED', bill: { amount: { minor: 200_00 } } });
   });
 
-  it('is from the booked start where it was fetched later, and from the hand-over where that was earlier', () => {
+  it('starts at the booked time or at the hand-over, whichever is earlier', () => {
     const fetched = (time: string) => {
       const story = new AssetStory();
       const bookingId = story.book(1, monday('10:00'), monday('12:00'));
@@ -217,7 +217,7 @@ describe('the bill for a use', () => {
     expect(bills(story)).toMatchObject([{ quantity: { value: '1' } }, { quantity: { value: '1' } }]);
   });
 
-  it('is for the time used where that was longer, rounded once', () => {
+  it('covers the whole time until a late return, and is rounded once', () => {
     const { story } = used({}, '12:50');
     expect(bills(story)[0]).toMatchObject({
       quantity: { value: '2.833333', unit: 'h' },
@@ -262,7 +262,7 @@ describe('the bill for a use', () => {
     expect(bills(story)[0]).toMatchObject({ rate: { amount: '300' }, amount: { minor: 600_00 } });
   });
 
-  it('comes when the review is over, or earlier by hand, and once', () => {
+  it('is made once: when the review period ends, or earlier by a custodian', () => {
     const { story, bookingId } = used({ rules: { reviewDays: 2 } }, '12:00');
     expect([bills(story).length, story.booking(bookingId)?.status]).toEqual([0, 'RETURNED']);
     story.at(later(monday('12:00'), days(2)));
