@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { openSqliteEventStore, openSqliteFeed } from '@jointly/event-store';
 import { allEvents } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
-import { AnswerCache, openReadModel, rebuildProjections } from '@jointly/projections';
-import { facts, IndicatorQueries } from '@jointly/read-models';
+import { openReadModel, rebuildProjections } from '@jointly/projections';
+import { facts, IndicatorQueries, Reader } from '@jointly/read-models';
 import { interleaved, perBusySecond, type Bench, type Figure } from './figures';
 import { association, settledPurchases } from './history';
 import { write } from './write';
@@ -28,9 +28,9 @@ async function after(purchases: number) {
     perBusySecond(async () => {
       for (let n = 0; n < questions; n++) {
         // No answer is kept from one question to the next.
-        const indicators = new IndicatorQueries(database, new AnswerCache({ position: () => 0n }));
-        await indicators.participation(association);
-        await indicators.savings(association);
+        const indicators = new IndicatorQueries(new Reader(facts, database, association));
+        await indicators.participation();
+        await indicators.savings();
       }
       return questions;
     });

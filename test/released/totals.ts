@@ -3,8 +3,8 @@ import { openSqliteFeed } from '@jointly/event-store';
 import { foldFacts, folds, mergeStates, participation, savings, type IndicatorStates } from '@jointly/indicators';
 import { allEvents } from '@jointly/domain';
 import { EventRegistry, type AssociationId, type Fact, type Instant } from '@jointly/kernel';
-import { AnswerCache, openReadModel, rebuildProjections } from '@jointly/projections';
-import { facts, IndicatorQueries } from '@jointly/read-models';
+import { openReadModel, rebuildProjections } from '@jointly/projections';
+import { facts, IndicatorQueries, Reader } from '@jointly/read-models';
 import { freshDirectory } from '../harness/spawned-server';
 
 type Database = ReturnType<typeof openReadModel<typeof facts>>;
@@ -21,22 +21,23 @@ export async function figuresOfAll(dataDirectory: string): Promise<{ byTotals: u
   await rebuildProjections({ feed, registry, directory, projections: [facts], batchSize: 5, heldDocuments: 0 });
   await feed.close();
   const database = openReadModel(directory, facts);
-  const indicators = new IndicatorQueries(database, new AnswerCache({ position: () => 0n }));
+
   const found: { byTotals: unknown; byFacts: unknown }[] = [];
   for (const { key } of await database.selectFrom('times').select('key').execute()) {
     const association = key as AssociationId;
+    const indicators = new IndicatorQueries(new Reader(facts, database, association));
     found.push({
-      byTotals: [(await indicators.participation(association)).figure, (await indicators.savings(association)).figure],
+      byTotals: [(await indicators.participation()).figure, (await indicators.savings()).figure],
       byFacts: await byParts(database, association, indicators),
     });
-    found.push(...(await inThePast(indicators, association)));
+    found.push(...(await inThePast(indicators)));
   }
   await database.destroy();
   return { byTotals: found.map(({ byTotals }) => byTotals), byFacts: found.map(({ byFacts }) => byFacts) };
 }
 
 async function byParts(database: Database, association: AssociationId, indicators: IndicatorQueries) {
-  const { asOf } = await indicators.time(association);
+  const { asOf } = await indicators.time();
   const statesOf = async <Name extends 'participation' | 'savings'>(name: Name): Promise<IndicatorStates[Name]> => {
     const parts = database
       .selectFrom(name as 'savings')
@@ -52,15 +53,15 @@ async function byParts(database: Database, association: AssociationId, indicator
 
 const moments = 25;
 
-async function inThePast(indicators: IndicatorQueries, association: AssociationId) {
+async function inThePast(indicators: IndicatorQueries) {
   const recordedFacts: (Fact & { readonly recordedAt: Instant })[] = [];
-  for await (const page of indicators.facts(association)) recordedFacts.push(...page);
+  for await (const page of indicators.facts()) recordedFacts.push(...page);
   const times = Array.from(
     { length: moments },
     (_, n) => recordedFacts[Math.floor((recordedFacts.length * n) / moments)]?.recordedAt,
   );
   const asked = times.filter((time) => time !== undefined);
-  const figures = await indicators.overTime(association, {}, asked);
+  const figures = await indicators.overTime({}, asked);
   return figures.map(({ asOf, participation: taking, savings: saved }) => {
     const known = recordedFacts.filter(({ recordedAt }) => recordedAt <= asOf);
     return {

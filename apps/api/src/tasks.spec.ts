@@ -31,7 +31,12 @@ const own = memberId(1);
 /** The person as a viewer of the story, and the story with these read models. */
 async function viewing({ world }: Story, person: PersonId, files: object) {
   const load = (stream: never) => Promise.resolve({ state: world.state(stream), revision: 0 });
-  const models = { ...files, load, clock: { now: () => world.now } } as unknown as ReadModels;
+  const models = {
+    ...files,
+    association: testAssociation,
+    load,
+    clock: { now: () => world.now },
+  } as unknown as ReadModels;
   return { viewer: await Viewer.of(testAssociation, person, models.load, models.clock), models };
 }
 

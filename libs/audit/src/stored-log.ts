@@ -88,24 +88,22 @@ type Dated<Answer> = Answer & { readonly sequence: number };
 
 /** The queries with which a server answers for its pages. */
 interface Shown {
-  readonly indicators: { all(association: AssociationId): Promise<Dated<{ readonly figure: object }>> };
+  readonly association: AssociationId;
+  readonly indicators: { all(): Promise<Dated<{ readonly figure: object }>> };
   readonly accounts: {
-    books(association: AssociationId): Promise<Dated<{ readonly balances: unknown }>>;
-    closedBalances(association: AssociationId): Promise<readonly Dated<{ readonly closed: unknown }>[]>;
+    books(): Promise<Dated<{ readonly balances: unknown }>>;
+    closedBalances(): Promise<readonly Dated<{ readonly closed: unknown }>[]>;
   };
 }
 
 /** The hashes of the figures that a server shows, for an export. */
-export async function shownFigures(
-  association: AssociationId,
-  { indicators, accounts }: Shown,
-): Promise<ShownFigure[]> {
+export async function shownFigures({ association, indicators, accounts }: Shown): Promise<ShownFigure[]> {
   const shown = (figure: string, value: unknown, sequence: number): ShownFigure => {
     return { is: 'shown', association, sequence, figure, formula: formulaOf(figure)!, digest: digestOf(value) };
   };
-  const { figure: all, sequence } = await indicators.all(association);
-  const books = await accounts.books(association);
-  const closings = await accounts.closedBalances(association);
+  const { figure: all, sequence } = await indicators.all();
+  const books = await accounts.books();
+  const closings = await accounts.closedBalances();
   const years = closings.map(({ closed }) => closed);
   return [
     ...Object.entries(all).map(([figure, value]) => shown(figure, value, sequence)),

@@ -4,15 +4,27 @@ import type { AssociationId, Clock, SealedAt, StreamId, StreamState } from '@joi
 import { AnswerCache, type ProjectionStatus } from '@jointly/projections';
 import type { Contact, Evidence } from '@jointly/domain';
 import type { Opener, SealedFiles, Secrets } from '@jointly/privacy';
-import { openReadModels as openReadFiles, type ReadModels as ReadFiles } from '@jointly/read-models';
+import { openReadModels as openFiles, type ReadModelFiles, type ReadModels as Queries } from '@jointly/read-models';
 import type { SealedBid } from '@jointly/papers';
+import { LRUCache } from 'lru-cache';
 
 /** @param asOf the end of the log when the request began, if it is known */
 export type Load = <State>(stream: StreamId, asOf?: Position) => Promise<StreamState<State>>;
 
-/** Everything that queries read. */
-export interface ReadModels extends ReadFiles {
-  readonly cache: AnswerCache;
+/** Everything that a query reads, bound to the association that it is about. */
+export interface ReadModels extends Queries, SharedSources {
+  readonly association: AssociationId;
+  /** Keeps answers that are made from those of a read model, apart from those of other associations. */
+  readonly cache: Pick<AnswerCache, 'answer'>;
+}
+
+/** The read models of the installation. Code that answers no query chooses the association with `of`. */
+export interface AllReadModels extends ReadModelFiles, SharedSources {
+  of(association: AssociationId): ReadModels;
+}
+
+/** What is the same for all associations. */
+export interface SharedSources {
   readonly status: ProjectionStatus;
   /** The current end of the log. */
   readonly head: () => Promise<Position>;
@@ -40,17 +52,25 @@ export interface ReadModels extends ReadFiles {
 /** Opens read-only connections to the read models, which the projections must have created before. */
 export function openReadModels(
   directory: string,
-  parts: Omit<ReadModels, keyof ReadFiles | 'cache' | 'name'> & { readonly opener: Opener },
-): ReadModels {
-  const { opener, ...shared } = parts;
-  return {
-    // The status says how far the read models are. It is also told of damaged files, so that they are made again.
-    ...openReadFiles(directory, shared.status, shared.status),
-    ...shared,
-    cache: new AnswerCache(shared.status),
+  { opener, ...parts }: Omit<SharedSources, 'name'> & { readonly opener: Opener },
+): AllReadModels {
+  // The status says how far the read models are. It is also told of damaged files, so that they are made again.
+  const files = openFiles(directory, parts.status, parts.status);
+  const shared: SharedSources = {
+    ...parts,
     name(sealed) {
       const opened = sealed && opener.openText(sealed.field, sealed.place);
       return typeof opened === 'string' ? opened : null;
     },
   };
+  const answers = new AnswerCache(parts.status);
+  const bind = (association: AssociationId): ReadModels => ({
+    ...files.of(association),
+    ...shared,
+    association,
+    cache: { answer: (projection, question, read) => answers.answer(projection, `${association} ${question}`, read) },
+  });
+  // The id of an association may come from anybody's request, so only a limited number is kept.
+  const bound = new LRUCache<AssociationId, ReadModels>({ max: 1_000, memoMethod: bind });
+  return { ...files, ...shared, of: (association) => bound.memo(association) };
 }

@@ -18,6 +18,17 @@ export const documentKey = (association: AssociationId, ...ids: readonly string[
 export const parseDocument = <Document>(row: { readonly document: string }): Document =>
   JSON.parse(row.document) as Document;
 
+const parsedRows = new WeakMap<object, unknown>();
+
+/**
+ * The same, parsed once for all callers, so nobody may change it. Until its file changes, a read model returns the same
+ * row objects for the same query.
+ */
+export function parseShared<Document>(row: { readonly document: string }): Document {
+  if (!parsedRows.has(row)) parsedRows.set(row, parseDocument(row));
+  return parsedRows.get(row) as Document;
+}
+
 /**
  * The data of an event, with every sealed field replaced by the field and the place where it was sealed. The field can
  * only be opened with this place.

@@ -1,4 +1,6 @@
 // Pages of a list, for queries and for the API.
+import { sql, type Expression, type SelectQueryBuilder } from 'kysely';
+
 /**
  * The requested page of a list. Most lists are sorted by the sequence number at which each entry appeared, so their
  * pages stay stable when entries change.
@@ -19,8 +21,37 @@ export interface Page<Entry> {
   readonly total?: number;
 }
 
-/** Makes a page from the rows found, of which one more than needed was read. */
-export const pageOf = <Entry>(found: readonly Entry[], first: number): Page<Entry> => ({
+/** The first entries of a list. To know whether more follow, read one more than the page has. */
+export const firstPage = <Entry>(found: readonly Entry[], first: number): Page<Entry> => ({
   entries: found.slice(0, first),
   hasNextPage: found.length > first,
 });
+
+export const mapPage = <Entry, Mapped>(page: Page<Entry>, map: (entry: Entry) => Mapped): Page<Mapped> => ({
+  ...page,
+  entries: page.entries.map(map),
+});
+
+/** The order of a query's pages. */
+interface PageOrder {
+  /** The column with the event numbers to which `after` refers. */
+  readonly by: string;
+  /** Columns that are compared before it, and the rows in which their values for `after` are looked up. */
+  readonly sorted?: { readonly by: readonly string[]; readonly rows: Expression<unknown> };
+}
+
+export async function readPage<Schema, Table extends keyof Schema, Row>(
+  query: SelectQueryBuilder<Schema, Table, Row>,
+  { first, after, backward }: PageRequest,
+  { by, sorted }: PageOrder,
+): Promise<Page<Row>> {
+  const columns = [...(sorted?.by ?? []), by].map((name) => sql.ref(name));
+  let page = query.limit(first + 1);
+  for (const column of columns) page = page.orderBy(column, backward ? 'desc' : 'asc');
+  if (after !== undefined) {
+    const place = sql.join(columns);
+    const start = sorted ? sql`(SELECT ${place} FROM ${sorted.rows} WHERE ${sql.ref(by)} = ${after})` : after;
+    page = page.where(sql`(${place})`, backward ? '<' : '>', start);
+  }
+  return firstPage((await page.execute()) as Row[], first);
+}

@@ -6,6 +6,7 @@ import {
   type ProjectionStatus,
   type Repairs,
 } from '@jointly/projections';
+import type { AssociationId } from '@jointly/kernel';
 import { accounts, AccountQueries, PromptnessQueries } from './accounts';
 import { batches, BatchQueries } from './batches';
 import { bulkPurchases, BulkPurchaseQueries } from './bulk-purchase';
@@ -25,6 +26,8 @@ import { history, HistoryQueries } from './history';
 import { ProposalQueries, proposals } from './proposals';
 import { QualityMarkQueries, qualityMarks } from './quality-mark';
 import { BookingQueries, SharedAssetQueries, sharedAssets } from './shared-asset';
+import { AcrossAssociations } from './across-associations';
+import { Reader } from './reader';
 
 /** Each group of queries, with the read model that it reads. */
 const queries = {
@@ -59,9 +62,15 @@ const queries = {
 /** All read models. */
 export const readModels: readonly AnyProjection[] = [...new Set(Object.values(queries).map(([model]) => model))];
 
-export type ReadModels = { readonly [Name in keyof typeof queries]: InstanceType<(typeof queries)[Name][1]> } & {
+/** The queries on all read models. They answer for one association, and find nothing of another. */
+export type ReadModels = { readonly [Name in keyof typeof queries]: InstanceType<(typeof queries)[Name][1]> };
+
+/** The open files of all read models. */
+export interface ReadModelFiles {
+  of(association: AssociationId): ReadModels;
+  readonly acrossAssociations: AcrossAssociations;
   close(): Promise<void>;
-};
+}
 
 /**
  * Opens the files of all read models for reading. A projector must have created them before.
@@ -71,15 +80,22 @@ export function openReadModels(
   path: string,
   status: Pick<ProjectionStatus, 'position'>,
   repairs?: Repairs,
-): ReadModels {
+): ReadModelFiles {
   const cache = new AnswerCache(status);
   const files = new Map(readModels.map((model) => [model, openReadModel(path, model, repairs)]));
-  const instances = Object.entries(queries).map(([name, [model, Queries]]) => {
-    const QueriesClass = Queries as unknown as new (file: unknown, cache: AnswerCache) => object;
-    return [name, new QueriesClass(files.get(model), cache)];
-  });
-  const close = async (): Promise<void> => {
-    for (const file of files.values()) await file.destroy();
+  // TypeScript can't follow which file and which class belong to which read model.
+  const fileFor = (model: AnyProjection) => files.get(model) as never;
+  return {
+    of(association) {
+      const bound = Object.entries(queries).map(([name, [model, Queries]]) => {
+        const reader = new Reader(model, fileFor(model), association, cache);
+        return [name, new Queries(reader as never)];
+      });
+      return Object.fromEntries(bound) as ReadModels;
+    },
+    acrossAssociations: new AcrossAssociations(fileFor(directory), fileFor(qualityMarks)),
+    async close() {
+      for (const file of files.values()) await file.destroy();
+    },
   };
-  return { ...Object.fromEntries(instances), close } as ReadModels;
 }

@@ -74,7 +74,7 @@ describe('a new server', () => {
     const { server } = await startAndShare();
     standIn.faults.silence = true;
     const second = await start();
-    expect(await second.models.directory.associationIds()).toEqual([association]);
+    expect(await second.models.acrossAssociations.associationIds()).toEqual([association]);
     standIn.faults.silence = false;
     standIn.cutSubscriptions('unavailable');
     const name = { name: 'Later', sector: 'Oil', territory: 'Here', stage: 'PERFORMING' };
@@ -92,7 +92,7 @@ describe('a new server', () => {
     expect(readdirSync(directory)).toEqual([]);
     const second = await start();
     await allShown(second);
-    expect(await second.models.directory.associationIds()).toEqual([association]);
+    expect(await second.models.acrossAssociations.associationIds()).toEqual([association]);
   });
 
   it('takes no data that the log does not hold', async () => {

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { shownFigures, type ShownFigure } from '@jointly/audit';
 import { platform, type AssociationId } from '@jointly/kernel';
-import { AnswerCache, openReadModel, fileStatusOf } from '@jointly/projections';
-import { AccountQueries, accounts, facts, IndicatorQueries } from '@jointly/read-models';
+import { openReadModel, fileStatusOf } from '@jointly/projections';
+import { AccountQueries, accounts, facts, IndicatorQueries, Reader } from '@jointly/read-models';
 
 /**
  * The figures of an association as the server shows them. Empty if its read models contain nothing yet, and for the
@@ -16,10 +16,11 @@ export async function serverFigures(dataDir: string, association: AssociationId)
   if (positions.includes(0n)) return [];
   const [indicators, ledger] = [openReadModel(directory, facts), openReadModel(directory, accounts)];
   try {
-    // The cache never has to renew an answer, since the figures are read only once. So the position can stay the same.
-    const cache = new AnswerCache({ position: () => 0n });
-    const queries = { indicators: new IndicatorQueries(indicators, cache), accounts: new AccountQueries(ledger) };
-    return await shownFigures(association, queries);
+    return await shownFigures({
+      association,
+      indicators: new IndicatorQueries(new Reader(facts, indicators, association)),
+      accounts: new AccountQueries(new Reader(accounts, ledger, association)),
+    });
   } finally {
     await Promise.all([indicators.destroy(), ledger.destroy()]);
   }

@@ -27,17 +27,15 @@ const [first, second] = [memberId(1), memberId(2)];
 const charged = () => new PurchaseStory({ wants: ['100', '200'] }).charge();
 
 const statementOf = (story: PurchaseStory, party = first, page = { first: 10 }) =>
-  lookAt(story, ({ accounts }) => accounts.statement(testAssociation, party, page));
+  lookAt(story, ({ accounts }) => accounts.statement(party, page));
 
 const itemsOf = async (story: PurchaseStory, filter: ItemFilter) =>
-  (await lookAt(story, ({ accounts }) => accounts.items(testAssociation, { first: 10 }, filter))).entries;
+  (await lookAt(story, ({ accounts }) => accounts.items({ first: 10 }, filter))).entries;
 
 it('The bill for the use of an asset names the booking', async () => {
   const story = new AssetStory();
   const uses = ['10', '12'].map((hour) => story.uses(1, monday(`${hour}:00`), monday(`${Number(hour) + 1}:00`)));
-  const { entries } = await lookAt(story, ({ accounts }) =>
-    accounts.items(testAssociation, { first: 10 }, { party: first }),
-  );
+  const { entries } = await lookAt(story, ({ accounts }) => accounts.items({ first: 10 }, { party: first }));
   expect(entries.map(({ bookingId }) => bookingId)).toEqual(uses);
 });
 
@@ -74,7 +72,7 @@ describe('A member’s statement', () => {
     story.pay(first, 9_000_00);
     const balances = await lookAt(story, async ({ accounts }) => {
       const pageAfter = (after?: number) =>
-        accounts.statement(testAssociation, first, { first: 2, ...(after && { after }) }, { latestFirst: true });
+        accounts.statement(first, { first: 2, ...(after && { after }) }, { latestFirst: true });
       const page = await pageAfter();
       const rest = await pageAfter(page.entries.at(-1)!.since);
       return [page, rest].map(({ entries, hasNextPage }) => [hasNextPage, ...entries.map(({ balance }) => balance)]);
@@ -201,7 +199,7 @@ describe('The books of an association', () => {
 
   it('give a balanced balance sheet for any date', async () => {
     const sheet = async (until: Instant) =>
-      balanceSheetOf(await read((accounts) => accounts.balances(testAssociation, { until })), 'ETB');
+      balanceSheetOf(await read((accounts) => accounts.balances({ until })), 'ETB');
     const nothing = etb(0);
     const others = { unshared: nothing, tax: nothing, grants: nothing, reserves: nothing, capital: etb(600_000) };
     expect(await sheet(tomorrow(20))).toEqual({
@@ -224,7 +222,7 @@ describe('The books of an association', () => {
 
   it('tell what each joint action earned and cost in a period', async () => {
     const inPeriod = async (from: Instant, until: Instant) =>
-      resultsOf(await read((accounts) => accounts.balances(testAssociation, { from, until })));
+      resultsOf(await read((accounts) => accounts.balances({ from, until })));
     const of = { actionId: filterPressId };
     expect(await inPeriod(tomorrow(0), tomorrow(20))).toEqual([{ ...of, income: etb(2_000), costs: etb(0) }]);
     expect(await inPeriod(tomorrow(20), february)).toEqual([{ ...of, income: etb(0), costs: etb(300) }]);
@@ -232,19 +230,14 @@ describe('The books of an association', () => {
 
   it('list the items that were open on a past date, in the order of their due dates', async () => {
     const openAt = async (asOf: Instant) =>
-      (await read((accounts) => accounts.openItems(testAssociation, asOf, 10))).map((item) => [
-        item.partyId,
-        item.open,
-      ]);
+      (await read((accounts) => accounts.openItems(asOf, 10))).map((item) => [item.partyId, item.open]);
     const dealer = ['supplier_dealer', etb(600_000)];
     expect(await openAt(tomorrow(20))).toEqual([dealer, [first, etb(2_000)]]);
     expect(await openAt(february)).toEqual([dealer, [first, etb(500)], [supplierId, etb(300)]]);
   });
 
   it('have a statement for each party and period, which goes on from the balance before', async () => {
-    const page = await read((accounts) =>
-      accounts.statement(testAssociation, first, { first: 10 }, { from: tomorrow(0) }),
-    );
+    const page = await read((accounts) => accounts.statement(first, { first: 10 }, { from: tomorrow(0) }));
     expect(page.entries.map(({ amount, balance }) => [amount, balance])).toEqual([
       [etb(2_000), etb(2_000)],
       [etb(-1_500), etb(500)],
@@ -260,7 +253,7 @@ it('A write-off leaves no open item if the debt is cancelled afterwards', async 
   const corrected = { party, itemId: 'corrected', action: charge.action!, amount: etb(-9_500), undoes: charge.itemId };
   story.world.ask(PostObligation, corrected, systemActor);
   expect(await itemsOf(story, { party: first, open: true })).toEqual([]);
-  const openAt = await lookAt(story, ({ accounts }) => accounts.openItems(testAssociation, story.world.now, 10));
+  const openAt = await lookAt(story, ({ accounts }) => accounts.openItems(story.world.now, 10));
   expect(openAt.filter(({ partyId }) => partyId === first)).toEqual([]);
   expect((await statementOf(story)).entries.at(-1)!.balance).toEqual(etb(0));
 });
@@ -269,7 +262,7 @@ it('The trial balance is zero, whatever was charged, paid and written off', asyn
   const story = charged().wait(31);
   story.pay(first, 9_000_00);
   story.writeOff(first, story.account(first).items.first()!.itemId);
-  const balances = await lookAt(story, ({ accounts }) => accounts.balances(testAssociation));
+  const balances = await lookAt(story, ({ accounts }) => accounts.balances());
   expect(Object.fromEntries(balances.map(({ account, balance }) => [account, balance.minor / 100]))).toEqual({
     [`action:bulkPurchase:${story.id}`]: 0,
     bank: 9_000,

@@ -1,9 +1,9 @@
 // The cases from which the association's own record is counted, as far as they come from its accounts.
 import type { Observed, Period } from '@jointly/indicators';
-import { days, later, type AssociationId, type Instant } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
-import { sql, type Kysely } from 'kysely';
+import { days, later, type Instant } from '@jointly/kernel';
+import { sql } from 'kysely';
 import { parseDocument } from '../documents';
+import type { Reader } from '../reader';
 import type { ItemDocument } from './documents';
 import type { accounts } from './projection';
 
@@ -32,17 +32,14 @@ function* casesOf(item: ItemDocument, isWrittenOff: boolean): Generator<Omit<Obs
 
 /** Finds out what the association paid and recorded in time, in its own book. */
 export class PromptnessQueries {
-  constructor(private readonly database: Kysely<SchemaOf<typeof accounts>>) {}
+  constructor(private readonly reader: Reader<typeof accounts>) {}
 
-  async cases(association: AssociationId, { from, until }: Period): Promise<ObservedItem[]> {
+  async cases({ from, until }: Period): Promise<ObservedItem[]> {
     const field = (name: string) => sql`coalesce(document ->> ${sql.lit(name)}, '')`;
     const lastTime = sql<Instant>`max(${sql.join(['recordedAt', 'openedAt', 'dueAt'].map(field))})`;
-    const found = await this.database
-      .selectFrom('items')
+    const found = await this.reader
+      .from('items', { status: 'POSTED', book: null })
       .select('document')
-      .where('association', '=', association)
-      .where('status', '=', 'POSTED')
-      .where('book', 'is', null)
       .where(field('kind'), 'in', ['CREDIT', 'INVOICE', 'PAYMENT_IN', 'DEPOSIT', 'WRITE_OFF'])
       .where(sql<boolean>`document ->> '$.amount.minor' > 0`)
       .where(lastTime, '>=', later(from, -days(daysToPay)))

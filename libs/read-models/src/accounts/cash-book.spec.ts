@@ -1,5 +1,5 @@
 import { EnterTransfer } from '@jointly/domain';
-import { etb, memberId, PurchaseStory, testAssociation, treasurer } from '@jointly/domain/testing';
+import { etb, memberId, PurchaseStory, treasurer } from '@jointly/domain/testing';
 import { days, later, money, type Instant } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 import { agedDebts, type CashBookLine, type ItemDocument } from '.';
@@ -16,15 +16,13 @@ describe('The cash book', () => {
     const said = ({ movements }: CashBookLine) =>
       movements.map(({ account, amount, balance }) => `${account} ${amount.minor / 100} ${balance.minor / 100}`).join();
     await lookAt(story, async ({ accounts }) => {
-      const one = await accounts.cashBook(testAssociation, { first: 2 });
-      const rest = await accounts.cashBook(testAssociation, { first: 1, after: one.entries[1]!.since });
+      const one = await accounts.cashBook({ first: 2 });
+      const rest = await accounts.cashBook({ first: 1, after: one.entries[1]!.since });
       const lines = [...one.entries, ...rest.entries].map(said);
       expect(lines).toEqual(['BANK 70 70', 'CASH 500 500', 'CASH -200 300,BANK 200 270']);
       expect([one.hasNextPage, rest.hasNextPage]).toEqual([true, false]);
       const ofBank = { account: 'BANK', datedFrom: later(start, days(3)) } as const;
-      expect((await accounts.cashBook(testAssociation, { first: 9 }, ofBank)).entries.map(said)).toEqual([
-        'BANK 200 270',
-      ]);
+      expect((await accounts.cashBook({ first: 9 }, ofBank)).entries.map(said)).toEqual(['BANK 200 270']);
     });
   });
 });

@@ -1,11 +1,12 @@
 // The cash book: every posting that moved money in the bank, in the cash box or in a mobile money account.
 import { Type } from '@sinclair/typebox';
-import { sql, type Kysely } from 'kysely';
+import { sql } from 'kysely';
 import { instantSchema } from '@jointly/domain';
-import { described, enumSchema, money, moneySchema, type AssociationId, type Instant } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
+import { described, enumSchema, money, moneySchema, type Instant } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
-import { pageOf, type Page, type PageRequest } from '../paging';
+import { firstPage, readPage, type Page, type PageRequest } from '../paging';
+import { allOf, type Reader } from '../reader';
 import { statementLineShape } from './documents';
 import type { accounts } from './projection';
 
@@ -48,48 +49,38 @@ export interface CashBookRequest {
   readonly datedUntil?: Instant;
 }
 
-type Database = Kysely<SchemaOf<typeof accounts>>;
-
-/** The entries of the money accounts, each with the balance after it. */
-const withBalances = (database: Database, association: AssociationId, { book, account }: CashBookRequest) =>
-  database
-    .selectFrom('entries')
-    .where('association', '=', association)
-    .where('book', 'is', book ?? null)
-    .where('account', 'in', account ? [account.toLowerCase()] : ['bank', 'cash', 'mobile'])
-    .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'account', 'minor', 'currency'])
-    .select(sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('balance'));
+/** The entries of the money accounts. */
+function selectEntries(reader: Reader<typeof accounts>, { book, account }: CashBookRequest) {
+  const names = account ? [account.toLowerCase()] : ['bank', 'cash', 'mobile'];
+  return reader
+    .from('entries', { book: book ?? null, account: names })
+    .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'account', 'minor', 'currency']);
+}
 
 /** The lines by their accounting days. Those of one day are in the order of posting. */
 export async function cashBook(
-  database: Database,
-  association: AssociationId,
-  { first, after, backward = false }: PageRequest,
+  reader: Reader<typeof accounts>,
+  page: PageRequest,
   request: CashBookRequest,
 ): Promise<Page<CashBookLine>> {
   const { datedFrom, datedUntil } = request;
-  const all = withBalances(database, association, request);
-  const last = (sequence: number) => all.clearSelect().select(['day', 'sequence']).where('sequence', '=', sequence);
-  const direction = backward ? 'desc' : 'asc';
-  const found = await database
-    .selectFrom(all.as('lines'))
+  const entries = selectEntries(reader, request);
+  const withBalances = entries.select(
+    sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('balance'),
+  );
+  const inPeriod = reader
+    .fromResult(withBalances.as('lines'))
     .selectAll()
-    .$if(datedFrom !== undefined, (query) => query.where('datedAt', '>=', datedFrom!))
-    .$if(datedUntil !== undefined, (query) => query.where('datedAt', '<', datedUntil!))
-    .$if(after !== undefined, (query) =>
-      query.where(sql<boolean>`(day, sequence) ${backward ? sql`<` : sql`>`} ${last(after!)}`),
-    )
-    .orderBy('day', direction)
-    .orderBy('sequence', direction)
-    .orderBy('minor')
-    // A line has two entries at most.
-    .limit(2 * first + 1)
-    .execute();
+    .where(allOf([datedFrom && sql`"datedAt" >= ${datedFrom}`, datedUntil && sql`"datedAt" < ${datedUntil}`]));
+  // A line has two entries at most, so these reach into the line after the page.
+  const rows = { ...page, first: 2 * page.first + 1 };
+  const found = await readPage(inPeriod, rows, { by: 'sequence', sorted: { by: ['day'], rows: entries } });
   const lines = new Map<number, CashBookLine>();
-  for (const { sequence: since, account, minor, balance, currency, ...line } of found) {
+  for (const { sequence: since, account, minor, balance, currency, ...line } of found.entries) {
     const amounts = { amount: money(minor, currency), balance: money(balance, currency) };
     const movement = { account: account.toUpperCase() as MoneyAccount, ...amounts };
-    lines.set(since, { ...line, since, movements: [...(lines.get(since)?.movements ?? []), movement] });
+    const movements = sortBy([...(lines.get(since)?.movements ?? []), movement], [({ amount }) => amount.minor]);
+    lines.set(since, { ...line, since, movements });
   }
-  return pageOf([...lines.values()].slice(0, first + 1), first);
+  return firstPage([...lines.values()], page.first);
 }

@@ -1,14 +1,5 @@
 import { EnterTransfer, RecordInvoice, ReverseItem, VoidInvoice, WriteOff } from '@jointly/domain';
-import {
-  etb,
-  idIn,
-  memberId,
-  paper,
-  PurchaseStory,
-  supplierId,
-  testAssociation,
-  treasurer,
-} from '@jointly/domain/testing';
+import { etb, idIn, memberId, paper, PurchaseStory, supplierId, treasurer } from '@jointly/domain/testing';
 import { days, later, type Instant } from '@jointly/kernel';
 import fc from 'fast-check';
 import { lookAt } from '../testing/look-at';
@@ -28,10 +19,10 @@ function billed() {
 }
 
 const balanceOf = async (accounts: AccountQueries, name: string, period: object) =>
-  (await accounts.balances(testAssociation, period)).find(({ account }) => account === name)?.balance.minor ?? 0;
+  (await accounts.balances(period)).find(({ account }) => account === name)?.balance.minor ?? 0;
 
 const openOf = async (accounts: AccountQueries, datedUntil: Instant) =>
-  (await accounts.openItemsByDate(testAssociation, datedUntil, 100)).filter(({ partyId }) => partyId === member);
+  (await accounts.openItemsByDate(datedUntil, 100)).filter(({ partyId }) => partyId === member);
 
 describe('Accounting dates', () => {
   it('count a payment on the day on which it was made, and keep the time at which it was recorded', async () => {
@@ -41,7 +32,7 @@ describe('Accounting dates', () => {
       expect(await balanceOf(accounts, 'bank', { datedUntil: day(13) })).toBe(9_500_00);
       expect(await balanceOf(accounts, 'bank', { until: day(13) })).toBe(0);
       expect(await balanceOf(accounts, 'bank', { datedFrom: day(13) })).toBe(0);
-      const { entries } = await accounts.items(testAssociation, { first: 10 }, { party: member });
+      const { entries } = await accounts.items({ first: 10 }, { party: member });
       expect(entries.at(-1)).toMatchObject({ datedAt: day(12), recordedAt: day(15) });
     });
   });
@@ -63,9 +54,9 @@ describe('Accounting dates', () => {
     story.pay(member, 500_00, { paidAt: day(3) });
     await read(async (accounts) => {
       const balances = async (request: object): Promise<number[]> => {
-        const one = await accounts.statement(testAssociation, member, { first: 1 }, request);
+        const one = await accounts.statement(member, { first: 1 }, request);
         const after = one.entries[0]!.since;
-        const rest = await accounts.statement(testAssociation, member, { first: 9, after }, request);
+        const rest = await accounts.statement(member, { first: 9, after }, request);
         return [...one.entries, ...rest.entries].map(({ balance }) => balance.minor / 100);
       };
       expect(await balances({})).toEqual([9_500, 8_500, 8_000]);
@@ -78,9 +69,7 @@ describe('Accounting dates', () => {
   it('keep the lines of one day in the order of recording', async () => {
     const { story, read, day } = billed();
     story.pay(member, 9_500_00, { paidAt: later(day(10), -3_600_000) });
-    const { entries } = await read((accounts) =>
-      accounts.statement(testAssociation, member, { first: 9 }, { byDate: true }),
-    );
+    const { entries } = await read((accounts) => accounts.statement(member, { first: 9 }, { byDate: true }));
     expect(entries.map(({ kind }) => kind)).toEqual(['CHARGE', 'PAYMENT_IN']);
   });
 

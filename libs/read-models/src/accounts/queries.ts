@@ -1,9 +1,8 @@
-import { money, type AssociationId, type CommandId, type Instant } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
-import { sql, type Kysely } from 'kysely';
+import { money, type CommandId, type Instant } from '@jointly/kernel';
+import { sql } from 'kysely';
 import { parseDocument } from '../documents';
-import { pageOf, type Page, type PageRequest } from '../paging';
-import { findByIds, pageBy } from '../select';
+import { mapPage, readPage, type Page, type PageRequest } from '../paging';
+import { allOf, type Reader } from '../reader';
 import { cashBook, type CashBookRequest } from './cash-book';
 import type { AccountItemKind, ItemDocument, ItemStatus, LedgerDocument, StatementLine } from './documents';
 import type { accounts } from './projection';
@@ -59,14 +58,13 @@ export interface StatementRequest extends InBook {
 
 /** The condition for entries within a period. */
 function isWithin({ from, until, upTo, datedFrom, datedUntil }: InBook) {
-  const limits = [
+  return allOf([
     from && sql`at >= ${from}`,
     until && sql`at < ${until}`,
-    upTo === undefined ? undefined : sql`sequence <= ${upTo}`,
+    upTo !== undefined && sql`sequence <= ${upTo}`,
     datedFrom && sql`"datedAt" >= ${datedFrom}`,
     datedUntil && sql`"datedAt" < ${datedUntil}`,
-  ].flatMap((limit) => limit ?? []);
-  return sql<boolean>`${sql.join([sql`1`, ...limits], sql` AND `)}`;
+  ]);
 }
 
 const itemField = (name: string) => sql`document ->> ${sql.lit(name)}`;
@@ -78,7 +76,7 @@ const isOverdue = (at: Instant) =>
 function passes(filter: ItemFilter) {
   const { party, book, open, inFavourOf, status, changedBy, kinds, actionId, overdueAt, datedFrom, datedUntil } =
     filter;
-  const conditions = [
+  return allOf([
     party && sql`party = ${party}`,
     book !== undefined && sql`book IS ${book}`,
     open !== undefined && sql`"isOpen" = ${open ? 1 : 0}`,
@@ -91,8 +89,7 @@ function passes(filter: ItemFilter) {
     filter.isReportedPaid && sql`document ->> '$.paymentNotice.status' = 'OPEN'`,
     datedFrom && sql`${itemField('datedAt')} >= ${datedFrom}`,
     datedUntil && sql`${itemField('datedAt')} < ${datedUntil}`,
-  ].flatMap((condition) => condition || []);
-  return sql<boolean>`${sql.join([sql`1`, ...conditions], sql` AND `)}`;
+  ]);
 }
 
 /** What a party owes to the association's own book, in minor units. */
@@ -104,69 +101,51 @@ export interface Owed {
 
 /** Queries on accounts. A party is a member enterprise or a supplier, named by its id. */
 export class AccountQueries {
-  constructor(private readonly database: Kysely<SchemaOf<typeof accounts>>) {}
+  constructor(private readonly reader: Reader<typeof accounts>) {}
 
   /** The queries on the financial years of a book; without one, of the association's own. */
-  yearsOf(association: AssociationId, book: string | null = null): YearQueries {
-    return new YearQueries(this.database, association, book);
+  yearsOfBook(book: string | null = null): YearQueries {
+    return new YearQueries(this.reader, book);
   }
 
-  closedBalances(association: AssociationId) {
-    return closedBalances(this.database, association);
+  closedBalances() {
+    return closedBalances(this.reader);
   }
 
   /** Returns the lines in the order of posting or of their dates, each with the balance after it. */
-  async statement(
-    association: AssociationId,
-    party: string,
-    { first, after, backward = false }: PageRequest,
-    request: StatementRequest = {},
-  ): Promise<Page<StatementLine>> {
+  async statement(party: string, page: PageRequest, request: StatementRequest = {}): Promise<Page<StatementLine>> {
     const { book, datedFrom, datedUntil } = request;
-    const latestFirst = (request.latestFirst === true) !== backward;
+    const backward = request.latestFirst ? !page.backward : page.backward === true;
     const isByDate = request.byDate === true || (datedFrom ?? datedUntil) !== undefined;
     const order = isByDate ? sql`day, sequence` : sql`sequence`;
-    const all = this.entries(association, book === undefined ? {} : { book })
-      .where('account', '=', `party:${party}`)
+    const entries = this.reader.from('entries', { book: book ?? null, account: `party:${party}` });
+    const all = entries
       .select(['sequence', 'at', 'datedAt', 'belongsAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
       .select(sql<number>`sum(minor) over (order by ${order})`.as('balance'));
-    let query = this.database.selectFrom(all.as('lines')).selectAll().where(isWithin(request));
-    if (after !== undefined) {
-      const last = all
-        .clearSelect()
-        .select(isByDate ? ['day', 'sequence'] : ['sequence'])
-        .where('sequence', '=', after);
-      query = query.where(sql<boolean>`(${order}) ${latestFirst ? sql`<` : sql`>`} ${last}`);
-    }
-    const direction = latestFirst ? 'desc' : 'asc';
-    const found = await (isByDate ? query.orderBy('day', direction) : query)
-      .orderBy('sequence', direction)
-      .limit(first + 1)
-      .execute();
-    return pageOf(
-      found.map(({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
-        ...line,
-        amount: money(minor, currency),
-        balance: money(balance, currency),
-        since,
-      })),
-      first,
-    );
+    const lines = this.reader.fromResult(all.as('lines')).selectAll().where(isWithin(request));
+    const sorted = { by: isByDate ? ['day'] : [], rows: entries.selectAll() };
+    const found = await readPage(lines, { ...page, backward }, { by: 'sequence', sorted });
+    return mapPage(found, ({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
+      ...line,
+      amount: money(minor, currency),
+      balance: money(balance, currency),
+      since,
+    }));
   }
 
-  cashBook(association: AssociationId, page: PageRequest, request: CashBookRequest = {}) {
-    return cashBook(this.database, association, page, request);
+  cashBook(page: PageRequest, request: CashBookRequest = {}) {
+    return cashBook(this.reader, page, request);
   }
 
   /** The balance of every account or, with a start time, its change since then. All of them add up to zero. */
-  async balances(association: AssociationId, period: InBook = {}): Promise<LedgerDocument[]> {
-    const { balances } = await this.books(association, period);
+  async balances(period: InBook = {}): Promise<LedgerDocument[]> {
+    const { balances } = await this.books(period);
     return balances;
   }
 
   /** The same, with the number of the last event that changed these accounts. */
-  async books(association: AssociationId, period: InBook = {}) {
-    const found = await this.entries(association, period)
+  async books(period: InBook = {}) {
+    const found = await this.entries(period)
       .select(['account', 'currency'])
       .select(({ fn }) => [fn.sum<number>('minor').as('minor'), fn.max<number>('sequence').as('last')])
       .groupBy(['account', 'currency'])
@@ -176,26 +155,20 @@ export class AccountQueries {
     return { balances, sequence: Math.max(0, ...found.map(({ last }) => last)) };
   }
 
-  private entries(association: AssociationId, { book, ...period }: InBook) {
-    return this.database
-      .selectFrom('entries')
-      .where('association', '=', association)
-      .where('book', 'is', book ?? null)
-      .where(isWithin(period));
+  private entries({ book, ...period }: InBook) {
+    return this.reader.from('entries', { book: book ?? null }).where(isWithin(period));
   }
 
   /** The items that are open by the entries with an accounting date before `datedUntil`, the earliest due first. */
-  async openItemsByDate(association: AssociationId, datedUntil: Instant, maxItems: number, book?: string) {
-    const openAmounts = this.database
-      .selectFrom('openChanges')
-      .where('association', '=', association)
-      .where('book', 'is', book ?? null)
+  async openItemsByDate(datedUntil: Instant, maxItems: number, book?: string) {
+    const openAmounts = this.reader
+      .from('openChanges', { book: book ?? null })
       .where('datedAt', '<', datedUntil)
       .groupBy('item')
       .select(({ fn }) => ['item', fn.sum<number>('minor').as('open')]);
-    const found = await this.database
-      .selectFrom(openAmounts.as('stood'))
-      .innerJoin('items', (join) => join.on('items.key', '=', sql`${`${association}/`} || stood.item`))
+    const found = await this.reader
+      .fromResult(openAmounts.as('stood'))
+      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || stood.item`))
       .where('stood.open', '>', 0)
       .select(['items.document', 'stood.open'])
       .orderBy(sql`items.document ->> 'dueAt'`)
@@ -208,18 +181,16 @@ export class AccountQueries {
   }
 
   /** The items that were open at a time, in the order of their due dates. */
-  async openItems(association: AssociationId, asOf: Instant, maxItems: number, book?: string): Promise<ItemDocument[]> {
+  async openItems(asOf: Instant, maxItems: number, book?: string): Promise<ItemDocument[]> {
     // With max(), SQLite takes the other columns from the row that has the maximum.
-    const latestStandings = this.database
-      .selectFrom('standings')
-      .where('association', '=', association)
-      .where('book', 'is', book ?? null)
+    const latestStandings = this.reader
+      .from('standings', { book: book ?? null })
       .where('at', '<=', asOf)
       .groupBy('item')
       .select(['item', 'open', 'dueAt', sql`max(rowid)`.as('last')]);
-    const found = await this.database
-      .selectFrom(latestStandings.as('stood'))
-      .innerJoin('items', (join) => join.on('items.key', '=', sql`${`${association}/`} || stood.item`))
+    const found = await this.reader
+      .fromResult(latestStandings.as('stood'))
+      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || stood.item`))
       .where('stood.open', '>', 0)
       .select(['items.document', 'stood.open', 'stood.dueAt'])
       .orderBy('stood.dueAt')
@@ -232,15 +203,15 @@ export class AccountQueries {
   }
 
   /** Returns items in the order in which they arose. */
-  async items(association: AssociationId, page: PageRequest, only: ItemFilter = {}): Promise<Page<ItemDocument>> {
-    const found = await this.itemsWhere(association, only).select('document').$call(pageBy('since', page)).execute();
-    return pageOf(found.map(parseDocument<ItemDocument>), page.first);
+  async items(page: PageRequest, only: ItemFilter = {}): Promise<Page<ItemDocument>> {
+    const found = await readPage(this.itemsWhere(only).select('document'), page, { by: 'since' });
+    return mapPage(found, parseDocument<ItemDocument>);
   }
 
   /** The parties that owe something, or only this one. */
-  owed(association: AssociationId, now: Instant, party?: string): Promise<Owed[]> {
+  owed(now: Instant, party?: string): Promise<Owed[]> {
     const open = itemField('$.open.minor');
-    return this.itemsWhere(association, { book: null, open: true, inFavourOf: 'ASSOCIATION', ...(party && { party }) })
+    return this.itemsWhere({ book: null, open: true, inFavourOf: 'ASSOCIATION', ...(party && { party }) })
       .select([sql<string>`party`.as('party'), sql<number>`sum(${open})`.as('open')])
       .select(sql<number>`sum(iif(${isOverdue(now)}, ${open}, 0))`.as('overdue'))
       .groupBy('party')
@@ -248,8 +219,8 @@ export class AccountQueries {
   }
 
   /** Who has an item in each of these joint actions, and whether they were charged in it. */
-  partiesIn(association: AssociationId, actionIds: readonly string[]) {
-    return this.itemsWhere(association, { status: 'POSTED' })
+  partiesOfActions(actionIds: readonly string[]) {
+    return this.itemsWhere({ status: 'POSTED' })
       .where(itemField('actionId'), 'in', sql`(SELECT value FROM json_each(${JSON.stringify(actionIds)}))`)
       .select([sql<string>`party`.as('party'), sql<string>`${itemField('actionId')}`.as('actionId')])
       .select(sql<number>`max(${itemField('kind')} = 'CHARGE')`.as('isCharged'))
@@ -257,17 +228,15 @@ export class AccountQueries {
       .execute();
   }
 
-  private itemsWhere(association: AssociationId, only: ItemFilter) {
-    return this.database.selectFrom('items').where('association', '=', association).where(passes(only));
+  private itemsWhere(only: ItemFilter) {
+    return this.reader.from('items').where(passes(only));
   }
 
   /** Payments in a book that were made since then and not rejected. */
-  async payments(association: AssociationId, since: Instant, book?: string): Promise<ItemDocument[]> {
-    const found = await this.database
-      .selectFrom('items')
+  async payments(since: Instant, book?: string): Promise<ItemDocument[]> {
+    const found = await this.reader
+      .from('items', { book: book ?? null })
       .select('document')
-      .where('association', '=', association)
-      .where('book', 'is', book ?? null)
       .where('status', 'in', ['ENTERED', 'POSTED'])
       .where(sql<string>`document ->> 'paidAt'`, '>=', since)
       .execute();
@@ -275,18 +244,16 @@ export class AccountQueries {
   }
 
   /** All that parties owe or owed to a book, such as bills to members. */
-  async bills(association: AssociationId, book?: string): Promise<{ id: string; partyId: string }[]> {
-    return this.database
-      .selectFrom('items')
+  async bills(book?: string): Promise<{ id: string; partyId: string }[]> {
+    return this.reader
+      .from('items', { book: book ?? null })
       .select([sql<string>`document ->> 'id'`.as('id'), sql<string>`party`.as('partyId')])
-      .where('association', '=', association)
-      .where('book', 'is', book ?? null)
       .where(sql<string>`document ->> 'inFavourOf'`, '=', 'ASSOCIATION')
       .execute();
   }
 
   /** Returns the items with these ids, without those that do not exist. */
-  itemsById(association: AssociationId, ids: readonly string[]): Promise<ItemDocument[]> {
-    return findByIds(this.database, 'items', association, ids);
+  itemsById(ids: readonly string[]): Promise<ItemDocument[]> {
+    return this.reader.byIds('items', ids);
   }
 }

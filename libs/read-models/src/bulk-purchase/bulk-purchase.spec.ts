@@ -9,7 +9,6 @@ import {
   paper,
   price,
   PurchaseStory,
-  testAssociation,
   verifier,
   supplierId,
 } from '@jointly/domain/testing';
@@ -27,7 +26,7 @@ function demanded(earlier?: PurchaseStory): PurchaseStory {
 describe('The list of purchases', () => {
   it('shows demands, and does not count them towards the threshold', async () => {
     const story = demanded();
-    expect(await lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(testAssociation, story.id))).toMatchObject({
+    expect(await lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(story.id))).toMatchObject({
       kind: 'bulkPurchase',
       phase: 'OPEN',
       title: 'Niger seed',
@@ -41,7 +40,7 @@ describe('The list of purchases', () => {
 
   it('counts commitments, and follows their withdrawal', async () => {
     const story = demanded().commit();
-    const action = () => lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(testAssociation, story.id));
+    const action = () => lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(story.id));
     const gap = { quantity: kg(0), members: 0 };
     expect(await action()).toMatchObject({ phase: 'COMMITTING', gap });
     story.does(WithdrawFromPurchase, { enterpriseId: second, reason: 'Ill.' }, delegateOf(second));
@@ -49,9 +48,7 @@ describe('The list of purchases', () => {
       committed: { quantity: kg(100), members: 1 },
       gap: { quantity: kg(200), members: 1 },
     });
-    const own = await lookAt(story, ({ bulkPurchases }) =>
-      bulkPurchases.participant(testAssociation, story.id, second),
-    );
+    const own = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.participant(story.id, second));
     expect(own!.commitment!.status).toBe('WITHDRAWN');
   });
 
@@ -61,21 +58,18 @@ describe('The list of purchases', () => {
     oldest.award();
     const ids = ({ entries }: { entries: readonly { id: string }[] }) => entries.map(({ id }) => id);
     await lookAt(oldest, async ({ bulkPurchases }) => {
-      const page = await bulkPurchases.actions(testAssociation, { first: 2 });
+      const page = await bulkPurchases.actions({ first: 2 });
       expect([ids(page), page.hasNextPage]).toEqual([[newest.id, older.id], true]);
-      const rest = await bulkPurchases.actions(testAssociation, { first: 2, after: page.entries.at(-1)!.since });
+      const rest = await bulkPurchases.actions({ first: 2, after: page.entries.at(-1)!.since });
       expect([ids(rest), rest.hasNextPage]).toEqual([[oldest.id], false]);
-      expect(ids(await bulkPurchases.actions(testAssociation, { first: 2 }, { phases: ['CLOSED'] }))).toEqual([]);
-      const elsewhere = 'samara' as typeof testAssociation;
-      expect(ids(await bulkPurchases.actions(elsewhere, { first: 2 }))).toEqual([]);
-      expect(await bulkPurchases.action(elsewhere, oldest.id)).toBeUndefined();
+      expect(ids(await bulkPurchases.actions({ first: 2 }, { phases: ['CLOSED'] }))).toEqual([]);
     });
   });
 });
 
 describe('A purchase in full', () => {
   const inFull = (story: PurchaseStory) =>
-    lookAt(story, async ({ bulkPurchases }) => (await bulkPurchases.purchase(testAssociation, story.id))!);
+    lookAt(story, async ({ bulkPurchases }) => (await bulkPurchases.purchase(story.id))!);
 
   it('tells how it came to its price: baseline, offer, award', async () => {
     const { baselines, offers, award, confirmation } = await inFull(demanded().order());
@@ -100,13 +94,13 @@ describe('A purchase in full', () => {
     expect(purchase.acceptedQuantity).toEqual(kg(300));
     const [allocationId] = story.purchase.allocations.keys();
     expect(purchase.invoices).toMatchObject([{ number: expect.stringMatching(/^A-/), allocationId }]);
-    const action = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(testAssociation, story.id));
+    const action = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(story.id));
     expect(action!.phase).toBe('SETTLING');
   });
 
   it('contains no member’s id', async () => {
     const story = demanded().charge();
-    const listed = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.actions(testAssociation, { first: 1 }));
+    const listed = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.actions({ first: 1 }));
     const seen = JSON.stringify([await inFull(story), listed]);
     for (const enterprise of story.members) expect(seen).not.toContain(enterprise);
   });
@@ -116,7 +110,7 @@ describe('A member’s part of a purchase', () => {
   it('explains its cost line by line, and whether it is paid', async () => {
     const story = demanded().charge();
     story.pay(first, 9_500_00);
-    const own = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.participant(testAssociation, story.id, first));
+    const own = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.participant(story.id, first));
     expect(own).toMatchObject({
       invited: true,
       response: 'JOINED',
@@ -128,9 +122,7 @@ describe('A member’s part of a purchase', () => {
     expect(own!.allocations).toMatchObject([
       { amount: etb(9_500), settled: true, lines: [{ kind: 'GOODS', weight: '100', totalWeight: '300' }] },
     ]);
-    const all = await lookAt(story, ({ bulkPurchases }) =>
-      bulkPurchases.participants(testAssociation, story.id, { first: 10 }),
-    );
+    const all = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.participants(story.id, { first: 10 }));
     expect(all.entries.map(({ enterpriseId, response }) => [enterpriseId, response])).toEqual([
       [first, 'JOINED'],
       [second, 'JOINED'],
@@ -142,9 +134,7 @@ describe('A member’s part of a purchase', () => {
     const story = new PurchaseStory({ wants: ['100'] }).demand();
     const recorded = { enterpriseId: second, quantity: kg(500), termsVersion: 1, evidence: paper };
     story.does(RegisterDemand, recorded, coordinator);
-    const parts = await lookAt(story, ({ bulkPurchases }) =>
-      bulkPurchases.participants(testAssociation, story.id, { first: 2 }),
-    );
+    const parts = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.participants(story.id, { first: 2 }));
     expect(parts.entries.map(({ demand }) => [demand!.given, demand!.givenById])).toEqual([
       ['DELEGATE', delegateOf(first)],
       ['RECORDED_ON_BEHALF', coordinator],
@@ -155,7 +145,7 @@ describe('A member’s part of a purchase', () => {
     const one = demanded();
     const other = demanded(one);
     const parts = await lookAt(one, ({ bulkPurchases }) =>
-      bulkPurchases.partsOf(testAssociation, third, [one.id, other.id, 'unknown']),
+      bulkPurchases.memberParts(third, [one.id, other.id, 'unknown']),
     );
     expect(new Map(parts.map(({ purchaseId, declineReason }) => [purchaseId, declineReason]))).toEqual(
       new Map([one, other].map(({ id }) => [id, 'TRUST'])),

@@ -1,9 +1,9 @@
-import { CampaignStory, etb, testAssociation } from '@jointly/domain/testing';
+import { CampaignStory, etb } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 describe('The open proposal of a campaign', () => {
   const open = (story: CampaignStory) =>
-    lookAt(story, async ({ proposals }) => (await proposals.open(testAssociation, { first: 10 })).entries);
+    lookAt(story, async ({ proposals }) => (await proposals.open({ first: 10 })).entries);
 
   it('is the latest budget alone', async () => {
     const story = new CampaignStory();

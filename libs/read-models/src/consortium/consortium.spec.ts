@@ -6,7 +6,6 @@ import {
   idIn,
   memberId,
   paper,
-  testAssociation,
   secondTreasurer,
   theCompany,
   treasurer,
@@ -20,7 +19,7 @@ describe('A consortium', () => {
   it('is shown with its statutes, its officers and where it stands', async () => {
     const story = new ConsortiumStory({ rulePackId: 'ethiopia_plc' }).elects();
     story.signs(memberId(1), 2);
-    const [shown] = await lookAt(story, ({ consortia }) => consortia.consortiaById(testAssociation, [story.id]));
+    const [shown] = await lookAt(story, ({ consortia }) => consortia.consortiaById([story.id]));
     expect(shown).toMatchObject({
       title: 'REOP plc',
       phase: 'ACTIVE',
@@ -39,9 +38,9 @@ describe('A consortium', () => {
     const before = story.world.now;
     story.decides({ subject: 'EXCLUDE', enterpriseId: memberId(1) });
     const tables = await lookAt(story, async ({ consortia }) => [
-      await consortia.capTable(testAssociation, story.id, later(before, -1)),
-      await consortia.capTable(testAssociation, story.id, before),
-      await consortia.capTable(testAssociation, story.id),
+      await consortia.capTable(story.id, later(before, -1)),
+      await consortia.capTable(story.id, before),
+      await consortia.capTable(story.id),
     ]);
     expect(tables.map(({ length }) => length)).toEqual([0, 4, 3]);
   });
@@ -53,9 +52,7 @@ describe('A consortium', () => {
     const [itemId] = story.begins(called) as [string];
     story.does(ReportVotes, { itemId, votesFor: 1, votesAgainst: 2, abstained: 0, evidence: paper });
     story.does(RecordMinutes, { meetingId: idIn(called, 'meetingId'), evidence: paper });
-    const { entries, hasNextPage } = await lookAt(story, ({ consortia }) =>
-      consortia.meetings(testAssociation, story.id, page),
-    );
+    const { entries, hasNextPage } = await lookAt(story, ({ consortia }) => consortia.meetings(story.id, page));
     expect(hasNextPage).toBe(false);
     expect(entries).toMatchObject([
       {
@@ -69,7 +66,7 @@ describe('A consortium', () => {
         minutes: null,
       },
     ]);
-    const waiting = await lookAt(story, ({ proposals }) => proposals.open(testAssociation, { first: 10 }));
+    const waiting = await lookAt(story, ({ proposals }) => proposals.open({ first: 10 }));
     expect(waiting.entries).toMatchObject([{ kind: 'VOTE_COUNT' }]);
   });
 
@@ -80,13 +77,13 @@ describe('A consortium', () => {
     const called = story.calls([treasurer, secondTreasurer].map(stands), { byTellers: true });
     const count = { itemId: story.begins(called)[0]!, votesFor: 3, votesAgainst: 0, abstained: 0, evidence: paper };
     story.does(ConfirmVotes, { reportId: idIn(story.does(ReportVotes, count), 'reportId') }, secondTreasurer);
-    const { entries } = await lookAt(story, ({ consortia }) => consortia.meetings(testAssociation, story.id, page));
+    const { entries } = await lookAt(story, ({ consortia }) => consortia.meetings(story.id, page));
     const open = { result: null, reportId: null };
     expect(entries[0]!.items).toMatchObject([
       { ...open, standing: null },
       { ...open, standing: { present: 0 } },
     ]);
-    expect((await lookAt(story, ({ proposals }) => proposals.open(testAssociation, page))).entries).toEqual([]);
+    expect((await lookAt(story, ({ proposals }) => proposals.open(page))).entries).toEqual([]);
   });
 
   it('says whether a meeting was called a second time, unless that call was cancelled', async () => {
@@ -94,7 +91,7 @@ describe('A consortium', () => {
     const first = story.calls([{ subject: 'DISSOLVE' }]);
     story.ends(story.begins(first)[0]!);
     const isCalledAgain = async () => {
-      const { entries } = await lookAt(story, ({ consortia }) => consortia.meetings(testAssociation, story.id, page));
+      const { entries } = await lookAt(story, ({ consortia }) => consortia.meetings(story.id, page));
       return entries.at(-1)!.isCalledAgain;
     };
     expect(await isCalledAgain()).toBe(false);
@@ -108,7 +105,7 @@ describe('A consortium', () => {
     const story = new ConsortiumStory();
     const meetingId = idIn(story.calls([{ subject: 'DISSOLVE' }]), 'meetingId');
     const proxies = async () =>
-      (await lookAt(story, ({ consortia }) => consortia.meetings(testAssociation, story.id, page))).entries[0]!.proxies;
+      (await lookAt(story, ({ consortia }) => consortia.meetings(story.id, page))).entries[0]!.proxies;
     const [enterpriseId, holderId] = [memberId(1), memberId(2)];
     story.does(GiveProxy, { meetingId, enterpriseId, holderId }, delegateOf(enterpriseId));
     expect(await proxies()).toEqual([{ enterpriseId, proxyId: holderId }]);
@@ -119,7 +116,7 @@ describe('A consortium', () => {
 
 it('Laws are listed with article, source and validity beside each number', async () => {
   const story = new ConsortiumStory({ until: 'PROPOSED' });
-  const packs = await lookAt(story, ({ consortia }) => consortia.rulePacks(testAssociation));
+  const packs = await lookAt(story, ({ consortia }) => consortia.rulePacks());
   const rules = packs.flatMap((pack) => pack.rules);
   expect(rules.length).toBeGreaterThan(10);
   for (const { clause, source, startsAt } of rules) expect([clause, source, startsAt]).not.toContain('');

@@ -12,14 +12,7 @@ import {
   type ConsortiumState,
   type RulePackEvent,
 } from '@jointly/domain';
-import {
-  defineProjection,
-  documents,
-  rows,
-  type Recorded,
-  type SchemaOf,
-  type StreamStates,
-} from '@jointly/projections';
+import { defineProjection, documents, rows, type Recorded, type StreamStates } from '@jointly/projections';
 import { documentKey, withSealPlaces } from '../documents';
 import type { ConsortiumDocument, MeetingDocument, RulePackDocument } from './documents';
 
@@ -204,5 +197,3 @@ function changedHoldings(before: ConsortiumState, { shares }: Consortium): [stri
   const changed = all.filter((id) => before.shares.get(id) !== shares.get(id));
   return changed.map((id) => [id, shares.get(id, 0)]);
 }
-
-export type ConsortiaSchema = SchemaOf<typeof consortia>;

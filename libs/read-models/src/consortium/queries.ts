@@ -1,59 +1,55 @@
-// Queries on the read model of consortia.
-import { sql, type Kysely } from 'kysely';
+import { sql } from 'kysely';
 import { laws } from '@jointly/domain';
-import type { AssociationId, EnterpriseId, Instant, PersonId } from '@jointly/kernel';
+import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
-import { findByIds, findDocuments, columnsMatch, findMentioning, newestFirst, oldestFirst } from '../select';
+import type { Reader } from '../reader';
 import type { ConsortiumDocument, HoldingDocument, MeetingDocument, RulePackDocument } from './documents';
-import type { ConsortiaSchema } from './projection';
+import type { consortia } from './projection';
 
 export class ConsortiumQueries {
-  constructor(private readonly database: Kysely<ConsortiaSchema>) {}
+  constructor(private readonly reader: Reader<typeof consortia>) {}
 
   /** Returns them in the order in which they were proposed. */
-  consortia(association: AssociationId, page: PageRequest): Promise<Page<ConsortiumDocument>> {
-    return oldestFirst(this.database, 'consortia', { association }, page);
+  consortia(page: PageRequest): Promise<Page<ConsortiumDocument>> {
+    return this.reader.oldestFirst('consortia', page);
   }
 
   /** Returns the newest first. */
-  newest(association: AssociationId, page: PageRequest): Promise<Page<ConsortiumDocument>> {
-    return newestFirst(this.database, 'consortia', { association }, page);
+  newest(page: PageRequest): Promise<Page<ConsortiumDocument>> {
+    return this.reader.newestFirst('consortia', page);
   }
 
-  consortiaById(association: AssociationId, ids: readonly string[]): Promise<ConsortiumDocument[]> {
-    return findByIds(this.database, 'consortia', association, ids);
+  consortiaById(ids: readonly string[]): Promise<ConsortiumDocument[]> {
+    return this.reader.byIds('consortia', ids);
   }
 
   /** The consortia in which a person has an office. */
-  naming(association: AssociationId, person: PersonId): Promise<ConsortiumDocument[]> {
-    return findMentioning(this.database, 'consortia', association, person);
+  naming(person: PersonId): Promise<ConsortiumDocument[]> {
+    return this.reader.mentioning('consortia', person);
   }
 
   /** Returns the meetings that were called last first. */
-  meetings(association: AssociationId, consortium: string, page: PageRequest): Promise<Page<MeetingDocument>> {
-    return newestFirst(this.database, 'meetings', { association, consortium }, page);
+  meetings(consortium: string, page: PageRequest): Promise<Page<MeetingDocument>> {
+    return this.reader.newestFirst('meetings', page, { consortium });
   }
 
-  meetingsById(association: AssociationId, ids: readonly string[]): Promise<MeetingDocument[]> {
-    return findByIds(this.database, 'meetings', association, ids);
+  meetingsById(ids: readonly string[]): Promise<MeetingDocument[]> {
+    return this.reader.byIds('meetings', ids);
   }
 
   /** The meetings that end after this time, the earliest end first. */
-  async meetingsUntil(association: AssociationId, time: Instant, limit: number): Promise<MeetingDocument[]> {
+  async meetingsUntil(time: Instant, limit: number): Promise<MeetingDocument[]> {
     // By the day, the same rows are found again and again, and the file's answer is kept.
     const day = time.slice(0, 10);
-    const which = sql`${columnsMatch({ association })} AND endsAt > ${day} ORDER BY endsAt`;
-    const found: MeetingDocument[] = await findDocuments(this.database, 'meetings', which);
+    const found = await this.reader.find('meetings', {}, sql`AND endsAt > ${day} ORDER BY endsAt`);
     return found.filter(({ endsAt }) => endsAt > time).slice(0, limit);
   }
 
   /** The shares of each holder, at a time or now. */
-  async capTable(association: AssociationId, consortium: string, at?: Instant): Promise<HoldingDocument[]> {
-    const changes = await this.database
-      .selectFrom('holdings')
+  async capTable(consortium: string, at?: Instant): Promise<HoldingDocument[]> {
+    const changes = await this.reader
+      .from('holdings', { consortium })
       .select(['enterprise', 'shares'])
-      .where('association', '=', association)
-      .where('consortium', '=', consortium)
       .where('at', '<=', at ?? '~') // sorts after every date
       .orderBy('sequence')
       .execute();
@@ -63,29 +59,18 @@ export class ConsortiumQueries {
   }
 
   /** The present holders of shares, each with the time at which it first had any. */
-  async holdersSince(association: AssociationId, consortium: string): Promise<Map<string, string>> {
-    const holders = new Set<string>(
-      (await this.capTable(association, consortium)).map(({ enterpriseId }) => enterpriseId),
-    );
-    const found = await this.database
-      .selectFrom('holdings')
+  async holdersSince(consortium: string): Promise<Map<string, string>> {
+    const holders = new Set<string>((await this.capTable(consortium)).map(({ enterpriseId }) => enterpriseId));
+    const found = await this.reader
+      .from('holdings', { consortium })
       .select(({ fn }) => ['enterprise', fn.min('at').as('at')])
-      .where('association', '=', association)
-      .where('consortium', '=', consortium)
       .groupBy('enterprise')
       .execute();
     return new Map(found.flatMap(({ enterprise, at }) => (holders.has(enterprise) ? [[enterprise, at]] : [])));
   }
 
   /** The rule packs of the product, and the association's own. */
-  async rulePacks(association: AssociationId): Promise<RulePackDocument[]> {
-    return [
-      ...laws,
-      ...(await findDocuments<ConsortiaSchema, RulePackDocument>(
-        this.database,
-        'rulePacks',
-        columnsMatch({ association }),
-      )),
-    ];
+  async rulePacks(): Promise<RulePackDocument[]> {
+    return [...laws, ...(await this.reader.find('rulePacks'))];
   }
 }

@@ -5,7 +5,6 @@ import {
   etb,
   mediator,
   memberId,
-  testAssociation,
   secondMediator,
   tomorrow,
 } from '@jointly/domain/testing';
@@ -31,18 +30,16 @@ describe('A dispute', () => {
     const { story, disputes, opened, lineId } = disputed();
     const { disputeId } = disputes.at(opened).of;
     await lookAt(story, async (models) => {
-      const [item] = await models.accounts.itemsById(testAssociation, [lineId]);
+      const [item] = await models.accounts.itemsById([lineId]);
       expect(item).toMatchObject({ disputeId, open: etb(800) });
-      expect(await models.disputes.disputes(testAssociation, { status: 'OPENED' })).toMatchObject([
-        { id: disputeId, amount: etb(800) },
-      ]);
+      expect(await models.disputes.disputes({ status: 'OPENED' })).toMatchObject([{ id: disputeId, amount: etb(800) }]);
     });
     disputes.turnsDown(disputes.proposes(opened, { amount: etb(1) }));
     for (const birr of [400, 300]) disputes.decides(opened, { amount: etb(birr) });
     await lookAt(story, async (models) => {
-      const [item] = await models.accounts.itemsById(testAssociation, [lineId]);
+      const [item] = await models.accounts.itemsById([lineId]);
       expect(item).toMatchObject({ disputeId: null, open: etb(300), amount: etb(300) });
-      const [shown] = await models.disputes.disputes(testAssociation, { action: story.id });
+      const [shown] = await models.disputes.disputes({ action: story.id });
       expect(shown).toMatchObject({
         status: 'DECIDED',
         subjectId: lineId,
@@ -59,16 +56,15 @@ describe('A dispute', () => {
   it('matches an item by its whole id, not by a prefix', async () => {
     const { story, lineId } = disputed();
     await lookAt(story, async ({ indicators }) => {
-      expect(await indicators.obligation(testAssociation, first, lineId)).toMatchObject({ obligation: lineId });
-      expect(await indicators.obligation(testAssociation, first, 'charge')).toBeUndefined();
+      expect(await indicators.obligation(first, lineId)).toMatchObject({ obligation: lineId });
+      expect(await indicators.obligation(first, 'charge')).toBeUndefined();
     });
   });
 
   it('has no open proposal once it is over', async () => {
     const { story, disputes, opened } = disputed();
     disputes.proposes(opened, { excused: true });
-    const open = () =>
-      lookAt(story, async ({ proposals }) => (await proposals.open(testAssociation, { first: 10 })).entries);
+    const open = () => lookAt(story, async ({ proposals }) => (await proposals.open({ first: 10 })).entries);
     expect(await open()).toMatchObject([
       { kind: 'DISPUTE', enterpriseId: first, terms: [{ field: 'outcome', value: 'EXCUSED' }] },
     ]);

@@ -2,7 +2,7 @@
 // is needed to open them later.
 import { dispute, type DisputeEvent } from '@jointly/domain';
 import { money } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type SchemaOf, type Writers } from '@jointly/projections';
+import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
 import {
   withChange,
   withChangesWhere,
@@ -121,5 +121,3 @@ export const disputes = defineProjection({
   tables,
   fold: (event: Recorded<DisputeEvent>, tables) => applyFold(folds, event, tables),
 });
-
-export type DisputeSchema = SchemaOf<typeof disputes>;

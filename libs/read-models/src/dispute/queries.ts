@@ -1,25 +1,22 @@
-import type { AssociationId } from '@jointly/kernel';
-import { sql, type Kysely } from 'kysely';
-import { findByIds, findDocuments, columnsMatch } from '../select';
+import { sql } from 'kysely';
+import type { Reader } from '../reader';
 import type { DisputeDocument } from './documents';
-import type { DisputeSchema } from './projection';
+import type { disputes } from './projection';
 
 export class DisputeQueries {
-  constructor(private readonly database: Kysely<DisputeSchema>) {}
+  constructor(private readonly reader: Reader<typeof disputes>) {}
 
   /** The disputes about a joint action, or those that wait for a mediator, the oldest first; at most 500. */
-  disputes(association: AssociationId, only: { readonly action: string } | { readonly status: 'OPENED' }) {
-    const which = sql`${columnsMatch({ association, ...only })} ORDER BY since LIMIT 500`;
-    return findDocuments<DisputeSchema, DisputeDocument>(this.database, 'disputes', which);
+  disputes(only: { readonly action: string } | { readonly status: 'OPENED' }) {
+    return this.reader.find('disputes', only, sql`ORDER BY since LIMIT 500`);
   }
 
   /** The latest 500 disputes about dues and opening items, the latest first. */
-  ofBatches(association: AssociationId): Promise<DisputeDocument[]> {
-    const which = sql`${columnsMatch({ association })} AND action GLOB 'batch_*' ORDER BY since DESC LIMIT 500`;
-    return findDocuments(this.database, 'disputes', which);
+  ofBatches(): Promise<DisputeDocument[]> {
+    return this.reader.find('disputes', {}, sql`AND action GLOB 'batch_*' ORDER BY since DESC LIMIT 500`);
   }
 
-  byIds(association: AssociationId, ids: readonly string[]): Promise<DisputeDocument[]> {
-    return findByIds(this.database, 'disputes', association, ids);
+  byIds(ids: readonly string[]): Promise<DisputeDocument[]> {
+    return this.reader.byIds('disputes', ids);
   }
 }

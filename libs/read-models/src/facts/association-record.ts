@@ -1,9 +1,9 @@
 // The cases from which the association's own record is counted, as far as they come from joint actions.
 import { isLeftOut, type Observed, type ParticipationState, type Period, type Stake } from '@jointly/indicators';
-import { groupBy, type AssociationId, type Fact } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
-import { sql, type Kysely, type RawBuilder } from 'kysely';
+import { groupBy, type Fact } from '@jointly/kernel';
+import { sql, type RawBuilder } from 'kysely';
 import { parseDocument } from '../documents';
+import type { Reader } from '../reader';
 import type { OutcomeDocument, PartDocument } from './documents';
 import type { facts } from './projection';
 
@@ -14,11 +14,11 @@ const oneOf = (values: readonly string[]) =>
 
 /** Finds out which orders and obligations were kept, and what members committed. */
 export class AssociationRecordQueries {
-  constructor(private readonly database: Kysely<SchemaOf<typeof facts>>) {}
+  constructor(private readonly reader: Reader<typeof facts>) {}
 
   /** The members that are committed in each of these joint actions. */
-  async membersIn(association: AssociationId, actionIds: readonly string[]): Promise<(actionId: string) => string[]> {
-    const found = await this.parts(association, actionIds)
+  async committedMembers(actionIds: readonly string[]): Promise<(actionId: string) => string[]> {
+    const found = await this.parts(actionIds)
       .select(['actionId', 'enterprise'])
       .where(sql<boolean>`EXISTS (SELECT 1 FROM json_each(document, '$.state') WHERE value ->> 'committed')`)
       .execute();
@@ -27,37 +27,25 @@ export class AssociationRecordQueries {
   }
 
   /** The purchases and rounds whose goods arrived in the period. */
-  async orders(association: AssociationId, { from, until }: Period): Promise<Observed[]> {
-    const found = await this.database
-      .selectFrom('outcomes')
+  async orders({ from, until }: Period): Promise<Observed[]> {
+    const found = await this.reader
+      .from('outcomes')
       .select('document')
-      .where('association', '=', association)
       .where('at', '>=', from)
       .where('at', '<', until)
       .execute();
     const outcomes = found.map(parseDocument<OutcomeDocument>);
-    const membersOf = await this.membersIn(
-      association,
-      outcomes.map(({ actionId }) => actionId),
-    );
+    const membersOf = await this.committedMembers(outcomes.map(({ actionId }) => actionId));
     return outcomes.flatMap(({ of, at, isKept, actionId }) =>
       isKept === null ? [] : { of, at, counts: isKept, members: membersOf(actionId) },
     );
   }
 
   /** The obligations to other members that fell due in the period, without those that were excused. */
-  async betweenMembers(association: AssociationId, { from, until }: Period): Promise<Observed[]> {
-    const stated = await this.latest(
-      association,
-      'obligationDue',
-      sql`body ->> 'betweenMembers'`,
-      sql`body ->> 'obligation'`,
-    );
+  async betweenMembers({ from, until }: Period): Promise<Observed[]> {
+    const stated = await this.latest('obligationDue', sql`body ->> 'betweenMembers'`, sql`body ->> 'obligation'`);
     const due = stated.filter(({ dueAt }) => dueAt >= from && dueAt < until);
-    const parts = await this.parts(
-      association,
-      due.map(({ action }) => action.id),
-    )
+    const parts = await this.parts(due.map(({ action }) => action.id))
       .select('document')
       .execute();
     const involvements = parts.flatMap((row) =>
@@ -72,8 +60,8 @@ export class AssociationRecordQueries {
   }
 
   /** Each member's last answer to each invitation, if it was given in the period. */
-  async answers(association: AssociationId, { from }: Period): Promise<Observed[]> {
-    const answers = await this.latest(association, 'responded', sql`body ->> 'occurredAt' >= ${from}`);
+  async answers({ from }: Period): Promise<Observed[]> {
+    const answers = await this.latest('responded', sql`body ->> 'occurredAt' >= ${from}`);
     return answers.map(({ occurredAt: at, reason, enterprise }) => ({
       of: 'declinedForTrust',
       at,
@@ -83,32 +71,27 @@ export class AssociationRecordQueries {
   }
 
   /** The commitments since the beginning of the period that were not withdrawn. */
-  async stakes(association: AssociationId, { from }: Period): Promise<Stake[]> {
-    const commitments = await this.latest(association, 'committed', sql`body ->> 'occurredAt' >= ${from}`);
+  async stakes({ from }: Period): Promise<Stake[]> {
+    const commitments = await this.latest('committed', sql`body ->> 'occurredAt' >= ${from}`);
     return commitments
       .filter(({ binding }) => binding)
       .map(({ enterprise: member, occurredAt: at, value }) => ({ member, at, minor: value?.minor ?? 0 }));
   }
 
-  private parts(association: AssociationId, actionIds: readonly string[]) {
-    return this.database
-      .selectFrom('participation')
-      .where('association', '=', association)
-      .where('actionId', 'in', oneOf(actionIds));
+  private parts(actionIds: readonly string[]) {
+    return this.reader.from('participation').where('actionId', 'in', oneOf(actionIds));
   }
 
   /** The last fact of a kind about each member in each joint action, or in each `part` of it. */
   private async latest<Name extends Fact['fact']>(
-    association: AssociationId,
     fact: Name,
     condition: RawBuilder<unknown>,
     part: RawBuilder<unknown> = sql`body ->> '$.action.part'`,
   ): Promise<FactNamed<Name>[]> {
     // With max(), SQLite takes the other columns from the row that has the maximum.
-    const found = await this.database
-      .selectFrom('facts')
+    const found = await this.reader
+      .from('facts')
       .select(['body', sql`max(rowid)`.as('last')])
-      .where('association', '=', association)
       .where(sql<boolean>`fact = ${fact} AND ${condition}`)
       .groupBy(['actionId', 'enterprise', part])
       .execute();

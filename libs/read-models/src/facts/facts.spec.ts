@@ -26,7 +26,7 @@ function settled(story = bought()): PurchaseStory {
 
 async function factsIn(indicators: IndicatorQueries, scope: Scope = {}) {
   const pages: (readonly (Fact & { readonly since: number })[])[] = [];
-  for await (const page of indicators.facts(testAssociation, scope)) pages.push(page);
+  for await (const page of indicators.facts(scope)) pages.push(page);
   return pages.flat();
 }
 
@@ -54,7 +54,7 @@ describe('The figures', () => {
 
   it('give the participation funnel of the association and of one member', async () => {
     await lookAt(story, async ({ indicators }) => {
-      const { figure, sequence, asOf } = await indicators.participation(testAssociation);
+      const { figure, sequence, asOf } = await indicators.participation();
       expect(figure.funnel).toMatchObject({
         invited: 3,
         responded: { k: 3, n: 3 },
@@ -62,7 +62,7 @@ describe('The figures', () => {
         fulfilled: { k: 2, n: 2 },
       });
       expect(figure.declined).toEqual([{ reason: 'TRUST', count: 1 }]);
-      const own = await indicators.participation(testAssociation, { enterprise: third });
+      const own = await indicators.participation({ enterprise: third });
       expect(own.figure.funnel).toMatchObject({ invited: 1, committed: { k: 0, n: 1 } });
       expect([asOf, sequence]).toEqual([story.world.now, story.world.log.length]);
     });
@@ -70,38 +70,31 @@ describe('The figures', () => {
 
   it('show the savings of all members and of one', async () => {
     await lookAt(story, async ({ indicators }) => {
-      const [all] = (await indicators.savings(testAssociation)).figure;
-      const [own] = (await indicators.savings(testAssociation, { enterprise: first })).figure;
+      const [all] = (await indicators.savings()).figure;
+      const [own] = (await indicators.savings({ enterprise: first })).figure;
       expect(all!.realised).toMatchObject({ n: 2, saving: etb(1_500), rate: '0.050000' });
       expect(own!.realised).toMatchObject({ n: 1, saving: etb(500) });
-      expect((await indicators.savings(testAssociation, { action: story.id })).figure).toEqual([all]);
+      expect((await indicators.savings({ action: story.id })).figure).toEqual([all]);
     });
   });
 
   it('can be read as of any earlier moment', async () => {
     const purchase = bought();
     const then = purchase.world.now;
-    const kept = await lookAt(purchase, ({ indicators }) => indicators.participation(testAssociation));
+    const kept = await lookAt(purchase, ({ indicators }) => indicators.participation());
     await lookAt(settled(purchase), async ({ indicators }) => {
-      const past = await indicators.participation(testAssociation, {}, then);
+      const past = await indicators.participation({}, then);
       expect(past.figure).toEqual(kept.figure);
       const start = later(story.world.now, 1);
-      expect((await indicators.participation(testAssociation, { start })).figure.actions).toBe(0);
-      expect((await indicators.participation(testAssociation)).figure).not.toEqual(kept.figure);
-      expect((await indicators.savings(testAssociation, { enterprise: first }, instant('2020-01-01'))).figure).toEqual(
-        [],
-      );
+      expect((await indicators.participation({ start })).figure.actions).toBe(0);
+      expect((await indicators.participation()).figure).not.toEqual(kept.figure);
+      expect((await indicators.savings({ enterprise: first }, instant('2020-01-01'))).figure).toEqual([]);
     });
   });
 
   it('name the events that they come from', async () => {
     await lookAt(story, async ({ indicators }) => {
-      const { entries, hasNextPage } = await indicators.sources(
-        testAssociation,
-        ['saving'],
-        { enterprise: first },
-        { first: 2 },
-      );
+      const { entries, hasNextPage } = await indicators.sources(['saving'], { enterprise: first }, { first: 2 });
       const types = entries.map((sequence) => story.world.log[sequence - 1]!.type);
       expect([types, hasNextPage]).toEqual([['CommitmentMade', 'MemberShareConfirmed'], true]);
     });
@@ -110,9 +103,9 @@ describe('The figures', () => {
   it('show how reliably members keep their commitments', async () => {
     await lookAt(story, async ({ indicators }) => {
       const [punctual, late, unknown] = [
-        (await indicators.reliability(testAssociation, first)).figure,
-        (await indicators.reliability(testAssociation, second)).figure,
-        (await indicators.reliability(testAssociation, third)).figure,
+        (await indicators.reliability(first)).figure,
+        (await indicators.reliability(second)).figure,
+        (await indicators.reliability(third)).figure,
       ];
       expect(punctual).toMatchObject({ status: 'PUBLISHED', n: 1, broken: '0.000000', rulesVersion: 1 });
       expect(Number(late.broken)).toBeGreaterThan(0.4);
@@ -123,25 +116,25 @@ describe('The figures', () => {
 
   it('give the participation rate among those who were members long enough', async () => {
     const period = { from: instant('2026-01-01'), until: later(instant('2026-01-01'), days(90)) };
-    const { figure } = await lookAt(story, ({ indicators }) => indicators.participationRate(testAssociation, period));
+    const { figure } = await lookAt(story, ({ indicators }) => indicators.participationRate(period));
     expect(figure).toMatchObject({ k: 2, n: 3 });
   });
 
   it('have a time series that matches the figures of each moment', async () => {
     const moments = [10, 40, 60].map((count) => later(instant('2026-01-01'), days(count)));
     await lookAt(story, async ({ indicators }) => {
-      const grown = await indicators.overTime(testAssociation, {}, moments);
+      const grown = await indicators.overTime({}, moments);
       expect(new Set(grown.map(({ participation }) => participation.funnel.fulfilled.k)).size).toBeGreaterThan(1);
       for (const [index, asOf] of moments.entries()) {
-        const { figure: taking, sequence } = await indicators.participation(testAssociation, {}, asOf);
-        const { figure: saved } = await indicators.savings(testAssociation, {}, asOf);
+        const { figure: taking, sequence } = await indicators.participation({}, asOf);
+        const { figure: saved } = await indicators.savings({}, asOf);
         expect(grown[index]).toEqual({ participation: taking, savings: saved, asOf, sequence });
       }
     });
   });
 
   it('are refused where nothing is recorded', async () => {
-    const nowhere = lookAt(story, ({ indicators }) => indicators.savings('samara' as typeof testAssociation));
+    const nowhere = lookAt(story, (_, files) => files.of('samara' as typeof testAssociation).indicators.savings());
     await expect(nowhere).rejects.toBeInstanceOf(NothingRecorded);
   });
 });
@@ -151,8 +144,8 @@ describe('The figures of a shared asset', () => {
     const story = assetLife(new Story({ rules }).world);
     await lookAt(story, async ({ indicators }) => {
       const entries = await factsIn(indicators, { action: story.id });
-      const kept = await indicators.participation(testAssociation, { action: story.id });
-      const trusted = await Promise.all(story.members.map((member) => indicators.reliability(testAssociation, member)));
+      const kept = await indicators.participation({ action: story.id });
+      const trusted = await Promise.all(story.members.map((member) => indicators.reliability(member)));
       expect(new Set(entries.map(({ action }) => action.part)).size).toBeGreaterThan(3);
       expect(kept.figure).toEqual(participation.view(foldFacts(folds.participation, entries), kept.asOf));
       expect(kept.figure.actions).toBe(1);
@@ -168,8 +161,8 @@ describe('Running totals', () => {
     settled(story);
     const { entries, participated, saved } = await lookAt(story, async ({ indicators }) => ({
       entries: await factsIn(indicators),
-      participated: (await indicators.participation(testAssociation)).figure,
-      saved: (await indicators.savings(testAssociation)).figure,
+      participated: (await indicators.participation()).figure,
+      saved: (await indicators.savings()).figure,
     }));
     const involvements = foldFacts(folds.participation, entries);
     const lines = foldFacts(folds.savings, entries);

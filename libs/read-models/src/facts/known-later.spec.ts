@@ -7,7 +7,6 @@ import {
   PurchaseStory,
   SaleStory,
   supplierId,
-  testAssociation,
   treasurer,
 } from '@jointly/domain/testing';
 import { days, later, money, systemActor } from '@jointly/kernel';
@@ -30,7 +29,7 @@ describe('A sale of 100 kg at 20 with a cost of 100, while the gate price rises 
     story.judges(story.sends(story.delivers(1, 100)), 100);
     story.buyerPays().ends().shares();
     await lookAt(story, async ({ indicators }) => {
-      const [gain] = (await indicators.savings(testAssociation)).figure;
+      const [gain] = (await indicators.savings()).figure;
       expect(gain!.leakage).toMatchObject({
         contracted: etb(900),
         realised: etb(400),
@@ -53,8 +52,8 @@ describe('A bill that a guarantor pays before it is due', () => {
       story.world.command(PostObligation, { ...paid, action, book: 'association', guaranteed: true }, systemActor),
     );
     await lookAt(story, async ({ indicators }) => {
-      const { figure } = await indicators.participation(testAssociation, { enterprise });
-      const [month] = await indicators.overTime(testAssociation, { enterprise }, [later(story.world.now, days(40))]);
+      const { figure } = await indicators.participation({ enterprise });
+      const [month] = await indicators.overTime({ enterprise }, [later(story.world.now, days(40))]);
       expect([figure.obligations, month!.participation.obligations]).toMatchObject([
         { k: 0, n: 1 },
         { k: 0, n: 1 },

@@ -20,14 +20,13 @@ import {
 } from '@jointly/indicators';
 import type { AssociationRules } from '@jointly/domain';
 import { NamedError, type AssociationId, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
-import type { AnswerCache, SchemaOf } from '@jointly/projections';
-import { sql, type Kysely } from 'kysely';
+import { sql } from 'kysely';
 import { parseDocument } from '../documents';
-import { pageOf, type Page, type PageRequest } from '../paging';
-import { pageBy } from '../select';
+import { mapPage, readPage, type Page, type PageRequest } from '../paging';
+import type { Reader } from '../reader';
 import type { AssociationTime, PartDocument } from './documents';
 import { figuresFrom, PastFigures, type FiguresAt, type LogTime, type RecordedFact } from './past';
-import { facts } from './projection';
+import type { facts } from './projection';
 import { totalsOf } from './stored-totals';
 
 /** What a figure is about: an association, an enterprise, joint actions, or an enterprise in joint actions. */
@@ -53,69 +52,58 @@ export class NothingRecorded extends NamedError {
 /** What is read at once when an answer needs very much. */
 const pageSize = 500;
 
-type StatesWithTime<Name extends FoldName> = {
-  readonly states: Pick<IndicatorStates, Name>;
+type StateWithTime<Name extends FoldName> = {
+  readonly state: IndicatorStates[Name];
   readonly time: AssociationTime;
 };
 
 /** Queries on figures and on the facts behind them. @throws NothingRecorded for an association without events */
 export class IndicatorQueries {
-  constructor(
-    private readonly database: Kysely<SchemaOf<typeof facts>>,
-    private readonly cache: AnswerCache,
-  ) {}
+  constructor(private readonly reader: Reader<typeof facts>) {}
 
   /** @param asOf a moment in the past; now if it is left out */
-  async participation(association: AssociationId, scope: Scope = {}, asOf?: Instant): Promise<Dated<Participation>> {
-    const figures = await this.figures(association, scope, asOf);
+  async participation(scope: Scope = {}, asOf?: Instant): Promise<Dated<Participation>> {
+    const figures = await this.figures(scope, asOf);
     if (figures) return dated(figures, figures.participation);
-    const { states, time } = await this.currentStates(association, scope, 'participation');
-    return dated(time, participation.view(states.participation, time.asOf));
+    const { state, time } = await this.currentState(scope, 'participation');
+    return dated(time, participation.view(state, time.asOf));
   }
 
   /**
    * The rate among the enterprises that were members long enough within the period.
    * @param among only these enterprises, such as those of a cluster
    */
-  async participationRate(
-    association: AssociationId,
-    period: Period,
-    among?: readonly EnterpriseId[],
-  ): Promise<Dated<Ratio>> {
-    const { states, time } = await this.currentStates(association, {}, 'memberships');
-    const participants = await this.participants(association, period);
-    const all = states.memberships;
+  async participationRate(period: Period, among?: readonly EnterpriseId[]): Promise<Dated<Ratio>> {
+    const { state: all, time } = await this.currentState({}, 'memberships');
+    const participants = await this.participants(period);
+
     const members = among ? Object.fromEntries(among.flatMap((one) => (all[one] ? [[one, all[one]]] : []))) : all;
-    return dated(time, participationRate(participants, members, period, rulesOf(association, time).participation));
+    return dated(time, participationRate(participants, members, period, this.requireRules(time).participation));
   }
 
   /** The enterprises that fulfilled an obligation within the period. */
-  participants(association: AssociationId, period: Period): Promise<ReadonlySet<EnterpriseId>> {
-    return this.cache.answer(facts.name, `participants ${association} ${period.from} ${period.until}`, async () => {
+  participants(period: Period): Promise<ReadonlySet<EnterpriseId>> {
+    return this.reader.cached(['participants', period.from, period.until], async () => {
       const found = new Set<EnterpriseId>();
-      for await (const page of this.involvements(association))
+      for await (const page of this.involvements())
         for (const state of page) for (const one of participantsIn(state, period)) found.add(one);
       return found;
     });
   }
 
   /** @param asOf a moment in the past; now if it is left out */
-  async savings(
-    association: AssociationId,
-    scope: Scope = {},
-    asOf?: Instant,
-  ): Promise<Dated<readonly SavingsFigure[]>> {
-    const figures = await this.figures(association, scope, asOf);
+  async savings(scope: Scope = {}, asOf?: Instant): Promise<Dated<readonly SavingsFigure[]>> {
+    const figures = await this.figures(scope, asOf);
     if (figures) return dated(figures, figures.savings);
-    const { states, time } = await this.currentStates(association, scope, 'savings');
-    return dated(time, savings.view(states.savings, time.asOf));
+    const { state, time } = await this.currentState(scope, 'savings');
+    return dated(time, savings.view(state, time.asOf));
   }
 
   /** The figures at each of these moments, which must be in order. */
-  async overTime(association: AssociationId, scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
-    const past = new PastFigures(association);
+  async overTime(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
+    const past = new PastFigures(this.reader.association);
     const figures: FiguresAt[] = [];
-    for await (const page of this.facts(association, scope, moments.at(-1)))
+    for await (const page of this.facts(scope, moments.at(-1)))
       for (const fact of page) {
         while (fact.recordedAt > moments[figures.length]!) figures.push(past.at(moments[figures.length]!));
         past.take(fact);
@@ -123,52 +111,39 @@ export class IndicatorQueries {
     return [...figures, ...moments.slice(figures.length).map((asOf) => past.at(asOf))];
   }
 
-  async reliability(association: AssociationId, enterprise: EnterpriseId): Promise<Dated<Reliability>> {
-    const { states, time } = await this.currentStates(association, { enterprise }, 'reliability');
-    const rules = reliabilityRules(rulesOf(association, time));
-    return dated(time, reliabilityOf(states.reliability, enterprise, time.asOf, rules));
+  async reliability(enterprise: EnterpriseId): Promise<Dated<Reliability>> {
+    const { state, time } = await this.currentState({ enterprise }, 'reliability');
+    const rules = reliabilityRules(this.requireRules(time));
+    return dated(time, reliabilityOf(state, enterprise, time.asOf, rules));
   }
 
   /** All figures of all members, to compare them with the log. */
-  async all(association: AssociationId): Promise<Dated<ReturnType<typeof figuresOf>>> {
-    const { states, time } = await this.currentStates(association, {}, 'reliability');
-    const { participation, savings } = await this.memberTotal(association);
-    const rules = reliabilityRules(rulesOf(association, time));
+  async all(): Promise<Dated<ReturnType<typeof figuresOf>>> {
+    const { state, time } = await this.currentState({}, 'reliability');
+    const { participation, savings } = await this.memberTotal();
+    const rules = reliabilityRules(this.requireRules(time));
     return dated(time, {
       participation,
       savings,
-      reliability: reliability.view(states.reliability, time.asOf, rules),
+      reliability: reliability.view(state, time.asOf, rules),
     });
   }
 
   /**
    * The numbers of the events that led to facts of these kinds, in the order of their recording. They explain a figure.
    */
-  async sources(
-    association: AssociationId,
-    kinds: readonly string[],
-    scope: Scope,
-    page: PageRequest,
-  ): Promise<Page<number>> {
-    const found = await this.selectFacts(association, scope)
-      .select('sequence')
-      .distinct()
-      .where('fact', 'in', kinds)
-      .$call(pageBy('sequence', page))
-      .execute();
-    return pageOf(
-      found.map(({ sequence }) => sequence),
-      page.first,
-    );
+  async sources(kinds: readonly string[], scope: Scope, page: PageRequest): Promise<Page<number>> {
+    const events = this.selectFacts(scope).select('sequence').distinct().where('fact', 'in', kinds);
+    return mapPage(await readPage(events, page, { by: 'sequence' }), ({ sequence }) => sequence);
   }
 
   /** The facts up to a moment, in the order of their recording. Other requests are answered between two pages. */
-  async *facts(association: AssociationId, scope: Scope = {}, asOf = 'Z'): AsyncGenerator<readonly RecordedFact[]> {
+  async *facts(scope: Scope = {}, asOf = 'Z'): AsyncGenerator<readonly RecordedFact[]> {
     // The default of `asOf`, "Z", sorts after every time.
     // One event can have many facts, so its sequence number alone does not identify a place in the list.
     const place = sql<number>`rowid`;
     for (let last = { sequence: 0, place: 0 }; ;) {
-      const found = await this.selectFacts(association, scope)
+      const found = await this.selectFacts(scope)
         .select(['sequence', 'asOf', 'body', place.as('place')])
         .where('asOf', '<=', asOf as Instant)
         .where(sql`(sequence, rowid)`, '>', sql`(${last.sequence}, ${last.place})`)
@@ -191,8 +166,8 @@ export class IndicatorQueries {
    * When an obligation of an enterprise was due, and for which joint action. Obligations named after a booking, a run
    * or a sale are found by that id; if there are several parts, the latest is returned.
    */
-  async obligation(association: AssociationId, enterprise: EnterpriseId, id: string) {
-    const found = await this.selectFacts(association, { enterprise })
+  async obligation(enterprise: EnterpriseId, id: string) {
+    const found = await this.selectFacts({ enterprise })
       .select('body')
       .where('fact', '=', 'obligationDue')
       .where(sql`json_extract(body, '$.obligation')`, 'in', [id, `${id}_return`, `${id}_${enterprise}`])
@@ -201,71 +176,57 @@ export class IndicatorQueries {
     return found && (JSON.parse(found.body) as Extract<Fact, { fact: 'obligationDue' }>);
   }
 
-  private selectFacts(association: AssociationId, { enterprise, action, start }: Scope) {
-    let query = this.database.selectFrom('facts').where('association', '=', association);
-    if (enterprise !== undefined) query = query.where('enterprise', '=', enterprise);
-    if (action !== undefined) query = query.where('actionId', 'in', [action].flat());
-    if (start !== undefined) query = query.where('asOf', '>=', start);
-    return query;
+  private requireRules({ rules }: AssociationTime): AssociationRules {
+    if (!rules) throw new NothingRecorded(this.reader.association);
+    return rules;
+  }
+
+  private selectFacts({ enterprise, action, start }: Scope) {
+    const query = this.reader.from('facts', { enterprise, actionId: action });
+    return start === undefined ? query : query.where('asOf', '>=', start);
   }
 
   /**
    * Figures of the past, computed from the facts, and present figures of all members, computed from stored totals.
-   * Undefined for present figures of one enterprise or joint action, which are computed from `currentStates`.
+   * Undefined for present figures of one enterprise or joint action, which are computed from `currentState`.
    */
-  private async figures(association: AssociationId, scope: Scope, asOf?: Instant): Promise<FiguresAt | undefined> {
+  private async figures(scope: Scope, asOf?: Instant): Promise<FiguresAt | undefined> {
     if (asOf !== undefined || scope.start !== undefined) {
-      const [figures] = await this.overTime(association, scope, [asOf ?? (await this.time(association)).asOf]);
+      const [figures] = await this.overTime(scope, [asOf ?? (await this.time()).asOf]);
       return figures;
     }
-    return scope.enterprise === undefined && scope.action === undefined ? this.memberTotal(association) : undefined;
+    return scope.enterprise === undefined && scope.action === undefined ? this.memberTotal() : undefined;
   }
 
-  private memberTotal(association: AssociationId): Promise<FiguresAt> {
-    return this.cache.answer(facts.name, `all ${association}`, async () => {
-      const totals = await totalsOf(this.database, association);
+  private memberTotal(): Promise<FiguresAt> {
+    return this.reader.cached(['memberTotal'], async () => {
+      const totals = await totalsOf(this.reader);
       // Read after the totals. They contain timelines, which can't be read for a moment before their last change.
-      const { sequence, asOf } = await this.time(association);
+      const { sequence, asOf } = await this.time();
       return { ...figuresFrom(totals, asOf), sequence, asOf };
     });
   }
 
-  private currentStates<Name extends FoldName>(
-    association: AssociationId,
-    scope: Scope,
-    ...names: Name[]
-  ): Promise<StatesWithTime<Name>> {
-    const question = `states ${names.join('+')} ${association} ${scope.enterprise ?? ''} ${[scope.action ?? ''].join()}`;
-    return this.cache.answer(facts.name, question, async () => {
-      const time = await this.time(association);
-      const states: Partial<IndicatorStates> = {};
-      for (const name of names) Object.assign(states, { [name]: await this.state(name, association, scope) });
-      return { states: states as Pick<IndicatorStates, Name>, time };
+  private currentState<Name extends FoldName>(scope: Scope, name: Name): Promise<StateWithTime<Name>> {
+    return this.reader.cached(['states', name, scope.enterprise, scope.action], async () => {
+      const time = await this.time();
+      return { state: await this.state(name, scope), time };
     });
   }
 
   /** The time and rules at the association's last event. */
-  async time(association: AssociationId): Promise<AssociationTime> {
-    const time = await this.database
-      .selectFrom('times')
-      .select('document')
-      .where('key', '=', association)
-      .executeTakeFirst();
-    if (!time) throw new NothingRecorded(association);
-    return parseDocument<AssociationTime>(time);
+  async time(): Promise<AssociationTime> {
+    const time = await this.reader.get('times');
+    if (!time) throw new NothingRecorded(this.reader.association);
+    return time;
   }
 
   /** How each enterprise takes part in each joint action, page by page. */
-  private async *involvements(association: AssociationId): AsyncGenerator<readonly ParticipationState[]> {
-    // Keys begin with the association, and "0" follows "/".
-    const [first, end] = [`${association}/`, `${association}0`];
-    for (let last = first; ;) {
-      const found = await this.database
-        .selectFrom('participation')
+  private async *involvements(): AsyncGenerator<readonly ParticipationState[]> {
+    for (let last: string | undefined; ;) {
+      const found = await this.reader
+        .fromKeys('participation', last)
         .select(['key', 'document'])
-        .where('key', '>', last)
-        .where('key', '<', end)
-        .orderBy('key')
         .limit(pageSize)
         .execute();
       yield found.map((row) => parseDocument<PartDocument<ParticipationState>>(row).state);
@@ -275,26 +236,15 @@ export class IndicatorQueries {
     }
   }
 
-  async state<Name extends FoldName>(
-    name: Name,
-    association: AssociationId,
-    { enterprise, action }: Scope,
-  ): Promise<IndicatorStates[Name]> {
+  async state<Name extends FoldName>(name: Name, { enterprise, action }: Scope): Promise<IndicatorStates[Name]> {
     // These tables all have the same columns, but Kysely can't know this for a name that is chosen at run time.
-    let parts = this.database
-      .selectFrom(name as 'participation')
+    const found = await this.reader
+      .from(name as 'participation', { enterprise, actionId: action })
       .select('document')
-      .where('association', '=', association);
-    if (enterprise !== undefined) parts = parts.where('enterprise', '=', enterprise);
-    if (action !== undefined) parts = parts.where('actionId', 'in', [action].flat());
-    const found = await parts.orderBy('key').execute();
+      .orderBy('key')
+      .execute();
     return folds[name].merge(found.map((row) => parseDocument<PartDocument<IndicatorStates[Name]>>(row).state));
   }
 }
 
 const dated = <Figure>({ sequence, asOf }: LogTime, figure: Figure): Dated<Figure> => ({ figure, sequence, asOf });
-
-function rulesOf(association: AssociationId, { rules }: AssociationTime): AssociationRules {
-  if (!rules) throw new NothingRecorded(association);
-  return rules;
-}

@@ -1,7 +1,6 @@
 // Queries on what members kept and broke: their records, and their reliability over time.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
-  folds,
   forecastCheck,
   forecastsOf,
   obligationsAt,
@@ -13,49 +12,31 @@ import {
   type ForecastCheck,
   type MemberRecord,
   type Reliability,
-  type ReliabilityState,
 } from '@jointly/indicators';
-import type { AssociationId, EnterpriseId, Instant } from '@jointly/kernel';
-import type { AnswerCache, SchemaOf } from '@jointly/projections';
-import type { Kysely } from 'kysely';
-import { parseDocument } from '../documents';
-import type { PartDocument } from './documents';
+import type { EnterpriseId, Instant } from '@jointly/kernel';
+import type { Reader } from '../reader';
 import type { LogTime } from './past';
-import { facts } from './projection';
+import type { facts } from './projection';
 import { IndicatorQueries, NothingRecorded } from './queries';
 
 /** @throws NothingRecorded for an association without events */
 export class RecordQueries {
   private readonly indicators: IndicatorQueries;
 
-  constructor(
-    private readonly database: Kysely<SchemaOf<typeof facts>>,
-    private readonly cache: AnswerCache,
-  ) {
-    this.indicators = new IndicatorQueries(database, cache);
+  constructor(private readonly reader: Reader<typeof facts>) {
+    this.indicators = new IndicatorQueries(reader);
   }
 
-  async record(association: AssociationId, enterprise: EnterpriseId): Promise<MemberRecord> {
-    const { asOf, rules } = await this.present(association);
-    const parts = await this.database
-      .selectFrom('reliability')
-      .select('document')
-      .where('association', '=', association)
-      .where('enterprise', '=', enterprise)
-      .orderBy('key')
-      .execute();
-    const state = folds.reliability.merge(parts.map((row) => parseDocument<PartDocument<ReliabilityState>>(row).state));
+  async record(enterprise: EnterpriseId): Promise<MemberRecord> {
+    const { asOf, rules } = await this.present();
+    const state = await this.indicators.state('reliability', { enterprise });
     return recordOf(state[enterprise] ?? {}, asOf, rules);
   }
 
   /** The figure at each of these moments, which must be in order: by what had been recorded, and by today's rules. */
-  async overTime(
-    association: AssociationId,
-    enterprise: EnterpriseId,
-    moments: readonly Instant[],
-  ): Promise<(Reliability & LogTime)[]> {
-    const { rules } = await this.present(association);
-    const known = await this.factsOf(association, enterprise, moments.at(-1));
+  async overTime(enterprise: EnterpriseId, moments: readonly Instant[]): Promise<(Reliability & LogTime)[]> {
+    const { rules } = await this.present();
+    const known = await this.obligationFacts(enterprise, moments.at(-1));
     return [...obligationsAt(known, moments)].map((obligations, index) => {
       const asOf = moments[index]!;
       const sequence = known.findLast(({ recordedAt }) => recordedAt <= asOf)?.since ?? 0;
@@ -64,35 +45,34 @@ export class RecordQueries {
   }
 
   /** Reads the facts of all members. Other requests are answered between two of them. */
-  forecasts(association: AssociationId): Promise<ForecastCheck & LogTime> {
-    return this.cache.answer(facts.name, `forecasts ${association}`, async () => {
-      const { asOf, sequence, rules } = await this.present(association);
-      const members = await this.database
-        .selectFrom('reliability')
+  forecasts(): Promise<ForecastCheck & LogTime> {
+    return this.reader.cached(['forecasts'], async () => {
+      const { asOf, sequence, rules } = await this.present();
+      const members = await this.reader
+        .from('reliability')
         .select('enterprise')
         .distinct()
-        .where('association', '=', association)
         .orderBy('enterprise')
         .execute();
       const byMember: Forecast[][] = [];
       for (const { enterprise } of members) {
-        byMember.push(forecastsOf(await this.factsOf(association, enterprise as EnterpriseId, asOf), asOf, rules));
+        byMember.push(forecastsOf(await this.obligationFacts(enterprise as EnterpriseId, asOf), asOf, rules));
         await nextTurn();
       }
       return { ...forecastCheck(byMember, asOf), sequence };
     });
   }
 
-  private async factsOf(association: AssociationId, enterprise: EnterpriseId, asOf?: Instant) {
+  private async obligationFacts(enterprise: EnterpriseId, asOf?: Instant) {
     const found: (DatedObligationFact & { readonly since: number })[] = [];
-    for await (const page of this.indicators.facts(association, { enterprise }, asOf))
+    for await (const page of this.indicators.facts({ enterprise }, asOf))
       for (const fact of page) if ('obligation' in fact) found.push(fact);
     return found;
   }
 
-  private async present(association: AssociationId) {
-    const { rules, ...time } = await this.indicators.time(association);
-    if (!rules) throw new NothingRecorded(association);
+  private async present() {
+    const { rules, ...time } = await this.indicators.time();
+    if (!rules) throw new NothingRecorded(this.reader.association);
     return { ...time, rules: reliabilityRules(rules) };
   }
 }

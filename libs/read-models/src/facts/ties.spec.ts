@@ -1,10 +1,9 @@
-import { AssetStory, memberId, monday, testAssociation } from '@jointly/domain/testing';
+import { AssetStory, memberId, monday } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 it('The use of another member’s machine creates a tie, and the owner’s own use does not', async () => {
   const story = new AssetStory({ owner: { kind: 'ENTERPRISE', enterpriseId: memberId(2) } });
-  const hires = () =>
-    lookAt(story, async ({ ties }) => (await ties.hires(testAssociation)).filter(({ parties }) => parties.length));
+  const hires = () => lookAt(story, async ({ ties }) => (await ties.hires()).filter(({ parties }) => parties.length));
   const bookingId = story.book(1, monday('10:00'), monday('12:00'));
   expect(await hires()).toEqual([]);
   story.handsOver(bookingId, monday('10:00')).takesBack(bookingId, monday('12:00'));

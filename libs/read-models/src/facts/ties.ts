@@ -1,6 +1,6 @@
-import type { AssociationId, Fact, Instant } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
-import { sql, type Kysely } from 'kysely';
+import type { Fact, Instant } from '@jointly/kernel';
+import { sql } from 'kysely';
+import type { Reader } from '../reader';
 import type { facts } from './projection';
 
 /** Enterprises that acted together in a joint action. */
@@ -14,29 +14,27 @@ type FactNamed<Name> = Extract<Fact, { fact: Name }>;
 
 /** Finds out who acted together with whom. */
 export class TieQueries {
-  constructor(private readonly database: Kysely<SchemaOf<typeof facts>>) {}
+  constructor(private readonly reader: Reader<typeof facts>) {}
 
   /** In the order of recording. */
-  all(association: AssociationId): Promise<Tie[]> {
-    return this.tiesIn(association, 'tie', ({ parties }) => parties);
+  all(): Promise<Tie[]> {
+    return this.findTies('tie', ({ parties }) => parties);
   }
 
   /** Members that hired another member's machine. Each hire obliges them to return it. */
-  hires(association: AssociationId): Promise<Tie[]> {
-    return this.tiesIn(association, 'obligationDue', ({ of, betweenMembers, enterprise, counterparty }) =>
+  hires(): Promise<Tie[]> {
+    return this.findTies('obligationDue', ({ of, betweenMembers, enterprise, counterparty }) =>
       betweenMembers && of === 'RETURN' ? [enterprise, counterparty] : [],
     );
   }
 
-  private async tiesIn<Name extends 'tie' | 'obligationDue'>(
-    association: AssociationId,
+  private async findTies<Name extends 'tie' | 'obligationDue'>(
     fact: Name,
     partiesOf: (fact: FactNamed<Name>) => readonly string[],
   ): Promise<Tie[]> {
-    const found = await this.database
-      .selectFrom('facts')
+    const found = await this.reader
+      .from('facts')
       .select(['actionId', 'asOf', 'body'])
-      .where('association', '=', association)
       // Of the obligations, only those between members are read.
       .where(sql<boolean>`fact = ${fact} AND (fact = 'tie' OR body ->> '$.betweenMembers')`)
       .orderBy('sequence')

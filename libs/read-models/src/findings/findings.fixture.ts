@@ -1,6 +1,6 @@
 // Plays purchases for the tests of findings.
 import * as domain from '@jointly/domain';
-import { committee, idIn, PurchaseStory, Story, supplierId, testAssociation, verifier } from '@jointly/domain/testing';
+import { committee, idIn, PurchaseStory, Story, supplierId, verifier } from '@jointly/domain/testing';
 import { days, later, type Instant } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 import type { FindingRule } from './documents';
@@ -57,4 +57,4 @@ export function awarded(association: Story, buying: Buying = {}): PurchaseStory 
 }
 
 export const foundBy = async (rule: FindingRule, story: Pick<Story, 'world'>, limits?: Limits) =>
-  (await lookAt(story, ({ findings }) => findings.all(testAssociation, limits))).filter((one) => one.rule === rule);
+  (await lookAt(story, ({ findings }) => findings.all(limits))).filter((one) => one.rule === rule);

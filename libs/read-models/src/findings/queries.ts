@@ -1,11 +1,10 @@
 // Applies the rules to the part of the log that a reader may see.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { sql, type Kysely } from 'kysely';
+import { sql } from 'kysely';
 import { isWithin, type Permit } from '@jointly/domain';
-import { groupBy, partId, type AssociationId } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
+import { groupBy, partId } from '@jointly/kernel';
 import { parseDocument } from '../documents';
-import { columnsMatch, findDocuments } from '../select';
+import type { Reader } from '../reader';
 import type { Finding, FindingNote, FindingRule } from './documents';
 import { mostSteps, type Observation, type Observed } from './observed';
 import type { findings } from './projection';
@@ -24,27 +23,23 @@ const allKinds = ['purchase', 'round', 'late', 'change', 'rule', 'relief', 'pape
 const rowsInStep = 500;
 
 export class FindingQueries {
-  constructor(private readonly database: Kysely<SchemaOf<typeof findings>>) {}
+  constructor(private readonly reader: Reader<typeof findings>) {}
 
   /** The findings by rule, the latest first within each. Under limits, only those within one joint action. */
-  async all(association: AssociationId, limits: Limits = {}): Promise<Finding[]> {
+  async all(limits: Limits = {}): Promise<Finding[]> {
     const isFull = !limits.actions && !limits.start && !limits.end;
-    const observed = await this.observed(association, isFull ? allKinds : ['purchase', 'paper']);
-    return this.find(association, allRules, isFull ? [observed] : byAction(observed, limits), limits);
+    const observed = await this.observed(isFull ? allKinds : ['purchase', 'paper']);
+    return this.find(allRules, isFull ? [observed] : byAction(observed, limits), limits);
   }
 
   /** The findings about which people are warned before they approve a baseline or an award. */
-  async beforeApproval(association: AssociationId): Promise<Finding[]> {
-    const observed = await this.observed(association, ['purchase', 'round']);
-    return this.find(association, ['SPLIT_PURCHASES', 'HIGH_BASELINE'], [observed], {});
+  async beforeApproval(): Promise<Finding[]> {
+    const observed = await this.observed(['purchase', 'round']);
+    return this.find(['SPLIT_PURCHASES', 'HIGH_BASELINE'], [observed], {});
   }
 
-  private async find(association: AssociationId, names: FindingRule[], parts: readonly Observed[], limits: Limits) {
-    const answers = await findDocuments<SchemaOf<typeof findings>, Notes>(
-      this.database,
-      'notes',
-      columnsMatch({ association }),
-    );
+  private async find(names: FindingRule[], parts: readonly Observed[], limits: Limits) {
+    const answers = await this.reader.find('notes');
     const notes = new Map(answers.map((one) => [one.findingId, one]));
     const all: Finding[][] = [];
     for (const rule of names) {
@@ -56,12 +51,12 @@ export class FindingQueries {
     return all.flat();
   }
 
-  private async observed(association: AssociationId, kinds: readonly Observation['kind'][]): Promise<Observed> {
+  private async observed(kinds: readonly Observation['kind'][]): Promise<Observed> {
     const byKey = new Map<string, Observation>();
     for (const kind of kinds) {
       // An observation that changes meanwhile gets a higher number, and is read again.
       for (let after: readonly [number, number] | undefined = [0, 0]; after; await nextTurn()) {
-        const rows = await this.page(association, kind, after);
+        const rows = await this.page(kind, after);
         for (const row of rows) byKey.set(row.key, parseDocument(row));
         after = rows.length < rowsInStep ? undefined : [rows.at(-1)!.sequence, rows.at(-1)!.rowid];
       }
@@ -69,12 +64,15 @@ export class FindingQueries {
     return Object.fromEntries(groupBy(byKey.values(), ({ kind }) => kind));
   }
 
-  private async page(association: AssociationId, kind: string, [sequence, rowid]: readonly [number, number]) {
-    const query = sql<{ key: string; document: string; sequence: number; rowid: number }>`
-      SELECT key, document, sequence, rowid FROM observed
-      WHERE ${columnsMatch({ association, kind })} AND (sequence, rowid) > (${sequence}, ${rowid})
-      ORDER BY sequence, rowid LIMIT ${rowsInStep}`;
-    return (await query.execute(this.database)).rows;
+  private page(kind: string, [sequence, rowid]: readonly [number, number]) {
+    return this.reader
+      .from('observed', { kind })
+      .select(['key', 'document', 'sequence', sql<number>`rowid`.as('rowid')])
+      .where(sql<boolean>`(sequence, rowid) > (${sequence}, ${rowid})`)
+      .orderBy('sequence')
+      .orderBy(sql`rowid`)
+      .limit(rowsInStep)
+      .execute();
   }
 }
 

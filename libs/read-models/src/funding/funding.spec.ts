@@ -7,7 +7,6 @@ import {
   idIn,
   january,
   memberId,
-  testAssociation,
   supplierId,
 } from '@jointly/domain/testing';
 import { days, later } from '@jointly/kernel';
@@ -16,14 +15,14 @@ import { lookAt, sealed } from '../testing/look-at';
 const [first, second] = [memberId(1), memberId(2)];
 const closesAt = january(20, '00:00');
 const opened = () => new AssetStory().opensFunding(900, closesAt);
-const shownOf = (story: AssetStory) => lookAt(story, ({ fundings }) => fundings.of(testAssociation, story.id));
+const shownOf = (story: AssetStory) => lookAt(story, ({ fundings }) => fundings.ofAction(story.id));
 
 describe('The funding of a joint action', () => {
   it('shows how much of a grant was used, also if nothing is refunded', async () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     story.spends(2_100);
     story.ends();
-    const [funding] = await lookAt(story, ({ fundings }) => fundings.of(testAssociation, story.id));
+    const [funding] = await lookAt(story, ({ fundings }) => fundings.ofAction(story.id));
     expect(funding!.grants).toMatchObject([{ borne: etb(1_200) }]);
   });
 

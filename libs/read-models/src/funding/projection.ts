@@ -2,7 +2,7 @@
 // is needed to open them later.
 import { funding, isAboutConfirmation, type FundingEvent } from '@jointly/domain';
 import { money, sumMoney, type Money } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type SchemaOf, type Writers } from '@jointly/projections';
+import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
 import {
   withChange,
   withChangesWhere,
@@ -157,5 +157,3 @@ export const fundings = defineProjection({
   fold: (event: Recorded<FundingEvent>, tables) =>
     isAboutConfirmation(event) ? undefined : applyFold(folds, event, tables),
 });
-
-export type FundingSchema = SchemaOf<typeof fundings>;

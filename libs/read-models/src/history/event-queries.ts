@@ -1,9 +1,8 @@
 // Finds events by what they are, who recorded them and when.
-import { sql, type Kysely } from 'kysely';
-import type { AssociationId, Instant } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
-import { pageOf, type Page, type PageRequest } from '../paging';
-import { columnsMatch, findByIds, findDocuments, pageBy } from '../select';
+import { sql } from 'kysely';
+import type { Instant } from '@jointly/kernel';
+import { mapPage, readPage, type Page, type PageRequest } from '../paging';
+import { allOf, type Reader } from '../reader';
 import type { DecisionStep, TitledDocument } from './documents';
 import type { history } from './projection';
 import type { EventTopic } from './topics';
@@ -27,61 +26,55 @@ export interface EventFilter {
 const decisionSteps: readonly DecisionStep[] = ['OPENS', 'APPROVES', 'CHECKS', 'REJECTS', 'ENDS'];
 
 /** More steps than any decision has: a proposal, and each of its approvals. */
-const mostSteps = 20;
+const mostSteps = 21;
 
 export class EventQueries {
-  constructor(private readonly database: Kysely<SchemaOf<typeof history>>) {}
+  constructor(private readonly reader: Reader<typeof history>) {}
 
   /** The numbers of the events, in the order of their recording. */
-  async find(association: AssociationId, filter: EventFilter, page: PageRequest): Promise<Page<number>> {
-    const found = await this.matching(association, filter).select('sequence').$call(pageBy('sequence', page)).execute();
-    return pageOf(
-      found.map(({ sequence }) => sequence),
-      page.first,
-    );
+  async find(filter: EventFilter, page: PageRequest): Promise<Page<number>> {
+    const found = await readPage(this.matching(filter).select('sequence'), page, { by: 'sequence' });
+    return mapPage(found, ({ sequence }) => sequence);
   }
 
-  async count(association: AssociationId, filter: EventFilter): Promise<number> {
-    const counted = this.matching(association, filter).select(({ fn }) => fn.countAll<number>().as('count'));
+  async count(filter: EventFilter): Promise<number> {
+    const counted = this.matching(filter).select(({ fn }) => fn.countAll<number>().as('count'));
     return (await counted.executeTakeFirstOrThrow()).count;
   }
 
   /** The ids of all who have recorded something. */
-  async actors(association: AssociationId, filter: EventFilter): Promise<string[]> {
-    const found = await this.matching(association, filter).select('actor').distinct().execute();
+  async actors(filter: EventFilter): Promise<string[]> {
+    const found = await this.matching(filter).select('actor').distinct().execute();
     return found.map(({ actor }) => actor);
   }
 
   /** The next steps of a decision after an event or, with `backward`, the previous ones, the nearest first. */
-  async decisionSteps(association: AssociationId, id: string, from: Omit<PageRequest, 'first'>) {
-    return this.database
-      .selectFrom('mentions')
+  async decisionSteps(id: string, from: Omit<PageRequest, 'first'>) {
+    const steps = this.reader
+      .from('mentions', { id, as: decisionSteps })
       .select(['as', 'sequence'])
-      .$narrowType<{ as: DecisionStep }>()
-      .where(columnsMatch({ association, id, as: decisionSteps }))
-      .$call(pageBy('sequence', { ...from, first: mostSteps }))
-      .execute();
+      .$narrowType<{ as: DecisionStep }>();
+    return (await readPage(steps, { ...from, first: mostSteps }, { by: 'sequence' })).entries;
   }
 
   /** Joint actions, clusters and networks, the newest first. */
-  titled(association: AssociationId): Promise<TitledDocument[]> {
-    return findDocuments(this.database, 'titled', sql`${columnsMatch({ association })} ORDER BY since DESC`);
+  titled(): Promise<TitledDocument[]> {
+    return this.reader.find('titled', {}, sql`ORDER BY since DESC`);
   }
 
-  titledById(association: AssociationId, ids: readonly string[]): Promise<TitledDocument[]> {
-    return findByIds(this.database, 'titled', association, ids);
+  titledById(ids: readonly string[]): Promise<TitledDocument[]> {
+    return this.reader.byIds('titled', ids);
   }
 
-  private matching(association: AssociationId, { about, forMember, hasPaper, start, end, ...columns }: EventFilter) {
-    const mentioned = sql`SELECT sequence FROM mentions WHERE ${columnsMatch({ association, id: about, as: 'THING' })}`;
+  private matching({ about, forMember, hasPaper, start, end, ...columns }: EventFilter) {
+    const mentioned = (id: string) => this.reader.from('mentions', { id, as: 'THING' }).select('sequence');
     const conditions = [
-      columnsMatch({ association, ...columns }),
-      about && sql`sequence IN (${mentioned})`,
+      about && sql`sequence IN ${mentioned(about)}`,
       forMember !== undefined && sql`(enterprise IS NULL OR enterprise = ${forMember})`,
       hasPaper && sql`"hasPaper" = 1`,
       start && sql`at >= ${start}`,
       end && sql`at < ${end}`,
-    ].flatMap((condition) => condition || []);
-    return this.database.selectFrom('events').where(sql<boolean>`${sql.join(conditions, sql` AND `)}`);
+    ];
+    return this.reader.from('events', columns).where(allOf(conditions));
   }
 }

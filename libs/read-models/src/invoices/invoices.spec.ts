@@ -16,7 +16,7 @@ describe('The read model of members’ invoices', () => {
     story.world.tell(logStream(testAssociation), { type: 'LogRestored', data: { epoch: 47 } });
     story.does(VoidInvoice, { invoiceId: story.purchase.invoices.keySeq().first()!, reason: 'Wrong.' }, treasurer);
     const { entries } = await lookAt(story, ({ memberInvoices }) =>
-      memberInvoices.list(testAssociation, { first: 9 }, { enterpriseId: memberId(2) }),
+      memberInvoices.list({ first: 9 }, { enterpriseId: memberId(2) }),
     );
     expect(entries).toMatchObject([
       { number: '1B-000002', kind: 'CREDIT_NOTE', correctsNumber: '000002', total: story.money(-19_000_00) },
@@ -27,7 +27,7 @@ describe('The read model of members’ invoices', () => {
   it('names a consortium as the seller by its record among the enterprises', async () => {
     const story = new ConsortiumStory();
     const [seller, company] = await lookAt(story, ({ memberInvoices }) =>
-      Promise.all([story.id, theCompany].map((id) => memberInvoices.details(testAssociation, id))),
+      Promise.all([story.id, theCompany].map((id) => memberInvoices.details(id))),
     );
     expect(seller?.name).toBeTruthy();
     expect(seller).toEqual(company);

@@ -1,15 +1,6 @@
-import type { AssociationId } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
-import type { Kysely } from 'kysely';
 import type { Page, PageRequest } from '../paging';
-import { findByIds, newestFirst } from '../select';
-import {
-  detailsOf,
-  type BilledParty,
-  type BillingDetails,
-  type MemberInvoiceDocument,
-  type UnissuedInvoice,
-} from './documents';
+import type { Reader } from '../reader';
+import { detailsOf, type BillingDetails, type MemberInvoiceDocument } from './documents';
 import type { memberInvoices } from './projection';
 
 /** Absent conditions are not applied. */
@@ -22,34 +13,29 @@ export interface InvoiceFilter {
 
 /** Queries on members' invoices. An invoice is found once it has its number. */
 export class InvoiceQueries {
-  constructor(private readonly database: Kysely<SchemaOf<typeof memberInvoices>>) {}
+  constructor(private readonly reader: Reader<typeof memberInvoices>) {}
 
   /** Returns the newest first. */
   list(
-    association: AssociationId,
     page: PageRequest,
     { book, actionId: action, enterpriseId: enterprise }: InvoiceFilter = {},
   ): Promise<Page<MemberInvoiceDocument>> {
-    return newestFirst(this.database, 'invoices', { association, status: 'ISSUED', book, action, enterprise }, page);
+    const issued = this.reader.newestFirst('invoices', page, { status: 'ISSUED', book, action, enterprise });
+    return issued as Promise<Page<MemberInvoiceDocument>>;
   }
 
-  async byIds(association: AssociationId, ids: readonly string[]): Promise<MemberInvoiceDocument[]> {
-    const found: (MemberInvoiceDocument | UnissuedInvoice)[] = await findByIds(
-      this.database,
-      'invoices',
-      association,
-      ids,
-    );
+  async byIds(ids: readonly string[]): Promise<MemberInvoiceDocument[]> {
+    const found = await this.reader.byIds('invoices', ids);
     return found.filter((invoice) => invoice.number !== undefined);
   }
 
   /** What the next invoice would state about an enterprise, or about the owner of a book. Undefined if it is unknown. */
-  async details(association: AssociationId, partyId: string): Promise<BillingDetails | undefined> {
-    const find = async (id: string) => {
-      const found: BilledParty[] = await findByIds(this.database, 'parties', association, [id]);
-      return found[0];
-    };
-    const party = await find(partyId);
-    return party && detailsOf(party, party.registeredAs === undefined ? party : await find(party.registeredAs));
+  async details(partyId: string): Promise<BillingDetails | undefined> {
+    const party = await this.reader.get('parties', partyId);
+    if (!party) return undefined;
+    return detailsOf(
+      party,
+      party.registeredAs === undefined ? party : await this.reader.get('parties', party.registeredAs),
+    );
   }
 }

@@ -1,5 +1,5 @@
 import { SendSaleLot } from '@jointly/domain';
-import { etb, exporter, inspector, kg, memberId, testAssociation, SaleStory } from '@jointly/domain/testing';
+import { etb, exporter, inspector, kg, memberId, SaleStory } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const page = { first: 10 };
@@ -10,7 +10,7 @@ describe('A joint sale', () => {
     const story = new SaleStory().contracts(500, 300);
     const other = new SaleStory({}, story.world);
     story.delivers(1, 480);
-    const { entries } = await lookAt(story, ({ jointSales }) => jointSales.sales(testAssociation, page));
+    const { entries } = await lookAt(story, ({ jointSales }) => jointSales.sales(page));
     expect(entries).toMatchObject([
       { id: other.id, phase: 'OPEN', contract: null },
       { id: story.id, phase: 'COLLECTING', promised: kg(800), handedOver: kg(480), contract: { buyerId: exporter } },
@@ -24,10 +24,7 @@ describe('A joint sale', () => {
     story.does(SendSaleLot, dissolved, inspector);
     const lotId = story.sends(...deliveries);
     story.judges(lotId, 700, { deduction: etb(20) });
-    const { offers, lots } = await lookAt(
-      story,
-      async ({ jointSales }) => (await jointSales.details(testAssociation, story.id))!,
-    );
+    const { offers, lots } = await lookAt(story, async ({ jointSales }) => (await jointSales.details(story.id))!);
     expect(offers).toMatchObject([{ buyerId: exporter, value: etb(2_080), evidence: { sha256: expect.any(String) } }]);
     expect(lots).toMatchObject([
       {
@@ -42,14 +39,12 @@ describe('A joint sale', () => {
     story.judges(story.sends(story.delivers(1, 480)), 480);
     story.buyerPays().ends().shares();
     await lookAt(story, async ({ jointSales, proposals }) => {
-      expect((await jointSales.parts(testAssociation, story.id, page)).entries).toMatchObject([
+      expect((await jointSales.parts(story.id, page)).entries).toMatchObject([
         { enterpriseId: first, deliveries: [{ advance: etb(624) }], credited: etb(1_248), share: { alone: etb(768) } },
         { enterpriseId: second, promised: [{ quantity: kg(300) }], deliveries: [], credited: etb(0) },
       ]);
-      expect(await jointSales.partsOf(testAssociation, story.id, [second])).toHaveLength(1);
-      expect((await proposals.open(testAssociation, { first: 10 })).entries).toMatchObject([
-        { kind: 'GAIN', subjectId: story.id },
-      ]);
+      expect(await jointSales.memberParts(story.id, [second])).toHaveLength(1);
+      expect((await proposals.open({ first: 10 })).entries).toMatchObject([{ kind: 'GAIN', subjectId: story.id }]);
     });
   });
 });

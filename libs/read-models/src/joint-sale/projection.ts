@@ -12,7 +12,7 @@ import {
   type Sale,
 } from '@jointly/domain';
 import { quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type SchemaOf, type StreamStates } from '@jointly/projections';
+import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
 import { documentKey, withSealPlaces } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
 
@@ -145,5 +145,3 @@ function partOf(sale: Sale, enterpriseId: EnterpriseId): Omit<SalePartDocument, 
       .map(([id, { enterpriseId: _, ...delivery }]) => ({ id, ...delivery })),
   };
 }
-
-export type JointSaleSchema = SchemaOf<typeof jointSales>;

@@ -1,37 +1,33 @@
-// Queries on the read model of joint sales.
-import type { Kysely } from 'kysely';
-import type { AssociationId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
-import { findByIds, newestFirst, oldestFirst } from '../select';
+import type { Reader } from '../reader';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
-import type { JointSaleSchema } from './projection';
+import type { jointSales } from './projection';
 
 export class JointSaleQueries {
-  constructor(private readonly database: Kysely<JointSaleSchema>) {}
+  constructor(private readonly reader: Reader<typeof jointSales>) {}
 
   /** Returns the newest first. */
-  sales(association: AssociationId, page: PageRequest): Promise<Page<JointSaleDocument>> {
-    return newestFirst(this.database, 'sales', { association }, page);
+  sales(page: PageRequest): Promise<Page<JointSaleDocument>> {
+    return this.reader.newestFirst('sales', page);
   }
 
-  salesById(association: AssociationId, ids: readonly string[]): Promise<JointSaleDocument[]> {
-    return findByIds(this.database, 'sales', association, ids);
+  salesById(ids: readonly string[]): Promise<JointSaleDocument[]> {
+    return this.reader.byIds('sales', ids);
   }
 
   /** What lists of sales do not show: gate prices, offers, lots and costs. */
-  async details(association: AssociationId, id: string): Promise<SaleDetails | undefined> {
-    const [found]: SaleDetails[] = await findByIds(this.database, 'details', association, [id]);
-    return found;
+  details(id: string): Promise<SaleDetails | undefined> {
+    return this.reader.get('details', id);
   }
 
   /** The parts of these members, without members who have none. */
-  partsOf(association: AssociationId, sale: string, enterprises: readonly string[]): Promise<SalePartDocument[]> {
+  memberParts(sale: string, enterprises: readonly string[]): Promise<SalePartDocument[]> {
     const parts = enterprises.map((enterprise) => [sale, enterprise]);
-    return findByIds(this.database, 'parts', association, parts);
+    return this.reader.byIds('parts', parts);
   }
 
   /** All members' parts, in the order in which they appeared. */
-  parts(association: AssociationId, sale: string, page: PageRequest): Promise<Page<SalePartDocument>> {
-    return oldestFirst(this.database, 'parts', { association, sale }, page);
+  parts(sale: string, page: PageRequest): Promise<Page<SalePartDocument>> {
+    return this.reader.oldestFirst('parts', page, { sale });
   }
 }

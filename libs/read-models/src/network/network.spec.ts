@@ -25,8 +25,7 @@ it('The limit of a leader ends with that leader, once another person has confirm
     records(personId, limit);
     story.does(ConfirmNetwork, { networkId, personId, identity: identityOf(personId) }, treasurer);
   };
-  const limit = () =>
-    lookAt(story, async ({ networks }) => (await networks.networks(testAssociation)).map(({ most }) => most));
+  const limit = () => lookAt(story, async ({ networks }) => (await networks.networks()).map(({ most }) => most));
   elects(people[0]!, { most: etb(1_000) });
   expect(await limit()).toEqual([etb(1_000)]);
   records(people[1]!);

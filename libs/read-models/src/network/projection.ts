@@ -1,7 +1,7 @@
 // Computes the read model of networks from their events.
 import type { NetworkEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type SchemaOf, type Writers } from '@jointly/projections';
+import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
 import { withChange, documentsUnchanged, applyFold, documentKey, type Change, type FoldsInto } from '../documents';
 import type { NetworkDocument } from './documents';
 
@@ -65,5 +65,3 @@ export const networks = defineProjection({
   tables,
   fold: (event: Recorded<NetworkEvent>, tables) => applyFold(folds, event, tables),
 });
-
-export type NetworkTables = SchemaOf<typeof networks>;

@@ -1,21 +1,13 @@
-// Queries on the read model of networks.
-import type { Kysely } from 'kysely';
-import type { AssociationId } from '@jointly/kernel';
-import { parseDocument } from '../documents';
+import type { Reader } from '../reader';
 import type { NetworkDocument } from './documents';
-import type { NetworkTables, OwnNetwork } from './projection';
+import type { OwnNetwork, networks } from './projection';
 
 export class NetworkQueries {
-  constructor(private readonly database: Kysely<NetworkTables>) {}
+  constructor(private readonly reader: Reader<typeof networks>) {}
 
-  /** All networks of an association, in the order in which they were formed. */
-  async networks(association: AssociationId): Promise<NetworkDocument[]> {
-    const rows = await this.database
-      .selectFrom('networks')
-      .select('document')
-      .where('association', '=', association)
-      .execute();
-    const all = rows.map(parseDocument<OwnNetwork>).sort((one, other) => one.since - other.since);
+  /** All networks, in the order in which they were formed. */
+  async networks(): Promise<NetworkDocument[]> {
+    const all = (await this.reader.find('networks')).sort((one, other) => one.since - other.since);
     const within = ({ id, enterpriseIds }: OwnNetwork): string[] => [
       ...enterpriseIds,
       ...all.filter(({ parentId }) => parentId === id).flatMap(within),

@@ -1,65 +1,53 @@
-// Queries on the read model of order rounds. Lists have the newest first.
-import type { Kysely } from 'kysely';
-import type { AssociationId } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
 import type { Page, PageRequest } from '../paging';
-import { columnsMatch, findByIds, findDocuments, newestFirst } from '../select';
+import type { Reader } from '../reader';
 import type { AnswerDocument, OrderRoundDocument, PriceListDocument, SupplyAgreementDocument } from './documents';
 import type { orderRounds } from './projection';
 
 type Only<Column extends string> = { readonly [Name in Column]?: string | readonly string[] | undefined };
 
+/** Lists have the newest first. */
 export class OrderRoundQueries {
-  constructor(private readonly database: Kysely<SchemaOf<typeof orderRounds>>) {}
+  constructor(private readonly reader: Reader<typeof orderRounds>) {}
 
-  priceLists(association: AssociationId, page: PageRequest, only: Only<'supplier'>): Promise<Page<PriceListDocument>> {
-    return newestFirst(this.database, 'priceLists', { association, ...only }, page);
+  priceLists(page: PageRequest, only: Only<'supplier'>): Promise<Page<PriceListDocument>> {
+    return this.reader.newestFirst('priceLists', page, only);
   }
 
-  priceListsById(association: AssociationId, ids: readonly string[]): Promise<PriceListDocument[]> {
-    return findByIds(this.database, 'priceLists', association, ids);
+  priceListsById(ids: readonly string[]): Promise<PriceListDocument[]> {
+    return this.reader.byIds('priceLists', ids);
   }
 
-  agreements(association: AssociationId, page: PageRequest): Promise<Page<SupplyAgreementDocument>> {
-    return newestFirst(this.database, 'agreements', { association }, page);
+  agreements(page: PageRequest): Promise<Page<SupplyAgreementDocument>> {
+    return this.reader.newestFirst('agreements', page);
   }
 
-  agreementsWithCode(association: AssociationId, code: string): Promise<SupplyAgreementDocument[]> {
-    return findDocuments(this.database, 'agreements', columnsMatch({ association, code }));
+  agreementsWithCode(code: string): Promise<SupplyAgreementDocument[]> {
+    return this.reader.find('agreements', { code });
   }
 
-  agreementsById(association: AssociationId, ids: readonly string[]): Promise<SupplyAgreementDocument[]> {
-    return findByIds(this.database, 'agreements', association, ids);
+  agreementsById(ids: readonly string[]): Promise<SupplyAgreementDocument[]> {
+    return this.reader.byIds('agreements', ids);
   }
 
-  rounds(
-    association: AssociationId,
-    page: PageRequest,
-    only: Only<'agreement' | 'phase' | 'work'> = {},
-  ): Promise<Page<OrderRoundDocument>> {
-    return newestFirst(this.database, 'rounds', { association, ...only }, page);
+  rounds(page: PageRequest, only: Only<'agreement' | 'phase' | 'work'> = {}): Promise<Page<OrderRoundDocument>> {
+    return this.reader.newestFirst('rounds', page, only);
   }
 
-  roundsById(association: AssociationId, ids: readonly string[]): Promise<OrderRoundDocument[]> {
-    return findByIds(this.database, 'rounds', association, ids);
+  roundsById(ids: readonly string[]): Promise<OrderRoundDocument[]> {
+    return this.reader.byIds('rounds', ids);
   }
 
   /** A member's answers, that in the newest round first. */
-  answersOf(
-    association: AssociationId,
+  memberAnswers(
     enterprise: string,
     page: PageRequest,
     only: Only<'agreement' | 'status'> = {},
   ): Promise<Page<AnswerDocument>> {
-    return newestFirst(this.database, 'answers', { association, enterprise, ...only }, page);
+    return this.reader.newestFirst('answers', page, { enterprise, ...only });
   }
 
-  answersIn(association: AssociationId, roundId: string, enterprises: readonly string[]): Promise<AnswerDocument[]> {
-    return findByIds(
-      this.database,
-      'answers',
-      association,
-      enterprises.map((enterprise) => [roundId, enterprise]),
-    );
+  roundAnswers(roundId: string, enterprises: readonly string[]): Promise<AnswerDocument[]> {
+    const ids = enterprises.map((enterprise) => [roundId, enterprise]);
+    return this.reader.byIds('answers', ids);
   }
 }

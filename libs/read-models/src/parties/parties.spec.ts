@@ -60,7 +60,7 @@ describe('The directory', () => {
   it('knows the association with the rules in force and who holds which role', async () => {
     const { story } = registered();
     story.does(CorrectEntry, { id: testAssociation, name: 'Oil Pressers of Adama' });
-    const association = await lookAt(story, ({ directory }) => directory.association(testAssociation));
+    const association = await lookAt(story, ({ directory }) => directory.association());
     expect(association).toMatchObject({
       name: 'Oil Pressers of Adama',
       currency: 'ETB',
@@ -73,12 +73,12 @@ describe('The directory', () => {
   it('stores names encrypted, with the event that they were encrypted for', async () => {
     const { story, hawi, adama } = registered();
     await lookAt(story, async ({ directory }) => {
-      const [enterprise] = await directory.enterprisesById(testAssociation, [tolosa]);
+      const [enterprise] = await directory.enterprisesById([tolosa]);
       const place = { stream: `enterprise-reop.${tolosa}` };
       expect(enterprise!.name).toMatchObject({ field: sealed(`${tolosa} press`), place });
-      const [supplier] = await directory.suppliersById(testAssociation, [adama]);
+      const [supplier] = await directory.suppliersById([adama]);
       expect(supplier!.name?.field).toEqual(sealed('Adama Seeds'));
-      const [person] = await directory.personsById(testAssociation, [hawi]);
+      const [person] = await directory.personsById([hawi]);
       const contact = [person!.name?.field, person!.phone?.field, person!.email];
       expect(contact).toEqual([sealed('Hawi Tolosa'), sealed('+251911000001'), null]);
     });
@@ -87,12 +87,8 @@ describe('The directory', () => {
   it('lists enterprises in the order of registration, page by page', async () => {
     await lookAt(registered().story, async ({ directory }) => {
       const inCluster = { clusterId: oilCluster };
-      const first = await directory.enterprises(testAssociation, { first: 2 }, inCluster);
-      const rest = await directory.enterprises(
-        testAssociation,
-        { first: 2, after: first.entries.at(-1)!.since },
-        inCluster,
-      );
+      const first = await directory.enterprises({ first: 2 }, inCluster);
+      const rest = await directory.enterprises({ first: 2, after: first.entries.at(-1)!.since }, inCluster);
       expect(first.entries.map(({ id }) => id)).toEqual([tolosa, bekele]);
       expect(rest.entries.map(({ id }) => id)).toEqual([chala]);
       expect([first.hasNextPage, rest.hasNextPage]).toEqual([true, false]);
@@ -102,18 +98,19 @@ describe('The directory', () => {
   it('finds mandates by person and by enterprise', async () => {
     const { story, hawi } = registered();
     await lookAt(story, async ({ directory }) => {
-      const mandates = await directory.mandatesOf(testAssociation, hawi);
+      const mandates = await directory.mandatesOfPerson(hawi);
       expect(mandates).toMatchObject([{ enterpriseId: tolosa, scopes: ['COMMIT'], end: null, endedAt: null }]);
-      expect(await directory.mandatesFor(testAssociation, tolosa)).toEqual(mandates);
-      expect(await directory.mandatesFor(testAssociation, bekele)).toEqual([]);
+      expect(await directory.mandatesOfEnterprise(tolosa)).toEqual(mandates);
+      expect(await directory.mandatesOfEnterprise(bekele)).toEqual([]);
     });
   });
 
   it('knows nothing of another association', async () => {
-    await lookAt(registered().story, async ({ directory }) => {
-      expect(await directory.association(elsewhere)).toBeUndefined();
-      expect(await directory.enterprisesById(elsewhere, [tolosa])).toEqual([]);
-      expect((await directory.enterprises(elsewhere, { first: 10 })).entries).toEqual([]);
+    await lookAt(registered().story, async (_, files) => {
+      const { directory } = files.of(elsewhere);
+      expect(await directory.association()).toBeUndefined();
+      expect(await directory.enterprisesById([tolosa])).toEqual([]);
+      expect((await directory.enterprises({ first: 10 })).entries).toEqual([]);
     });
   });
 });
@@ -129,12 +126,12 @@ describe('In the directory', () => {
     story.does(AdmitMember, { enterpriseId: tolosa });
     leaves(bekele);
     const members = await lookAt(story, ({ directory }) =>
-      directory.enterprises(testAssociation, { first: 10 }, { membership: 'MEMBER' }),
+      directory.enterprises({ first: 10 }, { membership: 'MEMBER' }),
     );
     expect(members.entries.map(({ id }) => id)).toEqual([tolosa, chala]);
     story.world.now = june!;
     leaves(tolosa);
-    const [former] = await lookAt(story, ({ directory }) => directory.enterprisesById(testAssociation, [tolosa]));
+    const [former] = await lookAt(story, ({ directory }) => directory.enterprisesById([tolosa]));
     expect(former).toMatchObject({ membership: 'FORMER' });
     expect(former!.memberships).toEqual([
       { start: morning, end: april },
@@ -146,7 +143,7 @@ describe('In the directory', () => {
     const { story, hawi, mandateId } = registered();
     story.does(EndMandate, { enterpriseId: tolosa, mandateId });
     story.does(EraseEntry, { id: hawi, reason: 'OBJECTION' });
-    const [person] = await lookAt(story, ({ directory }) => directory.personsById(testAssociation, [hawi]));
+    const [person] = await lookAt(story, ({ directory }) => directory.personsById([hawi]));
     expect(person).toMatchObject({ name: null, phone: null, email: null, erasedAt: morning });
   });
 
@@ -157,9 +154,9 @@ describe('In the directory', () => {
     story.does(EraseEntry, { id: tolosa, reason });
     story.does(DeactivateSupplier, { supplierId: adama });
     story.does(EraseEntry, { id: adama, reason });
-    const [enterprise] = await lookAt(story, ({ directory }) => directory.enterprisesById(testAssociation, [tolosa]));
+    const [enterprise] = await lookAt(story, ({ directory }) => directory.enterprisesById([tolosa]));
     expect(enterprise).toMatchObject({ name: null, sector: 'Edible oil', clusterId: oilCluster });
-    const [supplier] = await lookAt(story, ({ directory }) => directory.suppliersById(testAssociation, [adama]));
+    const [supplier] = await lookAt(story, ({ directory }) => directory.suppliersById([adama]));
     expect(supplier).toMatchObject({ name: null, id: adama });
   });
 
@@ -172,13 +169,13 @@ describe('In the directory', () => {
     story.does(EndMandate, { enterpriseId: tolosa, mandateId });
     story.does(DeactivateSupplier, { supplierId: adama });
     await lookAt(story, async ({ directory }) => {
-      const { grants } = (await directory.association(testAssociation))!;
+      const { grants } = (await directory.association())!;
       const inspectors = grants.filter(({ role }) => role === 'INSPECTOR');
       expect([inspectors, grants.length]).toEqual([[{ personId: hawi, role: 'INSPECTOR' }], officers.length]);
-      const [cluster] = await directory.clustersById(testAssociation, [oilCluster]);
+      const [cluster] = await directory.clustersById([oilCluster]);
       expect(cluster).toMatchObject({ stage: 'UNDERPERFORMING', sector: 'Edible oil' });
-      expect((await directory.mandatesOf(testAssociation, hawi))[0]!.endedAt).not.toBeNull();
-      expect(await directory.suppliersById(testAssociation, [adama])).toMatchObject([{ status: 'INACTIVE' }]);
+      expect((await directory.mandatesOfPerson(hawi))[0]!.endedAt).not.toBeNull();
+      expect(await directory.suppliersById([adama])).toMatchObject([{ status: 'INACTIVE' }]);
     });
   });
 });

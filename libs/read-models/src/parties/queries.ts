@@ -1,8 +1,8 @@
-import type { AssociationId, PersonId } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
-import { sql, type Kysely } from 'kysely';
+import type { PersonId } from '@jointly/kernel';
+import { sql } from 'kysely';
 import type { Page, PageRequest } from '../paging';
-import { findByIds, countOf, findDocuments, columnsMatch, oldestFirst } from '../select';
+import type { Reader, Columns } from '../reader';
+import { parseShared } from '../documents';
 import type { ClusterDocument, FirmReportDocument, TrainingDocument } from './cluster-documents';
 import type {
   AssociationDocument,
@@ -14,133 +14,110 @@ import type {
 } from './documents';
 import type { directory } from './projection';
 
-type Tables = SchemaOf<typeof directory>;
-
 /** Queries on parties. Names are sealed, and the caller decides who may see what. */
 export class DirectoryQueries {
-  constructor(private readonly database: Kysely<Tables>) {}
+  constructor(private readonly reader: Reader<typeof directory>) {}
 
-  async association(id: AssociationId): Promise<AssociationDocument | undefined> {
-    const [found]: AssociationDocument[] = await findDocuments(
-      this.database,
-      'associations',
-      columnsMatch({ key: id }),
-    );
-    return found;
+  association(): Promise<AssociationDocument | undefined> {
+    return this.reader.get('associations');
   }
 
-  async associationIds(): Promise<AssociationId[]> {
-    const found = await this.database.selectFrom('associations').select('key').orderBy('key').execute();
-    return found.map(({ key }) => key as AssociationId);
+  clusters(page: PageRequest): Promise<Page<ClusterDocument>> {
+    return this.page('clusters', page);
   }
 
-  clusters(association: AssociationId, page: PageRequest): Promise<Page<ClusterDocument>> {
-    return this.page('clusters', { association }, page);
-  }
-
-  clustersById(association: AssociationId, ids: readonly string[]): Promise<ClusterDocument[]> {
-    return findByIds(this.database, 'clusters', association, ids);
+  clustersById(ids: readonly string[]): Promise<ClusterDocument[]> {
+    return this.reader.byIds('clusters', ids);
   }
 
   /** The trainings and visits of a cluster, the earliest first. */
-  async trainings(association: AssociationId, cluster: string): Promise<TrainingDocument[]> {
-    const all: TrainingDocument[] = await findDocuments(
-      this.database,
-      'trainings',
-      columnsMatch({ association, cluster }),
-    );
+  async trainings(cluster: string): Promise<TrainingDocument[]> {
+    const all = await this.reader.find('trainings', { cluster });
     return all.filter(({ isRemoved }) => !isRemoved).sort((one, other) => (one.heldAt < other.heldAt ? -1 : 1));
   }
 
   /** What the firms of a cluster reported about a year, and did not withdraw. */
-  async firmReports(association: AssociationId, cluster: string, year: number): Promise<FirmReportDocument[]> {
-    const all: FirmReportDocument[] = await findDocuments(
-      this.database,
-      'firmReports',
-      columnsMatch({ association, cluster, year }),
-    );
+  async firmReports(cluster: string, year: number): Promise<FirmReportDocument[]> {
+    const all = await this.reader.find('firmReports', { cluster, year });
     return all.filter(({ isWithdrawn }) => !isWithdrawn);
   }
 
   /** Returns enterprises in the order of their registration, without duplicates that were joined to others. */
   enterprises(
-    association: AssociationId,
     page: PageRequest,
     only: { readonly clusterId?: string; readonly membership?: EnterpriseDocument['membership'] } = {},
   ): Promise<Page<EnterpriseDocument>> {
     const { clusterId: cluster, membership } = only;
-    return this.page('enterprises', { association, cluster, membership, isListed: 1 }, page);
+    return this.page('enterprises', page, { cluster, membership, isListed: 1 });
   }
 
   /** The enterprises with these ids, in no particular order. Used to load at once what many entries refer to. */
-  enterprisesById(association: AssociationId, ids: readonly string[]): Promise<EnterpriseDocument[]> {
-    return findByIds(this.database, 'enterprises', association, ids);
+  enterprisesById(ids: readonly string[]): Promise<EnterpriseDocument[]> {
+    return this.reader.byIds('enterprises', ids);
   }
 
-  suppliers(association: AssociationId, page: PageRequest): Promise<Page<SupplierDocument>> {
-    return this.page('suppliers', { association }, page);
+  suppliers(page: PageRequest): Promise<Page<SupplierDocument>> {
+    return this.page('suppliers', page);
   }
 
-  suppliersById(association: AssociationId, ids: readonly string[]): Promise<SupplierDocument[]> {
-    return findByIds(this.database, 'suppliers', association, ids);
+  suppliersById(ids: readonly string[]): Promise<SupplierDocument[]> {
+    return this.reader.byIds('suppliers', ids);
   }
 
-  personsById(association: AssociationId, ids: readonly string[]): Promise<PersonDocument[]> {
-    return findByIds(this.database, 'persons', association, ids);
+  personsById(ids: readonly string[]): Promise<PersonDocument[]> {
+    return this.reader.byIds('persons', ids);
   }
 
   /** The codes on these sheets with which people have signed in. */
   usedCodes(
-    association: AssociationId,
     sheets: readonly { readonly sheetId: string; readonly personIds: readonly PersonId[] }[],
   ): Promise<UsedCodeDocument[]> {
     const ids = sheets.flatMap(({ sheetId, personIds }) => personIds.map((personId) => [sheetId, personId]));
-    return findByIds(this.database, 'usedCodes', association, ids);
+    return this.reader.byIds('usedCodes', ids);
   }
 
   /** All codes with which somebody has signed in. */
-  allUsedCodes(association: AssociationId): Promise<UsedCodeDocument[]> {
-    return findDocuments(this.database, 'usedCodes', columnsMatch({ association }));
+  allUsedCodes(): Promise<UsedCodeDocument[]> {
+    return this.reader.find('usedCodes');
   }
 
-  /** All mandates in an association, including those that have ended. */
-  mandatesIn(association: AssociationId): Promise<MandateDocument[]> {
-    return findDocuments(this.database, 'mandates', columnsMatch({ association }));
+  /** All mandates, including those that have ended. */
+  mandates(): Promise<MandateDocument[]> {
+    return this.reader.find('mandates');
   }
 
   /** All mandates of a person, including those that have ended. */
-  mandatesOf(association: AssociationId, person: PersonId): Promise<MandateDocument[]> {
-    return this.mandates(association, 'person', person);
+  mandatesOfPerson(person: PersonId): Promise<MandateDocument[]> {
+    return this.reader.find('mandates', { person }, sql`ORDER BY key`);
   }
 
   /** All mandates to act for an enterprise, including those that have ended. */
-  mandatesFor(association: AssociationId, enterprise: string): Promise<MandateDocument[]> {
-    return this.mandates(association, 'enterprise', enterprise);
+  mandatesOfEnterprise(enterprise: string): Promise<MandateDocument[]> {
+    return this.reader.find('mandates', { enterprise }, sql`ORDER BY key`);
   }
 
-  /** Everybody who was entered in the association. Keys begin with its id and "/", and "0" comes after "/" in ASCII. */
-  people(association: AssociationId): Promise<PersonDocument[]> {
-    return findDocuments(this.database, 'persons', sql`key > ${`${association}/`} AND key < ${`${association}0`}`);
+  /** Everybody who was entered in the association. */
+  async people(): Promise<PersonDocument[]> {
+    const found = await this.reader.fromKeys('persons').select('document').execute();
+    return found.map(parseShared<PersonDocument>);
   }
 
   /** The people who never had a mandate. `since` is the number of the last event that changed them. */
-  async peopleWithoutMandate(association: AssociationId): Promise<{ id: string; since: number }[]> {
-    const query = sql<{ id: string; since: number }>`SELECT document ->> 'id' AS id, sequence AS since FROM persons
-      WHERE key > ${`${association}/`} AND key < ${`${association}0`}
-      AND document ->> 'id' NOT IN (SELECT person FROM mandates WHERE association = ${association})`;
-    return (await query.execute(this.database)).rows;
+  peopleWithoutMandate(): Promise<{ id: string; since: number }[]> {
+    const id = sql<string>`document ->> 'id'`;
+    return this.reader
+      .fromKeys('persons')
+      .select([id.as('id'), 'sequence as since'])
+      .where(sql`${id}`, 'not in', this.reader.from('mandates').select('person'))
+      .execute();
   }
 
-  private mandates(association: AssociationId, by: 'person' | 'enterprise', id: string): Promise<MandateDocument[]> {
-    return findDocuments(this.database, 'mandates', sql`${columnsMatch({ association, [by]: id })} ORDER BY key`);
-  }
-
-  private async page<Document>(
-    table: 'clusters' | 'enterprises' | 'suppliers',
-    values: Parameters<typeof columnsMatch>[0],
+  private async page<Table extends 'clusters' | 'enterprises' | 'suppliers'>(
+    table: Table,
     page: PageRequest,
-  ): Promise<Page<Document>> {
-    const found = await oldestFirst<Tables, Document>(this.database, table, values, page);
-    return { ...found, total: await countOf(this.database, table, values) };
+    columns: Columns = {},
+  ) {
+    const found = await this.reader.oldestFirst(table, page, columns);
+    return { ...found, total: await this.reader.count(table, columns) };
   }
 }

@@ -47,15 +47,12 @@ it('The open proposals of a purchase lapse when it is cancelled', async () => {
   const schedule = [{ from: '0', unitPrice: story.price('100') }];
   const baseline = { basis: 'STANDALONE' as const, schedule, source: 'Price list', quotedAt: morning, evidence: paper };
   story.does(DeclareBaseline, baseline);
-  const [waiting] = await lookAt(
-    story,
-    async ({ proposals }) => (await proposals.open(testAssociation, page, story.id)).entries,
-  );
+  const [waiting] = await lookAt(story, async ({ proposals }) => (await proposals.open(page, story.id)).entries);
   expect(waiting).toMatchObject({ kind: 'BASELINE', status: 'OPEN', purchaseId: story.id });
   story.does(CancelBulkPurchase, { reason: 'The harvest was lost.' });
   await lookAt(story, async ({ proposals }) => {
-    expect((await proposals.open(testAssociation, page)).entries).toEqual([]);
-    expect(await proposals.byIds(testAssociation, [waiting!.id])).toMatchObject([{ status: 'LAPSED' }]);
+    expect((await proposals.open(page)).entries).toEqual([]);
+    expect(await proposals.byIds([waiting!.id])).toMatchObject([{ status: 'LAPSED' }]);
   });
 });
 
@@ -63,13 +60,13 @@ it('A changed proposal gets a new id, so that nobody approves a price that they 
   const story = new AssetStory({ until: 'REGISTERED' });
   const waiting = async (price: number) => {
     story.does(RecordAcquisition, { price: etb(price), salvage: etb(0), lifeYears: 5 });
-    return lookAt(story, async ({ proposals }) => (await proposals.open(testAssociation, page)).entries);
+    return lookAt(story, async ({ proposals }) => (await proposals.open(page)).entries);
   };
   const [seen, ...others] = await waiting(2_000_000);
   const [now, ...more] = await waiting(9_000_000);
   expect([seen, now, others, more]).toMatchObject([{ amount: etb(2_000_000) }, { amount: etb(9_000_000) }, [], []]);
-  expect(await lookAt(story, ({ proposals }) => proposals.byIds(testAssociation, [seen!.id]))).toEqual([]);
-  expect(await lookAt(story, ({ proposals }) => proposals.byIds(testAssociation, [now!.id]))).toEqual([now]);
+  expect(await lookAt(story, ({ proposals }) => proposals.byIds([seen!.id]))).toEqual([]);
+  expect(await lookAt(story, ({ proposals }) => proposals.byIds([now!.id]))).toEqual([now]);
 });
 
 it('The proposal of a payment shows if the money goes out', async () => {
@@ -77,7 +74,7 @@ it('The proposal of a payment shows if the money goes out', async () => {
   story.pay(memberId(1), 9_600_00);
   story.enter(memberId(1), 100_00, { direction: 'OUT' });
   story.enter(memberId(1), 50_00);
-  const { entries } = await lookAt(story, ({ proposals }) => proposals.open(testAssociation, page));
+  const { entries } = await lookAt(story, ({ proposals }) => proposals.open(page));
   const directions = entries.filter(({ kind }) => kind === 'PAYMENT').map(({ terms }) => terms);
   expect(directions).toEqual([[{ field: 'direction', value: 'OUT' }], []]);
 });
@@ -86,7 +83,7 @@ it('A transfer says between which accounts the money moves, and its reversal mov
   const story = new PurchaseStory();
   const found = { from: 'RESERVE' as const, to: 'CASH' as const, amount: etb(50), reason: 'It was in the box.' };
   const termsAfter = async (entered: ReturnType<typeof story.tries>) => {
-    const { entries } = await lookAt(story, ({ proposals }) => proposals.open(testAssociation, page));
+    const { entries } = await lookAt(story, ({ proposals }) => proposals.open(page));
     const [terms] = entries.map((one) => Object.fromEntries(one.terms.map(({ field, value }) => [field, value])));
     return { terms, itemId: idIn(story.confirm(entered), 'itemId') };
   };
@@ -103,7 +100,7 @@ it('A payment account that is proposed again replaces the earlier proposal', asy
   const story = new AssetStory();
   const proposes = (number: string) =>
     idIn(story.does(ProposePaymentAccount, { provider: 'Bank', number, holder: 'REOP' }), 'paymentAccountId');
-  const waiting = () => lookAt(story, async ({ proposals }) => (await proposals.open(testAssociation, page)).entries);
+  const waiting = () => lookAt(story, async ({ proposals }) => (await proposals.open(page)).entries);
   proposes('1000');
   const paymentAccountId = proposes('1001');
   expect(await waiting()).toMatchObject([{ kind: 'PAYMENT_ACCOUNT', data: { paymentAccountId } }]);
@@ -120,9 +117,7 @@ it('The proposal for a run’s cost is closed if the cost is corrected to the es
   story.does(JoinRun, { runId, enterpriseId, quantity: kg(100) }, delegateOf(enterpriseId));
   story.at(when.end).does(CompleteRun, { runId, cost: etb(900) });
   story.does(CorrectRunCost, { runId, cost: etb(300) });
-  expect(await lookAt(story, async ({ proposals }) => (await proposals.open(testAssociation, page)).entries)).toEqual(
-    [],
-  );
+  expect(await lookAt(story, async ({ proposals }) => (await proposals.open(page)).entries)).toEqual([]);
 });
 
 it('A booking from the waitlist waits for approval, in the name of the person who asked for it', async () => {
@@ -131,7 +126,7 @@ it('A booking from the waitlist waits for approval, in the name of the person wh
   const declined = story.book(1, from, until);
   const bookingId = story.book(2, from, until, { orWait: true });
   story.does(DeclineBooking, { ...story.naming(declined), reason: 'Not then.' }, custodian);
-  const waiting = () => lookAt(story, async ({ proposals }) => (await proposals.open(testAssociation, page)).entries);
+  const waiting = () => lookAt(story, async ({ proposals }) => (await proposals.open(page)).entries);
   const enterpriseId = memberId(2);
   expect(await waiting()).toMatchObject([
     { kind: 'BOOKING', enterpriseId, data: { bookingId }, proposedById: delegateOf(enterpriseId) },
@@ -157,7 +152,7 @@ describe('The signed list of a network', () => {
       story.does(ConfirmNetwork, { networkId, identity: identityOf(leader), ...elected }, treasurer);
     const waiting = () =>
       lookAt(story, async ({ proposals }) => {
-        const { entries } = await proposals.open(testAssociation, page);
+        const { entries } = await proposals.open(page);
         return entries.map(({ personId }) => personId ?? 'members');
       });
     return { story, networkId, joins, elects, confirms, waiting };

@@ -1,14 +1,5 @@
 import { allCommands, MakeCommitment } from '@jointly/domain';
-import {
-  coordinator,
-  idIn,
-  kg,
-  memberId,
-  paper,
-  PurchaseStory,
-  testAssociation,
-  treasurer,
-} from '@jointly/domain/testing';
+import { coordinator, idIn, kg, memberId, paper, PurchaseStory, treasurer } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const reject = allCommands.find(({ type }) => type === 'TurnDownBulkPurchaseWord')!;
@@ -28,7 +19,7 @@ it('What another person rejected of signed papers is found with the reason, the 
   commits(3, '300');
   rejects(3, commits(3, '30'), 'It is not signed.');
   commits(1, '50');
-  const found = await lookAt(story, ({ proposals }) => proposals.rejectedPapers(testAssociation, story.id));
+  const found = await lookAt(story, ({ proposals }) => proposals.rejectedPapers(story.id));
   expect(found.map(({ enterpriseId, reason }) => [enterpriseId, reason?.field.ciphertext])).toEqual([
     [memberId(3), 'It is not signed.'],
     [memberId(1), 'The paper says 50 kg.'],

@@ -1,7 +1,7 @@
 // Computes the read model of quality marks from their events. Personal fields stay encrypted, and `withSealPlaces` adds
 // what is needed to open them later.
 import { holderIn, qualityMark, type QualityMark, type QualityMarkEvent, type QualityMarkState } from '@jointly/domain';
-import { defineProjection, documents, type Recorded, type SchemaOf, type StreamStates } from '@jointly/projections';
+import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
 import { documentKey, withSealPlaces } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';
 
@@ -82,5 +82,3 @@ function auditIn(event: EventOfType<'MarkAudited'>): Audits[number] {
     ...(decidableAt && { decidableAt }),
   };
 }
-
-export type QualityMarkSchema = SchemaOf<typeof qualityMarks>;

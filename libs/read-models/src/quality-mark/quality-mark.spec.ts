@@ -1,4 +1,4 @@
-import { MarkStory, memberId, testAssociation } from '@jointly/domain/testing';
+import { MarkStory, memberId } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const page = { first: 10 };
@@ -11,10 +11,10 @@ describe('A quality mark', () => {
     story.audits(1, 'APPLICATION', true);
     story.answers(1);
     story.applies(2, ['Slippers'], 2);
-    await lookAt(story, async ({ qualityMarks, proposals }) => {
-      const [mark] = (await qualityMarks.marks(testAssociation, page)).entries;
+    await lookAt(story, async ({ qualityMarks, proposals }, { acrossAssociations }) => {
+      const [mark] = (await qualityMarks.marks(page)).entries;
       expect(mark).toMatchObject({ title: 'Made in the Medina', criteria: [{ years: 3 }, { version: 2, years: 2 }] });
-      const { entries } = await qualityMarks.holders(testAssociation, story.id, page);
+      const { entries } = await qualityMarks.holders(story.id, page);
       expect(entries).toMatchObject([
         {
           enterpriseId: memberId(1),
@@ -25,8 +25,8 @@ describe('A quality mark', () => {
         { enterpriseId: memberId(2), licences: [], application: { products: ['Slippers'] }, audits: [] },
       ]);
       expect(entries[0]!.audits![2]).not.toHaveProperty('reply');
-      expect((await qualityMarks.holderByCode(entries[0]!.code!))?.enterpriseId).toBe(memberId(1));
-      expect((await proposals.open(testAssociation, { first: 10 })).entries).toMatchObject([
+      expect((await acrossAssociations.markHolderByCode(entries[0]!.code!))?.enterpriseId).toBe(memberId(1));
+      expect((await proposals.open({ first: 10 })).entries).toMatchObject([
         { kind: 'MARK', terms: [{ value: 'SUSPEND' }] },
         { kind: 'MARK', terms: [{ value: 'GRANT' }] },
       ]);
@@ -40,8 +40,6 @@ describe('A quality mark', () => {
     story.applies(2);
     story.audits(2, 'APPLICATION', true);
     story.applies(2, []);
-    await lookAt(story, async ({ proposals }) =>
-      expect((await proposals.open(testAssociation, { first: 10 })).entries).toEqual([]),
-    );
+    await lookAt(story, async ({ proposals }) => expect((await proposals.open({ first: 10 })).entries).toEqual([]));
   });
 });

@@ -1,11 +1,12 @@
 import { overlap, type BookingStatus } from '@jointly/domain';
 import type { Period } from '@jointly/indicators';
-import type { AssociationId, CommandId, EnterpriseId } from '@jointly/kernel';
-import { sql, type Kysely } from 'kysely';
-import { pageOf, type Page, type PageRequest } from '../paging';
-import { findByIds, findDocuments, columnsMatch } from '../select';
+import type { CommandId, EnterpriseId } from '@jointly/kernel';
+import { sql } from 'kysely';
+import { mapPage, readPage, type Page, type PageRequest } from '../paging';
+import { allOf, type Reader } from '../reader';
+import { parseShared } from '../documents';
 import type { BookingDocument, SeriesDocument } from './booking-documents';
-import type { SharedAssetSchema } from './projection';
+import type { sharedAssets } from './projection';
 
 export interface BookingFilter {
   readonly asset?: string;
@@ -22,53 +23,42 @@ export interface WaitlistEntry {
   readonly place: number;
 }
 
-/** Queries on bookings. */
 export class BookingQueries {
-  constructor(private readonly database: Kysely<SharedAssetSchema>) {}
+  constructor(private readonly reader: Reader<typeof sharedAssets>) {}
 
-  bookingsById(association: AssociationId, ids: readonly string[]): Promise<BookingDocument[]> {
-    return findByIds(this.database, 'bookings', association, ids);
+  bookingsById(ids: readonly string[]): Promise<BookingDocument[]> {
+    return this.reader.byIds('bookings', ids);
   }
 
   /** Returns bookings in the order of their start. Those with the same start are in the order of their requests. */
-  async bookings(
-    association: AssociationId,
-    { first, after, backward = false }: PageRequest,
-    only: BookingFilter,
-  ): Promise<Page<BookingDocument>> {
+  async bookings(page: PageRequest, only: BookingFilter): Promise<Page<BookingDocument>> {
     const { asset, enterprise, statuses: status, period } = only;
-    let which = columnsMatch({ association, asset, enterprise, status });
-    if (period !== undefined) which = sql`${which} AND start >= ${period.from} AND start < ${period.until}`;
-    if (after !== undefined) which = sql`${which} AND ${isAfter(association, after, backward)}`;
-    const order = backward ? sql`start DESC, since DESC` : sql`start, since`;
-    const page = sql`${which} ORDER BY ${order} LIMIT ${first + 1}`;
-    return pageOf(await findDocuments<SharedAssetSchema, BookingDocument>(this.database, 'bookings', page), first);
+    const query = this.reader
+      .from('bookings', { asset, enterprise, status })
+      .select('document')
+      .where(allOf([period && sql`start >= ${period.from} AND start < ${period.until}`]));
+    const sorted = { by: ['start'], rows: this.reader.from('bookings').select(['start', 'since']) };
+    return mapPage(await readPage(query, page, { by: 'since', sorted }), parseShared<BookingDocument>);
   }
 
   /** The bookings that a command displaced, in the order of their start. */
-  displacedBy(association: AssociationId, asset: string, displacedBy: CommandId): Promise<BookingDocument[]> {
-    const which = columnsMatch({ association, asset, status: 'DISPLACED', displacedBy });
-    return findDocuments(this.database, 'bookings', sql`${which} ORDER BY start`);
+  displacedBy(asset: string, displacedBy: CommandId): Promise<BookingDocument[]> {
+    return this.reader.find('bookings', { asset, status: 'DISPLACED', displacedBy }, sql`ORDER BY start`);
   }
 
-  async series(association: AssociationId, id: string): Promise<SeriesDocument | undefined> {
-    const [found]: SeriesDocument[] = await findByIds(this.database, 'series', association, [id]);
-    return found;
+  series(id: string): Promise<SeriesDocument | undefined> {
+    return this.reader.get('series', id);
   }
 
   /** All bookings of a series (at most 300), in the order of their start. */
-  bookingsOfSeries(association: AssociationId, series: string): Promise<BookingDocument[]> {
-    return findDocuments(this.database, 'bookings', sql`${columnsMatch({ association, series })} ORDER BY start`);
+  bookingsOfSeries(series: string): Promise<BookingDocument[]> {
+    return this.reader.find('bookings', { series }, sql`ORDER BY start`);
   }
 
   /** The waiting list of an asset, in the order in which people joined it. */
-  async waitlist(association: AssociationId, asset: string): Promise<WaitlistEntry[]> {
+  async waitlist(asset: string): Promise<WaitlistEntry[]> {
     const status: BookingStatus = 'WAITLISTED';
-    const found: BookingDocument[] = await findDocuments(
-      this.database,
-      'bookings',
-      columnsMatch({ association, asset, status }),
-    );
+    const found = await this.reader.find('bookings', { asset, status });
     const waitingBookings = found.sort((a, b) => a.since - b.since);
     return waitingBookings.map((booking, index) => ({
       booking,
@@ -76,10 +66,3 @@ export class BookingQueries {
     }));
   }
 }
-
-/**
- * `since` identifies the last booking that the reader already has. Bookings are ordered by start, so the start of that
- * booking is looked up.
- */
-const isAfter = (association: AssociationId, since: number, backward: boolean) =>
-  sql<boolean>`(start, since) ${backward ? sql`<` : sql`>`} (SELECT start, since FROM bookings WHERE association = ${association} AND since = ${since})`;

@@ -8,7 +8,6 @@ import {
   january,
   memberId,
   price,
-  testAssociation,
   type AssetSetting,
 } from '@jointly/domain/testing';
 import { later } from '@jointly/kernel';
@@ -21,7 +20,7 @@ const slot = (day: number, from: string, until: string) => ({ start: january(day
 const morning = slot(7, '07:00', '09:00');
 
 const bookingIn = (story: AssetStory, id: string) =>
-  lookAt(story, async ({ bookings }) => (await bookings.bookingsById(testAssociation, [id]))[0]!);
+  lookAt(story, async ({ bookings }) => (await bookings.bookingsById([id]))[0]!);
 
 /** A press with a meter, of which the first member has the morning. */
 function booked(setting: AssetSetting = {}, more: object = {}) {
@@ -90,9 +89,9 @@ describe('A booking', () => {
       },
     });
     await lookAt(story, async ({ sharedAssets }) => {
-      const { entries } = await sharedAssets.readings(testAssociation, story.id, { first: 1 });
+      const { entries } = await sharedAssets.readings(story.id, { first: 1 });
       expect(entries).toMatchObject([{ id: readingId, of: 'RETURN', bookingId: id, reading: '320' }]);
-      const ledger = await sharedAssets.ledger(testAssociation, story.id, {
+      const ledger = await sharedAssets.ledger(story.id, {
         from: morning.end,
         until: january(8, '00:00'),
       });
@@ -126,9 +125,7 @@ describe('A booking', () => {
     const { events } = story.does(commands.ReportDowntime, { ...down, expectedEndAt: january(9, '00:00') }, custodian);
     await lookAt(story, async ({ bookings }) => {
       const ids = async ([event]: typeof events) =>
-        (await bookings.displacedBy(testAssociation, story.id, event!.metadata.commandId!)).map(
-          (booking) => booking.id,
-        );
+        (await bookings.displacedBy(story.id, event!.metadata.commandId!)).map((booking) => booking.id);
       expect(await ids(first.events)).toEqual([id]);
       expect(await ids(events)).toEqual([extended]);
     });
@@ -216,10 +213,10 @@ describe('Bookings', () => {
     const asked = { enterpriseId: first, ...slot(7, '06:00', '07:00') };
     const held = idIn(story.does(commands.RequestBooking, { ...asked, hold: true }, delegateOf(first)), 'bookingId');
     await lookAt(story, async ({ bookings }) => {
-      const ids = async (...about: Tail<Parameters<typeof bookings.bookings>>) =>
-        (await bookings.bookings(testAssociation, ...about)).entries.map(({ id }) => id);
+      const ids = async (...about: Parameters<typeof bookings.bookings>) =>
+        (await bookings.bookings(...about)).entries.map(({ id }) => id);
       const asset = story.id;
-      const page = await bookings.bookings(testAssociation, { first: 2 }, { asset });
+      const page = await bookings.bookings({ first: 2 }, { asset });
       expect(page.entries.map(({ id }) => id)).toEqual([early, held]);
       expect(await ids({ first: 9, after: page.entries[1]!.since }, { asset })).toEqual([noon, next]);
       expect(await ids({ first: 9 }, { enterprise: first })).toEqual([early, held, noon]);
@@ -246,7 +243,7 @@ describe('Bookings', () => {
     const asked = events.filter(({ type }) => type === 'BookingRequested').map(({ data }) => data['bookingId']);
     const seriesId = idIn({ refusal: undefined, events }, 'seriesId');
     await lookAt(story, async ({ bookings }) => {
-      expect(await bookings.series(testAssociation, seriesId)).toMatchObject({
+      expect(await bookings.series(seriesId)).toMatchObject({
         every: 'WEEK',
         lastAt: everyWeek.lastAt,
         timeZone: 'Africa/Addis_Ababa',
@@ -254,7 +251,7 @@ describe('Bookings', () => {
         booked: 2,
         skipped: [{ ...taken, code: 'SLOT_TAKEN' }],
       });
-      expect((await bookings.bookingsOfSeries(testAssociation, seriesId)).map(({ id }) => id)).toEqual(asked);
+      expect((await bookings.bookingsOfSeries(seriesId)).map(({ id }) => id)).toEqual(asked);
     });
   });
 
@@ -265,7 +262,7 @@ describe('Bookings', () => {
     const reason = 'The seed did not come.';
     const given = { enterpriseId: first, bookingId, andFollowing: true, reason };
     story.does(commands.ReleaseBooking, given, delegateOf(first));
-    const released = await lookAt(story, ({ bookings }) => bookings.bookingsOfSeries(testAssociation, seriesId));
+    const released = await lookAt(story, ({ bookings }) => bookings.bookingsOfSeries(seriesId));
     expect(released.map(({ ending }) => ending?.reason)).toMatchObject(Array(3).fill({ field: sealed(reason) }));
   });
 });
@@ -281,7 +278,7 @@ describe('The waitlist', () => {
     const stays = waiting(3, 7, '08:00', '10:00');
     const places = () =>
       lookAt(story, async ({ bookings }) =>
-        (await bookings.waitlist(testAssociation, story.id)).map(({ booking, place }) => [booking.id, place]),
+        (await bookings.waitlist(story.id)).map(({ booking, place }) => [booking.id, place]),
       );
     expect(await places()).toEqual([
       [moves, 1],
@@ -295,5 +292,3 @@ describe('The waitlist', () => {
     expect(story.booking(thursday!)?.status).toBe('CONFIRMED');
   });
 });
-
-type Tail<All extends readonly unknown[]> = All extends [unknown, ...infer Rest] ? Rest : never;

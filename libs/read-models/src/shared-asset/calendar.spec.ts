@@ -9,7 +9,6 @@ import {
   january,
   kg,
   memberId,
-  testAssociation,
 } from '@jointly/domain/testing';
 import { days, later, type Instant } from '@jointly/kernel';
 import { lookAt, sealed } from '../testing/look-at';
@@ -21,15 +20,12 @@ const week = [january(5, '00:00'), january(12, '00:00')] as const;
 
 const calendarOf = (story: AssetStory, from: Instant, until: Instant, asOf = story.world.now) =>
   lookAt(story, async ({ sharedAssets }) => {
-    const entries = await sharedAssets.calendar(testAssociation, story.id, { from, until }, asOf);
+    const entries = await sharedAssets.calendar(story.id, { from, until }, asOf);
     return entries.map(({ id, start, end }) => [id, start, end]);
   });
 
 const blocksOf = <Of extends 'DOWNTIME' | 'MAINTENANCE' | 'RUN'>(story: AssetStory, of: Of) =>
-  lookAt(
-    story,
-    async ({ sharedAssets }) => (await sharedAssets.blocks(testAssociation, story.id, of, { first: 5 })).entries,
-  );
+  lookAt(story, async ({ sharedAssets }) => (await sharedAssets.blocks(story.id, of, { first: 5 })).entries);
 
 /** The first member has it on Wednesday from seven to nine. */
 function booked() {
@@ -98,10 +94,7 @@ describe('A calendar', () => {
     const { story } = booked();
     const [from, until] = week;
     await lookAt(story, async ({ sharedAssets }) => {
-      expect(await sharedAssets.calendar('samara' as typeof testAssociation, story.id, { from, until }, from)).toEqual(
-        [],
-      );
-      expect(await sharedAssets.calendar(testAssociation, 'asset_2', { from, until }, from)).toEqual([]);
+      expect(await sharedAssets.calendar('asset_2', { from, until }, from)).toEqual([]);
     });
   });
 });

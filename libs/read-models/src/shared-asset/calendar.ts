@@ -1,19 +1,16 @@
 // Reads what occupies an asset: bookings, downtimes, maintenance and joint runs.
 import type { Period } from '@jointly/indicators';
 import { emptyCalendar, withBlock, type Calendar, type Slot } from '@jointly/domain';
-import { instant, latest, type AssociationId, type Instant } from '@jointly/kernel';
-import type { Kysely } from 'kysely';
+import { instant, latest, type Instant } from '@jointly/kernel';
 import { parseDocument } from '../documents';
+import type { Reader } from '../reader';
 import type { BlockDocument } from './block-documents';
 import type { BookingDocument } from './booking-documents';
 import type { CalendarEntry } from './calendar-documents';
-import type { SharedAssetSchema } from './projection';
-
-type Database = Kysely<SharedAssetSchema>;
+import type { sharedAssets } from './projection';
 
 /** The asset and period for which the calendar is read. */
 export interface CalendarQuestion {
-  readonly association: AssociationId;
   readonly asset: string;
   readonly period: Period;
   /** The length of the asset's longest booking in milliseconds. */
@@ -23,10 +20,13 @@ export interface CalendarQuestion {
 }
 
 /** Everything that occupies an asset within the period, in the order of its start. */
-export async function calendar(database: Database, question: CalendarQuestion): Promise<CalendarEntry[]> {
+export async function calendar(
+  reader: Reader<typeof sharedAssets>,
+  question: CalendarQuestion,
+): Promise<CalendarEntry[]> {
   const [bookings, blocks] = await Promise.all([
-    bookingsIn(database, question).select('document').execute(),
-    blocksTaken(database, question),
+    bookingsIn(reader, question).select('document').execute(),
+    blocksTaken(reader, question),
   ]);
   const bookingEntries = bookings
     .map(parseDocument<BookingDocument>)
@@ -38,10 +38,10 @@ export async function calendar(database: Database, question: CalendarQuestion): 
  * The same as a calendar of the domain, which finds free time. Only the needed columns of bookings are read, since
  * there may be many.
  */
-export async function takenTime(database: Database, question: CalendarQuestion): Promise<Calendar> {
+export async function takenTime(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<Calendar> {
   const [bookings, blocks] = await Promise.all([
-    bookingsIn(database, question).select(['key', 'takenFrom', 'takenUntil']).execute(),
-    blocksTaken(database, question),
+    bookingsIn(reader, question).select(['key', 'takenFrom', 'takenUntil']).execute(),
+    blocksTaken(reader, question),
   ]);
   return [
     ...bookings.map(({ key, ...row }) => ({ id: key, of: 'BOOKING' as const, ...slotIn(row) })),
@@ -54,14 +54,14 @@ const slotIn = (row: { readonly takenFrom: unknown; readonly takenUntil: unknown
   end: row.takenUntil as Instant,
 });
 
-const bookingsIn = (database: Database, question: CalendarQuestion) =>
-  bookingsAround(database, question)
+const bookingsIn = (reader: Reader<typeof sharedAssets>, question: CalendarQuestion) =>
+  bookingsAround(reader, question)
     .where('takenUntil', '>', question.period.from)
     .where('takenFrom', '<', question.period.until);
 
 /** A downtime without an end is found for any period, even if it is expected to end before that. */
-async function blocksTaken(database: Database, question: CalendarQuestion): Promise<CalendarEntry[]> {
-  const found = await blocksIn(database, question).select('document').execute();
+async function blocksTaken(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<CalendarEntry[]> {
+  const found = await blocksIn(reader, question).select('document').execute();
   return found
     .map(parseDocument<BlockDocument>)
     .map((block) => ({ ...entryOf(block), ...slotOf(block, question.now) }))
@@ -73,28 +73,19 @@ async function blocksTaken(database: Database, question: CalendarQuestion): Prom
  * A booking that starts after the period can overlap it too, if the asset was handed over early.
  */
 export const bookingsAround = (
-  database: Database,
-  { association, asset, period, longestBooking }: Omit<CalendarQuestion, 'now'>,
+  reader: Reader<typeof sharedAssets>,
+  { asset, period, longestBooking }: Omit<CalendarQuestion, 'now'>,
 ) =>
-  database
-    .selectFrom('bookings')
-    .where('association', '=', association)
-    .where('asset', '=', asset)
+  reader
+    .from('bookings', { asset })
     .where('start', '>', instant(Date.parse(period.from) - longestBooking - 1))
     .where('start', '<', instant(Date.parse(period.until) + longestBooking))
     .orderBy('start');
 
 export const blocksIn = (
-  database: Database,
-  { association, asset, period }: Pick<CalendarQuestion, 'association' | 'asset' | 'period'>,
-) =>
-  database
-    .selectFrom('blocks')
-    .where('association', '=', association)
-    .where('asset', '=', asset)
-    .where('takesTime', '=', 1)
-    .where('end', '>', period.from)
-    .where('start', '<', period.until);
+  reader: Reader<typeof sharedAssets>,
+  { asset, period }: Pick<CalendarQuestion, 'asset' | 'period'>,
+) => reader.from('blocks', { asset, takesTime: 1 }).where('end', '>', period.from).where('start', '<', period.until);
 
 /**
  * `movedAt` is the last change that viewers without a right to the details may see. Everybody may see these entries in

@@ -6,15 +6,7 @@ import {
   ScheduleMaintenance,
   ReportDowntime,
 } from '@jointly/domain';
-import {
-  AssetStory,
-  custodian,
-  delegateOf,
-  january,
-  memberId,
-  testAssociation,
-  workdays,
-} from '@jointly/domain/testing';
+import { AssetStory, custodian, delegateOf, january, memberId, workdays } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const slot = (from: string, until: string) => ({ start: january(7, from), end: january(7, until) });
@@ -23,7 +15,7 @@ const slot = (from: string, until: string) => ({ start: january(7, from), end: j
 const free = (story: AssetStory, now = story.world.now) =>
   lookAt(story, ({ sharedAssets }) => {
     const day = { from: january(7, '00:00'), until: january(8, '00:00') };
-    return sharedAssets.freeSlots(testAssociation, story.id, { ...day, minutes: 120, count: 10, now });
+    return sharedAssets.freeSlots(story.id, { ...day, minutes: 120, count: 10, now });
   });
 
 const open = () => new AssetStory({ rules: { openingHours: [...workdays] } });

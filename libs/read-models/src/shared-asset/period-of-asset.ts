@@ -1,13 +1,13 @@
 // Reads the data from which an asset's statement for a period is computed.
 import type { Period } from '@jointly/indicators';
 import type { BookingStatus } from '@jointly/domain';
-import type { AssociationId, Instant } from '@jointly/kernel';
-import type { Kysely } from 'kysely';
+import type { Instant } from '@jointly/kernel';
 import { parseDocument } from '../documents';
+import type { Reader } from '../reader';
 import type { BlockDocument } from './block-documents';
 import { blocksIn, bookingsAround, slotOf, type CalendarQuestion } from './calendar';
 import type { LedgerRow } from './documents';
-import type { SharedAssetSchema } from './projection';
+import type { sharedAssets } from './projection';
 
 /** The times of a booking without its other fields. */
 export interface BookedTime {
@@ -32,13 +32,13 @@ export interface PeriodOfAsset {
 }
 
 export async function periodOfAsset(
-  database: Kysely<SharedAssetSchema>,
+  reader: Reader<typeof sharedAssets>,
   question: CalendarQuestion,
 ): Promise<PeriodOfAsset> {
   const [bookings, blocks, ledger] = await Promise.all([
-    bookedTimes(database, question),
-    blocksIn(database, question).select('document').execute(),
-    ledgerIn(database, question.association, question.asset, question.period),
+    bookedTimes(reader, question),
+    blocksIn(reader, question).select('document').execute(),
+    ledgerIn(reader, question.asset, question.period),
   ]);
   const takenTimes = blocks.map(parseDocument<BlockDocument>).map((block) => {
     const { start, end } = slotOf(block, question.now);
@@ -52,10 +52,10 @@ export async function periodOfAsset(
 const bookingColumns = ['status', 'member', 'start', 'takenFrom', 'takenUntil', 'usedFrom', 'usedUntil'] as const;
 
 /** Reads these columns and not whole documents, since a year may have thousands of bookings. */
-async function bookedTimes(database: Kysely<SharedAssetSchema>, question: CalendarQuestion): Promise<BookedTime[]> {
+async function bookedTimes(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<BookedTime[]> {
   const [notInUse, inUse] = await Promise.all([
-    bookingsAround(database, question).where('status', '!=', 'IN_USE').select(bookingColumns).execute(),
-    bookingsInUse(database, question).select(bookingColumns).execute(),
+    bookingsAround(reader, question).where('status', '!=', 'IN_USE').select(bookingColumns).execute(),
+    bookingsInUse(reader, question).select(bookingColumns).execute(),
   ]);
   return [...notInUse, ...inUse].map((row) => ({
     status: row.status as BookingStatus,
@@ -67,13 +67,8 @@ async function bookedTimes(database: Kysely<SharedAssetSchema>, question: Calend
 }
 
 /** These are found however long ago they began, since an asset may be in use for long before it comes back. */
-const bookingsInUse = (database: Kysely<SharedAssetSchema>, { association, asset, period }: CalendarQuestion) =>
-  database
-    .selectFrom('bookings')
-    .where('association', '=', association)
-    .where('asset', '=', asset)
-    .where('status', '=', 'IN_USE')
-    .where('start', '<', period.until);
+const bookingsInUse = (reader: Reader<typeof sharedAssets>, { asset, period }: CalendarQuestion) =>
+  reader.from('bookings', { asset, status: 'IN_USE' }).where('start', '<', period.until);
 
 const periodOf = (from: unknown, until: unknown): Period | undefined =>
   typeof from === 'string' && typeof until === 'string'
@@ -82,16 +77,13 @@ const periodOf = (from: unknown, until: unknown): Period | undefined =>
 
 /** Returns entries in the order of time. */
 export async function ledgerIn(
-  database: Kysely<SharedAssetSchema>,
-  association: AssociationId,
+  reader: Reader<typeof sharedAssets>,
   asset: string,
   { from, until }: Period,
 ): Promise<(LedgerRow & { readonly sequence: number })[]> {
-  return database
-    .selectFrom('ledger')
+  return reader
+    .from('ledger', { asset })
     .selectAll()
-    .where('association', '=', association)
-    .where('asset', '=', asset)
     .where('at', '>=', from)
     .where('at', '<', until)
     .orderBy('at')

@@ -8,7 +8,7 @@ import {
   type SharedAssetState,
 } from '@jointly/domain';
 import { parseStreamId, type AssociationId } from '@jointly/kernel';
-import { defineProjection, type Recorded, type SchemaOf, type StreamStates } from '@jointly/projections';
+import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { applyFold, documentKey, type FoldsInto } from '../documents';
 import { assetOf } from './asset';
 import { assetFolds } from './folds/asset';
@@ -60,5 +60,3 @@ function markFundingBegun(
   tables.files.update(key, (details) => ({ ...details, isFunded: true }));
   tables.assets.update(key, (asset) => ({ ...asset, phase: asset.phase === 'PROPOSED' ? 'FUNDING' : asset.phase }));
 }
-
-export type SharedAssetSchema = SchemaOf<typeof sharedAssets>;

@@ -1,11 +1,12 @@
 import { instant } from '@jointly/kernel';
 import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect } from 'kysely';
-import { AnswerCache, projectionPath, rebuildProjections } from '@jointly/projections';
+import { projectionPath, rebuildProjections, type SchemaOf } from '@jointly/projections';
 import { AssetStory, january, memberId, testAssociation, filterPressId } from '@jointly/domain/testing';
 import { logOf, registry, temporaryDirectory } from '../testing/look-at';
+import { Reader } from '../reader';
 import { BookingQueries } from './booking-queries';
-import { sharedAssets, type SharedAssetSchema } from './projection';
+import { sharedAssets } from './projection';
 import { SharedAssetQueries } from './queries';
 
 const many = 100_000;
@@ -38,14 +39,15 @@ describe('With a hundred thousand bookings', () => {
 
   beforeAll(async () => {
     database = await fullCalendar();
-    const opened = new Kysely<SharedAssetSchema>({
+    const opened = new Kysely<SchemaOf<typeof sharedAssets>>({
       dialect: new SqliteDialect({ database }),
       log({ query }) {
         asked.push({ sql: query.sql, parameters: query.parameters });
       },
     });
-    assets = new SharedAssetQueries(opened, new AnswerCache({ position: () => 0n }));
-    bookings = new BookingQueries(opened);
+    const reader = new Reader(sharedAssets, opened, testAssociation);
+    assets = new SharedAssetQueries(reader);
+    bookings = new BookingQueries(reader);
   });
 
   beforeEach(() => asked.splice(0));
@@ -69,30 +71,14 @@ describe('With a hundred thousand bookings', () => {
   const page = { first: 20, after: 77 };
 
   it.each([
-    ['A week of the calendar', () => assets.calendar(testAssociation, filterPressId, week, week.from), near],
-    [
-      'Free slots',
-      () => assets.freeSlots(testAssociation, filterPressId, { ...week, minutes: 60, count: 3, now: week.from }),
-      near,
-    ],
-    [
-      'A statement',
-      () => assets.statement(testAssociation, filterPressId, week, { sequence: 1, asOf: week.until }),
-      near,
-    ],
-    [
-      'A week of bookings',
-      () => bookings.bookings(testAssociation, page, { asset: filterPressId, period: week }),
-      near,
-    ],
-    ['A page of bookings', () => bookings.bookings(testAssociation, page, { asset: filterPressId }), onwards],
-    [
-      'A page of an enterprise’s bookings',
-      () => bookings.bookings(testAssociation, page, { enterprise: memberId(1) }),
-      onwards,
-    ],
-    ['The waitlist', () => bookings.waitlist(testAssociation, filterPressId), waiting],
-    ['A series', () => bookings.bookingsOfSeries(testAssociation, 'series_1'), /series=\?/],
+    ['A week of the calendar', () => assets.calendar(filterPressId, week, week.from), near],
+    ['Free slots', () => assets.freeSlots(filterPressId, { ...week, minutes: 60, count: 3, now: week.from }), near],
+    ['A statement', () => assets.statement(filterPressId, week, { sequence: 1, asOf: week.until }), near],
+    ['A week of bookings', () => bookings.bookings(page, { asset: filterPressId, period: week }), near],
+    ['A page of bookings', () => bookings.bookings(page, { asset: filterPressId }), onwards],
+    ['A page of an enterprise’s bookings', () => bookings.bookings(page, { enterprise: memberId(1) }), onwards],
+    ['The waitlist', () => bookings.waitlist(filterPressId), waiting],
+    ['A series', () => bookings.bookingsOfSeries('series_1'), /series=\?/],
   ])('%s is found by an index', async (_, ask, by) => {
     await ask();
     const found = plans();
@@ -105,7 +91,7 @@ describe('With a hundred thousand bookings', () => {
 
   it('the calendar of a week long ago is complete', async () => {
     const [from, until] = [instant('2016-06-06'), instant('2016-06-13')];
-    const found = await assets.calendar(testAssociation, filterPressId, { from, until }, week.from);
+    const found = await assets.calendar(filterPressId, { from, until }, week.from);
     expect(found).toHaveLength(7 * 24);
   });
 });

@@ -13,7 +13,6 @@ import {
   oilCluster,
   paper,
   price,
-  testAssociation,
   verifier,
 } from '@jointly/domain/testing';
 import { lookAt, sealed } from '../testing/look-at';
@@ -22,8 +21,8 @@ const [first, second] = [memberId(1), memberId(2)];
 
 const shownOf = (story: AssetStory) =>
   lookAt(story, async ({ sharedAssets }) => ({
-    asset: (await sharedAssets.asset(testAssociation, story.id))!,
-    file: (await sharedAssets.file(testAssociation, story.id))!,
+    asset: (await sharedAssets.asset(story.id))!,
+    file: (await sharedAssets.file(story.id))!,
   }));
 
 describe('An asset', () => {
@@ -66,16 +65,13 @@ describe('An asset', () => {
     const [older, newest] = [1, 2].map(() => new AssetStory({ until: 'REGISTERED' }, oldest.world));
     await lookAt(oldest, async ({ sharedAssets }) => {
       const ids = (page: { entries: readonly { id: string }[] }) => page.entries.map(({ id }) => id);
-      const page = await sharedAssets.assets(testAssociation, { first: 2 });
+      const page = await sharedAssets.assets({ first: 2 });
       expect([ids(page), page.hasNextPage]).toEqual([[newest!.id, older!.id], true]);
       const after = page.entries[1]!.since;
-      expect(ids(await sharedAssets.assets(testAssociation, { first: 2, after }))).toEqual([oldest.id]);
-      expect(
-        ids(await sharedAssets.assets(testAssociation, { first: 9 }, { phases: ['AVAILABLE', 'RETIRED'] })),
-      ).toEqual([oldest.id]);
-      expect(ids(await sharedAssets.assets(testAssociation, { first: 9 }, { kind: 'SPECIALIST' }))).toEqual([]);
-      expect(ids(await sharedAssets.assets(testAssociation, { first: 9 }, { clusterId: 'cluster_shoes' }))).toEqual([]);
-      expect(ids(await sharedAssets.assets('samara' as typeof testAssociation, { first: 9 }))).toEqual([]);
+      expect(ids(await sharedAssets.assets({ first: 2, after }))).toEqual([oldest.id]);
+      expect(ids(await sharedAssets.assets({ first: 9 }, { phases: ['AVAILABLE', 'RETIRED'] }))).toEqual([oldest.id]);
+      expect(ids(await sharedAssets.assets({ first: 9 }, { kind: 'SPECIALIST' }))).toEqual([]);
+      expect(ids(await sharedAssets.assets({ first: 9 }, { clusterId: 'cluster_shoes' }))).toEqual([]);
     });
   });
 });
@@ -111,16 +107,14 @@ describe('The records of an asset', () => {
     story.does(commands.CorrectMeterReading, { readingId, reading: '1040', reason: 'Mistyped' }, custodian);
     const { asset, file } = await shownOf(story);
     expect(file.damages).toMatchObject([{ summary: { field: sealed('Screw is bent') } }]);
-    const readings = await lookAt(story, ({ sharedAssets }) =>
-      sharedAssets.readings(testAssociation, story.id, { first: 5 }),
-    );
+    const readings = await lookAt(story, ({ sharedAssets }) => sharedAssets.readings(story.id, { first: 5 }));
     expect(readings.entries).toMatchObject([
       { of: 'READING', reading: '1040', corrections: [{ was: '1400', reason: { field: sealed('Mistyped') } }] },
       { of: 'COMMISSIONING', reading: '100', corrections: [] },
     ]);
     expect(asset.meter).toBe('1040');
     const ids = readings.entries.map(({ id }) => id);
-    expect(await lookAt(story, ({ sharedAssets }) => sharedAssets.readingsById(testAssociation, ids))).toHaveLength(2);
+    expect(await lookAt(story, ({ sharedAssets }) => sharedAssets.readingsById(ids))).toHaveLength(2);
   });
 });
 

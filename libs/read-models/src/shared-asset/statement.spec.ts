@@ -9,7 +9,6 @@ import {
   kg,
   memberId,
   price,
-  testAssociation,
   treasurer,
   workdays,
   type AssetSetting,
@@ -29,12 +28,7 @@ const press = (setting: AssetSetting = {}) =>
 /** The association's last event is one of others, at the period's end. */
 const stated = (story: AssetStory, from: Instant, until: Instant, asOf = until) =>
   lookAt(story, async ({ sharedAssets }) => {
-    const statement = await sharedAssets.statement(
-      testAssociation,
-      story.id,
-      { from, until },
-      { sequence: 1_000, asOf },
-    );
+    const statement = await sharedAssets.statement(story.id, { from, until }, { sequence: 1_000, asOf });
     return statement!;
   });
 
@@ -127,9 +121,9 @@ describe('The statement of an asset', () => {
   it('includes the asset’s last event if that is the association’s last one', async () => {
     const { story } = weekOfUse();
     await lookAt(story, async ({ sharedAssets }) => {
-      const { sequence, asOf } = (await sharedAssets.asset(testAssociation, story.id))!;
+      const { sequence, asOf } = (await sharedAssets.asset(story.id))!;
       const period = { from: week[0], until: week[1] };
-      const found = await sharedAssets.statement(testAssociation, story.id, period, {
+      const found = await sharedAssets.statement(story.id, period, {
         sequence: 1,
         asOf: january(1, '00:00'),
       });
@@ -185,9 +179,7 @@ describe('The statement of an asset', () => {
     story.at(voidedAt).does(commands.VoidAssetCost, { costId: variable, reason: 'Of another asset.' }, treasurer);
     const { costRecovery } = await stated(story, ...week);
     expect(costRecovery).toMatchObject({ variableCosts: etb(0), fixedCosts: etb(100), cost: etb(1_135.62) });
-    const { entries } = await lookAt(story, ({ sharedAssets }) =>
-      sharedAssets.costs(testAssociation, story.id, { first: 10 }),
-    );
+    const { entries } = await lookAt(story, ({ sharedAssets }) => sharedAssets.costs(story.id, { first: 10 }));
     expect(entries.map(({ id, voidedAt }) => [id, voidedAt])).toEqual([
       [nextWeek, null],
       [variable, voidedAt],
@@ -233,7 +225,7 @@ describe('The statement of an asset', () => {
   it('is not made of an asset that nobody registered', async () => {
     const [from, until] = week;
     const found = await lookAt(press(), ({ sharedAssets }) =>
-      sharedAssets.statement(testAssociation, 'asset_2', { from, until }, { sequence: 1, asOf: until }),
+      sharedAssets.statement('asset_2', { from, until }, { sequence: 1, asOf: until }),
     );
     expect(found).toBeUndefined();
   });

@@ -1,5 +1,5 @@
 import { sharedAssetEvents, type Asset, type Block, type Booking } from '@jointly/domain';
-import { january, testAssociation } from '@jointly/domain/testing';
+import { january } from '@jointly/domain/testing';
 import type { Money } from '@jointly/kernel';
 import { assetLife, chapters, newPress } from '../testing/asset-life';
 import { lookAt } from '../testing/look-at';
@@ -23,9 +23,9 @@ describe('A history of an asset with every event type', () => {
       const state = story.asset;
       const month = { from: january(1, '00:00'), until: january(31, '00:00') };
       const { file, bookings, calendar } = await lookAt(story, async ({ sharedAssets, bookings }) => ({
-        file: (await sharedAssets.file(testAssociation, story.id))!,
-        bookings: await bookings.bookingsById(testAssociation, [...state.bookings.keys()]),
-        calendar: await sharedAssets.calendar(testAssociation, story.id, month, month.from),
+        file: (await sharedAssets.file(story.id))!,
+        bookings: await bookings.bookingsById([...state.bookings.keys()]),
+        calendar: await sharedAssets.calendar(story.id, month, month.from),
       }));
 
       const [shown, known] = [calendar.map(blockOf), blocksIn(state)];

@@ -1,6 +1,6 @@
 // Computes the read model of distributions from their events.
 import { sharingOut, type SharingOutEvent } from '@jointly/domain';
-import { defineProjection, documents, type Recorded, type SchemaOf, type Writers } from '@jointly/projections';
+import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
 import { documentsUnchanged, applyFold, documentKey, type FoldsInto } from '../documents';
 import type { DistributionDocument } from './documents';
 
@@ -52,5 +52,3 @@ export const distributions = defineProjection({
   tables,
   fold: (event: Recorded<SharingOutEvent>, tables) => applyFold(folds, event, tables),
 });
-
-export type DistributionSchema = SchemaOf<typeof distributions>;

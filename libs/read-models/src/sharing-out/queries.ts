@@ -1,15 +1,13 @@
-import type { AssociationId } from '@jointly/kernel';
-import { sql, type Kysely } from 'kysely';
-import { findDocuments, columnsMatch } from '../select';
+import { sql } from 'kysely';
+import type { Reader } from '../reader';
 import type { DistributionDocument } from './documents';
-import type { DistributionSchema } from './projection';
+import type { distributions } from './projection';
 
-/** Queries on shared surplus. */
 export class DistributionQueries {
-  constructor(private readonly database: Kysely<DistributionSchema>) {}
+  constructor(private readonly reader: Reader<typeof distributions>) {}
 
   /** The distributions of a joint action, the latest last. */
-  of(association: AssociationId, action: string): Promise<DistributionDocument[]> {
-    return findDocuments(this.database, 'distributions', sql`${columnsMatch({ association, action })} ORDER BY since`);
+  ofAction(action: string): Promise<DistributionDocument[]> {
+    return this.reader.find('distributions', { action }, sql`ORDER BY since`);
   }
 }

@@ -1,19 +1,9 @@
 import { ApproveDistribution, ProposeDistribution, RejectDistribution } from '@jointly/domain';
-import {
-  AssetStory,
-  committee,
-  etb,
-  idIn,
-  memberId,
-  testAssociation,
-  tomorrow,
-  treasurer,
-} from '@jointly/domain/testing';
+import { AssetStory, committee, etb, idIn, memberId, tomorrow, treasurer } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 const first = memberId(1);
-const shownOf = (story: AssetStory) =>
-  lookAt(story, ({ distributions }) => distributions.of(testAssociation, story.id));
+const shownOf = (story: AssetStory) => lookAt(story, ({ distributions }) => distributions.ofAction(story.id));
 
 it('What a joint action earned is shown with who got it, what was rejected and what was taken back', async () => {
   const story = new AssetStory();

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import type { TSchema } from '@sinclair/typebox';
 import { openMemoryEventStore } from '@jointly/event-store';
 import { allEvents } from '@jointly/domain';
-import type { World } from '@jointly/domain/testing';
+import { testAssociation, type World } from '@jointly/domain/testing';
 import { EventRegistry, type JsonObject, type JsonValue, type SealedField } from '@jointly/kernel';
 import { rebuildProjections } from '@jointly/projections';
-import { openReadModels, readModels, type ReadModels } from '../read-models';
+import { openReadModels, readModels, type ReadModelFiles, type ReadModels } from '../read-models';
 
 export const registry = new EventRegistry(allEvents);
 
@@ -44,16 +44,16 @@ function seal(schema: TSchema, value: JsonValue): JsonValue {
 /** Builds the read models from all events of a story, and passes them to `look`. */
 export async function lookAt<Answer>(
   { world }: { readonly world: World },
-  look: (models: ReadModels) => Promise<Answer>,
+  look: (models: ReadModels, files: ReadModelFiles) => Promise<Answer>,
 ): Promise<Answer> {
   const directory = temporaryDirectory();
   await rebuildProjections({ feed: await logOf(world), registry, directory, projections: readModels });
   // The position never changes, since no more events follow. So cached answers stay valid.
-  const models = openReadModels(directory, { position: () => 0n });
+  const files = openReadModels(directory, { position: () => 0n });
   try {
-    return await look(models);
+    return await look(files.of(testAssociation), files);
   } finally {
-    await models.close();
+    await files.close();
   }
 }
 

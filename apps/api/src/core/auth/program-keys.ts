@@ -9,7 +9,7 @@ import {
   type KeyStatus,
   type ProgramKey,
 } from '@jointly/domain';
-import { BadToken, type ReadModels, type TokenHolder } from '@jointly/installation';
+import { BadToken, type ReadModels, type TokenHolder, type AllReadModels } from '@jointly/installation';
 import { associationId, logStream, type AssociationId } from '@jointly/kernel';
 import { Fault } from '../http/fault';
 
@@ -31,7 +31,7 @@ export const keysOnlyRead = (): Fault =>
 export type KeyNow = ProgramKey & { readonly association: AssociationId; readonly status: KeyStatus };
 
 /** All keys of an association, as the log has them now. */
-export async function keysIn(association: AssociationId, { load, head, clock }: ReadModels): Promise<KeyNow[]> {
+export async function keysIn({ association, load, head, clock }: ReadModels): Promise<KeyNow[]> {
   const asOf = await head();
   const { keys } = (await load<KeysState>(programKeysStream(association), asOf)).state;
   if (keys.length === 0) return [];
@@ -53,16 +53,16 @@ const whyNot: Readonly<Record<Exclude<KeyStatus, 'ACTIVE'>, string>> = {
 const unknownKey = (): BadToken => new BadToken('This key is not valid here. Check that you copied all of it.');
 
 /** @throws BadToken unless the holder's key works now */
-export async function activeKeyOf({ subject }: TokenHolder, models: ReadModels): Promise<KeyNow> {
+export async function activeKeyOf({ subject }: TokenHolder, models: AllReadModels): Promise<KeyNow> {
   const [association, hash] = subject.split(' ');
-  const key = (await keysIn(association as AssociationId, models)).find(({ secretHash }) => secretHash === hash);
+  const key = (await keysIn(models.of(association as AssociationId))).find(({ secretHash }) => secretHash === hash);
   if (!key) throw unknownKey();
   if (key.status !== 'ACTIVE') throw new BadToken(whyNot[key.status]);
   return key;
 }
 
 /** @throws BadToken unless this is the secret of a key that works now */
-export async function verifyKey(secret: string, models: ReadModels): Promise<TokenHolder> {
+export async function verifyKey(secret: string, models: AllReadModels): Promise<TokenHolder> {
   const holder = { issuer: keyIssuer, subject: `${associationIn(secret)} ${hashOf(secret)}` };
   await activeKeyOf(holder, models);
   return holder;

@@ -91,7 +91,7 @@ export class Viewers {
 
   /** The associations that registered the holder. */
   async associationsOf(holder: TokenHolder): Promise<AssociationId[]> {
-    return filterAsync(await this.installation.models.directory.associationIds(), (association) =>
+    return filterAsync(await this.installation.models.acrossAssociations.associationIds(), (association) =>
       this.personOf(holder, association),
     );
   }

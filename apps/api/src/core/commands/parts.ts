@@ -7,7 +7,6 @@ import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { UserError } from '../graphql/mutation.graphql';
 import { defineQuery, type Ask } from '../queries/queries';
-import type { Viewer } from '../queries/viewer';
 import { eventAt } from '../queries/event-at';
 import { entitiesByIds } from '../queries/register-entities';
 import type { EntityType } from '../graphql/entity-types';
@@ -68,7 +67,7 @@ const fieldsOfPart = defineQuery({
     const { follows, entity, fieldsFromEvent, id } = request;
     const [visible] = entity ? await entitiesByIds(entity).answer(viewer, [id], models) : [];
     if (entity && !visible) return null;
-    const source = visible && !fieldsFromEvent ? visible : await firstEventNaming(viewer, request, models);
+    const source = visible && !fieldsFromEvent ? visible : await firstEventNaming(request, models);
     return source ? Object.fromEntries(Object.entries(source).filter(([name]) => follows.includes(name))) : null;
   },
 });
@@ -79,12 +78,11 @@ const fieldsOfPart = defineQuery({
  */
 const maxEvents = 10;
 
-async function firstEventNaming(viewer: Viewer, { id, field, follows }: PartRequest, models: ReadModels) {
-  const { association } = viewer;
+async function firstEventNaming({ id, field, follows }: PartRequest, models: ReadModels) {
   // The search begins with the first event of the log (0).
-  const places = await models.history.mentions(association, 'THING', [id], 0, maxEvents);
+  const places = await models.history.mentions('THING', [id], 0, maxEvents);
   const candidates = places.map(({ sequence }) => {
-    const { data } = eventAt(association, sequence, models).event;
+    const { data } = eventAt(sequence, models).event;
     // Events name the joint action of a funding together with its kind.
     const { action } = data as { readonly action?: { readonly id: string } };
     return { ...data, ...(action && { actionId: action.id }) };

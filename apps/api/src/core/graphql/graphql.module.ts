@@ -1,6 +1,6 @@
 import { Global, Module, type DynamicModule } from '@nestjs/common';
 import { GraphQLModule } from '@nestjs/graphql';
-import type { ReadModels } from '@jointly/installation';
+import type { AllReadModels } from '@jointly/installation';
 import { GraphiqlController } from '../http/graphiql.controller';
 import { READ_MODELS } from '../installation/tokens';
 import { EntityLoader } from '../queries/entity-loader';
@@ -17,7 +17,7 @@ import { WorkBudget } from './work-budget';
     GraphQLModule.forRootAsync({
       driver: SchemaDriver,
       inject: [READ_MODELS, EntityLoader, WorkBudget],
-      useFactory: (models: ReadModels, loader: EntityLoader, budget: WorkBudget) =>
+      useFactory: (models: AllReadModels, loader: EntityLoader, budget: WorkBudget) =>
         // `name` returns the plain text of any sealed value, not only of names.
         graphqlOptions({ open: models.name, linked: (context, type, id) => loader.load(context, type, id) }, budget),
     }),

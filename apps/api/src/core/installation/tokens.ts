@@ -2,7 +2,7 @@
 
 /** `Installation`: the executor of commands, the keys, the files, the clock and the channels for messages. */
 export const INSTALLATION = Symbol('Installation');
-/** `ReadModels` */
+/** `AllReadModels` */
 export const READ_MODELS = Symbol('ReadModels');
 /** `Settings` */
 export const SETTINGS = Symbol('Settings');

@@ -1,4 +1,4 @@
-import { readLeafBody, type AssociationId, type StoredEvent } from '@jointly/kernel';
+import { readLeafBody, type StoredEvent } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 
 export interface NumberedEvent {
@@ -7,7 +7,7 @@ export interface NumberedEvent {
 }
 
 /** An event by its number. */
-export function eventAt(association: AssociationId, sequence: number, { log }: ReadModels): NumberedEvent {
+export function eventAt(sequence: number, { association, log }: ReadModels): NumberedEvent {
   const [row] = log.rows(association, sequence, sequence);
   return { sequence, event: readLeafBody(row!.body) };
 }

@@ -1,4 +1,4 @@
-import { pageOf, type Page, type PageRequest } from '@jointly/read-models';
+import { firstPage, type Page, type PageRequest } from '@jointly/read-models';
 import { connection, decodeCursor, encodeCursor, type Connection } from '../graphql/connection.graphql';
 import { Fault } from '../http/fault';
 import type { PageArgs } from './arguments.graphql';
@@ -28,7 +28,7 @@ export function pageAmong<Entry extends { readonly since: number }>(
   const { first, after, backward } = pageRequest(args);
   const sign = backward ? -1 : 1;
   const rest = all.filter(({ since }) => after === undefined || sign * (since - after) > 0);
-  return pageOf(
+  return firstPage(
     rest.sort((one, other) => sign * (one.since - other.since)),
     first,
   );

@@ -1,5 +1,5 @@
 import { ProjectionStatus } from '@jointly/projections';
-import type { ReadModels } from '@jointly/installation';
+import type { AllReadModels } from '@jointly/installation';
 import { defineQuery, QuestionHandler } from './queries';
 import type { Viewer } from './viewer';
 
@@ -9,7 +9,7 @@ describe('a query', () => {
     const reached = { projection: 'proposals', version: 1, position, state: 'running' as const };
     status.report({ head: 7n, projections: [reached], heapBytes: 0 });
   };
-  const models = { status, head: async () => 7n } as ReadModels;
+  const models = { status, head: async () => 7n, of: () => ({}) } as unknown as AllReadModels;
   const answer = async () => status.position('proposals');
   const asks = (latest: boolean, recorded?: bigint) =>
     new QuestionHandler(models).execute({

@@ -4,7 +4,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { isDamage, type Position } from '@jointly/event-store';
 import type { AssociationId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
-import type { ReadModels, Installation } from '@jointly/installation';
+import type { ReadModels, Installation, AllReadModels } from '@jointly/installation';
 import { associationUnknown, Viewers, type AssociationPerson } from '../auth/viewers';
 import type { RequestContext } from '../graphql/context';
 import { Fault } from '../http/fault';
@@ -62,13 +62,16 @@ interface Recorded {
 }
 
 /** An answer without what others have just recorded is better than none. */
-const waitForOthers = async ({ status }: ReadModels, projections: readonly string[], recorded: Recorded | undefined) =>
-  recorded && status.waitFor(projections, recorded.position, recorded.until - Date.now()).catch(() => undefined);
+const waitForOthers = async (
+  { status }: AllReadModels,
+  projections: readonly string[],
+  recorded: Recorded | undefined,
+) => recorded && status.waitFor(projections, recorded.position, recorded.until - Date.now()).catch(() => undefined);
 
 /** Handles all queries: waits for the read models, then answers. */
 @QueryHandler(Question)
 export class QuestionHandler implements IQueryHandler<Question> {
-  constructor(@Inject(READ_MODELS) private readonly models: ReadModels) {}
+  constructor(@Inject(READ_MODELS) private readonly models: AllReadModels) {}
 
   async execute(question: Question): Promise<unknown> {
     try {
@@ -85,7 +88,7 @@ export class QuestionHandler implements IQueryHandler<Question> {
     await waitForOthers(this.models, projections, recorded);
     const position = definition.latest ? await this.models.head() : atLeast;
     await this.models.status.waitFor(projections, position ?? 0n, maxWaitMs);
-    return definition.answer(viewer, args, this.models);
+    return definition.answer(viewer, args, this.models.of(viewer.association));
   }
 }
 
@@ -107,7 +110,7 @@ export class Queries {
     private readonly bus: QueryBus,
     private readonly viewers: Viewers,
     @Inject(INSTALLATION) private readonly installation: Installation,
-    @Inject(READ_MODELS) private readonly models: ReadModels,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
   ) {}
 
   /**
@@ -135,7 +138,7 @@ export class Queries {
    * who may have left since then.
    */
   async takesPart(who: Pick<AssociationPerson, 'association' | 'person'>): Promise<boolean> {
-    return (await readerOf(who, this.models)).takesPart;
+    return (await readerOf(who, this.models.of(who.association))).takesPart;
   }
 
   /** After a mutation: earlier answers in the same request may be outdated. */
@@ -155,7 +158,8 @@ export class Queries {
     await this.models.status.waitFor([directory.name], atLeast ?? 0n, maxWaitMs);
     // Another server may have written after this one found the person. Their rights must include that too.
     const isBehind = atLeast !== undefined && who.asOf !== undefined && who.asOf < atLeast;
-    return { ...(await readerOf(isBehind ? { ...who, asOf: atLeast } : who, this.models)), atLeast, recorded };
+    const reader = await readerOf(isBehind ? { ...who, asOf: atLeast } : who, this.models.of(who.association));
+    return { ...reader, atLeast, recorded };
   }
 
   private positionOf(association: AssociationId, token: string | undefined): Position | undefined {

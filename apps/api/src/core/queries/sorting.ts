@@ -1,7 +1,6 @@
 // Sorts a list on request. Names are sealed and figures are computed, so this happens in memory.
 import { countryOf } from '@jointly/contacts';
 import type { ReadModels } from '@jointly/installation';
-import type { AssociationId } from '@jointly/kernel';
 import { connection, decodeCursor, encodeCursor, type Connection } from '../graphql/connection.graphql';
 import { Fault } from '../http/fault';
 import type { SortedPageArgs } from './arguments.graphql';
@@ -72,8 +71,8 @@ function comparison({ nameOf, language }: Order<never>, { descending, backward }
 }
 
 /** The language whose alphabet orders names: the association's or, if it has none, the most common of its country. */
-export async function languageOf(id: AssociationId, models: ReadModels): Promise<string | undefined> {
-  const association = await models.directory.association(id);
+export async function languageOf(models: ReadModels): Promise<string | undefined> {
+  const association = await models.directory.association();
   const country = association && countryOf(association);
   return association?.locale ?? (country && new Intl.Locale(`und-${country}`).maximize().language);
 }

@@ -65,10 +65,10 @@ async function hasPart(viewer: Viewer, models: ReadModels, load: Load): Promise<
     return true;
   // Both are found in a read model and then confirmed by the log.
   const [offices, assets] = await Promise.all([
-    filterAsync(await models.consortia.naming(association, person), async ({ id }) =>
+    filterAsync(await models.consortia.naming(person), async ({ id }) =>
       officeIn(await load<ConsortiumState>(consortiumStream(association, id)), person),
     ),
-    filterAsync(await models.sharedAssets.naming(association, person), async ({ id }) => {
+    filterAsync(await models.sharedAssets.naming(person), async ({ id }) => {
       const { state: asset } = await load<SharedAssetState>(sharedAssetStream(association, id));
       return asset.status === 'SHARED' && asset.custodians.has(person);
     }),

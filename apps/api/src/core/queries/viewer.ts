@@ -214,7 +214,7 @@ export class Viewer {
   }
 
   private async findOwn(directory: DirectoryQueries): Promise<EnterpriseId[]> {
-    const mandates = await directory.mandatesOf(this.association, this.person);
+    const mandates = await directory.mandatesOfPerson(this.person);
     const candidates = [...new Set(mandates.map(({ enterpriseId }) => enterpriseId))];
     return filterAsync(candidates, (enterprise) => this.actsFor(enterprise));
   }

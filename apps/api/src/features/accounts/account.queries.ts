@@ -79,7 +79,7 @@ export const memberStatement = defineQuery({
   answer: async (viewer, args: StatementArgs, models): Promise<Connection<StatementLine>> => {
     if (!(await (await atBook(viewer, args.book)).sees(args.partyId))) throw notFound('account');
     const request = { ...inBook(args), latestFirst: args.latestFirst === true, byDate: args.byDate === true };
-    return connectionOf(await models.accounts.statement(viewer.association, args.partyId, pageRequest(args), request));
+    return connectionOf(await models.accounts.statement(args.partyId, pageRequest(args), request));
   },
 });
 
@@ -100,7 +100,7 @@ const booksQuery = <Args extends BookArgs, Answer>(answer: (accounts: LedgerDocu
     waitsFor,
     answer: async (viewer, args: Args, models): Promise<Answer> => {
       if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
-      return answer(await models.accounts.balances(viewer.association, inBook(args)));
+      return answer(await models.accounts.balances(inBook(args)));
     },
   });
 
@@ -124,13 +124,13 @@ export const openItems = defineQuery({
     if (asOf && periodEndsAt) throw new Fault('BAD_USER_INPUT', 'Give either asOf or periodEndsAt, not both.');
     const at = periodEndsAt ?? asOf ?? models.clock.now();
     const query = periodEndsAt ? 'openItemsByDate' : 'openItems';
-    return (await models.accounts[query](viewer.association, at, maxOpenItems, inBook(args).book)).map(itemAt(at));
+    return (await models.accounts[query](at, maxOpenItems, inBook(args).book)).map(itemAt(at));
   },
 });
 
 /** The items with these ids that the viewer may see. */
 export async function itemsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Item[]> {
-  const found = await models.accounts.itemsById(viewer.association, ids);
+  const found = await models.accounts.itemsById(ids);
   const visible = await filterAsync(found, async ({ partyId, bookId }) => (await atBook(viewer, bookId)).sees(partyId));
   return visible.map(itemAt(models.clock.now()));
 }
@@ -138,8 +138,8 @@ export async function itemsShownTo(viewer: Viewer, ids: readonly string[], model
 /** Everything that a mutation changed on its account. A person who may change an account may see it. */
 export const changedItems = defineQuery({
   waitsFor,
-  answer: async (viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> => {
-    const { entries } = await models.accounts.items(viewer.association, { first: maxChangedItems }, { changedBy });
+  answer: async (_viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> => {
+    const { entries } = await models.accounts.items({ first: maxChangedItems }, { changedBy });
     return entries.map(itemAt(models.clock.now()));
   },
 });
@@ -153,9 +153,7 @@ export const myObligations = defineQuery({
   answer: async (viewer, _args: object, models): Promise<Item[]> => {
     const own = await viewer.ownEnterprises(models.directory);
     const pages = await Promise.all(
-      own.map((party) =>
-        models.accounts.items(viewer.association, { first: maxItemsPerEnterprise }, { party, open: true }),
-      ),
+      own.map((party) => models.accounts.items({ first: maxItemsPerEnterprise }, { party, open: true })),
     );
     return pages
       .flatMap(({ entries }) => entries.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'))

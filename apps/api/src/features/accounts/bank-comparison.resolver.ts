@@ -106,7 +106,7 @@ const bankComparison = defineQuery({
     const stated = !args.closingBalance && list.closing && list.closing.day >= days.at(-1)! ? list.closing : undefined;
     const account = args.account ?? (list.isOfMessages ? 'MOBILE' : 'BANK');
     const period = { account, firstDay: days[0]!, lastDay: stated?.day ?? days.at(-1)! };
-    const booked = await bookedUntil(models, viewer.association, { ...inBook(args), ...period });
+    const booked = await bookedUntil(models, { ...inBook(args), ...period });
     const listBalance = balanceIn(args.closingBalance ?? stated?.amount, currency);
     const difference = listBalance === undefined ? undefined : listBalance - booked.balance;
     const { onlyInList, onlyInBook, earlier } = compare(rows, booked.lines, period.firstDay, difference);

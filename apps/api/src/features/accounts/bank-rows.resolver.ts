@@ -168,7 +168,7 @@ const readBankRows = defineQuery({
         unread[0]!.reason === 'UNKNOWN_STATUS' ? { reason: 'UNKNOWN_STATUS' } : {},
       );
     // What the rows are compared with, and the open items by their ids.
-    const { known, items } = await knownForRows(models, viewer.association, rows, inBook(args).book);
+    const { known, items } = await knownForRows(models, rows, inBook(args).book);
     const itemAsOfNow = itemAt(models.clock.now());
     return matchBankRows(rows, known).map(({ certainty, itemIds, partyId = null }, index) => {
       const { day, direction, text } = rows[index]!;

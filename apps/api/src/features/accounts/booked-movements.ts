@@ -1,6 +1,6 @@
 // Collects what the cash book has for the days of a bank statement.
 import { Temporal } from 'temporal-polyfill';
-import type { AssociationId, Instant } from '@jointly/kernel';
+import type { Instant } from '@jointly/kernel';
 import type { ItemDocument, MoneyAccount } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { dayAfter, daysApart } from '@jointly/bank-statements';
@@ -19,32 +19,27 @@ const mostLines = 20_000;
  * The balance at the end of the last day, the lines from a week before the first day, and the payments that wait for a
  * second person. @throws Fault BAD_USER_INPUT if these days have too many lines
  */
-export async function bookedUntil(models: ReadModels, association: AssociationId, asked: Asked) {
+export async function bookedUntil(models: ReadModels, asked: Asked) {
   const { accounts, directory } = models;
   const { firstDay, lastDay, ...where } = asked;
-  const { timeZone } = (await directory.association(association))!;
+  const { timeZone } = (await directory.association())!;
   const startOf = (day: string) =>
     new Date(Temporal.PlainDate.from(day).toZonedDateTime(timeZone).epochMilliseconds).toISOString() as Instant;
   const [datedFrom, datedUntil] = [startOf(dayAfter(firstDay, -daysApart)), startOf(dayAfter(lastDay, 1))];
-  const page = await accounts.cashBook(association, { first: mostLines }, { ...where, datedFrom, datedUntil });
+  const page = await accounts.cashBook({ first: mostLines }, { ...where, datedFrom, datedUntil });
   if (page.hasNextPage)
     throw new Fault(
       'BAD_USER_INPUT',
       `The cash book has more than ${mostLines} lines for these days. Use a shorter statement.`,
     );
-  const last = await accounts.cashBook(association, { first: 1, backward: true }, { ...where, datedUntil });
-  const items = await accounts.itemsById(
-    association,
-    page.entries.map(({ itemId }) => itemId),
-  );
+  const last = await accounts.cashBook({ first: 1, backward: true }, { ...where, datedUntil });
+  const items = await accounts.itemsById(page.entries.map(({ itemId }) => itemId));
   const references = new Map(items.map(({ id, reference }) => [id, models.name(reference) ?? '']));
   const lines = page.entries.map(({ day, itemId, movements }) => {
     return { day, itemId, minor: movements[0]!.amount.minor, reference: references.get(itemId) ?? '' };
   });
   const mistakes = reversedAtOnce(items);
-  const entered = (await accounts.payments(association, datedFrom, where.book)).filter(
-    ({ status }) => status === 'ENTERED',
-  );
+  const entered = (await accounts.payments(datedFrom, where.book)).filter(({ status }) => status === 'ENTERED');
   return {
     balance: last.entries[0]?.movements[0]!.balance.minor ?? 0,
     lines: lines.filter(({ itemId }) => !mistakes.has(itemId)),

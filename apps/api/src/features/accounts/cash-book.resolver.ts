@@ -44,7 +44,7 @@ const cashBook = defineQuery({
   answer: async (viewer, args: CashBookArgs, models) => {
     if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
     const request = { ...inBook(args), ...(args.account && { account: args.account }) };
-    return connectionOf(await models.accounts.cashBook(viewer.association, pageRequest(args), request));
+    return connectionOf(await models.accounts.cashBook(pageRequest(args), request));
   },
 });
 
@@ -55,7 +55,7 @@ const debtsByAge = defineQuery({
   answer: async (viewer, args: BookPageArgs, models) => {
     if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
     const only = { book: inBook(args).book ?? null, open: true, inFavourOf: 'ASSOCIATION' } as const;
-    const { entries, hasNextPage } = await models.accounts.items(viewer.association, { first: mostAged }, only);
+    const { entries, hasNextPage } = await models.accounts.items({ first: mostAged }, only);
     if (hasNextPage) throw new Fault('BAD_USER_INPUT', `More than ${mostAged} bills are open. Use accountItems.`);
     const all = agedDebts(entries, models.clock.now());
     return connectionOf({ ...pageAmong(all, args), total: all.length });

@@ -42,14 +42,14 @@ export const accountItems = defineQuery({
     await checkRight(viewer, args);
     const now = models.clock.now();
     const read = (page: Parameters<typeof pageRequest>[0]) =>
-      models.accounts.items(viewer.association, pageRequest(page), filterOf(args, now));
+      models.accounts.items(pageRequest(page), filterOf(args, now));
     const { orderBy, descending, backward, partyId } = args;
     if (!orderBy) return connectionOf(await read(args), itemAt(now));
     if (orderBy === 'RECORDED' || (orderBy === 'PARTY' && partyId))
       return connectionOf(await read({ ...args, backward: !backward !== !descending }), itemAt(now));
     const { entries, hasNextPage } = await read({ first: maxSorted });
     if (hasNextPage) throw tooLongToSort();
-    const order = orderBy === 'PARTY' ? await byParty(viewer, models) : { keyOf: keys[orderBy] };
+    const order = orderBy === 'PARTY' ? await byParty(models) : { keyOf: keys[orderBy] };
     return sortedPage<Item>(entries.map(itemAt(now)), order, args);
   },
 });
@@ -85,15 +85,12 @@ const keys = {
   OPEN: ({ open }: ItemDocument) => open.minor,
 };
 
-async function byParty({ association }: Viewer, models: ReadModels): Promise<Order<ItemDocument>> {
+async function byParty(models: ReadModels): Promise<Order<ItemDocument>> {
   const all = { first: 100_000 };
-  const lists = [
-    await models.directory.enterprises(association, all),
-    await models.directory.suppliers(association, all),
-  ];
+  const lists = [await models.directory.enterprises(all), await models.directory.suppliers(all)];
   const names = new Map<unknown, string | null>();
   for (const { entries } of lists) for (const { id, name } of entries) names.set(id, models.name(name));
-  const language = await languageOf(association, models);
+  const language = await languageOf(models);
   return { keyOf: ({ partyId }) => partyId, nameOf: (id) => names.get(id), language };
 }
 
@@ -102,8 +99,8 @@ export const owedBy = defineQuery({
   waitsFor: [accounts.name, directory.name],
   answer: async (viewer, { id }: { readonly id: string }, models) => {
     if (!(await viewer.sees(id))) return null;
-    const [{ open = 0, overdue = 0 } = {}] = await models.accounts.owed(viewer.association, models.clock.now(), id);
-    const { currency } = (await models.directory.association(viewer.association))!;
+    const [{ open = 0, overdue = 0 } = {}] = await models.accounts.owed(models.clock.now(), id);
+    const { currency } = (await models.directory.association())!;
     return { open: money(open, currency), overdue: money(overdue, currency) };
   },
 });

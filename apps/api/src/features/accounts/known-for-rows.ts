@@ -1,6 +1,6 @@
 // Collects what an association knows about the payments on a bank statement.
 import { paymentReferenceOf } from '@jointly/domain';
-import { formatMoney, type AssociationId, type Instant } from '@jointly/kernel';
+import { formatMoney, type Instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
@@ -18,27 +18,22 @@ const owedKinds: readonly ItemDocument['kind'][] = ['INVOICE', 'CREDIT', 'ADVANC
 const rememberedDays = 400;
 
 /** Returns what the rows are compared with, and the open items by their ids. */
-export async function knownForRows(
-  models: ReadModels,
-  association: AssociationId,
-  rows: readonly BankRow[],
-  book?: string,
-) {
+export async function knownForRows(models: ReadModels, rows: readonly BankRow[], book?: string) {
   const { directory, accounts, clock } = models;
   const first = rows.map(({ day }) => day).reduce((one, other) => (one < other ? one : other), clock.now());
   const since = new Date(Date.parse(first) - rememberedDays * 86_400_000).toISOString() as Instant;
   // `book: null` is the association's own book.
-  const { entries } = await accounts.items(association, allEntries, { open: true, book: book ?? null });
+  const { entries } = await accounts.items(allEntries, { open: true, book: book ?? null });
   const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
   const parties = [
-    ...(await directory.enterprises(association, allEntries)).entries,
-    ...(await directory.suppliers(association, allEntries)).entries,
+    ...(await directory.enterprises(allEntries)).entries,
+    ...(await directory.suppliers(allEntries)).entries,
   ];
-  const delegates = await delegatesIn(association, models);
-  const { timeZone } = (await directory.association(association))!;
+  const delegates = await delegatesIn(models);
+  const { timeZone } = (await directory.association())!;
   // Swedish dates have the form "2027-01-18".
   const days = new Intl.DateTimeFormat('sv-SE', { timeZone });
-  const payments = await accounts.payments(association, since, book);
+  const payments = await accounts.payments(since, book);
   const known: Known = {
     items: owedItems.map(({ id, partyId, inFavourOf, open: left }) => ({
       id,
@@ -58,21 +53,16 @@ export async function knownForRows(
       direction: inFavourOf === 'PARTY' ? 'IN' : 'OUT',
       reference: models.name(reference) ?? '',
     })),
-    bills: await billsNamedBy(rows, models, association, book),
+    bills: await billsNamedBy(rows, models, book),
   };
   return { known, items: new Map(owedItems.map((item) => [item.id, item])) };
 }
 
 /** The bills whose payment references appear in the rows. */
-async function billsNamedBy(
-  rows: readonly BankRow[],
-  { accounts }: ReadModels,
-  association: AssociationId,
-  book?: string,
-): Promise<Bill[]> {
+async function billsNamedBy(rows: readonly BankRow[], { accounts }: ReadModels, book?: string): Promise<Bill[]> {
   const named = new Set(rows.flatMap(referencesIn));
   if (named.size === 0) return [];
-  const bills = await accounts.bills(association, book);
+  const bills = await accounts.bills(book);
   return bills
     .map((bill) => ({ ...bill, paymentReference: paymentReferenceOf(bill.id) }))
     .filter(({ paymentReference }) => named.has(paymentReference));

@@ -1,4 +1,3 @@
-import { testAssociation } from '@jointly/domain/testing';
 import type { ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { refundable } from './refundable';
@@ -12,13 +11,13 @@ async function refundsAfter(...charged: readonly number[]): Promise<number> {
   const models = {
     bulkPurchases: {
       actions: async () => ({ entries: [{ id: 'purchase_1', phase: 'SETTLING' }] }),
-      partsOf: async () => [part],
+      memberParts: async () => [part],
     },
-    orderRounds: { answersOf: async () => ({ entries: [] }) },
+    orderRounds: { memberAnswers: async () => ({ entries: [] }) },
     bookings: { bookings: async () => ({ entries: [] }) },
   };
   const open = [credit as unknown as ItemDocument];
-  return (await refundable(testAssociation, open, models as unknown as ReadModels)).length;
+  return (await refundable(open, models as unknown as ReadModels)).length;
 }
 
 it('No refund is due after a paid invoice is voided, until the corrected invoice is recorded', async () => {

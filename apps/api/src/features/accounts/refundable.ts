@@ -1,6 +1,6 @@
 // Finds the money that the association has to pay back to members.
 import { associationBook, bookOf, type BookingStatus, type BulkPurchasePhase } from '@jointly/domain';
-import type { AssociationId, EnterpriseId } from '@jointly/kernel';
+import type { EnterpriseId } from '@jointly/kernel';
 import type { ItemDocument, ParticipantDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -19,48 +19,33 @@ const unbilled: readonly BookingStatus[] = ['REQUESTED', 'HELD', 'CONFIRMED', 'I
  * The open items in members' favour that no later bill is expected to use: payments above what was owed, and shares of
  * a surplus. Money that a member paid early for a purchase or a booking stays until the member is billed.
  */
-export async function refundable(
-  association: AssociationId,
-  open: readonly ItemDocument[],
-  models: ReadModels,
-): Promise<ItemDocument[]> {
+export async function refundable(open: readonly ItemDocument[], models: ReadModels): Promise<ItemDocument[]> {
   // Items in a party's favour that have a due date are paid then, and are no refunds.
   const credits = open.filter(
     ({ inFavourOf, dueAt, partyId, isReserved }) =>
       inFavourOf === 'PARTY' && dueAt === null && !isReserved && partyId.startsWith('enterprise_'),
   );
   if (credits.length === 0) return [];
-  const { entries } = await models.bulkPurchases.actions(association, { first: searchLimit }, { phases: underway });
+  const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, { phases: underway });
   const phases = new Map(entries.flatMap(({ id, phase }) => (isOfAssociation(id) ? [[id, phase] as const] : [])));
   return filterAsync(credits, async ({ partyId }) => {
     const enterprise = partyId as EnterpriseId;
-    if (await hasUnbilledBooking(association, enterprise, models)) return false;
-    if (await paysAheadForRounds(association, enterprise, models)) return false;
-    const parts = await models.bulkPurchases.partsOf(association, enterprise, [...phases.keys()]);
+    if (await hasUnbilledBooking(enterprise, models)) return false;
+    if (await paysAheadForRounds(enterprise, models)) return false;
+    const parts = await models.bulkPurchases.memberParts(enterprise, [...phases.keys()]);
     return !parts.some((part) => isStillBilled(part, phases.get(part.purchaseId)!));
   });
 }
 
 /** Whether the member has a basket that is not billed yet, or keeps credit for the next round of a supplier. */
-async function paysAheadForRounds(association: AssociationId, enterprise: EnterpriseId, models: ReadModels) {
+async function paysAheadForRounds(enterprise: EnterpriseId, models: ReadModels) {
   const { orderRounds, directory } = models;
-  const { entries } = await orderRounds.answersOf(
-    association,
-    enterprise,
-    { first: searchLimit },
-    { status: 'FILLED' },
-  );
+  const { entries } = await orderRounds.memberAnswers(enterprise, { first: searchLimit }, { status: 'FILLED' });
   if (entries.length === 0) return false;
-  const rounds = await orderRounds.roundsById(
-    association,
-    entries.map(({ roundId }) => roundId),
-  );
+  const rounds = await orderRounds.roundsById(entries.map(({ roundId }) => roundId));
   if (rounds.some(({ billedAt, calledOffAt }) => billedAt === null && calledOffAt === null)) return true;
-  const [member] = await directory.enterprisesById(association, [enterprise]);
-  const agreements = await orderRounds.agreementsById(
-    association,
-    rounds.map(({ agreementId }) => agreementId),
-  );
+  const [member] = await directory.enterprisesById([enterprise]);
+  const agreements = await orderRounds.agreementsById(rounds.map(({ agreementId }) => agreementId));
   const asksAhead = agreements.some(({ versions }) =>
     versions.some(
       ({ status, terms }) => status === 'CURRENT' && terms.paidAhead && terms.expiresAt > models.clock.now(),
@@ -70,9 +55,9 @@ async function paysAheadForRounds(association: AssociationId, enterprise: Enterp
 }
 
 /** Whether the member booked something of the association that is not free. A consortium's bills have a book of their own. */
-async function hasUnbilledBooking(association: AssociationId, enterprise: EnterpriseId, models: ReadModels) {
+async function hasUnbilledBooking(enterprise: EnterpriseId, models: ReadModels) {
   const only = { enterprise, statuses: unbilled };
-  const { entries } = await models.bookings.bookings(association, { first: searchLimit }, only);
+  const { entries } = await models.bookings.bookings({ first: searchLimit }, only);
   return entries.some(({ assetId, expectedCharge }) => isOfAssociation(assetId) && expectedCharge?.minor !== 0);
 }
 

@@ -11,7 +11,7 @@ export const findBillsToPay: FindTasks = async ({ viewer, models }) =>
 export const findPaymentsToCheck: FindTasks = async ({ viewer, own, models }) => {
   if (!viewer.holds('COORDINATOR', 'TREASURER')) return [];
   const filter = { book: null, open: true, isReportedPaid: true } as const;
-  return (await models.accounts.items(viewer.association, { first: 500 }, filter)).entries
+  return (await models.accounts.items({ first: 500 }, filter)).entries
     .filter(({ partyId }) => !own.some((id) => id === partyId))
     .map(({ id, paymentNotice }) => ({ command: 'enterPayments', dueAt: paymentNotice!.pauseEndsAt, subjectId: id }));
 };

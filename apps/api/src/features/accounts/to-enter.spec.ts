@@ -16,7 +16,7 @@ const bill = {
 /** The bills that are still to be paid, of two equal ones, after this payment was entered. */
 async function billsAfter(payment: object) {
   const bills = ['item_1', 'item_2'].map((id) => ({ ...bill, id }));
-  const items = (_association: unknown, _page: unknown, only: { status?: string; inFavourOf?: string }) => {
+  const items = (_page: unknown, only: { status?: string; inFavourOf?: string }) => {
     const payments = [
       { partyId: 'supplier_1', amount, undoesId: null, settlesId: null, furtherBillIds: [], ...payment },
     ];

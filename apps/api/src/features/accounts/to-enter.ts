@@ -15,12 +15,11 @@ const ahead = days(7);
  */
 export async function findPaymentsToEnter({ viewer, models }: TaskSearch): Promise<ToDo[]> {
   if (!viewer.holds('COORDINATOR', 'TREASURER')) return [];
-  const { association } = viewer;
   // Without a book, these are the items of the association itself. Each consortium has a book of its own.
   const [toReceive, toPay, entered] = await Promise.all([
-    models.accounts.items(association, firstPage, { book: null, open: true, inFavourOf: 'ASSOCIATION' }),
-    models.accounts.items(association, firstPage, { book: null, open: true, inFavourOf: 'PARTY' }),
-    models.accounts.items(association, firstPage, { book: null, status: 'ENTERED' }),
+    models.accounts.items(firstPage, { book: null, open: true, inFavourOf: 'ASSOCIATION' }),
+    models.accounts.items(firstPage, { book: null, open: true, inFavourOf: 'PARTY' }),
+    models.accounts.items(firstPage, { book: null, status: 'ENTERED' }),
   ]);
   /**
    * Whether its payment was entered already, or the item is a payment that was reported as wrong. Both then wait for
@@ -35,7 +34,7 @@ export async function findPaymentsToEnter({ viewer, models }: TaskSearch): Promi
   const itemsToEnter = [...toReceive.entries, ...toPay.entries].filter((item) => !isEntered(item));
   const bills = itemsToEnter.filter(isSuppliersBill);
   const others = itemsToEnter.filter((item) => !isSuppliersBill(item));
-  const refunds = await refundable(association, others, models);
+  const refunds = await refundable(others, models);
   return [
     ...bills.filter(({ disputeId }) => disputeId === null).map(taskFor),
     ...dueByAction(others, later(models.clock.now(), ahead)),

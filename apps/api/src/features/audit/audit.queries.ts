@@ -16,10 +16,10 @@ export const historyOf = defineQuery({
   answer: async (viewer, args: PageArgs & { readonly id: string }, models): Promise<Connection<HistoryEntry>> => {
     // `inspect` records what an auditor looks at, and returns what the auditor's permit allows to see.
     const visibleScope = await inspect(viewer, { at: 'HISTORY', about: args.id }, models);
-    const page = await models.history.about(viewer.association, args.id, pageRequest(args));
+    const page = await models.history.about(args.id, pageRequest(args));
     // `since` is the number of an event in the log.
     const numbers = page.entries.map(({ since }) => since);
-    return connectionOf({ ...page, entries: await entriesAt(viewer.association, numbers, visibleScope, models) });
+    return connectionOf({ ...page, entries: await entriesAt(numbers, visibleScope, models) });
   },
 });
 
@@ -39,8 +39,8 @@ export const eventsOfFigure = defineQuery({
       ...(enterpriseId && { enterprise: enterpriseId as EnterpriseId }),
       ...(actionId && { action: actionId }),
     };
-    const page = await models.indicators.sources(viewer.association, factsOfFigure[figure], only, pageRequest(args));
-    return connectionOf({ ...page, entries: await entriesAt(viewer.association, page.entries, visibleScope, models) });
+    const page = await models.indicators.sources(factsOfFigure[figure], only, pageRequest(args));
+    return connectionOf({ ...page, entries: await entriesAt(page.entries, visibleScope, models) });
   },
 });
 

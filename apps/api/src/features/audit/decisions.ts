@@ -1,6 +1,6 @@
 // Finds who proposed, approved or rejected what an event is about.
 import type { ReadModels } from '@jointly/installation';
-import type { AssociationId, RecordedEvent } from '@jointly/kernel';
+import type { RecordedEvent } from '@jointly/kernel';
 import { decisionStepsOf, type DecisionStep } from '@jointly/read-models';
 
 export interface FoundStep {
@@ -13,14 +13,13 @@ const mostProposals = 5;
 
 /** The steps of the decisions that an event is part of, the earliest first. Empty if it needed no second person. */
 export async function decisionsAround(
-  association: AssociationId,
   { sequence, event }: { readonly sequence: number; readonly event: RecordedEvent },
   { history }: ReadModels,
 ): Promise<FoundStep[]> {
   const own = decisionStepsOf(event).filter(({ as }) => as !== 'ENDS');
   const found = await Promise.all(
     own.slice(0, mostProposals).map(async ({ id, as }) => {
-      const next = (backward: boolean) => history.events.decisionSteps(association, id, { after: sequence, backward });
+      const next = (backward: boolean) => history.events.decisionSteps(id, { after: sequence, backward });
       const earlier = as === 'OPENS' ? [] : backToProposal(await next(true));
       return earlier ? [...earlier, { as, sequence }, ...untilEnd(await next(false))] : [];
     }),

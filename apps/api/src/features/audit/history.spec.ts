@@ -26,7 +26,7 @@ const none = () => Promise.resolve([]);
 const models = {
   log: { rows: (_: string, sequence: number) => [{ body: leafBody(chain[sequence - 1]!) }] },
   history: {
-    mentions: (_: string, as: 'EVENT' | 'CAUSE', ids: readonly string[]) =>
+    mentions: (as: 'EVENT' | 'CAUSE', ids: readonly string[]) =>
       Promise.resolve(
         chain.flatMap(({ eventId, metadata: { causationId } }, place) => {
           const id = as === 'EVENT' ? eventId : causationId;
@@ -38,7 +38,7 @@ const models = {
 } as unknown as ReadModels;
 
 const linksOfSecond = async (scope: object) => {
-  const [entry] = await entriesAt(association, [2], scope, models);
+  const [entry] = await entriesAt([2], scope, models);
   return [entry!.cause, ...entry!.effects];
 };
 

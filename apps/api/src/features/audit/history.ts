@@ -8,7 +8,7 @@ import {
   type ActiveAssociation,
   type NameOf,
 } from '@jointly/domain';
-import { systemActor, type AssociationId } from '@jointly/kernel';
+import { systemActor } from '@jointly/kernel';
 import type { HistoryEntry } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { eventAt, type NumberedEvent } from '../../core/queries/event-at';
@@ -19,25 +19,23 @@ import { eventNumbered } from './log-entries';
  * permit does not cover is not described.
  */
 export async function entriesAt(
-  association: AssociationId,
   sequences: readonly number[],
   visibleScope: VisibleScope,
   models: ReadModels,
 ): Promise<HistoryEntry[]> {
-  const events = sequences.map((sequence) => eventAt(association, sequence, models));
+  const { association } = models;
+  const events = sequences.map((sequence) => eventAt(sequence, models));
   const causes = await linked(
-    association,
     'EVENT',
     events.map(({ event }) => event.metadata.causationId),
     models,
   );
   const effects = await linked(
-    association,
     'CAUSE',
     events.map(({ event }) => event.eventId),
     models,
   );
-  const nameOf = await namesIn([...events, ...causes.values(), ...effects.values()].flat(), association, models);
+  const nameOf = await namesIn([...events, ...causes.values(), ...effects.values()].flat(), models);
   const rules =
     events.some(({ event }) => isAboutRules(event)) &&
     (await models.load<ActiveAssociation>(associationStream(association)));
@@ -86,31 +84,26 @@ const outsidePermit = {
 
 /** The events with these ids ("EVENT"), or the events that they caused ("CAUSE"), by these ids. */
 async function linked(
-  association: AssociationId,
   as: 'EVENT' | 'CAUSE',
   ids: readonly string[],
   models: ReadModels,
 ): Promise<Map<string, NumberedEvent[]>> {
   const found = new Map<string, NumberedEvent[]>();
-  for (const { id, sequence } of await models.history.mentions(association, as, ids))
-    found.set(id, [...(found.get(id) ?? []), eventAt(association, sequence, models)]);
+  for (const { id, sequence } of await models.history.mentions(as, ids))
+    found.set(id, [...(found.get(id) ?? []), eventAt(sequence, models)]);
   return found;
 }
 
 /** Names for a history. An erased person or enterprise is shown by its id. */
-async function namesIn(
-  events: readonly NumberedEvent[],
-  association: AssociationId,
-  models: ReadModels,
-): Promise<NameOf> {
+async function namesIn(events: readonly NumberedEvent[], models: ReadModels): Promise<NameOf> {
   const { directory } = models;
   const ids = [
     ...new Set(events.flatMap(({ event }) => JSON.stringify(event).match(/\b(enterprise|person|supplier)_\w+/g) ?? [])),
   ];
   const known = await Promise.all([
-    directory.enterprisesById(association, ids),
-    directory.personsById(association, ids),
-    directory.suppliersById(association, ids),
+    directory.enterprisesById(ids),
+    directory.personsById(ids),
+    directory.suppliersById(ids),
   ]);
   const names = new Map(known.flat().map(({ id, name: sealedName }) => [id, models.name(sealedName)] as const));
   return (id) => names.get(id) ?? id;

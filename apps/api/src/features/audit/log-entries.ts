@@ -45,8 +45,8 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
   const named = events.map(({ event }) => [event.data, actionsOf(event)]);
   const causeIds = events.map(({ event }) => event.metadata.causationId);
   const [names, causes, { state }] = await Promise.all([
-    namesIn(named, association, scope, models),
-    models.history.mentions(association, 'EVENT', causeIds),
+    namesIn(named, scope, models),
+    models.history.mentions('EVENT', causeIds),
     models.load<ActiveAssociation>(associationStream(association)),
   ]);
   return Promise.all(
@@ -98,7 +98,7 @@ const stepNames = {
 } as const;
 
 async function decisionsAndPapersOf(sequence: number, event: RecordedEvent, log: VisibleLog) {
-  const steps = (await decisionsAround(log.association, { sequence, event }, log.models))
+  const steps = (await decisionsAround({ sequence, event }, log.models))
     .map((step) => ({ ...step, event: eventNumbered(step.sequence, log)! }))
     .filter((step) => isCovered(step.event, log.scope));
   const citing = [event, ...steps.filter(({ as }) => as === 'OPENS').map((step) => step.event)];

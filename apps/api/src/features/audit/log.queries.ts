@@ -45,9 +45,9 @@ export const logEntries = defineQuery({
     const scope = await inspectOnce(viewer, { at: 'HISTORY', about: args.aboutId }, models);
     const filter = filterOf(args, scope);
     const request = { ...pageRequest(args), backward: Boolean(args.latestFirst) !== Boolean(args.backward) };
-    const { entries: sequences, hasNextPage } = await models.history.events.find(association, filter, request);
+    const { entries: sequences, hasNextPage } = await models.history.events.find(filter, request);
     const entries = await logEntriesAt(sequences, { association, scope, models });
-    const total = args.after ? null : await models.history.events.count(association, filter);
+    const total = args.after ? null : await models.history.events.count(filter);
     return connectionOf({ entries, hasNextPage, total });
   },
 });
@@ -85,7 +85,7 @@ export interface SubjectsAsked {
 export const auditSubjects = defineQuery({
   waitsFor,
   answer: async (viewer, { search, chosenId }: SubjectsAsked, models) => {
-    const lists = await subjectsOf(viewer, permittedScope(viewer), models);
+    const lists = await subjectsOf(permittedScope(viewer), models);
     const found = lists.map((all) => all.filter(({ name }) => matchesSearch(search, name)));
     const [actions, members, people] = lists.map((all, place) => [
       ...new Set([...all.filter(({ id }) => id === chosenId), ...found[place]!.slice(0, mostSubjects)]),
@@ -94,19 +94,17 @@ export const auditSubjects = defineQuery({
   },
 });
 
-async function subjectsOf({ association }: Viewer, scope: VisibleScope, models: ReadModels) {
+async function subjectsOf(scope: VisibleScope, models: ReadModels) {
   const { events } = models.history;
-  const actions = (await events.titled(association)).filter((one) => isJointAction(one) && isNamedBy(scope, one));
-  const members = scope.actions ? [] : (await models.directory.enterprises(association, allMembers)).entries;
+  const actions = (await events.titled()).filter((one) => isJointAction(one) && isNamedBy(scope, one));
+  const members = scope.actions ? [] : (await models.directory.enterprises(allMembers)).entries;
   const { start, end } = scope;
-  const actors = await Promise.all(
-    (scope.actions ?? [undefined]).map((about) => events.actors(association, { about, start, end })),
-  );
+  const actors = await Promise.all((scope.actions ?? [undefined]).map((about) => events.actors({ about, start, end })));
   const byName = (all: { id: string; name: string | null }[]) =>
     all.sort((one, other) => (one.name ?? '').localeCompare(other.name ?? ''));
   return [
     actions.map(({ id, title }) => ({ id, name: title })),
     byName(members.map(({ id, name }) => ({ id, name: models.name(name) }))),
-    byName([...(await namesIn(actors, association, scope, models))].map(([id, name]) => ({ id, name }))),
+    byName([...(await namesIn(actors, scope, models))].map(([id, name]) => ({ id, name }))),
   ];
 }

@@ -1,7 +1,6 @@
 // Finds the names of the people, parties and joint actions that some data refers to.
 import type { VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
-import type { AssociationId } from '@jointly/kernel';
 import type { TitledDocument } from '@jointly/read-models';
 
 /** Names by id. An erased name is null. What has no name, or is outside the permit, is absent. */
@@ -15,16 +14,16 @@ export const isNamedBy = ({ actions, end }: VisibleScope, one: TitledDocument): 
   !isJointAction(one) || (actions?.includes(one.id) !== false && (end === undefined || one.openedAt < end));
 
 /** The names of all ids that occur anywhere in `data`. */
-export async function namesIn(data: unknown, association: AssociationId, scope: VisibleScope, models: ReadModels) {
+export async function namesIn(data: unknown, scope: VisibleScope, models: ReadModels) {
   const { directory, history } = models;
   const ids = [...new Set(JSON.stringify(data).match(/\b[a-z]+_[\w-]+/g))];
   const startingWith = (prefix: string) => ids.filter((id) => id.startsWith(prefix));
   const parties = await Promise.all([
-    directory.enterprisesById(association, startingWith('enterprise_')),
-    directory.personsById(association, startingWith('person_')),
-    directory.suppliersById(association, startingWith('supplier_')),
+    directory.enterprisesById(startingWith('enterprise_')),
+    directory.personsById(startingWith('person_')),
+    directory.suppliersById(startingWith('supplier_')),
   ]);
-  const titled = await history.events.titledById(association, ids);
+  const titled = await history.events.titledById(ids);
   return new Map<string, string | null>([
     ...parties.flat().map(({ id, name }) => [id, models.name(name)] as const),
     ...titled.filter((one) => isNamedBy(scope, one)).map(({ id, title }) => [id, title] as const),

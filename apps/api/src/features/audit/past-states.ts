@@ -40,7 +40,7 @@ function tooLong(): Fault {
 /** Other requests are answered meanwhile. @throws Fault BAD_USER_INPUT for a stream that is too long */
 async function foldStream(stream: StreamId, upTo: number, log: VisibleLog) {
   const page = { first: mostFolded, after: upTo + 1, backward: true };
-  const found = await log.models.history.events.find(log.association, { owner: parseStreamId(stream).id }, page);
+  const found = await log.models.history.events.find({ owner: parseStreamId(stream).id }, page);
   if (found.hasNextPage) throw tooLong();
   const history = new History();
   let states: ReturnType<History['add']> = { before: {}, after: {} };
@@ -65,7 +65,7 @@ export function jointAction(stream: StreamId, log: VisibleLog): Replayed {
     return category === 'bulkPurchase' ? { phase: phaseOf(state as BulkPurchaseState), ...fields } : own;
   };
   return {
-    events: (page) => log.models.history.events.find(log.association, { owner: id }, page),
+    events: (page) => log.models.history.events.find({ owner: id }, page),
     async around(sequence) {
       const { before, after } = await foldStream(stream, sequence, log);
       return [shown(before), shown(after)];
@@ -74,13 +74,13 @@ export function jointAction(stream: StreamId, log: VisibleLog): Replayed {
 }
 
 /** The association's own book. */
-export function books({ association, models }: VisibleLog): Replayed {
-  const balancesAt = (upTo: number) => models.accounts.balances(association, { upTo });
+export function books({ models }: VisibleLog): Replayed {
+  const balancesAt = (upTo: number) => models.accounts.balances({ upTo });
   return {
-    events: (page) => models.history.events.find(association, { type: ['ItemPosted'] }, page),
+    events: (page) => models.history.events.find({ type: ['ItemPosted'] }, page),
     async around(sequence) {
       const both = [await balancesAt(sequence - 1), await balancesAt(sequence)] as const;
-      const { currency } = (await models.directory.association(association))!;
+      const { currency } = (await models.directory.association())!;
       const open = new Set(both.flat().flatMap(({ account, balance }) => (balance.minor === 0 ? [] : account)));
       const stateOf = (balances: readonly LedgerDocument[]) => ({
         ...balanceSheetOf(balances, currency),
@@ -105,7 +105,7 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
   const { association, models } = log;
   const only = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
   return {
-    events: (page) => models.indicators.sources(association, factKinds, only, page),
+    events: (page) => models.indicators.sources(factKinds, only, page),
     async around(sequence, asOf) {
       const { rules } = (await foldStream(associationStream(association), sequence, log)).after as ActiveAssociation;
       const past = new PastFigures(association);
@@ -120,7 +120,7 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
           reliability.view(foldFacts(folds.reliability, obligations), asOf, reliabilityRules(rules)),
         ),
       });
-      const facts = await factsUpTo(sequence, models.indicators.facts(association, only, asOf));
+      const facts = await factsUpTo(sequence, models.indicators.facts(only, asOf));
       for (const [place, fact] of facts.entries()) {
         if (fact.since < sequence) take(fact);
         if (place % foldedAtOnce === 0) await nextTurn();

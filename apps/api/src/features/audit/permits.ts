@@ -23,7 +23,7 @@ const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and
 /** A sealed text opens only with the event that contains it, which the state does not name. */
 async function purposeOf({ personId, scope: { purpose } }: Permit, log: Omit<VisibleLog, 'scope'>) {
   const filter = { about: personId, type: ['RoleGranted'] };
-  const { entries } = await log.models.history.events.find(log.association, filter, { first: 100, backward: true });
+  const { entries } = await log.models.history.events.find(filter, { first: 100, backward: true });
   const granted = entries
     .map((sequence) => eventNumbered(sequence, log)!)
     .find(({ data }) => JSON.stringify(data).includes((purpose as SealedField).ciphertext));

@@ -64,14 +64,14 @@ const shifted = (at: Instant, milliseconds: number): Instant => instant(Date.par
 
 /** The moment as a time and as the number of the last event until then, both inside the permit. */
 async function momentOf({ asOf, sequence }: MomentArgs, log: VisibleLog) {
-  const { association, scope, models } = log;
+  const { scope, models } = log;
   const asked = (sequence ? eventNumbered(sequence, log)?.recordedAt : asOf) ?? models.clock.now();
   const at = [models.clock.now(), scope.end && shifted(scope.end, -1)].reduce<Instant>(
     (one, limit) => (limit ? earliest(one, limit) : one),
     asked,
   );
   const page = { first: 1, backward: true, ...(sequence && { after: sequence + 1 }) };
-  const [last = 0] = (await models.history.events.find(association, { end: shifted(at, 1) }, page)).entries;
+  const [last = 0] = (await models.history.events.find({ end: shifted(at, 1) }, page)).entries;
   return { asOf: at, last };
 }
 
@@ -81,7 +81,7 @@ async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   const [next] = (await subject.events({ first: 1, after: last })).entries;
   const [before, after] = sequence ? await subject.around(sequence, asOf) : [{}, {}];
   const [{ fields, cut }, changes] = [listState(after), compareStates(before, after)];
-  const names = await namesIn([fields, changes], log.association, log.scope, log.models);
+  const names = await namesIn([fields, changes], log.scope, log.models);
   return {
     asOf,
     state: shownFields(fields, names),
@@ -99,7 +99,7 @@ const replayAction = defineQuery({
   answer: async (viewer, args: ActionArgs, models) => {
     const { association } = viewer;
     const scope = await inspectOnce(viewer, { at: 'RECORDS', view: 'REPLAY', about: args.actionId }, models);
-    const [action] = (await models.history.events.titledById(association, [args.actionId])).filter(isJointAction);
+    const [action] = (await models.history.events.titledById([args.actionId])).filter(isJointAction);
     if (!action) throw notFound('joint action');
     if (!isWithin(scope, action.openedAt))
       throw new Fault('FORBIDDEN', 'This joint action began outside the period of your permit. Read its history.');

@@ -27,7 +27,7 @@ const sumsOf = (lines: readonly SavingLine[]) => ({
 
 /** One total for each comparison, with the joint actions or members that it consists of, the largest first. */
 async function totalsOf(lines: readonly SavingLine[], idOf: (line: SavingLine) => string, log: VisibleLog) {
-  const names = await namesIn([...new Set(lines.map(idOf))], log.association, log.scope, log.models);
+  const names = await namesIn([...new Set(lines.map(idOf))], log.scope, log.models);
   const comparisons = [...groupBy(lines, comparisonOf)].sort(([one], [other]) => one.localeCompare(other));
   return comparisons.map(([, own]) => ({
     basis: own[0]!.basis,
@@ -50,7 +50,7 @@ export const savingTrace = defineQuery({
       : await inspectAll(viewer, look, models).then(() => ({}));
     const log = { association, scope, models };
     const action = actionId ? await coveredAction(actionId, log) : undefined;
-    const state = await models.indicators.state('savings', association, action ? { action: action.id } : {});
+    const state = await models.indicators.state('savings', action ? { action: action.id } : {});
     const lines = Object.values(state).filter(
       ({ stage, enterprise }) => stage === 'REALISED' && (!enterpriseId || enterprise === enterpriseId),
     );
@@ -65,9 +65,9 @@ export const savingTrace = defineQuery({
 /** A saving follows from all events of its joint action, so a permit has to cover the first and the last. */
 async function coveredAction(id: string, log: VisibleLog): Promise<TitledDocument> {
   const { events } = log.models.history;
-  const [action] = (await events.titledById(log.association, [id])).filter(isJointAction);
+  const [action] = (await events.titledById([id])).filter(isJointAction);
   if (!action) throw notFound('joint action');
-  const [last] = (await events.find(log.association, { owner: id }, { first: 1, backward: true })).entries;
+  const [last] = (await events.find({ owner: id }, { first: 1, backward: true })).entries;
   if ([action.openedAt, eventNumbered(last!, log)!.recordedAt].every((at) => isWithin(log.scope, at))) return action;
   throw new Fault('FORBIDDEN', 'A part of this joint action is outside the period of your permit. Read its history.');
 }
@@ -89,7 +89,7 @@ async function sourcesOf(action: TitledDocument, forMember: string | null, log: 
   const { events } = log.models.history;
   const terms = await termsOfRound(action, log);
   const find = (filter: EventFilter) =>
-    events.find(log.association, { owner: action.id, forMember, ...filter }, { first: mostSources, backward: true });
+    events.find({ owner: action.id, forMember, ...filter }, { first: mostSources, backward: true });
   const named = Object.values(typesOfStep).flat();
   const others = { type: allEvents.map(({ type }) => type).filter((type) => !named.includes(type)), hasPaper: true };
   const filters = {
@@ -113,6 +113,6 @@ async function termsOfRound({ since }: TitledDocument, log: VisibleLog): Promise
   if (typeof agreementId !== 'string') return [];
   const filter = { owner: agreementId, type: ['SupplyTermsProposed'] };
   const page = { first: mostSources, after: since, backward: true };
-  const { entries } = await log.models.history.events.find(log.association, filter, page);
+  const { entries } = await log.models.history.events.find(filter, page);
   return entries.filter((sequence) => eventNumbered(sequence, log)!.data['version'] === version).slice(0, 1);
 }

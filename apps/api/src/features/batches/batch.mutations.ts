@@ -40,8 +40,8 @@ const lineOfUnknownParty = defineQuery({
     if (!(await atBook(viewer, book)).seesMembers) return { place: -1 };
     const ids = lines.flatMap(({ party }) => party?.id ?? []);
     const known = {
-      MEMBER: await models.directory.enterprisesById(viewer.association, ids),
-      SUPPLIER: await models.directory.suppliersById(viewer.association, ids),
+      MEMBER: await models.directory.enterprisesById(ids),
+      SUPPLIER: await models.directory.suppliersById(ids),
     };
     const named = Object.entries(known).flatMap(([kind, all]) =>
       all.flatMap(({ id, name }) => (models.name(name) === null ? [] : `${kind} ${id}`)),

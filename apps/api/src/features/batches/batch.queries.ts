@@ -15,30 +15,27 @@ export async function bookKeptBy(viewer: Viewer, book: string | null = null): Pr
 }
 
 export const batchesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  filterAsync(
-    await models.batches.byIds(viewer.association, ids),
-    async ({ bookId }) => (await atBook(viewer, bookId)).seesMembers,
-  );
+  filterAsync(await models.batches.byIds(ids), async ({ bookId }) => (await atBook(viewer, bookId)).seesMembers);
 
 export const batchesOfKind = (kind: BatchDocument['kind']) =>
   defineQuery({
     waitsFor: [batches.name],
     answer: async (viewer, { book }: { readonly book?: string | null }, models): Promise<BatchDocument[]> =>
-      models.batches.inBook(viewer.association, await bookKeptBy(viewer, book), kind),
+      models.batches.inBook(await bookKeptBy(viewer, book), kind),
   });
 
 type OfBatch = { readonly id: string };
 
 export const linesOfBatch = defineQuery({
   waitsFor: [batches.name, accounts.name],
-  answer: (viewer, { id }: OfBatch, models) => models.batches.linesOf(viewer.association, id),
+  answer: (_viewer, { id }: OfBatch, models) => models.batches.lines(id),
 });
 
 /** In minor units. A list of runs reads the open items once. */
-async function owedByBatch({ association }: Viewer, book: string | null, models: ReadModels) {
+async function owedByBatch(book: string | null, models: ReadModels) {
   const only = { book, open: true, inFavourOf: 'ASSOCIATION', kinds: ['DUES', 'JOINING_FEE', 'OPENING'] } as const;
   const owed = new Map<string | undefined, number>();
-  for (const { batchId, open } of (await models.accounts.items(association, { first: 100_000 }, only)).entries)
+  for (const { batchId, open } of (await models.accounts.items({ first: 100_000 }, only)).entries)
     owed.set(batchId, (owed.get(batchId) ?? 0) + open.minor);
   return owed;
 }
@@ -46,9 +43,9 @@ async function owedByBatch({ association }: Viewer, book: string | null, models:
 export const openOfBatch = defineQuery({
   waitsFor: [batches.name, accounts.name],
   answer: async (viewer, { id }: OfBatch, models) => {
-    const [batch] = await models.batches.byIds(viewer.association, [id]);
+    const [batch] = await models.batches.byIds([id]);
     const { bookId, total } = batch!;
-    const owed = await viewer.once(batches, `${bookId}`, () => owedByBatch(viewer, bookId, models));
+    const owed = await viewer.once(batches, `${bookId}`, () => owedByBatch(bookId, models));
     return money(owed.get(id) ?? 0, total.currency);
   },
 });

@@ -36,7 +36,7 @@ const duesPreview = defineQuery({
   answer: async (viewer, args: PreviewArgs, models) => {
     const book = (await bookKeptBy(viewer, args.book)) ?? undefined;
     const terms = domainData(termsSchema, args.terms) as unknown as DuesTerms;
-    const { currency } = (await models.directory.association(viewer.association))!;
+    const { currency } = (await models.directory.association())!;
     const amounts = [...terms.rates.map(({ amount }) => amount), terms.joiningFee];
     const [malformed] = inputRefusals(termsSchema, terms);
     if (malformed || amounts.some((amount) => amount && amount.currency !== currency))

@@ -8,7 +8,7 @@ import {
   type DuesPayer,
   type DuesTerms,
 } from '@jointly/domain';
-import { described, enumSchema, money, moneySchema, nullable, type AssociationId, type Instant } from '@jointly/kernel';
+import { described, enumSchema, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
 import { consortia, defineDocument, directory } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineQuery } from '../../core/queries/queries';
@@ -34,11 +34,11 @@ export const duesPreviewShape = defineDocument('DuesPreview', 'What a run of due
 });
 
 /** The present members of the association or, in a consortium's book, the holders of its shares. */
-async function payersIn(association: AssociationId, book: string | null, models: ReadModels): Promise<DuesPayer[]> {
-  const holders = book === null ? undefined : await models.consortia.holdersSince(association, book);
+async function payersIn(book: string | null, models: ReadModels): Promise<DuesPayer[]> {
+  const holders = book === null ? undefined : await models.consortia.holdersSince(book);
   const enterprises = holders
-    ? await models.directory.enterprisesById(association, [...holders.keys()])
-    : (await models.directory.enterprises(association, { first: 100_000 }, { membership: 'MEMBER' })).entries;
+    ? await models.directory.enterprisesById([...holders.keys()])
+    : (await models.directory.enterprises({ first: 100_000 }, { membership: 'MEMBER' })).entries;
   return enterprises
     .toSorted((one, other) => one.since - other.since)
     .map(({ id, size, kind, clusterId, memberships }) => {
@@ -53,7 +53,7 @@ export const duesOfMembers = defineQuery({
   answer: async (viewer, { book, ...terms }: DuesTerms & { readonly book?: string | undefined }, models) => {
     if (!(await atBook(viewer, book)).seesMembers) return [];
     const { state } = await models.load<Batches>(batchStream(viewer.association, book));
-    return duesFor(terms, await payersIn(viewer.association, book ?? null, models), state);
+    return duesFor(terms, await payersIn(book ?? null, models), state);
   },
 });
 

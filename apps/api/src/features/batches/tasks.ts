@@ -8,10 +8,10 @@ const timeToCheck = days(14);
  * A member is told of its opening balance, also if it owes nothing, and has it among its tasks for two weeks. The task
  * names its first opening item.
  */
-export const findOpeningsToCheck: FindTasks = ({ viewer, own, models }) =>
+export const findOpeningsToCheck: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
     const only = { party: enterpriseId, kinds: ['OPENING'] } as const;
-    const { entries } = await models.accounts.items(viewer.association, { first: 100 }, only);
+    const { entries } = await models.accounts.items({ first: 100 }, only);
     const recent = entries.filter(
       ({ recordedAt, amount }) => amount.minor > 0 && later(recordedAt, timeToCheck) > models.clock.now(),
     );

@@ -1,7 +1,7 @@
 // How bulk purchases appear in the list of joint actions, and what members are told of them.
 import type { BulkPurchasePhase } from '@jointly/domain';
 import type { ActionDocument } from '@jointly/read-models';
-import type { AssociationId, EnterpriseId, Instant } from '@jointly/kernel';
+import type { EnterpriseId, Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { isRecent, type Outcome } from '../joint-actions/outcomes';
@@ -35,8 +35,8 @@ export const purchaseKind: Kind = {
   list: purchaseList,
   stages: purchaseStages,
   dueAt: purchaseDueAt,
-  supplierOf: async ({ id }: ActionDocument, association, models) => {
-    const award = (await models.bulkPurchases.purchase(association, id))?.award;
+  supplierOf: async ({ id }: ActionDocument, models) => {
+    const award = (await models.bulkPurchases.purchase(id))?.award;
     return award?.approvalsOutstanding === 0 ? award.supplierId : undefined;
   },
   tasks: [findPurchaseSteps, findMissingAnswers],
@@ -54,12 +54,12 @@ const became: Readonly<Partial<Record<BulkPurchasePhase, Outcome['became']>>> = 
  * Tells enterprises with a binding commitment what became of a purchase. If nothing is ordered, enterprises that only
  * registered a demand learn it too.
  */
-async function outcomes(association: AssociationId, own: readonly EnterpriseId[], models: ReadModels) {
+async function outcomes(own: readonly EnterpriseId[], models: ReadModels) {
   const phases = Object.keys(became) as BulkPurchasePhase[];
-  const { entries } = await models.bulkPurchases.actions(association, { first: searchLimit }, { phases });
+  const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, { phases });
   const recent = new Map(entries.filter((one) => isRecent(one.phaseSince, models)).map((one) => [one.id, one]));
   const parts = await Promise.all(
-    own.map((enterpriseId) => models.bulkPurchases.partsOf(association, enterpriseId, [...recent.keys()])),
+    own.map((enterpriseId) => models.bulkPurchases.memberParts(enterpriseId, [...recent.keys()])),
   );
   return parts.flat().flatMap(({ purchaseId: subjectId, enterpriseId, commitment, demand }): Outcome[] => {
     const { title, phase } = recent.get(subjectId)!;

@@ -51,7 +51,7 @@ const visibleTo = (viewer: Viewer, action: ActionDocument): ActionDocument =>
 
 /** Whether members see each other's quantities in this purchase. Looked up once in a request. */
 async function isDisclosed(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
-  const action = await viewer.once(isDisclosed, id, () => models.bulkPurchases.action(viewer.association, id));
+  const action = await viewer.once(isDisclosed, id, () => models.bulkPurchases.action(id));
   return action?.disclosure === 'OPEN';
 }
 
@@ -62,12 +62,11 @@ async function isDisclosed(viewer: Viewer, id: string, models: ReadModels): Prom
 export const purchaseList = defineQuery({
   waitsFor,
   answer: async (viewer, args: ListArgs, models): Promise<Connection<ActionDocument>> => {
-    const { association } = viewer;
-    const cacheKey = `view ${association} ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
+    const cacheKey = `view  ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
     const page = await models.cache.answer(bulkPurchases.name, cacheKey, async () => {
       const { clusterId, phases } = args;
       const only = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
-      const page = await models.bulkPurchases.actions(association, pageRequest(args), only);
+      const page = await models.bulkPurchases.actions(pageRequest(args), only);
       return connectionOf(page, (action) => visibleTo(viewer, action));
     });
     // Offices in a consortium, limited roles and permits give rights in single purchases.
@@ -85,7 +84,7 @@ export const purchaseList = defineQuery({
 
 /** Returns the purchases with these ids, without those that do not exist. */
 export async function purchasesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const found = await models.bulkPurchases.actionsById(viewer.association, ids);
+  const found = await models.bulkPurchases.actionsById(ids);
   return Promise.all(found.map(async (action) => visibleTo(await viewer.withRightsIn(action.id), action)));
 }
 
@@ -93,7 +92,7 @@ export async function purchasesShownTo(viewer: Viewer, ids: readonly string[], m
 export const purchaseDetails = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: OfPurchase, models): Promise<PurchaseDocument> => {
-    const purchase = await models.bulkPurchases.purchase(viewer.association, id);
+    const purchase = await models.bulkPurchases.purchase(id);
     if (!purchase) throw notFound('bulk purchase');
     return visiblePart({ totals: seesTotals(await viewer.withRightsIn(id), purchase) }, purchaseDetailsShape, purchase);
   },
@@ -108,7 +107,7 @@ export const participants = defineQuery({
     const isOpenToMembers = await isDisclosed(viewer, args.id, models);
     const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
     const page = maySeeAllParts
-      ? await models.bulkPurchases.participants(viewer.association, args.id, pageRequest(args))
+      ? await models.bulkPurchases.participants(args.id, pageRequest(args))
       : pageAmong(await ownParts(viewer, args.id, models), args);
     return connectionOf(page, (part) =>
       visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part),
@@ -124,7 +123,7 @@ export const participant = defineQuery({
     const isOpenToMembers = await isDisclosed(viewer, id, models);
     if (enterpriseId && !isOpenToMembers && !(await viewer.sees(enterpriseId))) return null;
     const part = enterpriseId
-      ? await models.bulkPurchases.participant(viewer.association, id, enterpriseId as EnterpriseId)
+      ? await models.bulkPurchases.participant(id, enterpriseId as EnterpriseId)
       : (await ownParts(viewer, id, models))[0];
     return part ? visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part) : null;
   },
@@ -135,11 +134,8 @@ interface PartArgs {
 }
 
 async function ownParts(viewer: Viewer, purchase: string, models: ReadModels): Promise<ParticipantDocument[]> {
-  const { association } = viewer;
   const own = await viewer.ownEnterprises(models.directory);
-  const parts = await Promise.all(
-    own.map((enterprise) => models.bulkPurchases.participant(association, purchase, enterprise)),
-  );
+  const parts = await Promise.all(own.map((enterprise) => models.bulkPurchases.participant(purchase, enterprise)));
   return parts.filter((part) => part !== undefined);
 }
 
@@ -169,7 +165,7 @@ const maxSuppliers = 100;
 /** The ids that commands on a purchase can name, by the field for them. */
 export async function partsOfPurchase({ association }: Viewer, id: string, models: ReadModels) {
   const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, id));
-  const suppliers = await models.directory.suppliers(association, { first: maxSuppliers });
+  const suppliers = await models.directory.suppliers({ first: maxSuppliers });
   const supplierId = suppliers.entries.filter(({ status }) => status === 'ACTIVE').map(({ id }) => id);
   if (state.status === 'ABSENT') return { supplierId };
   const { baselines, offers, deliveries, invoices, conflicts } = state;

@@ -50,7 +50,7 @@ export const findPurchaseSteps: FindTasks = async (search) => {
   const { viewer, models } = search;
   if (!viewer.hasOfficeAnywhere) return [];
   const phases = Object.keys(steps) as BulkPurchasePhase[];
-  const { entries } = await models.bulkPurchases.actions(viewer.association, { first: searchLimit }, { phases });
+  const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, { phases });
   return flatMapAsync(entries, async ({ id, phase }) => {
     if (!(await viewer.within(id)).hasOffice) return [];
     // Invoices that are as agreed are shared among the members automatically. The server accepts `AbsorbExcessCost` only
@@ -64,13 +64,13 @@ export const findPurchaseSteps: FindTasks = async (search) => {
 
 /** Purchases that one of the viewer's enterprises has not answered yet. */
 export const findMissingAnswers: FindTasks = async (search) => {
-  const { viewer, own, models } = search;
+  const { own, models } = search;
   if (own.length === 0) return [];
   const filter = { phases: ['OPEN', 'COMMITTING'] } as const;
-  const { entries } = await models.bulkPurchases.actions(viewer.association, { first: searchLimit }, filter);
+  const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, filter);
   const ids = entries.map(({ id }) => id);
   return flatMapAsync(own, async (enterpriseId) => {
-    const parts = await models.bulkPurchases.partsOf(viewer.association, enterpriseId, ids);
+    const parts = await models.bulkPurchases.memberParts(enterpriseId, ids);
     return flatMapAsync(entries, async (action) => {
       const part = parts.find(({ purchaseId }) => purchaseId === action.id);
       const answer = part && (await findExpectedAnswer(action, part, search));

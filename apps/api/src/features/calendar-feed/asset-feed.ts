@@ -18,12 +18,12 @@ export async function assetFeed(
   secrets: Pick<Secrets, 'feedEntry'>,
 ): Promise<Feed | undefined> {
   const { association } = viewer;
-  const asset = await models.sharedAssets.asset(association, id);
+  const asset = await models.sharedAssets.asset(id);
   if (!asset) return undefined;
   const now = models.clock.now();
-  const takenTimes = await models.sharedAssets.calendar(association, id, windowAround(now), now);
+  const takenTimes = await models.sharedAssets.calendar(id, windowAround(now), now);
   const own = await viewer.ownEnterprises(models.directory);
-  const t = await translatorOf(association, models);
+  const t = await translatorOf(models);
   const eventOf = (entry: CalendarEntry): FeedEvent => {
     // An entry without an enterprise is not a booking, but a downtime, for example.
     if (!entry.enterpriseId) return blockEntry(entry, now, t);

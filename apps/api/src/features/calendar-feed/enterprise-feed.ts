@@ -13,20 +13,20 @@ const maxEntries = 5_000;
 /** An enterprise's bookings of all assets, each with the name of its asset. */
 export async function enterpriseFeed(viewer: Viewer, id: string, models: ReadModels): Promise<Feed | undefined> {
   const { association } = viewer;
-  const [enterprise] = await models.directory.enterprisesById(association, [id]);
+  const [enterprise] = await models.directory.enterprisesById([id]);
   if (!enterprise) return undefined;
   const only = { enterprise: id as EnterpriseId, period: windowAround(models.clock.now()) };
-  const { entries } = await models.bookings.bookings(association, { first: maxEntries }, only);
+  const { entries } = await models.bookings.bookings({ first: maxEntries }, only);
   const shownBookings = entries.filter(({ status }) => status !== 'WAITLISTED');
-  const titles = await titlesOf(viewer, shownBookings, models);
+  const titles = await titlesOf(shownBookings, models);
   const events = shownBookings.map((booking) => bookingEntry(booking, titles.get(booking.assetId) ?? booking.assetId));
   // If the enterprise's name was erased, the calendar is called "Bookings" (`all`).
-  const t = await translatorOf(association, models);
+  const t = await translatorOf(models);
   return { association, name: models.name(enterprise.name) ?? t('calendar.defaultName'), events };
 }
 
-async function titlesOf({ association }: Viewer, bookings: readonly BookingDocument[], models: ReadModels) {
+async function titlesOf(bookings: readonly BookingDocument[], models: ReadModels) {
   const ids = [...new Set(bookings.map(({ assetId }) => assetId))];
-  const assets = await models.sharedAssets.assetsById(association, ids);
+  const assets = await models.sharedAssets.assetsById(ids);
   return new Map(assets.map((asset) => [asset.id, asset.title]));
 }

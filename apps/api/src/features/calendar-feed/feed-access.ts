@@ -32,12 +32,12 @@ export async function viewerOf(grant: FeedGrant, models: ReadModels): Promise<Vi
   if (state.signedOutAt && state.signedOutAt > later(expiresAt, -lifetime)) return undefined;
   const viewer = await Viewer.of(association, person, load, clock);
   if (!viewer) return undefined;
-  const isRightInForce = under ? await mandateLasts(viewer, under, models) : await officeLasts(viewer, grant, models);
+  const isRightInForce = under ? await mandateLasts(under, models) : await officeLasts(viewer, grant, models);
   return isRightInForce ? viewer : undefined;
 }
 
-async function mandateLasts({ association }: Viewer, { enterpriseId, mandateId }: Under, models: ReadModels) {
-  const { state } = await models.load<EnterpriseState>(enterpriseStream(association, enterpriseId));
+async function mandateLasts({ enterpriseId, mandateId }: Under, models: ReadModels) {
+  const { state } = await models.load<EnterpriseState>(enterpriseStream(models.association, enterpriseId));
   const mandate = state.status === 'REGISTERED' ? state.mandates.get(mandateId) : undefined;
   return mandate !== undefined && isMandateInForce(mandate, models.clock.now());
 }
@@ -46,7 +46,7 @@ async function mandateLasts({ association }: Viewer, { enterpriseId, mandateId }
 async function officeLasts(viewer: Viewer, { of: shown }: FeedGrant, models: ReadModels): Promise<boolean> {
   if (shown.kind === 'ENTERPRISE') return viewer.seesMembers;
   if (viewer.hasOffice) return true;
-  const asset = await models.sharedAssets.asset(viewer.association, shown.id);
+  const asset = await models.sharedAssets.asset(shown.id);
   return asset?.custodianIds.includes(viewer.person) ?? false;
 }
 

@@ -27,7 +27,7 @@ const inputFault = (message: string): Fault => new Fault('BAD_USER_INPUT', messa
 
 /** Officers and custodians get access by their role. For others, the access ends with their mandate (`under`). */
 async function grantOfAsset(viewer: Viewer, id: string, models: ReadModels): Promise<FeedGrant> {
-  const asset = await models.sharedAssets.asset(viewer.association, id);
+  const asset = await models.sharedAssets.asset(id);
   if (!asset) throw notFound('shared asset');
   const grant = grantOf(viewer, { kind: 'ASSET', id }, models);
   if (viewer.hasOffice || asset.custodianIds.includes(viewer.person)) return grant;
@@ -41,12 +41,12 @@ async function grantOfEnterprise(viewer: Viewer, id: EnterpriseId, models: ReadM
   const grant = grantOf(viewer, { kind: 'ENTERPRISE', id }, models);
   const under = await mandateOf(viewer, [id], models);
   if (under) return { ...grant, under };
-  if (!viewer.seesMembers || !(await isKnown(viewer, id, models))) throw notFound('enterprise');
+  if (!viewer.seesMembers || !(await isKnown(id, models))) throw notFound('enterprise');
   return grant;
 }
 
-const isKnown = async ({ association }: Viewer, id: EnterpriseId, { directory }: ReadModels): Promise<boolean> =>
-  (await directory.enterprisesById(association, [id])).length > 0;
+const isKnown = async (id: EnterpriseId, { directory }: ReadModels): Promise<boolean> =>
+  (await directory.enterprisesById([id])).length > 0;
 
 const grantOf = ({ association, person }: Viewer, of: FeedGrant['of'], { clock }: ReadModels): FeedGrant => ({
   association,

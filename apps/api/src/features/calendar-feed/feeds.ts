@@ -24,14 +24,16 @@ export class CalendarFeeds {
 
   /** The text of the calendar. Undefined if the address is invalid, or its creator has lost the right to it. */
   async read(token: string): Promise<string | undefined> {
-    const { models, keys } = this.installation;
     const grant = this.tokens.decode(token);
-    const viewer = grant && (await viewerOf(grant, models));
-    if (!grant || !viewer) return undefined;
+    if (!grant) return undefined;
+    const models = this.installation.models.of(grant.association);
+    const viewer = await viewerOf(grant, models);
+    if (!viewer) return undefined;
+    const { secrets } = this.installation.keys;
     const { kind, id } = grant.of;
     // An asset's feed also shows others' bookings, whose ids a secret hides. An enterprise's feed has only its own.
     const feed =
-      kind === 'ASSET' ? await assetFeed(viewer, id, models, keys.secrets) : await enterpriseFeed(viewer, id, models);
+      kind === 'ASSET' ? await assetFeed(viewer, id, models, secrets) : await enterpriseFeed(viewer, id, models);
     return feed && icsOf(feed);
   }
 }

@@ -27,13 +27,13 @@ const visibleTo = (
 
 /** Returns the campaigns with these ids, without those that do not exist. */
 export const campaignsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  visibleTo(viewer, await models.campaigns.campaignsById(viewer.association, ids), models);
+  visibleTo(viewer, await models.campaigns.campaignsById(ids), models);
 
 /** Returns the newest first. */
 export const campaignList = defineQuery({
   waitsFor: [campaigns.name, directory.name],
   answer: async (viewer, args: PageArgs, models): Promise<Connection<CampaignDocument>> => {
-    const page = await models.campaigns.campaigns(viewer.association, pageRequest(args));
+    const page = await models.campaigns.campaigns(pageRequest(args));
     return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries, models) });
   },
 });

@@ -22,8 +22,8 @@ export const campaignKind: Kind = {
   list: campaignList,
   stages: campaignStages,
   tasks: [findCampaignTasks],
-  outcomes: async (association, ownEnterprises, models) => {
-    const { entries } = await models.campaigns.campaigns(association, { first: searchLimit });
-    return outcomesOfFunding(entries, association, ownEnterprises, models);
+  outcomes: async (ownEnterprises, models) => {
+    const { entries } = await models.campaigns.campaigns({ first: searchLimit });
+    return outcomesOfFunding(entries, ownEnterprises, models);
   },
 };

@@ -16,8 +16,8 @@ const steps: StepsByPhase<CampaignPhase, CampaignDocument> = {
 };
 
 export const findCampaignTasks: FindTasks = async (search) => {
-  const { viewer, models } = search;
-  const { entries } = await models.campaigns.campaigns(viewer.association, { first: searchLimit });
+  const { models } = search;
+  const { entries } = await models.campaigns.campaigns({ first: searchLimit });
   const raising = entries.filter(({ isFunding }) => isFunding);
   return [
     ...(await findFundingTasks(raising, search)),

@@ -35,7 +35,7 @@ async function visibilityOf(
 ): Promise<Visibility> {
   const own = await viewer.ownEnterprises(models.directory);
   const isOfficer = officers.some(({ personId }) => personId === viewer.person);
-  const holdings = await models.consortia.capTable(viewer.association, id);
+  const holdings = await models.consortia.capTable(id);
   // A role that is limited to other joint actions does not count here.
   const { seesMembers } = await viewer.within(id);
   return { own, all: seesMembers || isOfficer || visibleParts(holdings, { own }).length > 0 };
@@ -43,7 +43,7 @@ async function visibilityOf(
 
 /** Returns the consortia with these ids, without those that do not exist. */
 export const consortiaShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) => {
-  const found = await models.consortia.consortiaById(viewer.association, ids);
+  const found = await models.consortia.consortiaById(ids);
   return Promise.all(found.map((one) => visibleTo(viewer, one, models)));
 };
 
@@ -56,7 +56,7 @@ const listInOrder = (order: 'consortia' | 'newest') =>
   defineQuery({
     waitsFor,
     answer: async (viewer, args: PageArgs, models): Promise<Connection<ConsortiumDocument>> => {
-      const page = await models.consortia[order](viewer.association, pageRequest(args));
+      const page = await models.consortia[order](pageRequest(args));
       const entries = await Promise.all(page.entries.map((one) => visibleTo(viewer, one, models)));
       return connectionOf({ ...page, entries });
     },
@@ -72,7 +72,7 @@ interface OfConsortium {
 /** What the viewer may see of a consortium. Found out once in a request. @throws Fault NOT_FOUND */
 export const consortiumVisibility = (viewer: Viewer, id: string, models: ReadModels): Promise<Visibility> =>
   viewer.once(consortiumVisibility, id, async () => {
-    const [found] = await models.consortia.consortiaById(viewer.association, [id]);
+    const [found] = await models.consortia.consortiaById([id]);
     if (!found) throw notFound('consortium');
     return visibilityOf(viewer, found, models);
   });
@@ -99,14 +99,14 @@ export const meetingsOf = defineQuery({
   waitsFor,
   answer: async (viewer, { id, ...args }: OfConsortium & PageArgs, models): Promise<Connection<MeetingDocument>> => {
     const visibility = await consortiumVisibility(viewer, id, models);
-    const page = await models.consortia.meetings(viewer.association, id, pageRequest(args));
+    const page = await models.consortia.meetings(id, pageRequest(args));
     return connectionOf(page, (meeting) => meetingFor(visibility, meeting));
   },
 });
 
 /** Returns the meetings with these ids, without those that do not exist. */
 export async function meetingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const found = await models.consortia.meetingsById(viewer.association, ids);
+  const found = await models.consortia.meetingsById(ids);
   return Promise.all(
     found.map(async (one) => meetingFor(await consortiumVisibility(viewer, one.consortiumId, models), one)),
   );
@@ -135,7 +135,7 @@ export const capTableOf = defineQuery({
   waitsFor,
   answer: async (viewer, { id, at }: OfConsortium & { at?: Instant | null }, models): Promise<HoldingDocument[]> => {
     const visibility = await consortiumVisibility(viewer, id, models);
-    return visibleParts(await models.consortia.capTable(viewer.association, id, at ?? undefined), visibility);
+    return visibleParts(await models.consortia.capTable(id, at ?? undefined), visibility);
   },
 });
 
@@ -143,10 +143,9 @@ export const capTableOf = defineQuery({
 export const delegatesOf = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: OfConsortium, models) => {
-    const { association } = viewer;
     const holdings = await capTableOf.answer(viewer, { id }, models);
     const mandates = await Promise.all(
-      holdings.map(({ enterpriseId }) => models.directory.mandatesFor(association, enterpriseId)),
+      holdings.map(({ enterpriseId }) => models.directory.mandatesOfEnterprise(enterpriseId)),
     );
     const people = mandates.flat().flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : one.personId));
     return peopleShownTo(viewer, [...new Set(people)], models);
@@ -155,6 +154,5 @@ export const delegatesOf = defineQuery({
 
 export const rulePackList = defineQuery({
   waitsFor,
-  answer: ({ association }, _args: object, models): Promise<RulePackDocument[]> =>
-    models.consortia.rulePacks(association),
+  answer: (_viewer, _args: object, models): Promise<RulePackDocument[]> => models.consortia.rulePacks(),
 });

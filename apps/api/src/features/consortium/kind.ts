@@ -1,6 +1,6 @@
 // How consortia appear in the list of joint actions, and what members are told of them.
 import type { ConsortiumPhase } from '@jointly/domain';
-import { days, later, type AssociationId, type EnterpriseId } from '@jointly/kernel';
+import { days, later, type EnterpriseId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { fundingCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { isRecent, outcomesOfFunding, type Outcome } from '../joint-actions/outcomes';
@@ -26,18 +26,18 @@ export const consortiumKind: Kind = {
   list: newestConsortia,
   stages: consortiumStages,
   tasks: [findVotesToCast, findMeetingsToRecord, findFoundingTasks],
-  outcomes: async (association, own, models) => {
-    const { entries } = await models.consortia.newest(association, { first: searchLimit });
-    const funded = await outcomesOfFunding(entries, association, own, models);
-    return [...funded, ...(await outcomesOfVotes(association, own, models))];
+  outcomes: async (own, models) => {
+    const { entries } = await models.consortia.newest({ first: searchLimit });
+    const funded = await outcomesOfFunding(entries, own, models);
+    return [...funded, ...(await outcomesOfVotes(own, models))];
   },
 };
 
 /** What was decided at recent meetings, for enterprises that could vote. */
-async function outcomesOfVotes(association: AssociationId, own: readonly EnterpriseId[], models: ReadModels) {
+async function outcomesOfVotes(own: readonly EnterpriseId[], models: ReadModels) {
   // Outcomes are reported for a week. `meetingsUntil` finds the meetings that end after the given time.
   const since = later(models.clock.now(), -days(7));
-  const meetings = await models.consortia.meetingsUntil(association, since, searchLimit);
+  const meetings = await models.consortia.meetingsUntil(since, searchLimit);
   return meetings.flatMap(({ id: subjectId, title, endsAt, items }): Outcome[] => {
     if (!isRecent(endsAt, models) || items.some(({ result }) => !result)) return [];
     const passed = items.filter(({ result }) => result!.outcome === 'PASSED').length;

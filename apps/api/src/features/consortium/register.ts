@@ -11,8 +11,8 @@ import { defineQuery } from '../../core/queries/queries';
 const nameAndCluster = defineQuery({
   waitsFor: [consortia.name],
   latest: true,
-  answer: async ({ association }, { id }: { readonly id: string }, models) => {
-    const [{ title: name, clusterId } = {}] = await models.consortia.consortiaById(association, [id]);
+  answer: async (_viewer, { id }: { readonly id: string }, models) => {
+    const [{ title: name, clusterId } = {}] = await models.consortia.consortiaById([id]);
     return name !== undefined && clusterId !== undefined ? { name, clusterId } : null;
   },
 });

@@ -14,8 +14,8 @@ export const consortiumCommands: CommandTarget = {
 };
 
 /** Meetings with an item on which an enterprise has not voted. Votes that tellers count are not cast here. */
-export const findVotesToCast: FindTasks = async ({ viewer, own, models }) => {
-  const meetings = await models.consortia.meetingsUntil(viewer.association, models.clock.now(), searchLimit);
+export const findVotesToCast: FindTasks = async ({ own, models }) => {
+  const meetings = await models.consortia.meetingsUntil(models.clock.now(), searchLimit);
   return meetings.flatMap(({ id: subjectId, consortiumId, endsAt: dueAt, byTellers, items }) =>
     (byTellers ? [] : own).flatMap((enterpriseId) => {
       const item = items.find(({ ballots }) =>
@@ -32,9 +32,9 @@ export const findVotesToCast: FindTasks = async ({ viewer, own, models }) => {
 const timeForPapers = days(30);
 
 /** Meetings that need the tellers' counts or, after all decisions, the signed minutes. */
-export const findMeetingsToRecord: FindTasks = async ({ viewer, models }) => {
+export const findMeetingsToRecord: FindTasks = async ({ models }) => {
   const since = later(models.clock.now(), -timeForPapers);
-  const meetings = await models.consortia.meetingsUntil(viewer.association, since, searchLimit);
+  const meetings = await models.consortia.meetingsUntil(since, searchLimit);
   return meetings.flatMap(({ id: subjectId, consortiumId, byTellers, items, minutes }): PossibleTask | [] => {
     // An item has a `standing` while its vote is open, and a `reportId` once the tellers' count is recorded.
     const uncounted = byTellers && items.find(({ standing, reportId }) => standing && !reportId);
@@ -46,8 +46,8 @@ export const findMeetingsToRecord: FindTasks = async ({ viewer, models }) => {
 
 /** Consortia that can be founded because enough members signed, and those whose statutes an enterprise can sign. */
 export const findFoundingTasks: FindTasks = async (search) => {
-  const { viewer, own, models } = search;
-  const { entries } = await models.consortia.newest(viewer.association, { first: searchLimit });
+  const { own, models } = search;
+  const { entries } = await models.consortia.newest({ first: searchLimit });
   const unfounded = entries.filter(({ phase }) => phase === 'PROPOSED' || phase === 'SIGNING');
   return [
     ...(await flatMapAsync(unfounded, ({ id }) => findNextStep(consortiumCommands, id, ['foundConsortium'], search))),

@@ -20,12 +20,12 @@ type Who = Pick<Viewer, 'association' | 'person'>;
  * Why somebody can't decide in a dispute: a member for which they act or acted, or something that they recorded about
  * the disputed item.
  */
-export async function involvementIn(disputeId: string, { association, person }: Who, models: ReadModels) {
-  const [mandate] = await models.directory.mandatesOf(association, person);
+export async function involvementIn(disputeId: string, { person }: Who, models: ReadModels) {
+  const [mandate] = await models.directory.mandatesOfPerson(person);
   if (mandate) return { memberId: mandate.enterpriseId };
-  const [one] = await models.disputes.byIds(association, [disputeId]);
+  const [one] = await models.disputes.byIds([disputeId]);
   // Events of the dispute itself do not count, since mediating is no involvement.
-  const recorded = one && (await models.history.hasEventAbout(association, [one.subjectId, person], disputeId));
+  const recorded = one && (await models.history.hasEventAbout([one.subjectId, person], disputeId));
   return recorded ? { recorded } : {};
 }
 
@@ -60,7 +60,7 @@ const seenBy = (viewer: Viewer, found: readonly DisputeDocument[], models: ReadM
 
 /** The disputes with these ids that the viewer may see. */
 export const disputesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  seenBy(viewer, await models.disputes.byIds(viewer.association, ids), models);
+  seenBy(viewer, await models.disputes.byIds(ids), models);
 
 interface ById {
   readonly id: string;
@@ -70,13 +70,13 @@ interface ById {
 export const disputesOf = defineQuery({
   waitsFor,
   answer: async (viewer, { id: action }: ById, models): Promise<DisputeDocument[]> =>
-    seenBy(viewer, await models.disputes.disputes(viewer.association, { action }), models),
+    seenBy(viewer, await models.disputes.disputes({ action }), models),
 });
 
 export const disputesOfBatches = defineQuery({
   waitsFor,
   answer: async (viewer, _args: object, models): Promise<DisputeDocument[]> =>
-    seenBy(viewer, await models.disputes.ofBatches(viewer.association), models),
+    seenBy(viewer, await models.disputes.ofBatches(), models),
 });
 
 const mayMediate = async (who: Who, one: DisputeDocument, models: ReadModels) =>
@@ -87,7 +87,7 @@ export const mediatorsOf = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: ById, models): Promise<PersonDocument[]> => {
     const { association, officers } = viewer;
-    const [one] = await models.disputes.byIds(association, [id]);
+    const [one] = await models.disputes.byIds([id]);
     const able = await filterAsync([...new Set(officers)], (person) =>
       mayMediate({ association, person }, one!, models),
     );
@@ -98,8 +98,7 @@ export const mediatorsOf = defineQuery({
 /** Whether the side that did not open the dispute has made a statement. */
 async function isAnswered(
   { side, enterpriseId, statements, openedAt }: DisputeDocument,
-  { association }: Viewer,
-  { load }: ReadModels,
+  { association, load }: ReadModels,
 ): Promise<boolean> {
   // The first statement opened the dispute. A dispute that was opened again still has its earlier statements.
   const [, ...later] = statements.filter(({ saidAt }) => saidAt >= openedAt);
@@ -112,10 +111,10 @@ async function isAnswered(
 export const unanswered = defineQuery({
   waitsFor: [disputes.name, directory.name],
   answer: async (viewer, _args: object, models): Promise<DisputeDocument[]> => {
-    const openDisputes = await models.disputes.disputes(viewer.association, { status: 'OPENED' });
+    const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
     const isMine = async (one: DisputeDocument) => {
       const { id: disputeId, side, enterpriseId } = one;
-      if (await isAnswered(one, viewer, models)) return false;
+      if (await isAnswered(one, models)) return false;
       // `side` is the side that opened the dispute: the member or the association.
       const isOnOpeningSide = (await viewer.actsFor(enterpriseId)) === (side === 'MEMBER');
       return !isOnOpeningSide && !(await refusalNow(AddDisputeStatement, { disputeId, enterpriseId }, viewer, models));
@@ -129,7 +128,7 @@ export const toMediate = defineQuery({
   waitsFor,
   answer: async (viewer, _args: object, models): Promise<DisputeDocument[]> => {
     if (!viewer.holds('MEDIATOR')) return [];
-    const openDisputes = await models.disputes.disputes(viewer.association, { status: 'OPENED' });
+    const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
     return filterAsync(openDisputes, (one) => mayMediate(viewer, one, models));
   },
 });

@@ -26,7 +26,7 @@ const Dispute = objectType(disputeShape);
 const disputeActions = defineQuery({
   waitsFor: involvementModels.map(({ name }) => name),
   answer: async (viewer, { id }: { readonly id: string }, models) => {
-    const [one] = await models.disputes.byIds(viewer.association, [id]);
+    const [one] = await models.disputes.byIds([id]);
     return actionsOn(
       { aggregate: dispute, id: 'disputeId' },
       await commandFieldsOf(one!, viewer, models),
@@ -58,7 +58,7 @@ const lineActions = defineQuery({
 const disputeOfItem = defineQuery({
   waitsFor: [accounts.name, ...involvementModels.map(({ name }) => name)],
   answer: async (viewer, { id }: { readonly id: string }, models) => {
-    const [item] = await models.accounts.itemsById(viewer.association, [id]);
+    const [item] = await models.accounts.itemsById([id]);
     const ids = item?.actionId ? [disputeIdOf(item.partyId, id, item.actionId)] : [];
     return (await disputesShownTo(viewer, ids, models))[0] ?? null;
   },

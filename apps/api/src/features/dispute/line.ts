@@ -1,6 +1,6 @@
 // Finds what the log says about a disputed charge, booking or sale.
 import { duesKind, openingKind } from '@jointly/domain';
-import { latest, systemActor, type AssociationId, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { latest, systemActor, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { accounts, facts, history, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { kindOf } from '../joint-actions/kinds';
@@ -21,10 +21,9 @@ export const lineOf = defineQuery({
   waitsFor: [accounts.name, facts.name, history.name],
   latest: true,
   answer: async (viewer, { enterpriseId, lineId }: Line, models) => {
-    const { association } = viewer;
-    const [item] = await models.accounts.itemsById(association, [lineId]);
+    const [item] = await models.accounts.itemsById([lineId]);
     const charge = item?.partyId === enterpriseId && item.actionId !== null ? item : undefined;
-    const obligation = await models.indicators.obligation(association, enterpriseId, lineId);
+    const obligation = await models.indicators.obligation(enterpriseId, lineId);
     // An opening item may have been due years ago. The time to dispute it begins when the member learns of it.
     const dueAt =
       charge?.kind === 'OPENING'
@@ -37,7 +36,7 @@ export const lineOf = defineQuery({
     return {
       action: { ...action },
       dueAt,
-      handledBy: await handledBy(association, lineId, models),
+      handledBy: await handledBy(lineId, models),
     };
   },
 });
@@ -55,18 +54,18 @@ const searchLimit = 20;
  * The people who recorded events about the disputed item. For an event that the system recorded, it is the person who
  * recorded its cause.
  */
-async function handledBy(association: AssociationId, lineId: string, models: ReadModels): Promise<PersonId[]> {
+async function handledBy(lineId: string, models: ReadModels): Promise<PersonId[]> {
   const people = new Set<PersonId>();
-  let mentions = await models.history.mentions(association, 'THING', [lineId], 0, searchLimit);
+  let mentions = await models.history.mentions('THING', [lineId], 0, searchLimit);
   for (let steps = 0; steps < searchLimit && mentions.length > 0; steps++) {
     const recorded = mentions.flatMap(({ sequence }) => {
-      const { data, metadata } = eventAt(association, sequence, models).event;
+      const { data, metadata } = eventAt(sequence, models).event;
       // Only outcomes of disputes have an `outcomeId`. Mediating an earlier dispute does not count as being involved.
       return 'outcomeId' in data ? [] : metadata;
     });
     for (const { actor } of recorded) if (actor !== systemActor) people.add(actor);
     const causes = recorded.flatMap(({ actor, causationId }) => (actor === systemActor ? [causationId] : []));
-    mentions = await models.history.mentions(association, 'EVENT', causes);
+    mentions = await models.history.mentions('EVENT', causes);
   }
   return [...people].slice(0, searchLimit);
 }

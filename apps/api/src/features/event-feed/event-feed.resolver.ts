@@ -1,6 +1,6 @@
 import { Inject } from '@nestjs/common';
 import { Args, Context, Query, Resolver, Subscription } from '@nestjs/graphql';
-import type { ReadModels } from '@jointly/installation';
+import type { AllReadModels } from '@jointly/installation';
 import type { RequestContext } from '../../core/graphql/context';
 import { Costs } from '../../core/graphql/cost';
 import { checkArguments } from '../../core/graphql/validate';
@@ -16,7 +16,7 @@ const cost = 1_000;
 export class EventFeedResolver {
   constructor(
     private readonly readers: FeedReaders,
-    @Inject(READ_MODELS) private readonly models: ReadModels,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
   ) {}
 
   @Query(() => FeedConnection, {
@@ -27,7 +27,8 @@ export class EventFeedResolver {
   @Costs(cost)
   async eventFeed(@Args() args: FeedArgs, @Context() context: RequestContext): Promise<FeedPage> {
     checkArguments(FeedArgs, args);
-    return pageOfFeed(await this.readers.admit(context), args, this.models);
+    const reader = await this.readers.admit(context);
+    return pageOfFeed(reader, args, this.models.of(reader.association));
   }
 
   @Subscription(() => FeedConnection, {

@@ -14,7 +14,7 @@ import {
   type FeedReaderState,
   type KeyScope,
 } from '@jointly/domain';
-import type { ReadModels } from '@jointly/installation';
+import type { AllReadModels } from '@jointly/installation';
 import { systemActor, type AssociationId, type PersonId, type StoredEvent } from '@jointly/kernel';
 import { topicOf, type EventTopic } from '@jointly/read-models';
 import { activeKeyOf, keyIssuer } from '../../core/auth/program-keys';
@@ -54,7 +54,7 @@ export function isInScopes(scopes: readonly KeyScope[], { type, stream }: Stored
 export class FeedReaders {
   constructor(
     private readonly viewers: Viewers,
-    @Inject(READ_MODELS) private readonly models: ReadModels,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
   ) {}
 
   /** The look is recorded before anything is shown. @throws BadToken; Fault FORBIDDEN, ASSOCIATION_UNKNOWN */

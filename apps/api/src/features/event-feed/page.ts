@@ -1,7 +1,7 @@
 // Reads one page of the feed from this server's own copy of the log.
 import { directory } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { readLeafBody, type AssociationId, type StoredEvent } from '@jointly/kernel';
+import { readLeafBody, type StoredEvent } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import { Cursors } from './cursor';
 import type { FeedArgs, FeedEvent } from './event-feed.graphql';
@@ -20,7 +20,7 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
   const { first, types } = args;
   // The end of a copy that is still being filled is not the end of the feed.
   if (!models.status.hasWholeLog) await models.status.waitFor([directory.name], 0n, maxWaitMs);
-  const start = args.after ? await sequenceOf(args.after, association, models) : 0;
+  const start = args.after ? await sequenceOf(args.after, models) : 0;
   // The size is read first, so that the cursors know of every restore up to it.
   const size = models.log.sizeOf(association);
   const cursors = new Cursors(models.log, association);
@@ -38,12 +38,12 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
 }
 
 /** The cursor may come from a server that is ahead of this one, so this one catches up before it refuses it. */
-async function sequenceOf(cursor: string, association: AssociationId, models: ReadModels): Promise<number> {
-  const known = new Cursors(models.log, association).find(cursor);
+async function sequenceOf(cursor: string, models: ReadModels): Promise<number> {
+  const known = new Cursors(models.log, models.association).find(cursor);
   if (known !== undefined) return known;
   // Read models are folded from the local copy. Once one of them has the log's end, the copy has it too.
   await models.status.waitFor([directory.name], await models.head(), maxWaitMs);
-  const cursors = new Cursors(models.log, association);
+  const cursors = new Cursors(models.log, models.association);
   const sequence = cursors.find(cursor);
   if (sequence === undefined) throw cursors.faultOf(cursor);
   return sequence;

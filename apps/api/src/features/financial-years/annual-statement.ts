@@ -55,7 +55,6 @@ export async function cashCountOf(book: Book, closing: ProposedClosing & Partial
 async function savedBetween(book: Book, moments: readonly Instant[], { indicators }: ReadModels) {
   const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
   const figures = await indicators.overTime(
-    book.association,
     scope,
     moments.map((at) => earliest(at, book.now)),
   );

@@ -40,8 +40,8 @@ export async function bookFor(viewer: Viewer, { book }: BookArgs, models: ReadMo
 
 /** Checks no rights. */
 export async function readBook({ association }: Pick<Viewer, 'association'>, id: string, models: ReadModels) {
-  const queries = models.accounts.yearsOf(association, id === associationBook ? null : id);
-  const [years, settings] = await Promise.all([queries.years(), models.directory.association(association)]);
+  const queries = models.accounts.yearsOfBook(id === associationBook ? null : id);
+  const [years, settings] = await Promise.all([queries.years(), models.directory.association()]);
   const { timeZone, rules, currency } = settings!;
   const [rule, closed] = [{ timeZone, rules }, standingClosings(years)];
   const yearOf = (at: Instant): FinancialYear => financialYearOf(at, rule, closed);

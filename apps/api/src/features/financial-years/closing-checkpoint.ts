@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { shortCheckpoint, signCheckpoint } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
-import { described, type AssociationId } from '@jointly/kernel';
+import { described } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
 import { defineDocument } from '@jointly/read-models';
 import { LRUCache } from 'lru-cache';
@@ -22,7 +22,7 @@ export const closingCheckpointShape = defineDocument(
 );
 
 /** The log stores only its latest root, so an earlier one is computed from all leaves. Other requests run meanwhile. */
-async function rootAt(association: AssociationId, size: number, { log }: ReadModels): Promise<Uint8Array> {
+async function rootAt(size: number, { association, log }: ReadModels): Promise<Uint8Array> {
   let tree = emptyFrontier;
   for (const { leaf, sequence } of log.rows(association, 1, size)) {
     tree = withLeaf(tree, leaf);
@@ -47,7 +47,7 @@ export const closingCheckpoint = defineQuery({
     const [{ association }, { sequence: size }] = [viewer, closing];
     const { logId, restoreEpoch: epoch } = models.log.identity;
     const key = [logId, epoch, association, size].join(' ');
-    const tree = { size, root: await roots.forceFetch(key, { context: () => rootAt(association, size, models) }) };
+    const tree = { size, root: await roots.forceFetch(key, { context: () => rootAt(size, models) }) };
     return {
       note: signCheckpoint({ ...tree, association, logId, epoch }, models.signingKey),
       onPaper: shortCheckpoint(tree),

@@ -15,7 +15,7 @@ export async function closingFigures(event: RecordedEvent, models: ReadModels): 
 /** The day on which an entry will count, if its own year is closed. */
 async function firstOpenDay(event: RecordedEvent, { accounts }: ReadModels): Promise<FieldChange[]> {
   const book = bookOfCommand(event.data);
-  const years = await accounts.yearsOf(event.association, book === associationBook ? null : book).years();
+  const years = await accounts.yearsOfBook(book === associationBook ? null : book).years();
   const firstOpenAt = standingClosings(years).at(-1)?.endsAt;
   return firstOpenAt && accountingDateOf(event) < firstOpenAt ? listChanges({}, { firstOpenAt }, {}) : [];
 }

@@ -11,18 +11,18 @@ import { bookFor, waitsFor, yearEndingAt, type Book } from './book-years';
 const page = { first: 2000 };
 
 /** The amounts of the invoices that wait for a second person. They may be dated in the year, whenever they came. */
-async function waitingInvoices({ association, id }: Book, models: ReadModels): Promise<number[]> {
-  const { entries } = await models.proposals.open(association, page);
+async function waitingInvoices({ id }: Book, models: ReadModels): Promise<number[]> {
+  const { entries } = await models.proposals.open(page);
   return entries
     .filter(({ kind, subjectId, roundId }) => kind === 'INVOICE' && bookOf(roundId ?? subjectId) === id)
     .map(({ amount }) => amount?.minor ?? 0);
 }
 
 /** The purchases and rounds of the year that were ordered, and whose costs are not in the books yet. */
-async function countUnbilled({ association, id, queries }: Book, endsAt: Instant, models: ReadModels): Promise<number> {
+async function countUnbilled({ id, queries }: Book, endsAt: Instant, models: ReadModels): Promise<number> {
   const phases = ['ORDERED', 'DELIVERING', 'SETTLING'] as const;
-  const purchases = await models.bulkPurchases.actions(association, page, { phases });
-  const rounds = await models.orderRounds.rounds(association, page, { phase: ['ORDERED', 'RECEIVED'] });
+  const purchases = await models.bulkPurchases.actions(page, { phases });
+  const rounds = await models.orderRounds.rounds(page, { phase: ['ORDERED', 'RECEIVED'] });
   const ordered = [
     ...purchases.entries.filter(({ openedAt }) => openedAt < endsAt),
     ...rounds.entries.filter(({ orderedAt }) => orderedAt! < endsAt),

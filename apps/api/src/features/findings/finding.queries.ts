@@ -14,7 +14,7 @@ export const mostInGroup = 200;
 /** The findings within the viewer's permit, after the look is recorded. @throws Fault FORBIDDEN */
 async function visibleTo(viewer: Viewer, models: ReadModels) {
   const scope = await inspectOnce(viewer, { at: 'HISTORY', view: 'FINDINGS' }, models);
-  return { isAcrossActions: isFull(scope), all: await models.findings.all(viewer.association, scope) };
+  return { isAcrossActions: isFull(scope), all: await models.findings.all(scope) };
 }
 
 /** Pages have the same texts in the reader's language. */
@@ -48,8 +48,7 @@ export const isUnknownFinding = defineQuery({
   waitsFor: [findings.name],
   latest: true,
   answer: async (viewer, id: string, models) =>
-    viewer.holds('COORDINATOR', 'TREASURER') &&
-    !(await models.findings.all(viewer.association)).some((one) => one.id === id),
+    viewer.holds('COORDINATOR', 'TREASURER') && !(await models.findings.all()).some((one) => one.id === id),
 });
 
 /** The look was recorded when the finding was read. */
@@ -74,7 +73,7 @@ export const warningsOn = defineQuery({
     if (viewer.permit && !viewer.hasOfficeAnywhere) return [];
     const seesTotals = async (id: string) => (await viewer.withRightsIn(id)).seesTotals;
     if (!(await seesTotals(proposal.purchaseId))) return [];
-    const all = await viewer.once(findings, 'warnings', () => models.findings.beforeApproval(viewer.association));
+    const all = await viewer.once(findings, 'warnings', () => models.findings.beforeApproval());
     return filterAsync(
       all.filter((one) => isAbout(proposal, one)),
       async ({ parts }) => (await filterAsync(parts, ({ actionId }) => seesTotals(actionId))).length === parts.length,

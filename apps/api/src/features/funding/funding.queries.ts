@@ -16,7 +16,7 @@ const waitsFor = [fundings.name, readModelsOfKinds(fundingCommands)];
 
 /** The fundings as the viewer may see them, by their rights in the joint action. */
 async function visibleTo(viewer: Viewer, { id }: OfAction, models: ReadModels): Promise<FundingDocument[]> {
-  const found = await models.fundings.of(viewer.association, id);
+  const found = await models.fundings.ofAction(id);
   if (found.length === 0) return [];
   const visibility = await kindOf(id).visibility!(viewer, id, models);
   return found.map((funding) => visiblePart(visibility, fundingShape, funding));

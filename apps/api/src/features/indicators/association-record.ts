@@ -11,7 +11,7 @@ import {
   type Period,
 } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { instant, type AssociationId, type Instant } from '@jointly/kernel';
+import { instant, type Instant } from '@jointly/kernel';
 import { accounts, directory, facts } from '@jointly/read-models';
 import { objectType } from '../../core/graphql/output';
 import { queryField } from '../../core/queries/fields';
@@ -38,30 +38,27 @@ function monthsOf(timeZone: string, year: number, month: number, months: number)
   return { from: beginOf(month), until: beginOf(month + months) };
 }
 
-async function casesIn(id: AssociationId, period: Period, models: ReadModels): Promise<Observed[]> {
+async function casesIn(period: Period, models: ReadModels): Promise<Observed[]> {
   const { associationRecord, promptness } = models;
-  const items = await promptness.cases(id, period);
+  const items = await promptness.cases(period);
   const invoices = items.filter(({ of }) => of === 'suppliersPaid');
-  const membersOf = await associationRecord.membersIn(
-    id,
-    invoices.flatMap(({ actionId }) => actionId ?? []),
-  );
+  const membersOf = await associationRecord.committedMembers(invoices.flatMap(({ actionId }) => actionId ?? []));
   const parties = [...new Set(items.map(({ partyId }) => partyId))];
-  const members = new Set<string>((await models.directory.enterprisesById(id, parties)).map((one) => one.id));
+  const members = new Set<string>((await models.directory.enterprisesById(parties)).map((one) => one.id));
   return [
     ...invoices.map((one) => ({ ...one, members: membersOf(one.actionId ?? '') })),
     ...items.filter(({ partyId }) => members.has(partyId)).map((one) => ({ ...one, members: [one.partyId] })),
-    ...(await associationRecord.orders(id, period)),
-    ...(await associationRecord.betweenMembers(id, period)),
-    ...(await associationRecord.answers(id, period)),
+    ...(await associationRecord.orders(period)),
+    ...(await associationRecord.betweenMembers(period)),
+    ...(await associationRecord.answers(period)),
   ];
 }
 
-async function loyaltyIn(id: AssociationId, timeZone: string, year: number, models: ReadModels) {
+async function loyaltyIn(timeZone: string, year: number, models: ReadModels) {
   const years = [monthsOf(timeZone, year, -12, 12), monthsOf(timeZone, year, 0, 12)] as const;
   return yearRecord(
-    await models.indicators.participants(id, years[0]),
-    await models.associationRecord.stakes(id, years[0]),
+    await models.indicators.participants(years[0]),
+    await models.associationRecord.stakes(years[0]),
     years,
   );
 }
@@ -77,9 +74,9 @@ const record = defineQuery({
       until <= now && from >= (start ?? from) && until <= (end ?? until);
     const year = asked.year ?? localTime(now, timeZone).subtract({ months: 3 }).year;
     const quarters = [0, 3, 6, 9].map((month) => monthsOf(timeZone, year, month, 3)).filter(isShown);
-    const cases = quarters.length > 0 ? await casesIn(viewer.association, monthsOf(timeZone, year, 0, 12), models) : [];
+    const cases = quarters.length > 0 ? await casesIn(monthsOf(timeZone, year, 0, 12), models) : [];
     const loyalty = isShown(monthsOf(timeZone, year, -12, 24))
-      ? await loyaltyIn(viewer.association, timeZone, year, models)
+      ? await loyaltyIn(timeZone, year, models)
       : { returning: null, growingStakes: null };
     return { year, quarters: quarters.map((quarter) => quarterRecord(cases, quarter)), ...loyalty };
   },

@@ -10,7 +10,7 @@ const forecasts = defineQuery({
   answer: async (viewer, _args: object, models) => {
     if (!viewer.seesTotals)
       throw new Fault('FORBIDDEN', 'Only people with a role can see the figures of all members together.');
-    return models.records.forecasts(viewer.association);
+    return models.records.forecasts();
   },
 });
 

@@ -31,7 +31,7 @@ async function scopeFor(person: Viewer, args: ScopeArgs, models: ReadModels): Pr
   const { enterpriseId, actionId, clusterId } = args;
   // Roles that are limited to other clusters or joint actions do not count here. Without an id, no limited role counts.
   const viewer = await person.within(actionId ?? clusterId ?? '');
-  if (clusterId) await clusterOf(viewer.association, clusterId, models);
+  if (clusterId) await clusterOf(clusterId, models);
   const scope = {
     ...(clusterId && (await scopeOf(viewer, clusterId, models))),
     ...(enterpriseId && { enterprise: enterpriseId as EnterpriseId }),
@@ -69,7 +69,7 @@ export const participation = defineQuery({
     const scope = await scopeFor(viewer, args, models);
     const asOf = momentFor(viewer, args);
     // `time` names the last event that the figure includes, and when it was recorded.
-    const { figure, ...time } = await models.indicators.participation(viewer.association, scope, asOf);
+    const { figure, ...time } = await models.indicators.participation(scope, asOf);
     return visibleFigure(viewer, scope, { ...figure, ...time });
   },
 });
@@ -90,11 +90,9 @@ export const participationRate = defineQuery({
     const permitted = await scopeFor(viewer, { clusterId: clusterId ?? null }, models);
     const from = permitted.start ? latest(start, permitted.start) : start;
     const until = momentFor(viewer, { asOf: end })!;
-    const { association } = viewer;
-    const members =
-      clusterId && (await models.directory.enterprises(association, allEnterprises, { clusterId })).entries;
+    const members = clusterId && (await models.directory.enterprises(allEnterprises, { clusterId })).entries;
     const among = members ? members.map(({ id }) => id) : undefined;
-    return (await models.indicators.participationRate(association, { from, until }, among)).figure;
+    return (await models.indicators.participationRate({ from, until }, among)).figure;
   },
 });
 
@@ -102,7 +100,7 @@ export const savings = defineQuery({
   waitsFor,
   answer: async (viewer, args: ScopeArgs, models) => {
     const scope = await scopeFor(viewer, args, models);
-    const { figure, ...time } = await models.indicators.savings(viewer.association, scope, momentFor(viewer, args));
+    const { figure, ...time } = await models.indicators.savings(scope, momentFor(viewer, args));
     const { formulaVersion } = savingsIndicator;
     return figure.map((one) => ({ ...one, ...time, formulaVersion }));
   },
@@ -122,15 +120,13 @@ export const figuresByMonth = defineQuery({
     const { enterprise, ...narrower } = scope;
     const isWholeRecord =
       enterprise !== undefined && Object.keys(narrower).length === 0 && (await viewer.sees(enterprise));
-    const trend = isWholeRecord ? await models.records.overTime(viewer.association, enterprise, ends) : [];
-    return (await models.indicators.overTime(viewer.association, scope, ends)).map(
-      ({ asOf, sequence, ...figures }, month) => ({
-        asOf,
-        reliability: trend[month] ?? null,
-        participation: visibleFigure(viewer, scope, { ...figures.participation, asOf, sequence }),
-        savings: figures.savings.map((one) => ({ ...one, asOf, sequence, formulaVersion })),
-      }),
-    );
+    const trend = isWholeRecord ? await models.records.overTime(enterprise, ends) : [];
+    return (await models.indicators.overTime(scope, ends)).map(({ asOf, sequence, ...figures }, month) => ({
+      asOf,
+      reliability: trend[month] ?? null,
+      participation: visibleFigure(viewer, scope, { ...figures.participation, asOf, sequence }),
+      savings: figures.savings.map((one) => ({ ...one, asOf, sequence, formulaVersion })),
+    }));
   },
 });
 
@@ -161,8 +157,8 @@ export const reliability = defineQuery({
     models,
   ): Promise<Reliability & LogTime> => {
     if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
-    if (asOf) return (await models.records.overTime(viewer.association, enterpriseId as EnterpriseId, [asOf]))[0]!;
-    const { figure, ...time } = await models.indicators.reliability(viewer.association, enterpriseId as EnterpriseId);
+    if (asOf) return (await models.records.overTime(enterpriseId as EnterpriseId, [asOf]))[0]!;
+    const { figure, ...time } = await models.indicators.reliability(enterpriseId as EnterpriseId);
     return { ...figure, ...time };
   },
 });
@@ -171,7 +167,7 @@ export const record = defineQuery({
   waitsFor,
   answer: async (viewer, { enterpriseId }: { readonly enterpriseId: string }, models) => {
     if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
-    return models.records.record(viewer.association, enterpriseId as EnterpriseId);
+    return models.records.record(enterpriseId as EnterpriseId);
   },
 });
 

@@ -36,13 +36,9 @@ const results = defineQuery({
     if (!viewer.holds('COORDINATOR', 'TREASURER'))
       throw new Fault('FORBIDDEN', 'Only coordinators and treasurers can see the results of a period.');
     const period = periodIn({ start, end }, maxYears * 366);
-    if (clusterId) await clusterOf(viewer.association, clusterId, models);
+    if (clusterId) await clusterOf(clusterId, models);
     const { timeZone, currency } = await association.answer(viewer, {}, models);
-    const { entries } = await models.directory.enterprises(
-      viewer.association,
-      allEnterprises,
-      clusterId ? { clusterId } : {},
-    );
+    const { entries } = await models.directory.enterprises(allEnterprises, clusterId ? { clusterId } : {});
     const members = entries
       .filter(({ memberships }) =>
         memberships.some((span) => span.start < end && (span.end === null || span.end >= end)),
@@ -50,7 +46,7 @@ const results = defineQuery({
       .map(({ id }) => id);
     const scope = clusterId ? await scopeOf(viewer, clusterId, models) : {};
     const monthEnds = [...monthEndsIn(start, end, timeZone)];
-    return models.periods.results(viewer.association, scope, period, { monthEnds, currency, members });
+    return models.periods.results(scope, period, { monthEnds, currency, members });
   },
 });
 

@@ -29,13 +29,13 @@ export const invoiceList = defineQuery({
       : (await viewer.ownEnterprises(models.directory)).filter(isAsked);
     const isInOneBook = viewer.seesMembers || Boolean(args.book);
     const only = { ...(actionId ? { actionId } : isInOneBook && { book }), enterpriseId: members };
-    return connectionOf(await models.memberInvoices.list(viewer.association, pageRequest(args), only));
+    return connectionOf(await models.memberInvoices.list(pageRequest(args), only));
   },
 });
 
 /** The invoices with these ids that the viewer may see. */
 export async function invoicesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const found = await models.memberInvoices.byIds(viewer.association, ids);
+  const found = await models.memberInvoices.byIds(ids);
   return filterAsync(found, async ({ actionId, enterpriseId }) =>
     (await viewer.withRightsIn(actionId)).sees(enterpriseId),
   );
@@ -45,7 +45,7 @@ export async function invoicesShownTo(viewer: Viewer, ids: readonly string[], mo
 export const buyerDetails = defineQuery({
   waitsFor: [memberInvoices.name],
   answer: async (viewer, { id }: { readonly id: string }, models): Promise<BillingDetails | null> =>
-    ((await viewer.sees(id)) && (await models.memberInvoices.details(viewer.association, id))) || null,
+    ((await viewer.sees(id)) && (await models.memberInvoices.details(id))) || null,
 });
 
 /** For people who keep the book. Members find the same on their invoices. @throws Fault FORBIDDEN */
@@ -55,6 +55,6 @@ export const sellerDetails = defineQuery({
     const book = args.book ?? associationBook;
     if (!(await viewer.withRightsIn(book)).seesMembers)
       throw new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
-    return (await models.memberInvoices.details(viewer.association, book)) ?? null;
+    return (await models.memberInvoices.details(book)) ?? null;
   },
 });

@@ -46,7 +46,7 @@ export const jointActions = defineQuery({
         : {
             keyOf: ({ title }) => title.slice(0, 100),
             nameOf: String,
-            language: await languageOf(viewer.association, models),
+            language: await languageOf(models),
           };
     return sortedPage(await withinPermit(viewer, nodes, models), order, args);
   },
@@ -65,7 +65,7 @@ async function withSuppliers(page: Connection<Listed>, kind: Kind, viewer: Viewe
   if (!viewer.seesTotals || viewer.permit) throw new Fault('FORBIDDEN', 'Only officers can filter by supplier.');
   const edges = await Promise.all(
     page.edges.map(async ({ node, ...edge }) => {
-      const suppliedBy = await kind.supplierOf!(node as never, viewer.association, models);
+      const suppliedBy = await kind.supplierOf!(node as never, models);
       return { ...edge, node: { ...node, suppliedBy } };
     }),
   );
@@ -74,8 +74,7 @@ async function withSuppliers(page: Connection<Listed>, kind: Kind, viewer: Viewe
 
 async function newestFirst(viewer: Viewer, only: ListArgs, page: PageArgs, models: ReadModels) {
   const { stages, types, clusterId, supplierId, start, end, search } = only;
-  const openedAt = (action: Listed) =>
-    Date.parse(action.openedAt ?? eventAt(viewer.association, action.since, models).event.recordedAt);
+  const openedAt = (action: Listed) => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
   const fits = (action: Supplied): boolean =>
     (!stages?.length || stages.includes(stageOf(action))) &&
     (!clusterId || action.clusterId === clusterId) &&

@@ -1,6 +1,6 @@
 // What the API has to know about each kind of joint action.
 import { funding, sharingOut } from '@jointly/domain';
-import { enumSchema, type AnyAggregate, type AssociationId, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { enumSchema, type AnyAggregate, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
@@ -63,15 +63,11 @@ export interface Kind {
   /** When its current stage ends by itself. */
   readonly dueAt?: (action: never) => Instant | null;
   /** The id of the supplier that was chosen for it. */
-  readonly supplierOf?: (action: never, association: AssociationId, models: ReadModels) => Promise<string | undefined>;
+  readonly supplierOf?: (action: never, models: ReadModels) => Promise<string | undefined>;
   /** What people have to do in joint actions of this kind. */
   readonly tasks: readonly FindTasks[];
   /** What recently became of joint actions of this kind, for those of the `own` enterprises that took part. */
-  readonly outcomes: (
-    association: AssociationId,
-    own: readonly EnterpriseId[],
-    models: ReadModels,
-  ) => Promise<readonly Outcome[]>;
+  readonly outcomes: (own: readonly EnterpriseId[], models: ReadModels) => Promise<readonly Outcome[]>;
 }
 
 /** Commands that several kinds have besides their own. */

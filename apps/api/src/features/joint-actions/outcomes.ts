@@ -1,4 +1,4 @@
-import { days, later, type AssociationId, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { days, later, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { FundingDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 
@@ -35,13 +35,12 @@ const became: Readonly<Record<NonNullable<FundingDocument['outcome']>, Outcome['
 /** How the latest funding of each joint action ended, for those of a person's `own` enterprises that pledged money. */
 export async function outcomesOfFunding(
   actions: readonly { readonly id: string; readonly title: string }[],
-  association: AssociationId,
   own: readonly EnterpriseId[],
   models: ReadModels,
 ): Promise<Outcome[]> {
   const found = await Promise.all(
     actions.map(async ({ id: subjectId, title }) => {
-      const funding = (await models.fundings.of(association, subjectId)).at(-1);
+      const funding = (await models.fundings.ofAction(subjectId)).at(-1);
       const outcome = funding?.outcome && isRecent(funding.closedAt, models) && became[funding.outcome];
       if (!outcome) return [];
       const pledged = funding.pledges.filter((one) => one.status !== 'WITHDRAWN' && own.includes(one.enterpriseId));

@@ -27,12 +27,12 @@ export const stuck = defineQuery({
     if (!viewer.seesTotals && !viewer.isLimited) return [];
     const others = [...new Set(viewer.officers)].filter((person) => person !== viewer.person);
     // Roles are in the order in which they took effect.
-    const tasks = await Promise.all(others.slice(0, maxPeople).map((person) => waitingFor(person, viewer, models)));
+    const tasks = await Promise.all(others.slice(0, maxPeople).map((person) => waitingFor(person, models)));
     const visibleTasks = await filterAsync(tasks.flat(), ({ subjectId }) => isSeen(viewer, subjectId, models));
     const shared = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
     const found = [...shared.values()].map(async (all) => ({
       ...all[0]!,
-      beganAt: all[0]!.dueAt ?? (await lastChangeOf(all[0]!.subjectId, viewer, models)),
+      beganAt: all[0]!.dueAt ?? (await lastChangeOf(all[0]!.subjectId, models)),
       personIds: all.map(({ personId }) => personId),
     }));
     return (await Promise.all(found)).sort((one, other) => (one.beganAt < other.beganAt ? -1 : 1));
@@ -42,20 +42,20 @@ export const stuck = defineQuery({
 /** A viewer whose role is limited sees only tasks in the clusters and joint actions that the role covers. */
 async function isSeen(viewer: Viewer, subject: string, models: ReadModels): Promise<boolean> {
   if (viewer.seesTotals) return true;
-  const [proposal] = await models.proposals.byIds(viewer.association, [subject]);
+  const [proposal] = await models.proposals.byIds([subject]);
   return (await viewer.within(proposal?.subjectId ?? subject)).seesTotals;
 }
 
-async function waitingFor(personId: string, { association }: Viewer, models: ReadModels) {
-  const viewer = await Viewer.of(association, personId as Viewer['person'], models.load, models.clock);
+async function waitingFor(personId: string, models: ReadModels) {
+  const viewer = await Viewer.of(models.association, personId as Viewer['person'], models.load, models.clock);
   const now = models.clock.now();
   return (await toDo.answer(viewer, {}, models))
     .filter(({ enterpriseId, dueAt }) => !enterpriseId && (dueAt ?? '') < now)
     .map((task) => ({ ...task, personId }));
 }
 
-async function lastChangeOf(subject: string, { association }: Viewer, models: ReadModels): Promise<string> {
-  const [proposal] = await models.proposals.byIds(association, [subject]);
-  const last = await models.history.lastAbout(association, subject);
-  return proposal?.proposedAt ?? (last ? eventAt(association, last, models).event.recordedAt : models.clock.now());
+async function lastChangeOf(subject: string, models: ReadModels): Promise<string> {
+  const [proposal] = await models.proposals.byIds([subject]);
+  const last = await models.history.lastAbout(subject);
+  return proposal?.proposedAt ?? (last ? eventAt(last, models).event.recordedAt : models.clock.now());
 }

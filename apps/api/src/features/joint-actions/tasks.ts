@@ -61,7 +61,7 @@ export async function findFundingTasks(
   if (own.length === 0 && !viewer.hasOfficeAnywhere) return [];
   return flatMapAsync(actions, async ({ id }) => {
     // The read model of fundings may be behind the one that the joint actions come from.
-    const funding = (await models.fundings.of(viewer.association, id)).at(-1);
+    const funding = (await models.fundings.ofAction(id)).at(-1);
     if (!funding || funding.outcome) return [];
     const about = { subjectId: id, input: { actionId: id } };
     const toPledge = askToAnswer(own, funding.pledges, { ...about, definition: Pledge, dueAt: funding.closesAt });

@@ -35,13 +35,13 @@ const visibleTo = (viewer: Viewer, sales: readonly JointSaleDocument[]): Promise
 
 /** Returns the sales with these ids, without those that do not exist. */
 export const salesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  visibleTo(viewer, await models.jointSales.salesById(viewer.association, ids));
+  visibleTo(viewer, await models.jointSales.salesById(ids));
 
 /** Returns the newest first. */
 export const saleList = defineQuery({
   waitsFor,
   answer: async (viewer, args: PageArgs, models): Promise<Connection<JointSaleDocument>> => {
-    const page = await models.jointSales.sales(viewer.association, pageRequest(args));
+    const page = await models.jointSales.sales(pageRequest(args));
     return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
   },
 });
@@ -50,7 +50,7 @@ export const saleList = defineQuery({
 export const saleDetails = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: OfSale, models): Promise<SaleDetails> => {
-    const details = await models.jointSales.details(viewer.association, id);
+    const details = await models.jointSales.details(id);
     if (!details) throw notFound('joint sale');
     const own = await viewer.ownEnterprises(models.directory);
     return visiblePart({ own, all: viewer.seesMembers, totals: viewer.seesTotals }, saleDetailsShape, details);
@@ -61,10 +61,9 @@ export const saleDetails = defineQuery({
 export const saleParts = defineQuery({
   waitsFor,
   answer: async (viewer, { id, ...args }: OfSale & PageArgs, models): Promise<Connection<SalePartDocument>> => {
-    const { association } = viewer;
-    if (viewer.seesMembers) return connectionOf(await models.jointSales.parts(association, id, pageRequest(args)));
+    if (viewer.seesMembers) return connectionOf(await models.jointSales.parts(id, pageRequest(args)));
     const own = await viewer.ownEnterprises(models.directory);
-    return connectionOf(pageAmong(await models.jointSales.partsOf(association, id, own), args));
+    return connectionOf(pageAmong(await models.jointSales.memberParts(id, own), args));
   },
 });
 
@@ -74,7 +73,7 @@ export const salePart = defineQuery({
   answer: async (viewer, { id, enterpriseId }: OfSale & PartArgs, models): Promise<SalePartDocument | null> => {
     if (enterpriseId && !(await viewer.sees(enterpriseId))) return null;
     const enterpriseIds = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises(models.directory);
-    return (await models.jointSales.partsOf(viewer.association, id, enterpriseIds))[0] ?? null;
+    return (await models.jointSales.memberParts(id, enterpriseIds))[0] ?? null;
   },
 });
 
@@ -89,7 +88,7 @@ interface PartArgs {
  */
 export async function partsOfSale({ association, hasOffice }: Viewer, id: string, models: ReadModels) {
   const { state } = await models.load<JointSaleState>(jointSaleStream(association, id));
-  const suppliers = await models.directory.suppliers(association, { first: 1 });
+  const suppliers = await models.directory.suppliers({ first: 1 });
   const anySupplier = suppliers.entries.map((supplier) => supplier.id);
   if (state.status === 'ABSENT') return { buyerId: anySupplier };
   return {

@@ -38,10 +38,10 @@ const steps: StepsByPhase<JointSalePhase, Sale> = {
 /** Open sales that one of the viewer's enterprises has not answered, and the next steps of officers. */
 export const findSaleTasks: FindTasks = async (search) => {
   const { viewer, own, models } = search;
-  const { entries } = await models.jointSales.sales(viewer.association, { first: searchLimit });
+  const { entries } = await models.jointSales.sales({ first: searchLimit });
   const open = entries.filter(({ phase }) => phase === 'OPEN');
   const toPromise = await flatMapAsync(open, async ({ id }) => {
-    const parts = await models.jointSales.partsOf(viewer.association, id, own);
+    const parts = await models.jointSales.memberParts(id, own);
     return askToAnswer(own, parts, { definition: PromiseToSell, input: { saleId: id }, subjectId: id });
   });
   if (!viewer.hasOfficeAnywhere) return toPromise;

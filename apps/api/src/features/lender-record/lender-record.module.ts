@@ -27,7 +27,7 @@ import { paymentRecord, paymentRecordFile, type Identity } from './record.querie
 const registerEntry = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, enterpriseId: string, models) => {
-    const [entry] = await models.directory.enterprisesById(viewer.association, [enterpriseId]);
+    const [entry] = await models.directory.enterprisesById([enterpriseId]);
     return {
       association: (await association.answer(viewer, {}, models)).name,
       member: (entry && models.name(entry.name)) ?? '',

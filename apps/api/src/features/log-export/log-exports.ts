@@ -13,7 +13,7 @@ import {
   type VisibleScope,
 } from '@jointly/audit';
 import type { LogTree } from '@jointly/event-store';
-import type { ReadModels } from '@jointly/installation';
+import type { AllReadModels } from '@jointly/installation';
 import { accounts, facts } from '@jointly/read-models';
 import type { RequestContext } from '../../core/graphql/context';
 import { WorkBudget } from '../../core/graphql/work-budget';
@@ -47,7 +47,7 @@ const contentsOfExport = defineQuery({
     const scope = await inspect(viewer, { at: 'HISTORY', view: 'EXPORT' }, models);
     // Figures are computed from all events, so they can't be checked with a part of the log. They are read before the
     // trees, so that the export has all events that they follow from.
-    const figures = isFull(scope) ? await shownFigures(association, models) : [];
+    const figures = isFull(scope) ? await shownFigures(models) : [];
     return { scope, figures, trees: exportedTrees(models.log.trees(), association) };
   },
 });
@@ -63,7 +63,7 @@ export class LogExports {
   constructor(
     private readonly queries: Queries,
     private readonly budget: WorkBudget,
-    @Inject(READ_MODELS) private readonly models: ReadModels,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
   ) {}
 
   /** The header `jointly-events` has the number of events, for a progress bar. @throws Fault FORBIDDEN, RATE_LIMITED */
@@ -86,7 +86,7 @@ export class LogExports {
   }
 }
 
-function* linesOf({ trees, scope, figures }: Contents, { log, signingKey }: ReadModels): Generator<string> {
+function* linesOf({ trees, scope, figures }: Contents, { log, signingKey }: AllReadModels): Generator<string> {
   const origin = { logId: log.identity.logId, epoch: log.identity.restoreEpoch };
   for (const tree of trees)
     for (const found of evidenceInTree(log, tree, () => {}, { signingKey })) {

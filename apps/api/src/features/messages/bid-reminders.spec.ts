@@ -25,12 +25,12 @@ async function sentAt(now: string, isClaimed = true, newerPurchases = 0): Promis
   const sent: string[] = [];
   const models = {
     bulkPurchases: {
-      actions: (_: string, page: PageRequest) => Promise.resolve(pageOfPurchases(page, newerPurchases)),
+      actions: (page: PageRequest) => Promise.resolve(pageOfPurchases(page, newerPurchases)),
     },
     load: (stream: string) =>
       Promise.resolve({ state: stream.startsWith('messages-') ? { choice: {} } : purchaseIn(stream) }),
     directory: {
-      suppliersById: (_: string, ids: string[]) => Promise.resolve(ids.map((id) => ({ id, phone: 'sealed' }))),
+      suppliersById: (ids: string[]) => Promise.resolve(ids.map((id) => ({ id, phone: 'sealed' }))),
     },
     clock: { now: () => now },
     contacts: ['PHONE'],
@@ -40,7 +40,7 @@ async function sentAt(now: string, isClaimed = true, newerPurchases = 0): Promis
     Promise.resolve({ events: isClaimed && type === ClaimMessage.type ? [{ data: { messageId: 'message_1' } }] : [] });
   const channels = { PHONE: (to: string) => Promise.resolve(sent.push(to)) };
   const parts = {
-    models,
+    models: { of: (association: string) => ({ ...models, association }) },
     channels,
     channel: 'PHONE',
     executor: { execute },

@@ -15,7 +15,7 @@ import {
 import { systemActor, type AssociationId, type JsonObject } from '@jointly/kernel';
 import type { ActionDocument, AssociationDocument, SupplierDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
-import type { Installation } from '@jointly/installation';
+import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { restoredDuring } from '../tender/restored';
 import type { Letters } from './letters';
@@ -44,20 +44,21 @@ interface Notice {
  */
 export async function remindSuppliers(place: AssociationDocument, parts: Parts): Promise<void> {
   const { id: association, name, locale, timeZone } = place;
-  const { models, letters, log } = parts;
+  const { letters, log } = parts;
+  const models = parts.models.of(association);
   const tellAll = async (ids: readonly string[], notice: Notice): Promise<void> => {
-    for (const supplier of await models.directory.suppliersById(association, ids))
+    for (const supplier of await models.directory.suppliersById(ids))
       await tell(supplier, notice, place, parts).catch(({ name: error }: Error) =>
         log.warn({ error }, 'a supplier could not be reminded'),
       );
   };
-  for (const { id: purchaseId, title } of await purchasesWithTender(association, models)) {
+  for (const { id: purchaseId, title } of await purchasesWithTender(models)) {
     const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
     if (state.status !== 'UNDERWAY' || !state.tender) continue;
     const { tenderId, closesAt, supplierIds } = state.tender;
     const letterOf = (more: object) => () =>
       letters.bidReminder(locale ?? 'en', { association: name, title, closesAt, timeZone, ...more });
-    const restoredAt = restoredDuring(association, state.tender, models);
+    const restoredAt = restoredDuring(state.tender, models);
     if (restoredAt && models.clock.now() < closesAt)
       await tellAll(supplierIds, { key: `${tenderId} ${restoredAt}`, letter: letterOf({ restoredAt }) });
     await tellAll(toRemind(state.tender, models.clock.now()), {
@@ -80,13 +81,13 @@ const record = (
 /** As with messages to people, only one server sends each, none at night, and a failed one is tried again ever more rarely. */
 async function tell(supplier: SupplierDocument, notice: Notice, place: AssociationDocument, parts: Parts) {
   const { id: association, timeZone } = place;
-  const { models, channels } = parts;
+  const models = parts.models.of(association);
   // Only people can stop messages. So none of the supplier's contacts is left out.
   const [reach] = contactsFor(supplier, [], models);
   const now = models.clock.now();
   // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
   const { id: personId } = supplier;
-  const messages = await messagesOf(association, personId, models);
+  const messages = await messagesOf(personId, models);
   if (reach?.contact !== parts.channel || !isTimeForMessage(messages, now, hourIn(timeZone, now))) return;
   // Only the last message is known, so it also names the notices that were sent before it.
   const { last } = messages;
@@ -99,7 +100,7 @@ async function tell(supplier: SupplierDocument, notice: Notice, place: Associati
   const messageId = events[0]!.data['messageId'] as string;
   const { contact: channel, address } = reach;
   const sent = { personId, messageId, channel };
-  await channels[channel]!(address, messageId, notice.letter()).catch(async (error: unknown) => {
+  await parts.channels[channel]!(address, messageId, notice.letter()).catch(async (error: unknown) => {
     if (error instanceof AddressRefused) await record(parts, association, RecordMessageRefused.type, messageId, sent);
     throw error;
   });
@@ -108,15 +109,12 @@ async function tell(supplier: SupplierDocument, notice: Notice, place: Associati
 }
 
 /** All purchases that may wait for bids, the newest first. They are read before the first reminder is sent. */
-async function purchasesWithTender(
-  association: AssociationId,
-  { bulkPurchases }: Parts['models'],
-): Promise<ActionDocument[]> {
+async function purchasesWithTender({ bulkPurchases }: ReadModels): Promise<ActionDocument[]> {
   const found: ActionDocument[] = [];
   for (let isMore = true; isMore;) {
     const after = found.at(-1)?.since;
     const page = { first: 100, ...(after !== undefined && { after }) };
-    const { entries, hasNextPage } = await bulkPurchases.actions(association, page, {
+    const { entries, hasNextPage } = await bulkPurchases.actions(page, {
       phases: ['POOLED', 'TENDERING'],
     });
     found.push(...entries);

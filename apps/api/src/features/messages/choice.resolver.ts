@@ -23,10 +23,10 @@ const choiceShape = defineDocument('MessageChoice', 'How a person wants to get m
 const myMessages = defineQuery({
   waitsFor: [],
   isAboutViewer: () => true,
-  answer: async ({ association, person }, _args: object, models): Promise<Static<typeof choiceShape>> => {
-    const state = await messagesOf(association, person, models);
+  answer: async ({ person }, _args: object, models): Promise<Static<typeof choiceShape>> => {
+    const state = await messagesOf(person, models);
     const { stopped, hour = 8, language = null } = state.choice;
-    const refused = await refusedContacts(association, person, state, models);
+    const refused = await refusedContacts(person, state, models);
     return { offered: [...models.contacts], stopped, refused, hour, language };
   },
 });

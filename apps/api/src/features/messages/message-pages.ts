@@ -55,14 +55,14 @@ export class MessagePages implements MessageServer {
     this.log.warn({ error: code ?? name }, 'a code to sign in could not be sent');
 
   async behindShortLink(id: string, token: string) {
-    const { models } = this.installation;
     const association = id as AssociationId;
+    const models = this.installation.models.of(association);
     this.budget.spend(anonymousHolder, 2 * costOfMillisecond);
     const [end, code] = [token.slice(0, personInLink), token.slice(personInLink)];
-    const people = (await models.directory.people(association)).filter((one) => one.id.slice(-personInLink) === end);
+    const people = (await models.directory.people()).filter((one) => one.id.slice(-personInLink) === end);
     for (const { id: person } of people) {
       const hash = this.letters.linkHash(association, person, code);
-      const link = (await messagesOf(association, person, models)).links?.find((one) => one.code === hash);
+      const link = (await messagesOf(person, models)).links?.find((one) => one.code === hash);
       if (link) return { path: link.path, choicePage: this.letters.choicePage(association, person) };
     }
     return undefined;
@@ -70,17 +70,17 @@ export class MessagePages implements MessageServer {
 
   /** Each further association costs as much as a request of its own. */
   private async sendEverywhere(to: string): Promise<void> {
-    for (const [place, association] of (await this.installation.models.directory.associationIds()).entries()) {
+    for (const [place, association] of (await this.installation.models.acrossAssociations.associationIds()).entries()) {
       if (place > 0) this.budget.spend(anonymousHolder, costOfCode);
       await this.sendTo(association, to, `/${association}`);
     }
   }
 
   private async sendTo(association: AssociationId, to: string, then: string): Promise<void> {
-    const { models } = this.installation;
+    const models = this.installation.models.of(association);
     // While the directory is behind the log, it may still have a number that was replaced.
     await models.status.waitFor([directory.name], await models.head(), 60_000);
-    const associationDocument = await models.directory.association(association);
+    const associationDocument = await models.directory.association();
     if (!associationDocument) return;
     // Brings a telephone number or an e-mail address into the form in which contacts are stored. A number
     // without a country code gets that of the association's country.
@@ -88,7 +88,7 @@ export class MessagePages implements MessageServer {
     // `models.name` opens any sealed text, here a number or an address.
     const isNamed = ({ id, phone, email }: PersonDocument): boolean =>
       to === shortId(id) || models.name(phone) === typed['phone'] || models.name(email) === typed['email'];
-    const named = (await peopleOf(association, models)).filter(isNamed);
+    const named = (await peopleOf(models)).filter(isNamed);
     await Promise.all(named.map((person) => this.sendCode(associationDocument, person, then, Object.values(typed))));
   }
 
@@ -102,7 +102,7 @@ export class MessagePages implements MessageServer {
     const [association, person = '' as PersonId, proof] = pageId.split('.') as [AssociationId, PersonId?, string?];
     if (proof !== this.installation.keys.secrets.messagesPage(association, person)) return undefined;
     if (change) await this.execute(ChooseMessages.type, association, person, { ...change });
-    return (await messagesOf(association, person, this.installation.models)).choice;
+    return (await messagesOf(person, this.installation.models.of(association))).choice;
   }
 
   private execute(type: string, association: AssociationId, actor: PersonId, data: JsonObject) {
@@ -115,8 +115,9 @@ export class MessagePages implements MessageServer {
     then: string,
     typed: readonly unknown[],
   ): Promise<void> {
-    const { models, keys, channels } = this.installation;
+    const { keys, channels } = this.installation;
     const { id: association, name, locale } = associationDocument;
+    const models = this.installation.models.of(association);
     const { id: personId } = person;
     const { state } = await models.load<PersonState>(personStream(association, personId));
     // A person who asks for a code gets it, even if they stopped other messages.
@@ -131,7 +132,7 @@ export class MessagePages implements MessageServer {
     // Each code belongs to a sheet, even if it is the only one and is not printed.
     const sheetId = codeEvent.data['sheetId'] as string;
     const code = keys.secrets.signInCode(association, sheetId, personId).join('');
-    const { language = locale ?? 'en' } = (await messagesOf(association, personId, models)).choice;
+    const { language = locale ?? 'en' } = (await messagesOf(personId, models)).choice;
     const parts = { person: models.name(person.name) ?? '', association: name, code };
     const letter = this.letters.code(language, then, parts);
     // The codes of other associations do not wait for this one.

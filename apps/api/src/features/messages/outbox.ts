@@ -78,14 +78,15 @@ export class Outbox {
   }
 
   private async associations(): Promise<AssociationDocument[]> {
-    const { directory } = this.parts.installation.models;
-    return Promise.all((await directory.associationIds()).map(async (id) => (await directory.association(id))!));
+    const { models } = this.parts.installation;
+    const ids = await models.acrossAssociations.associationIds();
+    return Promise.all(ids.map(async (id) => (await models.of(id).directory.association())!));
   }
 
   /** Everybody for whom this channel is the first choice. */
   private async forEveryone(association: AssociationDocument, take: (place: Place, to: Recipient) => Promise<void>) {
-    const { models } = this.parts.installation;
-    const people = await peopleOf(association.id, models);
+    const models = this.parts.installation.models.of(association.id);
+    const people = await peopleOf(models);
     const hour = hourIn(association.timeZone, models.clock.now());
     const place = { ...association, hour, isShared: sharedAddresses(people, models) };
     const takeOne = async (person: PersonDocument): Promise<void> => {
@@ -136,8 +137,9 @@ export class Outbox {
 
   /** Reads the person again, since they may have changed their address or stopped messages while others got theirs. */
   private async deliver(letter: Letter, place: Place, personId: PersonId, messageId: string): Promise<void> {
-    const { models, channels } = this.parts.installation;
-    const [person] = await models.directory.personsById(place.id, [personId]);
+    const { channels } = this.parts.installation;
+    const models = this.parts.installation.models.of(place.id);
+    const [person] = await models.directory.personsById([personId]);
     const { contacts, isWarned } = await recipientOf(place, person!, models);
     const [first, ...others] = contacts;
     if (!first) return;
@@ -160,7 +162,7 @@ export class Outbox {
   private async search(association: AssociationId, person: PersonId) {
     await this.nextTurn();
     this.searched++;
-    return topicsFor(association, person, this.parts.installation.models);
+    return topicsFor(person, this.parts.installation.models.of(association));
   }
 
   /** Lets requests be answered in between, since messages to several people are written at the same time. */

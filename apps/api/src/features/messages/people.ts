@@ -6,7 +6,7 @@ import {
   type MessagesState,
   type PersonState,
 } from '@jointly/domain';
-import { groupBy, type AssociationId, type PersonId } from '@jointly/kernel';
+import { groupBy, type PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument, SupplierDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 
@@ -25,25 +25,24 @@ export function contactsFor(
 }
 
 /** Everybody who can get messages and codes. A duplicate that was joined to another entry gets none. */
-export const peopleOf = async (association: AssociationId, { directory }: ReadModels): Promise<PersonDocument[]> =>
-  (await directory.people(association)).filter(({ originalId }) => !originalId);
+export const peopleOf = async ({ directory }: ReadModels): Promise<PersonDocument[]> =>
+  (await directory.people()).filter(({ originalId }) => !originalId);
 
 /** The newest message to a person or a supplier, and how they want to be reached. */
-export const messagesOf = async (association: AssociationId, person: string, { load }: ReadModels) =>
+export const messagesOf = async (person: string, { association, load }: ReadModels) =>
   (await load<MessagesState>(messagesStream(association, person))).state;
 
 /** Whether two people say that the person has lost their phone, and the person can still object. */
-async function isPhoneReportedLost(association: AssociationId, person: PersonId, models: ReadModels) {
-  const { lostPhone } = (await models.load<PersonState>(personStream(association, person))).state;
+async function isPhoneReportedLost(person: PersonId, models: ReadModels) {
+  const { lostPhone } = (await models.load<PersonState>(personStream(models.association, person))).state;
   return lostPhone !== undefined && lostPhoneStatus(lostPhone, models.clock.now()) === 'CONFIRMED';
 }
 
 /** The contacts of a person that do not exist, and were not entered again since that became known. */
 export async function refusedContacts(
-  association: AssociationId,
   person: PersonId,
   { refusedAt }: MessagesState,
-  { load }: ReadModels,
+  { association, load }: ReadModels,
 ): Promise<Contact[]> {
   if (!refusedAt) return [];
   const { contacts } = (await load<PersonState>(personStream(association, person))).state;
@@ -57,16 +56,13 @@ export type Recipient = Awaited<ReturnType<typeof recipientOf>>;
  * lost gets it at all contacts, even at those on which they stopped messages.
  */
 export async function recipientOf(
-  { id, lostPhoneIds = [] }: AssociationDocument,
+  { lostPhoneIds = [] }: AssociationDocument,
   person: PersonDocument,
   models: ReadModels,
 ) {
-  const state = await messagesOf(id, person.id, models);
-  const isWarned = lostPhoneIds.includes(person.id) && (await isPhoneReportedLost(id, person.id, models));
-  const unusable = [
-    ...(isWarned ? [] : state.choice.stopped),
-    ...(await refusedContacts(id, person.id, state, models)),
-  ];
+  const state = await messagesOf(person.id, models);
+  const isWarned = lostPhoneIds.includes(person.id) && (await isPhoneReportedLost(person.id, models));
+  const unusable = [...(isWarned ? [] : state.choice.stopped), ...(await refusedContacts(person.id, state, models))];
   return { personId: person.id, state, isWarned, contacts: contactsFor(person, unusable, models) };
 }
 

@@ -59,13 +59,12 @@ const messages = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, _args: object, models): Promise<Static<typeof sentShape>[]> => {
     if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can see whom messages reach.');
-    const { association } = viewer;
-    const people = (await peopleOf(association, models)).filter(({ erasedAt }) => !erasedAt);
+    const people = (await peopleOf(models)).filter(({ erasedAt }) => !erasedAt);
     const found = await Promise.all(
       people.map(async (person) => {
-        const state = await messagesOf(association, person.id, models);
+        const state = await messagesOf(person.id, models);
         const { last, choice } = state;
-        const refused = await refusedContacts(association, person.id, state, models);
+        const refused = await refusedContacts(person.id, state, models);
         // A message that `isOld` was only noted and never sent.
         const written = last?.isOld ? undefined : last;
         const obstacle = obstacleTo(person, { stopped: choice.stopped, refused }, written, models);

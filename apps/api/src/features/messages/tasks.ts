@@ -1,7 +1,7 @@
 // What messages tell a person: their tasks, and what has happened to the members for which they act.
 import type { MessageInput } from '@jointly/console-contract';
 import { mostInMessage, type Task } from '@jointly/domain';
-import type { AssociationId, EnterpriseId, Instant, PersonId } from '@jointly/kernel';
+import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { Viewer } from '../../core/queries/viewer';
 import { creditWrittenOff } from '../accounts/credit-notices';
@@ -24,15 +24,16 @@ export interface Topic extends Task {
 }
 
 /** Everything that a person could be told now, the most important first. */
-export async function topicsFor(association: AssociationId, person: PersonId, models: ReadModels): Promise<Topic[]> {
+export async function topicsFor(person: PersonId, models: ReadModels): Promise<Topic[]> {
+  const { association } = models;
   const viewer = await Viewer.of(association, person, models.load, models.clock);
   const own = await viewer.ownEnterprises(models.directory);
   // Everybody is told of a lost phone while they can object.
-  const reports = own.length > 0 || viewer.hasOfficeAnywhere ? await reportsIn(association, models) : [];
+  const reports = own.length > 0 || viewer.hasOfficeAnywhere ? await reportsIn(models) : [];
   const lostPhones = reports.flatMap(({ reportId: key, status }) =>
     status === 'CONFIRMED' ? [{ key, dueAt: null, lostPhone: key }] : [],
   );
-  const news = (await newsFor(association, own, models)).map(({ version, ...one }) => ({
+  const news = (await newsFor(own, models)).map(({ version, ...one }) => ({
     key: keyOf(one.subjectId, one.became, one.enterpriseId, version),
     dueAt: null,
     news: one,
@@ -43,17 +44,13 @@ export async function topicsFor(association: AssociationId, person: PersonId, mo
 
 const keyOf = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
-async function newsFor(
-  association: AssociationId,
-  own: readonly EnterpriseId[],
-  models: ReadModels,
-): Promise<FoundNews[]> {
+async function newsFor(own: readonly EnterpriseId[], models: ReadModels): Promise<FoundNews[]> {
   if (own.length === 0) return [];
   const finders = [newsOfPurchases, newsOfRounds, newsOfPayments, newsOfInvoices];
   const found = await Promise.all([
-    ...kinds().map(({ outcomes }) => outcomes(association, own, models)),
-    ...own.flatMap((member) => finders.map((find) => find(association, member, models))),
-    creditWrittenOff(association, own, models),
+    ...kinds().map(({ outcomes }) => outcomes(own, models)),
+    ...own.flatMap((member) => finders.map((find) => find(member, models))),
+    creditWrittenOff(own, models),
   ]);
   return found.flat();
 }
@@ -61,9 +58,8 @@ async function newsFor(
 /** Empty for a task of which no message tells. */
 async function topicOf(waiting: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
   const { subjectId, command, enterpriseId, dueAt } = waiting;
-  const { association } = viewer;
-  const [bill] = command === null ? await models.accounts.itemsById(association, [subjectId]) : [];
-  if (bill && (await isReminderHeldBack(association, bill, models))) return [];
+  const [bill] = command === null ? await models.accounts.itemsById([subjectId]) : [];
+  if (bill && (await isReminderHeldBack(bill, models))) return [];
   const role = command === 'decide' && !viewer.hasOfficeAnywhere ? await partIn(subjectId, viewer, models) : 'OWN';
   if (role === 'NONE') return [];
   // A bill is named once more when it has become overdue.
@@ -74,7 +70,7 @@ async function topicOf(waiting: ToDo, viewer: Viewer, models: ReadModels): Promi
 
 /** A person without an office is asked for a decision if no officer can make it, or if they look after the asset. */
 async function partIn(proposalId: string, viewer: Viewer, models: ReadModels): Promise<'OWN' | 'STANDS_IN' | 'NONE'> {
-  const [proposal] = await models.proposals.byIds(viewer.association, [proposalId]);
+  const [proposal] = await models.proposals.byIds([proposalId]);
   const officers = proposal ? await officersWhoMayDecide(proposal, viewer, models) : [];
   if (officers.includes(viewer.person)) return 'OWN';
   return officers.length === 0 ? 'STANDS_IN' : 'NONE';

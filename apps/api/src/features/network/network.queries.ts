@@ -7,11 +7,11 @@ import { defineQuery } from '../../core/queries/queries';
 import type { Viewer } from '../../core/queries/viewer';
 
 /** Everybody in an association may know the leaders of its networks. */
-export const networksShownTo = async ({ association }: Viewer, ids: readonly string[], models: ReadModels) =>
-  (await models.networks.networks(association)).filter(({ id }) => ids.includes(id));
+export const networksShownTo = async (_viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  (await models.networks.networks()).filter(({ id }) => ids.includes(id));
 
 export const networkList = defineQuery({
   waitsFor: [networks.name],
-  answer: async ({ association }, args: PageArgs, models): Promise<Connection<NetworkDocument>> =>
-    connectionOf(pageAmong(await models.networks.networks(association), args)),
+  answer: async (_viewer, args: PageArgs, models): Promise<Connection<NetworkDocument>> =>
+    connectionOf(pageAmong(await models.networks.networks(), args)),
 });

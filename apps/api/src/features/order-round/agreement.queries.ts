@@ -33,17 +33,15 @@ const waitsFor = [orderRounds.name];
 const nothing = connectionOf({ entries: [], hasNextPage: false });
 
 export const agreementsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  seesAgreements(viewer) ? models.orderRounds.agreementsById(viewer.association, ids) : [];
+  seesAgreements(viewer) ? models.orderRounds.agreementsById(ids) : [];
 
 export const priceListsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  seesAgreements(viewer) ? models.orderRounds.priceListsById(viewer.association, ids) : [];
+  seesAgreements(viewer) ? models.orderRounds.priceListsById(ids) : [];
 
 export const agreementList = defineQuery({
   waitsFor,
   answer: async (viewer, args: PageArgs, models) =>
-    seesAgreements(viewer)
-      ? connectionOf(await models.orderRounds.agreements(viewer.association, pageRequest(args)))
-      : nothing,
+    seesAgreements(viewer) ? connectionOf(await models.orderRounds.agreements(pageRequest(args))) : nothing,
 });
 
 export const priceListList = defineQuery({
@@ -51,22 +49,21 @@ export const priceListList = defineQuery({
   answer: async (viewer, args: PageArgs & { readonly supplierId?: string | null }, models) => {
     if (!seesAgreements(viewer)) return nothing;
     const only = { supplier: args.supplierId ?? undefined };
-    return connectionOf(await models.orderRounds.priceLists(viewer.association, pageRequest(args), only));
+    return connectionOf(await models.orderRounds.priceLists(pageRequest(args), only));
   },
 });
 
 export const listedArticles = defineQuery({
   waitsFor: [],
-  answer: async ({ association }, args: ArticlesAsked & IdArgs, models) =>
-    articlePage(await articlesIn(association, args.id, models), args),
+  answer: async (_viewer, args: ArticlesAsked & IdArgs, models) => articlePage(await articlesIn(args.id, models), args),
 });
 
 export const listedSections = defineQuery({
   waitsFor: [],
-  answer: async ({ association }, { id }: IdArgs, models) => sectionsIn(await articlesIn(association, id, models)),
+  answer: async (_viewer, { id }: IdArgs, models) => sectionsIn(await articlesIn(id, models)),
 });
 
-const agreementState = async ({ association }: Viewer, id: string, { load }: ReadModels) =>
+const agreementState = async (id: string, { association, load }: ReadModels) =>
   requireExisting((await load<AgreementState>(supplyAgreementStream(association, id))).state);
 
 export const ceilingShape = defineDocument('SupplyCeiling', 'How much of an agreement’s ceiling is used.', {
@@ -77,7 +74,7 @@ export const ceilingShape = defineDocument('SupplyCeiling', 'How much of an agre
 export const ceiling = defineQuery({
   waitsFor: [],
   answer: async (viewer, { id }: IdArgs, models) => {
-    const agreement = await agreementState(viewer, id, models);
+    const agreement = await agreementState(id, models);
     const { ceiling } = agreement.approved?.terms ?? {};
     if (!ceiling || !viewer.seesTotals) return null;
     return { ceiling, ordered: money(orderedInLastYear(agreement, models.clock.now()), ceiling.currency) };
@@ -87,16 +84,14 @@ export const ceiling = defineQuery({
 export const agreementActions = defineQuery({
   waitsFor: [],
   answer: async (viewer, { id }: IdArgs, models) => {
-    const { supplierId, conflicts } = await agreementState(viewer, id, models);
+    const { supplierId, conflicts } = await agreementState(id, models);
     const target = {
       aggregate: supplyAgreement,
       id: 'agreementId',
       parts: () => Promise.resolve({ personId: conflicts }),
     };
     // The list is unknown until the form is filled in. Any complete list of the supplier stands for it.
-    const [{ versions }] = (await models.orderRounds.agreementsById(viewer.association, [id])) as [
-      SupplyAgreementDocument,
-    ];
+    const [{ versions }] = (await models.orderRounds.agreementsById([id])) as [SupplyAgreementDocument];
     return actionsOn(target, { agreementId: id, supplierId, priceListId: versions[0]!.priceListId }, viewer, models);
   },
 });
@@ -123,11 +118,9 @@ function datesAfter(last: OrderRoundDocument | undefined, now: Instant) {
 export const nextRound = defineQuery({
   waitsFor,
   answer: async (viewer, { id: agreementId }: IdArgs, models) => {
-    const [last] = (await models.orderRounds.rounds(viewer.association, { first: 1 }, { agreement: agreementId }))
-      .entries;
+    const [last] = (await models.orderRounds.rounds({ first: 1 }, { agreement: agreementId })).entries;
     const round = { number: (last?.number ?? 0) + 1, ...datesAfter(last, models.clock.now()) };
-    const clusterId =
-      last?.clusterId ?? (await models.directory.clusters(viewer.association, { first: 1 })).entries[0]?.id;
+    const clusterId = last?.clusterId ?? (await models.directory.clusters({ first: 1 })).entries[0]?.id;
     const refusal = await refusalNow(
       OpenOrderRound,
       { agreementId, ...round, ...(clusterId && { clusterId }) },

@@ -30,13 +30,7 @@ const waitsFor = [orderRounds.name, directory.name];
 const nothingAhead = { credit: null, waived: null, isPaidAhead: null };
 
 /** What the member has paid ahead, and need not pay ahead, while that matters. */
-async function paidAhead(
-  { round }: Loaded,
-  member: EnterpriseId,
-  limit: Money,
-  { association }: Viewer,
-  { load }: ReadModels,
-) {
+async function paidAhead({ round }: Loaded, member: EnterpriseId, limit: Money, { association, load }: ReadModels) {
   if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return nothingAhead;
   const { state } = await load<AccountState>(accountStream(association, member));
   const [action, waived] = [{ kind: 'orderRound', id: round.roundId }, round.waivers?.get(member) ?? 0];
@@ -51,14 +45,12 @@ async function paidAhead(
 async function shownBaskets(loaded: Loaded, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
   const [{ round }, contentOf] = [loaded, contentsIn(loaded)];
   const own = await viewer.ownEnterprises(models.directory);
-  const answers = await models.orderRounds.answersIn(viewer.association, round.roundId, members);
+  const answers = await models.orderRounds.roundAnswers(round.roundId, members);
   const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
   const shown = members.map(async (enterpriseId) => {
     const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
     const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
-    const ahead = seesAccount
-      ? await paidAhead(loaded, enterpriseId, content.limitWithTax, viewer, models)
-      : nothingAhead;
+    const ahead = seesAccount ? await paidAhead(loaded, enterpriseId, content.limitWithTax, models) : nothingAhead;
     return {
       ...{ enterpriseId, status: statusOf(basket), ...content, paperWaits: withPaper.has(enterpriseId), ...ahead },
       number: (viewer.seesTotals && basket?.number) || null,
@@ -83,7 +75,7 @@ async function memberAsked({ enterpriseId }: OfMember, seesAll: boolean, viewer:
 export const basket = defineQuery({
   waitsFor,
   answer: async (viewer, args: OfMember, models) => {
-    const loaded = await loadRound(viewer, args.id, models);
+    const loaded = await loadRound(args.id, models);
     const member = await memberAsked(args, seesBaskets(viewer, loaded.round), viewer, models);
     return member ? (await shownBaskets(loaded, [member], viewer, models))[0]! : null;
   },
@@ -105,8 +97,7 @@ async function membersIn(
   const isSeen = (member: EnterpriseId): boolean => seesBaskets(viewer, round) || own.includes(member);
   if (args.status === 'NO_ANSWER') {
     const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
-    const members = async (page: PageArgs) =>
-      connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), only));
+    const members = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), only));
     const isSilent = ({ id }: { id: string }) => isSeen(id as EnterpriseId) && !round.baskets.has(id as EnterpriseId);
     const { nodes, pageInfo } = await matchingPage(members, args, isSilent);
     return { ...connectionOf({ entries: nodes, hasNextPage: false }, ({ id }) => id), pageInfo };
@@ -125,7 +116,7 @@ async function membersIn(
 export const baskets = defineQuery({
   waitsFor,
   answer: async (viewer, args: BasketsAsked & IdArgs, models): Promise<Connection<object>> => {
-    const loaded = await loadRound(viewer, args.id, models);
+    const loaded = await loadRound(args.id, models);
     const page = await membersIn(loaded, args, viewer, models);
     const nodes = await shownBaskets(loaded, page.nodes, viewer, models);
     return { ...page, nodes, edges: page.edges.map(({ cursor }, index) => ({ cursor, node: nodes[index]! })) };
@@ -136,19 +127,14 @@ export const baskets = defineQuery({
 export const lastBasket = defineQuery({
   waitsFor,
   answer: async (viewer, args: OfMember, models) => {
-    const { association } = viewer;
     const member = await memberAsked(args, viewer.seesMembers, viewer, models);
-    const [round] = await models.orderRounds.roundsById(association, [args.id]);
+    const [round] = await models.orderRounds.roundsById([args.id]);
     if (!member || !round) return null;
     const only = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };
-    const [last] = (await models.orderRounds.answersOf(association, member, { first: 1, after: round.since }, only))
-      .entries;
+    const [last] = (await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, only)).entries;
     // A role may reach this round and not the earlier one.
     if (!last || !(await (await viewer.within(last.roundId)).sees(member))) return null;
-    const [now, then] = await Promise.all([
-      loadRound(viewer, args.id, models),
-      loadRound(viewer, last.roundId, models),
-    ]);
+    const [now, then] = await Promise.all([loadRound(args.id, models), loadRound(last.roundId, models)]);
     const fits = (line: BasketLine): boolean =>
       now.articles.get(line.article)?.unit === then.articles.get(line.article)!.unit &&
       !basketRefusal(now.round, now.articles, [line]);
@@ -168,8 +154,8 @@ export function linesIn(args: { readonly lines?: readonly object[] | null }) {
 
 export const basketQuote = defineQuery({
   waitsFor: [],
-  answer: async (viewer, args: IdArgs & { readonly lines: readonly object[] }, models) => {
-    const loaded = await loadRound(viewer, args.id, models);
+  answer: async (_viewer, args: IdArgs & { readonly lines: readonly object[] }, models) => {
+    const loaded = await loadRound(args.id, models);
     const { lines, malformed } = linesIn(args);
     const refusal = malformed ?? basketRefusal(loaded.round, loaded.articles, lines);
     return {

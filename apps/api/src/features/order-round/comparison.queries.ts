@@ -47,8 +47,8 @@ export const listCostShape = defineDocument(
 type Wanted = readonly { readonly article: string; readonly quantity: string }[];
 
 /** The version that names the list, and the one that it replaces. A list that none names would replace the last. */
-async function versionsFor({ id, supplierId }: PriceListDocument, { association }: Viewer, models: ReadModels) {
-  const [{ versions = [] } = {}] = await models.orderRounds.agreementsById(association, [agreementIdOf(supplierId)]);
+async function versionsFor({ id, supplierId }: PriceListDocument, models: ReadModels) {
+  const [{ versions = [] } = {}] = await models.orderRounds.agreementsById([agreementIdOf(supplierId)]);
   const own = versions.find(({ priceListId }) => priceListId === id);
   const replaced = versions.find(({ version, status }) =>
     own ? version === own.replaces : status === 'CURRENT' || status === 'REPLACED',
@@ -57,19 +57,14 @@ async function versionsFor({ id, supplierId }: PriceListDocument, { association 
 }
 
 /** Without `wanted`, one of each article of the first list is priced. */
-async function costsOf(
-  lists: readonly PriceListDocument[],
-  wanted: Wanted | undefined,
-  viewer: Viewer,
-  models: ReadModels,
-) {
-  const all = await Promise.all(lists.map(({ id }) => articlesIn(viewer.association, id, models)));
+async function costsOf(lists: readonly PriceListDocument[], wanted: Wanted | undefined, models: ReadModels) {
+  const all = await Promise.all(lists.map(({ id }) => articlesIn(id, models)));
   const lines = wanted ?? [...all[0]!.keys()].map((article) => ({ article, quantity: '1' }));
   const has = (articles: Articles, code: string): boolean =>
     articles.has(code) && articles.get(code)!.unit === all.find((list) => list.has(code))!.get(code)!.unit;
   const common = lines.filter(({ article }) => all.every((articles) => has(articles, article)));
   const costs = lists.map(async (list, index) => {
-    const [articles, { terms }] = [all[index]!, await versionsFor(list, viewer, models)];
+    const [articles, { terms }] = [all[index]!, await versionsFor(list, models)];
     const { currency } = listPriceOf(articles.first()!);
     const goods = sumOfMinor(common, ({ article, quantity }) =>
       minorAt(unitPriceAt(articles.get(article)!.tiers, new Decimal(quantity))!, quantity),
@@ -92,8 +87,8 @@ async function costsOf(
 }
 
 async function orderIn(roundId: string, person: Viewer, models: ReadModels): Promise<Wanted | undefined> {
-  if ((await models.orderRounds.roundsById(person.association, [roundId])).length === 0) return undefined;
-  const { round } = await loadRound(person, roundId, models);
+  if ((await models.orderRounds.roundsById([roundId])).length === 0) return undefined;
+  const { round } = await loadRound(roundId, models);
   return round.order && seesOrder(await person.within(roundId), round) ? [...round.order.lines.values()] : undefined;
 }
 
@@ -113,7 +108,7 @@ export const comparison = defineQuery({
     if (malformed) throw new Fault('BAD_USER_INPUT', malformed.message, 200, { field: 'lines' });
     const ordered = args.roundId ? await orderIn(args.roundId, viewer, models) : undefined;
     if (args.roundId && !ordered) throw notFound('order');
-    return costsOf(lists, lines ?? ordered, viewer, models);
+    return costsOf(lists, lines ?? ordered, models);
   },
 });
 
@@ -141,11 +136,11 @@ function kindOfChange(before: Article | null, after: Article | null): ChangeKind
 }
 
 /** How a list differs from the one that it replaces. Higher prices come first. */
-export async function changesOf(id: string, viewer: Viewer, models: ReadModels) {
-  const [list] = (await models.orderRounds.priceListsById(viewer.association, [id])) as [PriceListDocument];
-  const { replaced } = await versionsFor(list, viewer, models);
+export async function changesOf(id: string, models: ReadModels) {
+  const [list] = (await models.orderRounds.priceListsById([id])) as [PriceListDocument];
+  const { replaced } = await versionsFor(list, models);
   const [now, then] = await Promise.all(
-    [id, replaced?.priceListId].map(async (one) => (one ? articlesIn(viewer.association, one, models) : undefined)),
+    [id, replaced?.priceListId].map(async (one) => (one ? articlesIn(one, models) : undefined)),
   );
   const changes = [...new Set([...now!.keys(), ...(then?.keys() ?? [])])].flatMap((code) => {
     const [before, after] = [then?.get(code) ?? null, now!.get(code) ?? null];
@@ -161,8 +156,8 @@ export async function changesOf(id: string, viewer: Viewer, models: ReadModels) 
 
 export const changedArticles = defineQuery({
   waitsFor,
-  answer: async (viewer, args: PageArgs & IdArgs & { readonly kind?: ChangeKind | null }, models) => {
-    const { changes } = await changesOf(args.id, viewer, models);
+  answer: async (_viewer, args: PageArgs & IdArgs & { readonly kind?: ChangeKind | null }, models) => {
+    const { changes } = await changesOf(args.id, models);
     return pageOfAll(
       changes.filter(({ kind }) => kind === (args.kind ?? kind)),
       args,
@@ -196,16 +191,16 @@ export const listChangesShape = defineDocument(
 export const listChanges = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: IdArgs, models) => {
-    const { list, replaced, changes } = await changesOf(id, viewer, models);
+    const { list, replaced, changes } = await changesOf(id, models);
     const counts = changeKinds.map(
       (kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length] as const,
     );
     const only = { agreement: agreementIdOf(list.supplierId), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
-    const [last] = (await models.orderRounds.rounds(viewer.association, { first: 1 }, only)).entries;
+    const [last] = (await models.orderRounds.rounds({ first: 1 }, only)).entries;
     const ordered = last && (await orderIn(last.id, viewer, models));
-    const [old] = await models.orderRounds.priceListsById(viewer.association, replaced ? [replaced.priceListId] : []);
+    const [old] = await models.orderRounds.priceListsById(replaced ? [replaced.priceListId] : []);
     const [lastOrderBefore = null, lastOrderAfter = null] =
-      ordered && old ? await costsOf([old, list], ordered, viewer, models) : [];
+      ordered && old ? await costsOf([old, list], ordered, models) : [];
     return {
       priceListId: old?.id ?? null,
       ...Object.fromEntries(counts),

@@ -1,7 +1,7 @@
 // How order rounds appear in the list of joint actions, and what members are told of them.
 import { orderDueAt, type RoundPhase } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { AssociationId, EnterpriseId } from '@jointly/kernel';
+import type { EnterpriseId } from '@jointly/kernel';
 import type { OrderRoundDocument } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { isRecent, type Outcome } from '../joint-actions/outcomes';
@@ -38,19 +38,11 @@ const became: Readonly<Partial<Record<RoundPhase, Outcome['became']>>> = {
 };
 
 /** Tells members with a basket what became of a round, or that their basket was left out of its order. */
-async function outcomes(
-  association: AssociationId,
-  own: readonly EnterpriseId[],
-  models: ReadModels,
-): Promise<Outcome[]> {
-  const { entries } = await models.orderRounds.rounds(
-    association,
-    { first: searchLimit },
-    { phase: Object.keys(became) },
-  );
+async function outcomes(own: readonly EnterpriseId[], models: ReadModels): Promise<Outcome[]> {
+  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, { phase: Object.keys(became) });
   const recent = entries.filter(({ calledOffAt, orderedAt }) => isRecent(calledOffAt ?? orderedAt, models));
   const found = recent.map(async ({ id: subjectId, title, phase }) =>
-    (await models.orderRounds.answersIn(association, subjectId, own)).flatMap(({ enterpriseId, status }): Outcome[] =>
+    (await models.orderRounds.roundAnswers(subjectId, own)).flatMap(({ enterpriseId, status }): Outcome[] =>
       status === 'EMPTY'
         ? []
         : [

@@ -33,8 +33,8 @@ function commandFor({
 
 export const nextStep = defineQuery({
   waitsFor: [],
-  answer: async (viewer, { id }: IdArgs, models) => {
-    const loaded = await loadRound(viewer, id, models);
+  answer: async (_viewer, { id }: IdArgs, models) => {
+    const loaded = await loadRound(id, models);
     const [command, dueAt = null] = commandFor(loaded) ?? [];
     return command === undefined ? null : { command, dueAt, isCorrection: loaded.round.billing !== undefined };
   },

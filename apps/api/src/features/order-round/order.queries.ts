@@ -120,7 +120,7 @@ function linesOf({ round, articles }: Loaded, demands: ReadonlyMap<string, Artic
 export const order = defineQuery({
   waitsFor: [],
   answer: async (viewer, { id, without }: IdArgs & { readonly without?: readonly string[] | null }, models) => {
-    const { round: all, articles } = await loadRound(viewer, id, models);
+    const { round: all, articles } = await loadRound(id, models);
     if (!seesOrder(viewer, all)) return null;
     // Leaving out one basket would show its lines to a viewer who may see only totals.
     const round = all.order || !viewer.seesMembers ? all : withLeftOut(all, (without ?? []) as EnterpriseId[]);
@@ -167,7 +167,7 @@ export const billingShape = defineDocument('RoundBilling', 'What all members of 
 export const billing = defineQuery({
   waitsFor: [],
   answer: async (viewer, { id }: IdArgs, models) => {
-    const { round, articles } = await loadRound(viewer, id, models);
+    const { round, articles } = await loadRound(id, models);
     if (!viewer.seesTotals || !round.receipt) return null;
     const { currency, isUnbilled } = round;
     const invoice = standingInvoice(round, articles);

@@ -12,7 +12,7 @@ const isTaken = defineQuery({
   answer: async (viewer, { code, supplierId }: Proposed, models) => {
     // All others hear from the command that they may not send it.
     if (!viewer.holds('COORDINATOR')) return false;
-    const found = await models.orderRounds.agreementsWithCode(viewer.association, code);
+    const found = await models.orderRounds.agreementsWithCode(code);
     return found.length > 0 && found.every((agreement) => agreement.supplierId !== supplierId);
   },
 });

@@ -1,17 +1,15 @@
 // The lines of a round's invoices and baskets have only codes. Whoever approves them also needs the names.
 import type { FieldChange, TypedValue } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { Viewer } from '../../core/queries/viewer';
 import { loadRound } from './reading';
 
 /** Adds the name and the unit to each row that has the code of an article. */
 export async function withArticleNames(
   changes: readonly FieldChange[],
   roundId: string,
-  viewer: Viewer,
   models: ReadModels,
 ): Promise<FieldChange[]> {
-  const { articles } = await loadRound(viewer, roundId, models);
+  const { articles } = await loadRound(roundId, models);
   const named = (row: readonly TypedValue[]): readonly TypedValue[] => {
     const article = articles.get(row.find(({ field }) => field === 'article')?.value as string);
     if (!article) return row;

@@ -3,7 +3,6 @@ import { Type } from '@sinclair/typebox';
 import { listChanges, listPriceOf, shareSchema, type Article, type FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
-import type { Viewer } from '../../core/queries/viewer';
 import { changesOf } from './comparison.queries';
 
 /** A list can have 5,000 articles. `PriceList.changedArticles` has all that changed. */
@@ -26,13 +25,9 @@ const schemas = {
 };
 
 /** The number of articles that differ from the approved list, and the first of them, higher prices first. */
-export async function proposedPrices(
-  { type, data }: RecordedEvent,
-  viewer: Viewer,
-  models: ReadModels,
-): Promise<FieldChange[]> {
+export async function proposedPrices({ type, data }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (type !== 'SupplyTermsProposed') return [];
-  const { changes } = await changesOf(data['priceListId'] as string, viewer, models);
+  const { changes } = await changesOf(data['priceListId'] as string, models);
   const rows = changes
     .slice(0, mostArticles)
     .flatMap(({ before, after }) =>

@@ -11,7 +11,6 @@ import {
   type RoundState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { AssociationId } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/connection.graphql';
 import type { PageArgs } from '../../core/queries/arguments.graphql';
 import { connectionOf, pageAmong } from '../../core/queries/paging';
@@ -23,13 +22,13 @@ export interface Loaded {
   readonly articles: Articles;
 }
 
-export async function articlesIn(association: AssociationId, id: string, { load }: ReadModels): Promise<Articles> {
+export async function articlesIn(id: string, { association, load }: ReadModels): Promise<Articles> {
   return requireExisting((await load<PriceListState>(priceListStream(association, id))).state).articles;
 }
 
-export async function loadRound({ association }: Viewer, id: string, models: ReadModels): Promise<Loaded> {
-  const round = requireExisting((await models.load<RoundState>(orderRoundStream(association, id))).state);
-  return { round, articles: await articlesIn(association, round.priceListId, models) };
+export async function loadRound(id: string, models: ReadModels): Promise<Loaded> {
+  const round = requireExisting((await models.load<RoundState>(orderRoundStream(models.association, id))).state);
+  return { round, articles: await articlesIn(round.priceListId, models) };
 }
 
 /** Agreements belong to no cluster, so an officer of any cluster sees them. They show nothing about a member. */

@@ -16,7 +16,7 @@ const visibleTo = (viewer: Viewer, found: readonly OrderRoundDocument[]): Promis
   );
 
 export const roundsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  visibleTo(viewer, await models.orderRounds.roundsById(viewer.association, ids));
+  visibleTo(viewer, await models.orderRounds.roundsById(ids));
 
 export interface RoundsAsked extends PageArgs {
   readonly agreementId?: string | null;
@@ -28,18 +28,18 @@ export const roundList = defineQuery({
   waitsFor: [orderRounds.name, directory.name],
   answer: async (viewer, args: RoundsAsked, models): Promise<Connection<OrderRoundDocument>> => {
     const only = { agreement: args.agreementId ?? undefined, phase: args.phases?.length ? args.phases : undefined };
-    const page = await models.orderRounds.rounds(viewer.association, pageRequest(args), only);
+    const page = await models.orderRounds.rounds(pageRequest(args), only);
     return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
   },
 });
 
 export const roundArticles = defineQuery({
   waitsFor: [],
-  answer: async (viewer, args: ArticlesAsked & IdArgs, models) =>
-    articlePage((await loadRound(viewer, args.id, models)).articles, args),
+  answer: async (_viewer, args: ArticlesAsked & IdArgs, models) =>
+    articlePage((await loadRound(args.id, models)).articles, args),
 });
 
 export const roundSections = defineQuery({
   waitsFor: [],
-  answer: async (viewer, { id }: IdArgs, models) => sectionsIn((await loadRound(viewer, id, models)).articles),
+  answer: async (_viewer, { id }: IdArgs, models) => sectionsIn((await loadRound(id, models)).articles),
 });

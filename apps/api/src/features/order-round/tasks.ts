@@ -10,8 +10,8 @@ import { loadRound } from './reading';
 export const roundCommands: CommandTarget = {
   aggregate: orderRound,
   id: 'roundId',
-  parts: async (viewer, id, models) => {
-    const { invoices } = (await loadRound(viewer, id, models)).round;
+  parts: async (_viewer, id, models) => {
+    const { invoices } = (await loadRound(id, models)).round;
     return { invoiceId: invoices.slice(-1).map(({ owed }) => owed.invoiceId) };
   },
 };
@@ -19,7 +19,7 @@ export const roundCommands: CommandTarget = {
 /** The next steps that are the viewer's. A step is theirs also if they have to correct something before it. */
 export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
   if (!viewer.hasOfficeAnywhere) return [];
-  const { entries } = await models.orderRounds.rounds(viewer.association, { first: searchLimit }, { work: 'WAITS' });
+  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, { work: 'WAITS' });
   return flatMapAsync(entries, async ({ id }) => {
     const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
     if (!command) return [];
@@ -29,13 +29,13 @@ export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
 };
 
 /** Any member may order. Only those of the round's cluster are asked to. */
-export const findBasketsToFill: FindTasks = async ({ viewer, own, models }) => {
+export const findBasketsToFill: FindTasks = async ({ own, models }) => {
   if (own.length === 0) return [];
-  const { entries } = await models.orderRounds.rounds(viewer.association, { first: searchLimit }, { phase: 'OPEN' });
-  const enterprises = entries.length > 0 ? await models.directory.enterprisesById(viewer.association, own) : [];
+  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, { phase: 'OPEN' });
+  const enterprises = entries.length > 0 ? await models.directory.enterprisesById(own) : [];
   return flatMapAsync(entries, async ({ id, clusterId, closesAt: dueAt }) => {
     const asked = enterprises.filter((one) => one.clusterId === clusterId).map((one) => one.id);
-    const answers = await models.orderRounds.answersIn(viewer.association, id, asked);
+    const answers = await models.orderRounds.roundAnswers(id, asked);
     return askToAnswer(asked, answers, { definition: SetBasket, input: { roundId: id }, subjectId: id, dueAt });
   });
 };

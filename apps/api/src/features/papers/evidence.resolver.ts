@@ -25,8 +25,8 @@ export const evidenceAccess = defineQuery({
 /** The hash decides, so a member can't open a list by citing it as its own evidence. */
 const isSignedByMany = defineQuery({
   waitsFor: [proposals.name],
-  answer: async ({ association }, { sha256 }: Pick<Claimed, 'sha256'>, models) =>
-    (await models.proposals.sharedPapers(association, [sha256])).size > 0,
+  answer: async (_viewer, { sha256 }: Pick<Claimed, 'sha256'>, models) =>
+    (await models.proposals.sharedPapers([sha256])).size > 0,
 });
 
 @Resolver(() => EvidenceObject)

@@ -20,11 +20,11 @@ export const isOfSomebodyElse = defineQuery({
   latest: true,
   answer: async ({ association }, { sha256, eventId }: Citation, models): Promise<boolean> => {
     const [[first], [citing]] = await Promise.all([
-      models.history.mentions(association, 'PAPER', [sha256], 0, 1),
-      models.history.mentions(association, 'EVENT', [eventId]),
+      models.history.mentions('PAPER', [sha256], 0, 1),
+      models.history.mentions('EVENT', [eventId]),
     ]);
     if (!first || !citing) return true;
-    const by = ({ sequence }: typeof first) => eventAt(association, sequence, models).event.metadata;
+    const by = ({ sequence }: typeof first) => eventAt(sequence, models).event.metadata;
     const [owner, { actor, onBehalfOf }] = [by(first), by(citing)];
     const isOwn = actor === owner.actor || (onBehalfOf !== undefined && onBehalfOf === owner.onBehalfOf);
     if (isOwn || actor === systemActor) return false;

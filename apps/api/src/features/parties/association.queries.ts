@@ -57,8 +57,8 @@ export const me = defineQuery({
 /** @throws Fault NOT_FOUND */
 export const association = defineQuery({
   waitsFor,
-  answer: async (viewer, _args: object, models): Promise<AssociationDocument> => {
-    const found = await models.directory.association(viewer.association);
+  answer: async (_viewer, _args: object, models): Promise<AssociationDocument> => {
+    const found = await models.directory.association();
     if (!found) throw notFound('association');
     return found;
   },
@@ -79,8 +79,8 @@ export const roleGrants = defineQuery({
 
 export const clusters = defineQuery({
   waitsFor,
-  answer: async (viewer, args: PageArgs, models): Promise<Connection<ClusterDocument>> =>
-    connectionOf(await models.directory.clusters(viewer.association, pageRequest(args))),
+  answer: async (_viewer, args: PageArgs, models): Promise<Connection<ClusterDocument>> =>
+    connectionOf(await models.directory.clusters(pageRequest(args))),
 });
 
 /** Whether the viewer may see how to reach everybody. */
@@ -94,7 +94,7 @@ export const seesContacts = defineQuery({
  * development agents (`CDA`) also see how to reach the officers.
  */
 export async function peopleShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const people = await models.directory.personsById(viewer.association, ids);
+  const people = await models.directory.personsById(ids);
   const seesAllDetails = viewer.holds('COORDINATOR', 'TREASURER');
   const officers = viewer.roles.includes('CDA') ? viewer.officers : [];
   const hiddenContacts = { phone: null, email: null };
@@ -127,7 +127,7 @@ export const person = defineQuery({
 export const mandates = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: { readonly id: string }, models): Promise<MandateDocument[]> =>
-    (await viewer.sees(id)) ? models.directory.mandatesFor(viewer.association, id) : [],
+    (await viewer.sees(id)) ? models.directory.mandatesOfEnterprise(id) : [],
 });
 
 /** For coordinators, treasurers, inspectors and the enterprise's delegates. Empty for others. */
@@ -135,7 +135,7 @@ export const plots = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: { readonly id: string }, models): Promise<readonly PlotDocument[]> => {
     const maySee = viewer.holds('INSPECTOR') || (await viewer.sees(id));
-    const [found] = maySee ? await models.directory.enterprisesById(viewer.association, [id]) : [];
+    const [found] = maySee ? await models.directory.enterprisesById([id]) : [];
     return found?.plots ?? [];
   },
 });
@@ -144,9 +144,7 @@ export const plots = defineQuery({
 export const supplierContacts = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: { readonly id: string }, models) => {
-    const found = viewer.holds('COORDINATOR', 'TREASURER')
-      ? await models.directory.suppliersById(viewer.association, [id])
-      : [];
+    const found = viewer.holds('COORDINATOR', 'TREASURER') ? await models.directory.suppliersById([id]) : [];
     const { phone = null, email = null } = found[0] ?? {};
     return { phone, email };
   },
@@ -158,19 +156,18 @@ export const suppliers = defineQuery({
   answer: async (viewer, args: SuppliersArgs, models): Promise<Connection<SupplierDocument>> => {
     if (!viewer.seesTotals && !viewer.roles.some((role) => limitedRoles.includes(role)))
       throw new Fault('FORBIDDEN', 'Only people with a role in the association can see suppliers.');
-    if (args.orderBy) return suppliersByName(viewer, args, models);
+    if (args.orderBy) return suppliersByName(args, models);
     const { search } = args;
-    const list = async (page: PageArgs) =>
-      connectionOf(await models.directory.suppliers(viewer.association, pageRequest(page)));
+    const list = async (page: PageArgs) => connectionOf(await models.directory.suppliers(pageRequest(page)));
     return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
   },
 });
 
-async function suppliersByName({ association }: Viewer, args: SuppliersArgs, models: ReadModels) {
-  const { entries, hasNextPage } = await models.directory.suppliers(association, { first: maxSorted });
+async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
+  const { entries, hasNextPage } = await models.directory.suppliers({ first: maxSorted });
   if (hasNextPage) throw tooLongToSort();
   const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
   const found = entries.filter(({ since }) => matchesSearch(args.search, names.get(since)!));
-  const language = await languageOf(association, models);
+  const language = await languageOf(models);
   return sortedPage(found, { keyOf: ({ since }) => since, nameOf: (since) => names.get(since), language }, args);
 }

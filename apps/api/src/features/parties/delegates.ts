@@ -1,4 +1,3 @@
-import type { AssociationId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { hasEnded } from './has-ended';
 
@@ -6,11 +5,11 @@ import { hasEnded } from './has-ended';
 export type Delegates = ReadonlyMap<string, readonly (string | null)[]>;
 
 /** The names of the people who represent each enterprise now. */
-export async function delegatesIn(association: AssociationId, models: ReadModels): Promise<Delegates> {
-  const mandates = await models.directory.mandatesIn(association);
+export async function delegatesIn(models: ReadModels): Promise<Delegates> {
+  const mandates = await models.directory.mandates();
   const current = mandates.filter((one) => !hasEnded(one, models.clock.now()));
   const ids = [...new Set(current.map(({ personId }) => personId))];
-  const persons = await models.directory.personsById(association, ids);
+  const persons = await models.directory.personsById(ids);
   const names = new Map(persons.map(({ id, name: sealedName }) => [id, models.name(sealedName)]));
   const found = new Map<string, (string | null)[]>();
   for (const { enterpriseId, personId } of current)

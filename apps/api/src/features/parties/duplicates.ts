@@ -12,14 +12,12 @@ import { hasEnded } from './has-ended';
 const duplicateEntry = defineQuery({
   waitsFor: [directory.name, history.name],
   latest: true,
-  answer: async ({ association }, { id }: { readonly id: string }, models) => {
+  answer: async (_viewer, { id }: { readonly id: string }, models) => {
     const isPerson = id.startsWith('person_');
     const [types, [entry], all] = await Promise.all([
-      models.history.typesAbout(association, id),
-      isPerson ? models.directory.personsById(association, [id]) : models.directory.enterprisesById(association, [id]),
-      isPerson
-        ? models.directory.mandatesOf(association, id as PersonId)
-        : models.directory.mandatesFor(association, id),
+      models.history.typesAbout(id),
+      isPerson ? models.directory.personsById([id]) : models.directory.enterprisesById([id]),
+      isPerson ? models.directory.mandatesOfPerson(id as PersonId) : models.directory.mandatesOfEnterprise(id),
     ]);
     const mandates = all.filter((mandate) => !hasEnded(mandate, models.clock.now()));
     return {

@@ -46,17 +46,16 @@ export const enterprises = defineQuery({
     const { clusterId, membership, search, byName, orderBy, only } = args;
     if (byName || orderBy || only) return sorted(viewer, args, models);
     const filter = { ...(clusterId && { clusterId }), ...(membership && { membership }) };
-    const list = async (page: PageArgs) =>
-      connectionOf(await models.directory.enterprises(viewer.association, pageRequest(page), filter));
+    const list = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), filter));
     return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
   },
 });
 
 async function sorted(viewer: Viewer, args: EnterprisesAsked, models: ReadModels) {
   const { clusterId, membership, search, only } = args;
-  const { entries } = await models.directory.enterprises(viewer.association, allEntries);
+  const { entries } = await models.directory.enterprises(allEntries);
   const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
-  const delegates = search && viewer.seesMembers ? await delegatesIn(viewer.association, models) : undefined;
+  const delegates = search && viewer.seesMembers ? await delegatesIn(models) : undefined;
   const figures = only && (await figuresOf(viewer, only, models));
   const found = entries.filter(
     (one) =>
@@ -77,8 +76,7 @@ async function orderOf(
   const order = orderBy ?? (byName ? 'NAME' : 'REGISTERED');
   const keyOf = ({ since }: EnterpriseDocument): number => since;
   if (order === 'REGISTERED') return { keyOf };
-  if (order === 'NAME')
-    return { keyOf, nameOf: (since) => names.get(since), language: await languageOf(viewer.association, models) };
+  if (order === 'NAME') return { keyOf, nameOf: (since) => names.get(since), language: await languageOf(models) };
   const figures = await figuresOf(viewer, order, models);
   return { keyOf: ({ id }) => figures.get(id) ?? (order === 'RELIABILITY' ? null : 0) };
 }
@@ -89,19 +87,17 @@ type Figure = keyof typeof enterpriseFilters | 'OWED' | 'TOOK_PART' | 'SAVED' | 
 async function figuresOf(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
   if (!viewer.seesMembers)
     throw new Fault('FORBIDDEN', 'Only coordinators and treasurers can sort or filter members by their figures.');
-  const { association } = viewer;
   await models.status.waitFor([accounts.name, facts.name], await models.head(), 2_000);
   if (figure === 'RELIABILITY') {
-    const { reliability } = (await models.indicators.all(association)).figure;
+    const { reliability } = (await models.indicators.all()).figure;
     return new Map(reliability.map(({ enterpriseId, expected }) => [enterpriseId, millionthsOf(expected)]));
   }
-  if (figure === 'SAVED')
-    return models.periods.savedByMember(association, (await models.directory.association(association))!.currency);
+  if (figure === 'SAVED') return models.periods.savedByMember((await models.directory.association())!.currency);
   if (figure === 'TOOK_PART' || figure === 'NOT_TAKEN_PART') {
-    const { members } = (await models.indicators.participation(association)).figure;
+    const { members } = (await models.indicators.participation()).figure;
     return new Map(members.map(({ enterpriseId, tookPart }) => [enterpriseId, tookPart]));
   }
-  const owed = await models.accounts.owed(association, models.clock.now());
+  const owed = await models.accounts.owed(models.clock.now());
   return new Map(owed.map(({ party, open, overdue }) => [party, figure === 'OVERDUE' ? overdue : open]));
 }
 

@@ -3,11 +3,10 @@ import { consortia, directory } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineQuery } from '../../core/queries/queries';
 import { byIds, entitiesByIds, typeOfId, type ByIds, type Entity } from '../../core/queries/register-entities';
-import type { Viewer } from '../../core/queries/viewer';
 import { peopleShownTo } from './association.queries';
 
 const inDirectory = (find: 'enterprisesById' | 'suppliersById' | 'clustersById'): ByIds =>
-  byIds([directory], ({ association }, ids, models) => models.directory[find](association, ids));
+  byIds([directory], (_viewer, ids, models) => models.directory[find](ids));
 
 const people: ByIds = {
   ...byIds([directory], peopleShownTo),
@@ -18,7 +17,7 @@ const people: ByIds = {
 const parties: ByIds = defineQuery({
   waitsFor: [directory.name, consortia.name],
   answer: async (viewer, ids: readonly string[], models) =>
-    entitiesByIds('Node').answer(viewer, await partiesOf(viewer, ids, models), models),
+    entitiesByIds('Node').answer(viewer, await partiesOf(ids, models), models),
 });
 
 export const partyEntities: readonly Entity[] = [
@@ -30,8 +29,8 @@ export const partyEntities: readonly Entity[] = [
 ];
 
 /** A consortium pays and is paid under its own record among the enterprises. */
-async function partiesOf({ association }: Viewer, ids: readonly string[], models: ReadModels): Promise<string[]> {
-  const companies = await models.consortia.consortiaById(association, ids.filter(isOfConsortium));
+async function partiesOf(ids: readonly string[], models: ReadModels): Promise<string[]> {
+  const companies = await models.consortia.consortiaById(ids.filter(isOfConsortium));
   const records = new Map(companies.map(({ id, enterpriseId }) => [id, enterpriseId]));
   // Nothing has the id "none", so an unknown consortium is not found.
   return ids.map((id) => (isOfConsortium(id) ? (records.get(id) ?? 'none') : id));

@@ -9,9 +9,9 @@ import { defineQuery } from '../../core/queries/queries';
 const firstClusterAndName = defineQuery({
   waitsFor: [directory.name],
   latest: true,
-  answer: async ({ association }, _args: object, { directory }) => ({
-    cluster: (await directory.clusters(association, { first: 1 })).entries[0] ?? null,
-    name: (await directory.association(association))!.name,
+  answer: async (_viewer, _args: object, { directory }) => ({
+    cluster: (await directory.clusters({ first: 1 })).entries[0] ?? null,
+    name: (await directory.association())!.name,
   }),
 });
 

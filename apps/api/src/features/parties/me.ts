@@ -1,6 +1,6 @@
 import { Context, Query, ResolveField, Resolver } from '@nestjs/graphql';
 import { Inject } from '@nestjs/common';
-import type { ReadModels } from '@jointly/installation';
+import type { AllReadModels } from '@jointly/installation';
 import { Viewers } from '../../core/auth/viewers';
 import type { RequestContext } from '../../core/graphql/context';
 import { Costs } from '../../core/graphql/cost';
@@ -24,7 +24,7 @@ export class MeResolver {
   constructor(
     private readonly queries: Queries,
     private readonly viewers: Viewers,
-    @Inject(READ_MODELS) private readonly models: ReadModels,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
   ) {}
 
   @Query(() => Me, {
@@ -50,7 +50,7 @@ export class MeResolver {
       const person = await this.viewers.personOf(holder, association);
       return person && this.queries.takesPart({ association, person });
     });
-    const found = await Promise.all(ids.map((id) => this.models.directory.association(id)));
+    const found = await Promise.all(ids.map((id) => this.models.of(id).directory.association()));
     return found.filter((association) => association !== undefined);
   }
 

@@ -14,8 +14,8 @@ export const memberNumberFor = defineQuery({
   waitsFor: [directory.name],
   // The answer must include the last registration, so that the next enterprise gets another number.
   latest: true,
-  answer: async ({ association }, id: EnterpriseId, { directory }): Promise<string> => {
-    const { entries } = await directory.enterprises(association, { first: 100_000 });
+  answer: async (_viewer, id: EnterpriseId, { directory }): Promise<string> => {
+    const { entries } = await directory.enterprises({ first: 100_000 });
     return entries.find((one) => one.id === id)?.memberNumber ?? `M-${nextMemberNumber(entries)}`;
   },
 });

@@ -137,8 +137,8 @@ type Delegate = JsonObject & { readonly person: PersonData };
 const otherBooks = defineQuery({
   waitsFor: [consortia.name],
   latest: true,
-  answer: async ({ association }, _args: object, models): Promise<string[]> =>
-    (await models.consortia.consortia(association, { first: 1000 })).entries.map(({ id }) => id),
+  answer: async (_viewer, _args: object, models): Promise<string[]> =>
+    (await models.consortia.consortia({ first: 1000 })).entries.map(({ id }) => id),
 });
 
 /**

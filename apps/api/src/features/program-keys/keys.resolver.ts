@@ -38,7 +38,7 @@ const programKeys = defineQuery({
     const { association, permit } = viewer;
     if (!permit && !viewer.holds('COORDINATOR', 'TREASURER'))
       throw new Fault('FORBIDDEN', 'Only coordinators, treasurers and auditors can see the keys of programs.');
-    const keys = (await keysIn(association, models))
+    const keys = (await keysIn(models))
       .toReversed()
       .toSorted((one, other) => Number(hasKeyEnded(one.status)) - Number(hasKeyEnded(other.status)));
     return Promise.all(

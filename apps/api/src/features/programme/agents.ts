@@ -1,36 +1,27 @@
 // Finds the joint actions in which somebody acted as development agent.
 import { covers, placeOf, titledStream } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { readLeafBody, type AssociationId } from '@jointly/kernel';
+import { readLeafBody } from '@jointly/kernel';
 import type { AgentTerm, Tie } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 
 /** It counts what the person did while their role reached the joint action, and not for a member. */
-async function hasActed(
-  association: AssociationId,
-  actionId: string,
-  term: AgentTerm,
-  models: ReadModels,
-): Promise<boolean> {
-  const sequences = await models.history.eventsAboutBoth(association, actionId, term.personId);
-  const stream = sequences.length > 0 && titledStream({ association, data: { id: actionId } });
+async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): Promise<boolean> {
+  const sequences = await models.history.eventsAboutBoth(actionId, term.personId);
+  const stream = sequences.length > 0 && titledStream({ association: models.association, data: { id: actionId } });
   if (!stream || !covers(term, placeOf((await models.load(stream)).state, {}))) return false;
   return sequences.some((sequence) => {
-    const [row] = models.log.rows(association, sequence, sequence);
+    const [row] = models.log.rows(models.association, sequence, sequence);
     const { recordedAt, metadata } = readLeafBody(row!.body);
     const isInTerm = recordedAt >= term.start && [term.endedAt, term.end].every((end) => !end || recordedAt < end);
     return isInTerm && metadata.actor === term.personId && metadata.onBehalfOf === undefined;
   });
 }
 
-export async function withoutAgents(
-  association: AssociationId,
-  ties: readonly Tie[],
-  models: ReadModels,
-): Promise<Tie[]> {
-  const { agents } = (await models.directory.association(association))!;
+export async function withoutAgents(ties: readonly Tie[], models: ReadModels): Promise<Tie[]> {
+  const { agents } = (await models.directory.association())!;
   const hadAgent = async (actionId: string) =>
-    (await filterAsync(agents, (term) => hasActed(association, actionId, term, models))).length > 0;
+    (await filterAsync(agents, (term) => hasActed(actionId, term, models))).length > 0;
   const withAgent = new Set(await filterAsync([...new Set(ties.map(({ actionId }) => actionId))], hadAgent));
   return ties.filter(({ actionId }) => !withAgent.has(actionId));
 }

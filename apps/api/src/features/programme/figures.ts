@@ -2,37 +2,31 @@
 import { localTime, type ClusterIndicator } from '@jointly/domain';
 import { actedTogether, type ActedTogether } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, moneyToDecimal, type AssociationId, type Instant } from '@jointly/kernel';
+import { Decimal, moneyToDecimal, type Instant } from '@jointly/kernel';
 import type { ClusterDocument, Scope } from '@jointly/read-models';
 import { totalsOf } from './firm-totals';
 import { trainedUntil } from './training.queries';
 
 /** What members did together until `asOf`, or until now. */
 export async function togetherIn(
-  association: AssociationId,
   scope: Scope,
   indicators: ReadModels['indicators'],
   asOf?: Instant,
 ): Promise<ActedTogether> {
   const [participation, savings] = await Promise.all([
-    indicators.participation(association, scope, asOf),
-    indicators.savings(association, scope, asOf),
+    indicators.participation(scope, asOf),
+    indicators.savings(scope, asOf),
   ]);
   return { participation: participation.figure, savings: savings.figure };
 }
 
 /** The published totals of the latest year that was over by then. */
-async function firmFiguresAt(
-  association: AssociationId,
-  cluster: ClusterDocument,
-  { directory }: ReadModels,
-  asOf?: Instant,
-) {
-  const { currency, timeZone } = (await directory.association(association))!;
+async function firmFiguresAt(cluster: ClusterDocument, { directory }: ReadModels, asOf?: Instant) {
+  const { currency, timeZone } = (await directory.association())!;
   const year = Math.max(0, ...cluster.publishedYears.filter((one) => !asOf || one < localTime(asOf, timeZone).year));
   const { jobs, women, young, sales, exports } = totalsOf(
     year,
-    await directory.firmReports(association, cluster.id, year),
+    await directory.firmReports(cluster.id, year),
     currency,
   );
   const [SALES, EXPORTS] = [sales && moneyToDecimal(sales), exports && moneyToDecimal(exports)];
@@ -43,23 +37,22 @@ export type FigureOf = (target: { readonly indicator?: ClusterIndicator; readonl
 
 /** The figures of a cluster at a moment, or now if it is left out. */
 export async function figuresAt(
-  association: AssociationId,
   cluster: ClusterDocument,
   scope: Scope,
   models: ReadModels,
   asOf?: Instant,
 ): Promise<FigureOf> {
   const { directory, indicators, ties } = models;
-  const { currency } = (await directory.association(association))!;
+  const { currency } = (await directory.association())!;
   const isKnown = (at: Instant | undefined) => at !== undefined && (!asOf || at <= asOf);
-  const trainings = await directory.trainings(association, cluster.id);
-  const hires = (await ties.hires(association)).filter(
+  const trainings = await directory.trainings(cluster.id);
+  const hires = (await ties.hires()).filter(
     ({ actionId, recordedAt }) => isKnown(recordedAt) && (!scope.action || scope.action.includes(actionId)),
   );
   const twinned = cluster.twins.flatMap(({ results }) => results).filter(({ happenedAt }) => isKnown(happenedAt));
   const computed: Readonly<Record<ClusterIndicator, Decimal | number | null>> = {
-    ...actedTogether(await togetherIn(association, scope, indicators, asOf), currency),
-    ...(await firmFiguresAt(association, cluster, models, asOf)),
+    ...actedTogether(await togetherIn(scope, indicators, asOf), currency),
+    ...(await firmFiguresAt(cluster, models, asOf)),
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),
     // Members that hired a machine from each other.

@@ -25,7 +25,7 @@ type OfYear = YearArgs & { readonly id: string };
 const reports = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, { id, year }: OfYear, models) => {
-    const all = await models.directory.firmReports(viewer.association, id, year);
+    const all = await models.directory.firmReports(id, year);
     const own = viewer.seesMembers ? undefined : await viewer.ownEnterprises(models.directory);
     return all.filter(({ enterpriseId }) => !own || own.includes(enterpriseId));
   },
@@ -33,11 +33,11 @@ const reports = defineQuery({
 
 const totals = defineQuery({
   waitsFor: [directory.name],
-  answer: async ({ association }, { id }: { readonly id: string }, models) => {
-    const { currency } = (await models.directory.association(association))!;
-    const years = (await clusterOf(association, id, models)).publishedYears.toSorted((one, other) => other - one);
+  answer: async (_viewer, { id }: { readonly id: string }, models) => {
+    const { currency } = (await models.directory.association())!;
+    const years = (await clusterOf(id, models)).publishedYears.toSorted((one, other) => other - one);
     return Promise.all(
-      years.map(async (year) => totalsOf(year, await models.directory.firmReports(association, id, year), currency)),
+      years.map(async (year) => totalsOf(year, await models.directory.firmReports(id, year), currency)),
     );
   },
 });
@@ -45,8 +45,8 @@ const totals = defineQuery({
 const hasEnough = defineQuery({
   waitsFor: [directory.name],
   latest: true,
-  answer: async ({ association }, { id, year }: OfYear, models) =>
-    (await models.directory.firmReports(association, id, year)).length >= smallestGroup,
+  answer: async (_viewer, { id, year }: OfYear, models) =>
+    (await models.directory.firmReports(id, year)).length >= smallestGroup,
 });
 
 /** Publishing ends the reporting for good, so it is refused while it would show nothing. */

@@ -58,11 +58,11 @@ export const months = defineQuery({
     const { from, until } = periodIn(asked, maxDays);
     const { timeZone, currency } = await association.answer(viewer, {}, models);
     const ends = [...monthEndsIn(from, until, timeZone)];
-    const { plans, minutes } = await clusterOf(viewer.association, id, models);
-    const trainings = await models.directory.trainings(viewer.association, id);
-    const memberCounts = await membersOverTime(viewer.association, id, ends, models);
+    const { plans, minutes } = await clusterOf(id, models);
+    const trainings = await models.directory.trainings(id);
+    const memberCounts = await membersOverTime(id, ends, models);
     const scope = await scopeOf(viewer, id, models);
-    const figures = await models.indicators.overTime(viewer.association, scope, ends);
+    const figures = await models.indicators.overTime(scope, ends);
     return ends.map((asOf, month) => {
       const together = actedTogether(figures[month]!, currency);
       return {

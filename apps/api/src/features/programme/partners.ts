@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { idSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, enumSchema, type AssociationId } from '@jointly/kernel';
+import { described, enumSchema } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 
 export const partnerShape = defineDocument(
@@ -26,18 +26,17 @@ export const partnerShape = defineDocument(
 );
 
 export async function partnersIn(
-  association: AssociationId,
   clusterId: string,
   actions: readonly string[],
   { accounts, directory }: ReadModels,
 ): Promise<Static<typeof partnerShape>[]> {
-  const [cluster] = await directory.clustersById(association, [clusterId]);
-  const dealings = await accounts.partiesIn(association, actions);
+  const [cluster] = await directory.clustersById([clusterId]);
+  const dealings = await accounts.partiesOfActions(actions);
   const withDuty = (cluster?.duties ?? [])
     .filter(({ outcome }) => outcome !== 'WITHDRAWN')
     .map(({ supplierId }) => supplierId);
   const ids = new Set([...dealings.map(({ party }) => party), ...withDuty]);
-  return (await directory.suppliersById(association, [...ids])).map(({ id: supplierId, institution }) => {
+  return (await directory.suppliersById([...ids])).map(({ id: supplierId, institution }) => {
     const own = dealings.filter(({ party }) => party === supplierId);
     const hasBought = own.some(({ actionId, isCharged }) => isCharged && actionId.startsWith('sale_'));
     const role = institution || own.length === 0 ? 'INSTITUTION' : hasBought ? 'BUYER' : 'SUPPLIER';

@@ -2,7 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
-import { nullable, quantityValueSchema, type AssociationId, type Instant } from '@jointly/kernel';
+import { nullable, quantityValueSchema, type Instant } from '@jointly/kernel';
 import { directory, facts, defineDocument, type ClusterDocument, type Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { notFound } from '../../core/http/fault';
@@ -34,7 +34,7 @@ export const targetResults = defineQuery({
   waitsFor: [facts.name, directory.name, ...jointActions.waitsFor],
   answer: async (viewer, { id, version, start, end }: ClusterArgs, models): Promise<TargetResult[] | null> => {
     if (!viewer.seesTotals) return null;
-    const cluster = await clusterOf(viewer.association, id, models);
+    const cluster = await clusterOf(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
     const planIndex = cluster.plans.findLastIndex((one) =>
       version ? one.version === version : !end || one.adoptedAt < end,
@@ -44,7 +44,7 @@ export const targetResults = defineQuery({
     const scope = await scopeOf(viewer, id, models);
     const until = end ?? cluster.plans[planIndex + 1]?.adoptedAt;
     const [figureAtStart, latestFigure] = await Promise.all(
-      [start ?? plan.startsAt, until].map((asOf) => figuresAt(viewer.association, cluster, scope, models, asOf)),
+      [start ?? plan.startsAt, until].map((asOf) => figuresAt(cluster, scope, models, asOf)),
     );
     return plan.targets.map((target) => ({ ...target, first: figureAtStart!(target), reached: latestFigure!(target) }));
   },
@@ -56,7 +56,7 @@ export const declinesIn = defineQuery({
   answer: async (viewer, { id }: ClusterArgs, models): Promise<Participation['declined'] | null> => {
     if (!viewer.seesTotals) return null;
     const scope = await scopeOf(viewer, id, models);
-    const { figure } = await models.indicators.participation(viewer.association, scope);
+    const { figure } = await models.indicators.participation(scope);
     return [...figure.declined].sort((one, other) => other.count - one.count);
   },
 });
@@ -64,20 +64,20 @@ export const declinesIn = defineQuery({
 /** The figures that people reported about a cluster, for viewers who may see totals of all members; null for others. */
 export const reportedFigures = defineQuery({
   waitsFor: [directory.name],
-  answer: async ({ seesTotals, association }, { id }: ClusterArgs, models) =>
-    seesTotals ? (await clusterOf(association, id, models)).figures : null,
+  answer: async ({ seesTotals }, { id }: ClusterArgs, models) =>
+    seesTotals ? (await clusterOf(id, models)).figures : null,
 });
 
 /** @throws Fault NOT_FOUND */
-export async function clusterOf(association: AssociationId, id: string, models: ReadModels): Promise<ClusterDocument> {
-  const [cluster] = await models.directory.clustersById(association, [id]);
+export async function clusterOf(id: string, models: ReadModels): Promise<ClusterDocument> {
+  const [cluster] = await models.directory.clustersById([id]);
   if (!cluster) throw notFound('cluster');
   return cluster;
 }
 
 /** The joint actions of a cluster. If an association has no other cluster, they are all that it has. */
 export async function scopeOf(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Scope> {
-  const { total } = await models.directory.clusters(viewer.association, { first: 1 });
+  const { total } = await models.directory.clusters({ first: 1 });
   return total === 1 ? {} : { action: await actionsOf(viewer, clusterId, models) };
 }
 

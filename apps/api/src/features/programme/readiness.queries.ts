@@ -22,14 +22,11 @@ export const readinessShape = defineDocument('Readiness', 'Who would take part i
 export const readiness = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, { id }: { readonly id: string }, models): Promise<Static<typeof readinessShape>[]> => {
-    const { ready: all, plans } = await clusterOf(viewer.association, id, models);
+    const { ready: all, plans } = await clusterOf(id, models);
     const planned = new Set(plans.at(-1)?.activities.map(({ name }) => name));
     const ready = all.filter(({ activity }) => planned.has(activity));
     const own = await viewer.ownEnterprises(models.directory);
-    const found = await models.directory.enterprisesById(
-      viewer.association,
-      ready.map(({ enterpriseId }) => enterpriseId),
-    );
+    const found = await models.directory.enterprisesById(ready.map(({ enterpriseId }) => enterpriseId));
     const members = new Set(found.flatMap(({ id, membership }) => (membership === 'MEMBER' ? id : [])));
     const isSeen = (id: EnterpriseId): boolean => members.has(id) && (viewer.seesTotals || own.includes(id));
     const visibleMembers = ready.filter(({ enterpriseId }) => isSeen(enterpriseId));

@@ -20,10 +20,10 @@ export const results = defineQuery({
   waitsFor: targetResults.waitsFor,
   answer: async (viewer, { id, start, end }: PeriodArgs, models): Promise<Static<typeof resultShape>[] | null> => {
     if (!viewer.seesTotals) return null;
-    const { currency } = (await models.directory.association(viewer.association))!;
+    const { currency } = (await models.directory.association())!;
     const found = (await actionsOf(viewer, id, models)).map(async (actionId) => {
       const togetherUntil = (moment?: typeof end) =>
-        togetherIn(viewer.association, { action: actionId }, models.indicators, moment ?? undefined);
+        togetherIn({ action: actionId }, models.indicators, moment ?? undefined);
       const [before, after] = [start ? await togetherUntil(start) : undefined, await togetherUntil(end)];
       const total = actedTogether(after, currency);
       const saved = total.SAVED.minus(before ? actedTogether(before, currency).SAVED : 0);

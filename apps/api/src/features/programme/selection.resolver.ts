@@ -69,7 +69,7 @@ const strategyShape = defineDocument('ProgrammeStrategy', 'What several clusters
   ),
 });
 
-export const programmeOf = async ({ association }: Viewer, { load }: ReadModels): Promise<Programme> =>
+export const programmeOf = async ({ association, load }: ReadModels): Promise<Programme> =>
   (await load<Programme>(programmeStream(association))).state;
 
 /** A role that is limited to some clusters does not show how the others do. */
@@ -79,7 +79,7 @@ const selection = defineQuery({
   waitsFor: [],
   answer: async (viewer, _args: object, models) => {
     if (!seesAll(viewer)) return null;
-    const programme = await programmeOf(viewer, models);
+    const programme = await programmeOf(models);
     const { criteria, decision } = programme;
     const decided = decision && { ...withSealPlaces(decision.data, decision), decidedAt: decision.occurredAt };
     return { criteria, candidates: rankingOf(programme), decision: decided ?? null };
@@ -89,19 +89,14 @@ const selection = defineQuery({
 const strategy = defineQuery({
   waitsFor: targetResults.waitsFor,
   answer: async (viewer, _args: object, models): Promise<Static<typeof strategyShape> | null> => {
-    const { strategy: adopted } = await programmeOf(viewer, models);
+    const { strategy: adopted } = await programmeOf(models);
     if (!adopted || !viewer.seesTotals) return null;
-    const { entries } = await models.directory.clusters(viewer.association, { first: maxClusters });
-    const covered =
-      adopted.clusterIds.length > 0
-        ? await models.directory.clustersById(viewer.association, adopted.clusterIds)
-        : entries;
+    const { entries } = await models.directory.clusters({ first: maxClusters });
+    const covered = adopted.clusterIds.length > 0 ? await models.directory.clustersById(adopted.clusterIds) : entries;
     const asOf = adopted.endsAt < models.clock.now() ? adopted.endsAt : undefined;
     const figures: FigureOf[] = [];
     for (const cluster of covered)
-      figures.push(
-        await figuresAt(viewer.association, cluster, await scopeOf(viewer, cluster.id, models), models, asOf),
-      );
+      figures.push(await figuresAt(cluster, await scopeOf(viewer, cluster.id, models), models, asOf));
     const targets = adopted.targets.map((target) => {
       const known = figures.flatMap((figureOf) => figureOf(target) ?? []);
       return { ...target, reached: known.length > 0 ? Decimal.sum(...known).toFixed() : null };

@@ -55,14 +55,14 @@ function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: Clust
 async function findFirmReportsDue(
   cluster: ClusterDocument,
   now: Now,
-  { viewer, own, models }: TaskSearch,
+  { own, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
   const [plan, year] = [cluster.plans.at(-1), localTime(now.at, now.timeZone).year - 1];
   const isAsked =
     plan?.targets.some(({ indicator }) => reportedByFirms.includes(indicator)) &&
     localTime(later(plan.endsAt, -1), now.timeZone).year >= year;
   if (!isAsked || own.length === 0 || cluster.publishedYears.includes(year)) return [];
-  const reports = await models.directory.firmReports(viewer.association, cluster.id, year);
+  const reports = await models.directory.firmReports(cluster.id, year);
   const input = { clusterId: cluster.id, year };
   return askToAnswer(own, reports, { definition: ReportFirmFigures, input, subjectId: cluster.id });
 }
@@ -71,7 +71,7 @@ async function findDiagnosticsDue(
   clusters: readonly ClusterDocument[],
   { viewer, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
-  const chosen = viewer.hasOfficeAnywhere ? ((await programmeOf(viewer, models)).decision?.data.clusterIds ?? []) : [];
+  const chosen = viewer.hasOfficeAnywhere ? ((await programmeOf(models)).decision?.data.clusterIds ?? []) : [];
   return clusters
     .filter(({ id, study }) => !study && chosen.includes(id))
     .map(({ id }) => ({ definition: RecordClusterStudy, input: { clusterId: id }, subjectId: id }));
@@ -79,13 +79,13 @@ async function findDiagnosticsDue(
 
 export const findProgrammeTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
-  const { entries } = await models.directory.clusters(viewer.association, { first: maxClusters });
+  const { entries } = await models.directory.clusters({ first: maxClusters });
   const diagnostics = await findDiagnosticsDue(entries, search);
   const planned = entries.filter(({ plans }) =>
     plans.at(-1)?.targets.some(({ every, indicator }) => every ?? reportedByFirms.includes(indicator)),
   );
   if (planned.length === 0) return diagnostics;
-  const now = { at: models.clock.now(), timeZone: (await models.directory.association(viewer.association))!.timeZone };
+  const now = { at: models.clock.now(), timeZone: (await models.directory.association())!.timeZone };
   const reports = await flatMapAsync(planned, async (cluster) => [
     ...findReportsDue(await viewer.within(cluster.id), cluster, now),
     ...(await findFirmReportsDue(cluster, now, search)),

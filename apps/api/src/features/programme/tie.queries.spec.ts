@@ -12,7 +12,7 @@ const models = {
     clustersById: () => Promise.resolve([]),
     suppliersById: () => Promise.resolve([]),
   },
-  accounts: { partiesIn: () => Promise.resolve([]) },
+  accounts: { partiesOfActions: () => Promise.resolve([]) },
   ties: { all: () => Promise.resolve([{ actionId: 'seed', parties, recordedAt: '2026' }]) },
 } as unknown as ReadModels;
 

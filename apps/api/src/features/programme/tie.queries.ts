@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { Type, type Static } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, shareSchema } from '@jointly/domain';
-import { described, type AssociationId, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { described, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { accounts, directory, facts, history, defineDocument, type EnterpriseDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineQuery } from '../../core/queries/queries';
@@ -48,12 +48,11 @@ export const ties = defineQuery({
   waitsFor: [facts.name, directory.name, history.name, accounts.name],
   answer: async (viewer, { id, start, end }: TiesAsked, models): Promise<Static<typeof tiesShape> | null> => {
     if (!viewer.seesTotals) return null;
-    const { association } = viewer;
-    const { entries } = await membersOf(association, id, models);
+    const { entries } = await membersOf(id, models);
     const ids = entries.map((one) => one.id);
     const enterpriseIds = viewer.seesMembers ? ids : shuffled(ids);
     const members = new Set<string>(enterpriseIds);
-    const all = (await models.ties.all(association)).filter(
+    const all = (await models.ties.all()).filter(
       ({ recordedAt }) => (!start || recordedAt >= start) && (!end || recordedAt < end),
     );
     const graph = graphOf(members, all);
@@ -66,10 +65,10 @@ export const ties = defineQuery({
       members: members.size,
       linked: linkedIn(graph, members),
       density: String(Number((linkedPairs / (pairs || 1)).toFixed(6))),
-      withoutAgent: linkedIn(graphOf(members, await withoutAgents(association, all, models)), members),
+      withoutAgent: linkedIn(graphOf(members, await withoutAgents(all, models)), members),
       withoutFirst: linkedWithoutFirst(graph, members),
       enterpriseIds: viewer.seesMembers ? enterpriseIds : [],
-      partners: await partnersIn(association, id, actions, models),
+      partners: await partnersIn(id, actions, models),
       actions: actions.map((actionId) => ({
         actionId,
         places: graph
@@ -91,24 +90,19 @@ const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] =>
 /** One page with all enterprises, since no association has this many. */
 export const allEnterprises = { first: 100_000 };
 
-const membersOf = (association: AssociationId, clusterId: string, models: ReadModels) =>
-  models.directory.enterprises(association, allEnterprises, { clusterId, membership: 'MEMBER' });
+const membersOf = (clusterId: string, models: ReadModels) =>
+  models.directory.enterprises(allEnterprises, { clusterId, membership: 'MEMBER' });
 
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
   memberships.some(({ start, end }) => start <= at && (end === null || at < end));
 
 /** How many enterprises of a cluster were members at each of these moments, how many were linked, and in how many joint actions they acted without an agent. */
-export async function membersOverTime(
-  association: AssociationId,
-  clusterId: string,
-  moments: readonly Instant[],
-  models: ReadModels,
-) {
-  const { entries } = await models.directory.enterprises(association, allEnterprises, { clusterId });
-  const all = await models.ties.all(association);
+export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
+  const { entries } = await models.directory.enterprises(allEnterprises, { clusterId });
+  const all = await models.ties.all();
   const ids = new Set<string>(entries.map(({ id }) => id));
   const ofCluster = all.filter(({ parties }) => parties.some((one) => ids.has(one)));
-  const unaided = await withoutAgents(association, ofCluster, models);
+  const unaided = await withoutAgents(ofCluster, models);
   return moments.map((at) => {
     const members = new Set<string>(entries.filter((one) => wasMember(one, at)).map(({ id }) => id));
     const earlierTies = all.filter(({ recordedAt }) => recordedAt <= at);

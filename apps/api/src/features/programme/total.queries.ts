@@ -7,7 +7,6 @@ import { directory, facts, defineDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { association } from '../parties/association.queries';
 import { defineQuery } from '../../core/queries/queries';
-import type { Viewer } from '../../core/queries/viewer';
 import { togetherIn } from './figures';
 import { smallestGroup } from './training.queries';
 
@@ -34,17 +33,17 @@ export const quarterTotals = defineQuery({
       Instant,
     ];
     if (!(viewer.holds('PROGRAMME') || viewer.seesTotals) || end > models.clock.now()) return null;
-    const rate = await models.indicators.participationRate(viewer.association, { from: start, until: end });
+    const rate = await models.indicators.participationRate({ from: start, until: end });
     const { k: takingPart, n: members } = rate.figure;
     if (takingPart < smallestGroup) return null;
     // What members had saved by the start and by the end of the quarter. `{}` stands for the whole association.
     const [savedByStart, savedByEnd] = await Promise.all(
       [start, end].map(async (moment) => {
-        const together = await togetherIn(viewer.association, {}, models.indicators, moment);
+        const together = await togetherIn({}, models.indicators, moment);
         return actedTogether(together, currency).SAVED;
       }),
     );
-    const hasEnoughSavers = (await saversIn(viewer, start, end, models)) >= smallestGroup;
+    const hasEnoughSavers = (await saversIn(start, end, models)) >= smallestGroup;
     return {
       start,
       end,
@@ -56,9 +55,9 @@ export const quarterTotals = defineQuery({
 });
 
 /** How many members’ savings were recorded in a period. */
-async function saversIn({ association }: Viewer, start: Instant, end: Instant, models: ReadModels): Promise<number> {
+async function saversIn(start: Instant, end: Instant, models: ReadModels): Promise<number> {
   const savers = new Set<string>();
-  for await (const page of models.indicators.facts(association, { start }, end))
+  for await (const page of models.indicators.facts({ start }, end))
     for (const one of page) if (one.fact === 'saving') savers.add(one.enterprise);
   return savers.size;
 }

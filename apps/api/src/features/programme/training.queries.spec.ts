@@ -27,8 +27,8 @@ const counts = async (
     clock: { now: () => '2026-02-01T00:00:00.000Z' },
     directory: {
       trainings: () => Promise.resolve([{ heldAt: '2026-01-05T09:00:00.000Z', enterpriseIds }]),
-      mandatesIn: () => Promise.resolve(mandates),
-      enterprisesById: (_: string, ids: readonly string[]) => Promise.resolve(ids.map((id) => ({ id, kind }))),
+      mandates: () => Promise.resolve(mandates),
+      enterprisesById: (ids: readonly string[]) => Promise.resolve(ids.map((id) => ({ id, kind }))),
       personsById: () => Promise.resolve([...people, { id: 'person_other', sex: 'MALE', yearOfBirth: '1960' }]),
     },
   } as unknown as ReadModels;

@@ -64,7 +64,7 @@ const withoutWhoCame = (training: TrainingDocument) => ({
 export const trainings = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, { id }: ClusterArgs, models) => {
-    const held = await models.directory.trainings(viewer.association, id);
+    const held = await models.directory.trainings(id);
     if (!viewer.seesTotals) return held.map(withoutWhoCame);
     const count = await attendanceIn(viewer, held, models);
     return held.map((one) => ({ ...one, attendance: count([one]) }));
@@ -81,7 +81,7 @@ export const attendance = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, { id, start, end }: PeriodArgs, models): Promise<Attendance | null> => {
     if (!viewer.seesTotals) return null;
-    const held = await models.directory.trainings(viewer.association, id);
+    const held = await models.directory.trainings(id);
     const count = await attendanceIn(viewer, held, models);
     return count(held.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end)));
   },
@@ -93,14 +93,14 @@ export const attendance = defineQuery({
  * who may see totals get the number of members.
  */
 async function attendanceIn(viewer: Viewer, all: readonly TrainingDocument[], models: ReadModels) {
-  const { association, seesMembers } = viewer;
+  const { seesMembers } = viewer;
   const isAgent = viewer.holds('CDA');
-  const mandates = await models.directory.mandatesIn(association);
+  const mandates = await models.directory.mandates();
   const led = mandates.flatMap(({ given, enterpriseId }) => (given === 'ELECTED' ? [enterpriseId] : []));
-  const ledEnterprises = await models.directory.enterprisesById(association, [...new Set(led)]);
+  const ledEnterprises = await models.directory.enterprisesById([...new Set(led)]);
   const consortia = new Set(ledEnterprises.flatMap(({ id, kind }) => (kind === 'CONSORTIUM' ? [id] : [])));
   const delegates = delegatesAt(models.clock.now(), mandates, consortia);
-  const people = await models.directory.personsById(association, [
+  const people = await models.directory.personsById([
     ...new Set([...delegates.values(), ...all.flatMap(({ guestIds = [] }) => guestIds)]),
   ]);
   // `models.name` decrypts any personal field.

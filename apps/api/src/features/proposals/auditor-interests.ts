@@ -11,7 +11,7 @@ export async function auditorInterests(event: RecordedEvent, models: ReadModels)
   if (type !== 'RoleGranted' || !data.scope) return [];
   const { personId, scope } = data;
   const now = models.clock.now();
-  const mandates = await models.directory.mandatesOf(association, personId);
+  const mandates = await models.directory.mandatesOfPerson(personId);
   const members = await filterAsync([...new Set(mandates.map(({ enterpriseId }) => enterpriseId))], async (id) =>
     actsFor((await models.load<EnterpriseState>(enterpriseStream(association, id))).state, personId, now),
   );

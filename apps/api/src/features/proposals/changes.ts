@@ -30,14 +30,14 @@ export const changesShown = defineQuery({
   answer: async (asking, { proposal }: { readonly proposal: ProposalDocument }, models) => {
     const viewer = await withRightsFor(proposal, asking);
     if (!(await seesChanges(viewer, proposal, models))) return null;
-    const event = registry.upcast(eventAt(viewer.association, proposal.since, models).event);
+    const event = registry.upcast(eventAt(proposal.since, models).event);
     const present = proposal.status === 'OPEN' && {
       state: (await models.load(event.stream)).state,
       now: models.clock.now(),
     };
-    const added = present ? [await proposedPrices(event, viewer, models), await auditorInterests(event, models)] : [];
+    const added = present ? [await proposedPrices(event, models), await auditorInterests(event, models)] : [];
     const listed = changesOf(event, present || undefined);
-    const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, viewer, models) : listed;
+    const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
     const figures = present ? await closingFigures(event, models) : [];
     const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, models);
     const show = await formatterFor(visible, event, viewer, models);
@@ -91,8 +91,8 @@ async function entriesIn(changes: readonly FieldChange[], viewer: Viewer, models
   const registered = values.flatMap(({ value }) => (value instanceof EntryDetail ? value.id : []));
   const found = await Promise.all([
     nodesShownTo(viewer, [...new Set(named)], models),
-    registered.length > 0 ? models.directory.personsById(viewer.association, registered) : [],
-    registered.length > 0 ? models.directory.suppliersById(viewer.association, registered) : [],
+    registered.length > 0 ? models.directory.personsById(registered) : [],
+    registered.length > 0 ? models.directory.suppliersById(registered) : [],
   ]);
   return new Map(found.flat().map((one) => [one.id, one as Entry]));
 }

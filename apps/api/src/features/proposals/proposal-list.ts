@@ -31,8 +31,7 @@ const allProposals = defineQuery({
     // This is cheap to check. The full rules on who sees what are applied to the page that is left.
     const concernsViewer = ({ proposedById, enterpriseId }: ProposalDocument): boolean =>
       proposedById === viewer.person || (!mine && (viewer.hasOffice || own.includes(enterpriseId!)));
-    const list = async (page: PageArgs) =>
-      connectionOf(await models.proposals.list(viewer.association, pageRequest(page), status));
+    const list = async (page: PageArgs) => connectionOf(await models.proposals.list(pageRequest(page), status));
     const { nodes, pageInfo } = await matchingPage(list, args, concernsViewer);
     const ids = nodes.map(({ id }) => id);
     const shown = new Map((await proposalsShownTo(viewer, ids, models)).map((one) => [one.since, one]));

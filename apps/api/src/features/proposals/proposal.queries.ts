@@ -27,7 +27,7 @@ export const waitingForViewer = defineQuery({
     const found: ProposalDocument[] = [];
     for (let page = 0, after = 0; page < maxPages && found.length < maxProposals; page++) {
       const next = { first: maxProposals, after };
-      const { entries, hasNextPage } = await models.proposals.openFor(viewer.association, viewer.person, next, only);
+      const { entries, hasNextPage } = await models.proposals.openFor(viewer.person, next, only);
       const openProposals = await withOwnInvolvement(await withoutImpossible(entries, viewer, models), viewer, models);
       found.push(...(await filterAsync(openProposals, (proposal) => mayDecide(viewer, proposal, models))));
       if (!hasNextPage) break;
@@ -58,7 +58,7 @@ export const proposalsById = defineQuery({
   waitsFor,
   latest: true,
   answer: async (viewer, ids: readonly string[], models): Promise<ProposalDocument[]> => {
-    const found = await withOwnInvolvement(await models.proposals.byIds(viewer.association, ids), viewer, models);
+    const found = await withOwnInvolvement(await models.proposals.byIds(ids), viewer, models);
     const byId = new Map(found.map((one) => [one.id, one]));
     return ids.flatMap((id) => byId.get(id) ?? []);
   },
@@ -70,7 +70,7 @@ export const proposalsById = defineQuery({
  * those that they can decide on.
  */
 export async function proposalsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  return seenBy(viewer, await models.proposals.byIds(viewer.association, ids), models);
+  return seenBy(viewer, await models.proposals.byIds(ids), models);
 }
 
 async function seenBy(viewer: Viewer, given: readonly ProposalDocument[], models: ReadModels) {
@@ -94,7 +94,7 @@ async function maySee(viewer: Viewer, proposal: ProposalDocument, models: ReadMo
 export const proposalsIn = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: { readonly id: string }, models): Promise<ProposalDocument[]> => {
-    const { entries } = await models.proposals.open(viewer.association, { first: maxProposals }, id);
+    const { entries } = await models.proposals.open({ first: maxProposals }, id);
     return seenBy(viewer, entries, models);
   },
 });
@@ -106,7 +106,7 @@ const maxRejectedPapers = 20;
 export const rejectedPapersIn = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: { readonly id: string }, models): Promise<ProposalDocument[]> => {
-    const found = await models.proposals.rejectedPapers(viewer.association, id);
+    const found = await models.proposals.rejectedPapers(id);
     return (await seenBy(viewer, found, models)).slice(0, maxRejectedPapers);
   },
 });
@@ -115,7 +115,7 @@ export const rejectedPapersIn = defineQuery({
 export const proposedPaymentAccount = defineQuery({
   waitsFor,
   answer: async (viewer, _args: object, models): Promise<ProposalDocument | null> => {
-    const { proposedAccount } = (await models.directory.association(viewer.association)) ?? {};
+    const { proposedAccount } = (await models.directory.association()) ?? {};
     if (!proposedAccount) return null;
     const [found = null] = await proposalsIn.answer(viewer, { id: proposedAccount.paymentAccountId }, models);
     return found;
@@ -130,7 +130,7 @@ export const proposalsOf = defineQuery({
   waitsFor,
   answer: async (viewer, commands: readonly CommandId[], models): Promise<ProposalDocument[]> =>
     filterAsync(
-      await models.proposals.madeBy(viewer.association, commands),
+      await models.proposals.madeBy(commands),
       async (one) => one.proposedById === viewer.person || (await maySee(viewer, one, models)),
     ),
 });
@@ -161,7 +161,7 @@ async function withoutOthersDetails(proposals: readonly ProposalDocument[], view
   // Unlike `viewer.hasOffice`, this is false for roles that only allow reading.
   const hasOffice = viewer.holds(...offices);
   const hashes = hasOffice ? [] : proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []);
-  const shared = await models.proposals.sharedPapers(viewer.association, hashes);
+  const shared = await models.proposals.sharedPapers(hashes);
   return proposals.map(({ contact, evidence, ...one }) => ({
     ...one,
     contact: hasOffice && one.status === 'OPEN' ? contact : null,

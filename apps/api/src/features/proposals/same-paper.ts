@@ -17,7 +17,7 @@ const SamePaper = objectType(
 const counts = defineQuery({
   waitsFor: [proposals.name],
   answer: async (viewer, { paper, kind }: { paper: string; kind: ProposalDocument['kind'] }, models) =>
-    viewer.hasOffice ? models.proposals.countsOfPaper(viewer.association, paper, kind) : null,
+    viewer.hasOffice ? models.proposals.countsOfPaper(paper, kind) : null,
 });
 
 @Resolver(() => objectType(proposalShape))

@@ -15,32 +15,26 @@ const maxDelegates = 100;
 export const whoMayDecide = defineQuery({
   waitsFor: [...waitsFor, sharedAssets.name],
   answer: async (viewer, { id }: { readonly id: string }, models): Promise<PersonDocument[]> => {
-    const { association } = viewer;
-    const [proposal] = await models.proposals.byIds(association, [id]);
+    const [proposal] = await models.proposals.byIds([id]);
     if (proposal?.status !== 'OPEN') return [];
     const deciding = await officersWhoMayDecide(proposal, viewer, models);
     // Delegates are asked only if no officer can decide.
     if (deciding.length === 0)
-      deciding.push(...(await whoCan(await delegatesFor(proposal, viewer, models), proposal, viewer, models)));
+      deciding.push(...(await whoCan(await delegatesFor(proposal, viewer, models), proposal, models)));
     return peopleShownTo(viewer, deciding, models);
   },
 });
 
 /** The officers, and the custodians of its asset, who can decide on it now. */
 export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
-  const asset = proposal.assetId && (await models.sharedAssets.asset(viewer.association, proposal.assetId));
+  const asset = proposal.assetId && (await models.sharedAssets.asset(proposal.assetId));
   const { officers } = await viewer.withRightsIn(bookOfCommand(proposal.data));
-  return whoCan([...officers, ...(asset ? asset.custodianIds : [])], proposal, viewer, models);
+  return whoCan([...officers, ...(asset ? asset.custodianIds : [])], proposal, models);
 }
 
-const whoCan = (
-  people: readonly PersonId[],
-  proposal: ProposalDocument,
-  { association }: Viewer,
-  models: ReadModels,
-): Promise<PersonId[]> =>
+const whoCan = (people: readonly PersonId[], proposal: ProposalDocument, models: ReadModels): Promise<PersonId[]> =>
   filterAsync([...new Set(people)], async (person) => {
-    const decider = await Viewer.of(association, person, models.load, models.clock);
+    const decider = await Viewer.of(models.association, person, models.load, models.clock);
     return mayDecide(decider, await withInvolvementOf(decider, proposal, models), models);
   });
 
@@ -53,12 +47,10 @@ async function delegatesFor(
   viewer: Viewer,
   models: ReadModels,
 ): Promise<PersonId[]> {
-  const { association, person, seesMembers } = viewer;
+  const { person, seesMembers } = viewer;
   const ofEnterprise = enterpriseId === undefined ? [] : await mandates.answer(viewer, { id: enterpriseId }, models);
   const ofMembers =
-    [ConfirmRole.type, ConfirmRules.type].includes(approve) && seesMembers
-      ? await models.directory.mandatesIn(association)
-      : [];
+    [ConfirmRole.type, ConfirmRules.type].includes(approve) && seesMembers ? await models.directory.mandates() : [];
   const current = [...ofEnterprise, ...ofMembers].filter(({ endedAt }) => endedAt === null);
   return [...new Set([person, ...current.map(({ personId }) => personId)])].slice(0, maxDelegates);
 }

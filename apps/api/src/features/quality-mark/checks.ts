@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { licenceAt } from '@jointly/domain';
 import { instant, type Instant } from '@jointly/kernel';
-import type { ReadModels } from '@jointly/installation';
+import type { AllReadModels } from '@jointly/installation';
 import { Fault } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
 
@@ -10,14 +10,14 @@ export const checkPath = '/marks';
 /** The public information about a licence, by the code that is printed on products. */
 @Injectable()
 export class MarkChecks {
-  constructor(@Inject(READ_MODELS) private readonly models: ReadModels) {}
+  constructor(@Inject(READ_MODELS) private readonly models: AllReadModels) {}
 
   /** The licence as it is now, or as it was `at` some day. @throws Fault */
   async read(code: string, at?: unknown) {
     const { models } = this;
     const now = models.clock.now();
     const time = at === undefined ? now : pastTime(at, now);
-    const holder = await models.qualityMarks.holderByCode(code.replaceAll(/[\s-]/g, '').toUpperCase());
+    const holder = await models.acrossAssociations.markHolderByCode(code.replaceAll(/[\s-]/g, '').toUpperCase());
     const licence = holder && licenceAt(holder.licences, time);
     if (!licence)
       throw new Fault(
@@ -26,9 +26,10 @@ export class MarkChecks {
         404,
       );
     const { association, markId, enterpriseId } = holder;
-    const { name: givenBy } = (await models.directory.association(association))!;
-    const [mark] = await models.qualityMarks.marksById(association, [markId]);
-    const [enterprise] = await models.directory.enterprisesById(association, [enterpriseId]);
+    const { directory, qualityMarks } = models.of(association);
+    const { name: givenBy } = (await directory.association())!;
+    const [mark] = await qualityMarks.marksById([markId]);
+    const [enterprise] = await directory.enterprisesById([enterpriseId]);
     const { standing, products, decidedAt, endsAt, criteriaVersion } = licence;
     const { requirements } = mark!.criteria[criteriaVersion - 1]!;
     const name = enterprise ? models.name(enterprise.name) : null;

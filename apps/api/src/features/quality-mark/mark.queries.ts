@@ -20,8 +20,8 @@ import { matchingPage } from '../../core/queries/search';
 
 export const markList = defineQuery({
   waitsFor: [qualityMarks.name],
-  answer: async ({ association }, args: PageArgs, models): Promise<Connection<QualityMarkDocument>> =>
-    connectionOf(await models.qualityMarks.marks(association, pageRequest(args))),
+  answer: async (_viewer, args: PageArgs, models): Promise<Connection<QualityMarkDocument>> =>
+    connectionOf(await models.qualityMarks.marks(pageRequest(args))),
 });
 
 /** What the viewer may do with a mark now. */
@@ -40,8 +40,8 @@ const target: CommandTarget = {
   aggregate: qualityMark,
   id: 'markId',
   /** The members that an audit can be about: those that applied or have a licence. */
-  parts: async ({ association }, id, models) => {
-    const { entries } = await models.qualityMarks.holders(association, id, { first: searchLimit });
+  parts: async (_viewer, id, models) => {
+    const { entries } = await models.qualityMarks.holders(id, { first: searchLimit });
     return { enterpriseId: entries.map(({ enterpriseId }) => enterpriseId) };
   },
 };
@@ -53,7 +53,7 @@ export const markHolders = defineQuery({
     const own = await viewer.ownEnterprises(models.directory);
     const now = models.clock.now();
     const list = async (pageArgs: PageArgs) =>
-      connectionOf(await models.qualityMarks.holders(viewer.association, id, pageRequest(pageArgs)), (holder) => ({
+      connectionOf(await models.qualityMarks.holders(id, pageRequest(pageArgs)), (holder) => ({
         ...holder,
         // Whether the licence is valid now or, for example, suspended. Null if the member never had one.
         standing: licenceAt(holder.licences, now)?.standing ?? null,

@@ -13,7 +13,7 @@ import { findMarkTasks } from './tasks';
 @RegisterEntities({
   type: 'QualityMark',
   idPrefix: 'mark',
-  query: byIds([qualityMarks], ({ association }, ids, models) => models.qualityMarks.marksById(association, ids)),
+  query: byIds([qualityMarks], (_viewer, ids, models) => models.qualityMarks.marksById(ids)),
 })
 @RegisterTasks([qualityMarks.name], findMarkTasks)
 export class QualityMarkModule {}

@@ -7,10 +7,10 @@ import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch, type T
 
 /** Findings that an own enterprise can still answer, and applications for a quality mark that the viewer can audit. */
 export const findMarkTasks: FindTasks = async (search) => {
-  const { viewer, own, models } = search;
-  const { entries } = await models.qualityMarks.marks(viewer.association, { first: searchLimit });
+  const { own, models } = search;
+  const { entries } = await models.qualityMarks.marks({ first: searchLimit });
   return flatMapAsync(entries, async ({ id }) => {
-    const holders = (await models.qualityMarks.holders(viewer.association, id, { first: 1_000 })).entries;
+    const holders = (await models.qualityMarks.holders(id, { first: 1_000 })).entries;
     const ownHolders = holders.filter(({ enterpriseId }) => own.includes(enterpriseId));
     const toAnswer = ownHolders.flatMap((holder) => findNoticeToAnswer(holder, models.clock.now()));
     return [...toAnswer, ...(await findMarkToAudit(holders, search))];

@@ -13,7 +13,7 @@ describe('people who guess sign-in codes', () => {
 
   it('share one person’s work budget, however many they are', async () => {
     const budget = new WorkBudget(1, () => 0);
-    const installation = { keys: { secrets: {} }, models: { directory: { associationIds: async () => [] } } };
+    const installation = { keys: { secrets: {} }, models: { acrossAssociations: { associationIds: async () => [] } } };
     const codes = new Codes(installation as never, budget, {} as never);
     for (let tries = 0; tries < 60; tries++)
       expect(await codes.use(`ABCDE ${10_000 + tries}`)).toMatchObject({ code: 'CODE_NOT_GOOD' });
@@ -28,7 +28,10 @@ describe('people who guess sign-in codes', () => {
       keys: { secrets },
       filesOf: () => new SharedFolder(directory),
       time: { now: () => instant('2026-03-01T00:00:00Z') },
-      models: { directory: { associationIds: async () => [reop], association: async () => ({}) } },
+      models: {
+        acrossAssociations: { associationIds: async () => [reop] },
+        of: () => ({ directory: { association: async () => ({}) } }),
+      },
       executor: { load: async () => ({ state: { sheets: [sheet] } }), execute: async () => ({}) },
     } as never;
     const server = () => new Codes(installation, new WorkBudget(1_000), new WrongCodes(installation));

@@ -72,7 +72,7 @@ export class Codes {
   private async findPerson(halves: readonly string[]) {
     const { keys, models } = this.installation;
     const rightHalves = new Set<string>();
-    for (const association of await models.directory.associationIds()) {
+    for (const association of await models.acrossAssociations.associationIds()) {
       // A sheet lists people for whom codes were requested together.
       for (const sheet of await this.validSheets(association))
         for (const person of sheet.personIds) {
@@ -92,7 +92,7 @@ export class Codes {
   private async validSheets(association: AssociationId): Promise<SignInSheet[]> {
     const { executor, time, models } = this.installation;
     const { state } = await executor.load<SignInState>(signInStream(association));
-    const { lostPhoneIds = [] } = (await models.directory.association(association)) ?? {};
+    const { lostPhoneIds = [] } = (await models.of(association).directory.association()) ?? {};
     const afterLoss = lostPhoneIds.map(async (id) =>
       sheetAfterLoss(id, await this.personIn(association, id), time.now()),
     );

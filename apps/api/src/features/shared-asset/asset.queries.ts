@@ -45,7 +45,7 @@ const shownAssets = (viewer: Viewer, assets: readonly AssetDocument[]): Promise<
 
 /** Returns the assets with these ids, without those that do not exist. */
 export const assetsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  shownAssets(viewer, await models.sharedAssets.assetsById(viewer.association, ids));
+  shownAssets(viewer, await models.sharedAssets.assetsById(ids));
 
 /** Returns the newest first. */
 export const sharedAssetList = defineQuery({
@@ -53,7 +53,7 @@ export const sharedAssetList = defineQuery({
   answer: async (viewer, args: SharedAssetsArgs, models): Promise<Connection<AssetDocument>> => {
     const { clusterId, kind, phases } = args;
     const only = { ...(clusterId && { clusterId }), ...(kind && { kind }), ...(phases?.length && { phases }) };
-    const page = await models.sharedAssets.assets(viewer.association, pageRequest(args), only);
+    const page = await models.sharedAssets.assets(pageRequest(args), only);
     return connectionOf({ ...page, entries: await shownAssets(viewer, page.entries) });
   },
 });
@@ -65,10 +65,7 @@ export const sharedAssetList = defineQuery({
 export const assetFile = defineQuery({
   waitsFor: readsMandates,
   answer: async (viewer, { id }: OfAsset, models): Promise<AssetDetails> => {
-    const [visibility, file] = await Promise.all([
-      assetVisibility(viewer, id, models),
-      models.sharedAssets.file(viewer.association, id),
-    ]);
+    const [visibility, file] = await Promise.all([assetVisibility(viewer, id, models), models.sharedAssets.file(id)]);
     return visiblePart(visibility, assetFileShape, file!);
   },
 });
@@ -86,8 +83,8 @@ export const assetStatement = defineQuery({
     const { timeZone } = await knownAsset(viewer, id, models);
     // Totals of short periods could reveal a single use, so only people who may see each use can ask for them.
     const period = all ? requestedPeriod : wholeMonths(requestedPeriod, timeZone, models.clock.now());
-    const timeOfLastEvent = await models.indicators.time(viewer.association);
-    return (await models.sharedAssets.statement(viewer.association, id, period, timeOfLastEvent)) ?? null;
+    const timeOfLastEvent = await models.indicators.time();
+    return (await models.sharedAssets.statement(id, period, timeOfLastEvent)) ?? null;
   },
 });
 
@@ -96,13 +93,13 @@ export const meterReadings = defineQuery({
   waitsFor: readsMandates,
   answer: async (viewer, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<ReadingDocument> | null> => {
     const { all } = await assetVisibility(viewer, id, models);
-    return all ? connectionOf(await models.sharedAssets.readings(viewer.association, id, pageRequest(args))) : null;
+    return all ? connectionOf(await models.sharedAssets.readings(id, pageRequest(args))) : null;
   },
 });
 
 /** The readings with these ids that the viewer may see. */
 export async function readingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const found = await models.sharedAssets.readingsById(viewer.association, ids);
+  const found = await models.sharedAssets.readingsById(ids);
   return filterAsync(found, async ({ assetId }) => (await assetVisibility(viewer, assetId, models)).all);
 }
 
@@ -111,7 +108,7 @@ export const assetCosts = defineQuery({
   waitsFor: readsMandates,
   answer: async (viewer, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<CostDocument> | null> => {
     const { totals } = await assetVisibility(viewer, id, models);
-    return totals ? connectionOf(await models.sharedAssets.costs(viewer.association, id, pageRequest(args))) : null;
+    return totals ? connectionOf(await models.sharedAssets.costs(id, pageRequest(args))) : null;
   },
 });
 
@@ -120,7 +117,7 @@ export const assetRuns = defineQuery({
   waitsFor: readsMandates,
   answer: async (viewer, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<RunDocument>> => {
     const visibility = await assetVisibility(viewer, id, models);
-    const page = await models.sharedAssets.blocks(viewer.association, id, 'RUN', pageRequest(args));
+    const page = await models.sharedAssets.blocks(id, 'RUN', pageRequest(args));
     return connectionOf(page, (run) => visiblePart(visibility, runShape, run));
   },
 });
@@ -128,25 +125,20 @@ export const assetRuns = defineQuery({
 /** Returns the latest first. */
 export const assetDowntimes = defineQuery({
   waitsFor,
-  answer: async ({ association }, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<DowntimeDocument>> =>
-    connectionOf(await models.sharedAssets.blocks(association, id, 'DOWNTIME', pageRequest(args))),
+  answer: async (_viewer, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<DowntimeDocument>> =>
+    connectionOf(await models.sharedAssets.blocks(id, 'DOWNTIME', pageRequest(args))),
 });
 
 /** Returns the latest planned first. */
 export const assetMaintenance = defineQuery({
   waitsFor,
-  answer: async (
-    { association },
-    { id, ...args }: OfAsset & PageArgs,
-    models,
-  ): Promise<Connection<MaintenanceDocument>> =>
-    connectionOf(await models.sharedAssets.blocks(association, id, 'MAINTENANCE', pageRequest(args))),
+  answer: async (_viewer, { id, ...args }: OfAsset & PageArgs, models): Promise<Connection<MaintenanceDocument>> =>
+    connectionOf(await models.sharedAssets.blocks(id, 'MAINTENANCE', pageRequest(args))),
 });
 
 /** The asset, read once in a request. @throws Fault NOT_FOUND */
 export async function knownAsset(viewer: Viewer, id: string, models: ReadModels): Promise<AssetDocument> {
-  const { association } = viewer;
-  const asset = await viewer.once(knownAsset, id, () => models.sharedAssets.asset(association, id));
+  const asset = await viewer.once(knownAsset, id, () => models.sharedAssets.asset(id));
   if (!asset) throw notFound('shared asset');
   return asset;
 }

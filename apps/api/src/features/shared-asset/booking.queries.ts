@@ -1,4 +1,4 @@
-import type { AssociationId, CommandId, EnterpriseId, Instant } from '@jointly/kernel';
+import type { CommandId, EnterpriseId, Instant } from '@jointly/kernel';
 import { directory, sharedAssets, type BookingDocument, type SeriesDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -16,7 +16,7 @@ const waitsFor = [sharedAssets.name, directory.name];
 
 /** The bookings with these ids that the viewer may see. */
 export async function bookingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
-  const bookings = await models.bookings.bookingsById(viewer.association, ids);
+  const bookings = await models.bookings.bookingsById(ids);
   return filterAsync(bookings, (booking) => maySee(viewer, booking, models));
 }
 
@@ -26,12 +26,11 @@ interface Series extends SeriesDocument {
 
 /** The series with these ids that the viewer may see. */
 export async function seriesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Series[]> {
-  const { association } = viewer;
   const found = await Promise.all(
     ids.map(async (id) => {
-      const series = await models.bookings.series(association, id);
+      const series = await models.bookings.series(id);
       if (!series || !(await maySee(viewer, series, models))) return [];
-      return [{ ...series, bookings: await models.bookings.bookingsOfSeries(association, id) }];
+      return [{ ...series, bookings: await models.bookings.bookingsOfSeries(id) }];
     }),
   );
   return found.flat();
@@ -46,7 +45,7 @@ export const assetBookings = defineQuery({
   answer: async (viewer, { id, ...args }: OfAsset & BookingsArgs, models): Promise<Connection<BookingDocument>> => {
     const { all, own } = await assetVisibility(viewer, id, models);
     const whose = all ? [{ asset: id }] : own.map((enterprise) => ({ asset: id, enterprise }));
-    return bookingPage(viewer.association, args, whose, models);
+    return bookingPage(args, whose, models);
   },
 });
 
@@ -56,7 +55,7 @@ export const myBookings = defineQuery({
   answer: async (viewer, args: BookingsArgs, models): Promise<Connection<BookingDocument>> => {
     const own = await viewer.ownEnterprises(models.directory);
     const whose = own.map((enterprise) => ({ enterprise }));
-    return bookingPage(viewer.association, args, whose, models);
+    return bookingPage(args, whose, models);
   },
 });
 
@@ -68,7 +67,7 @@ export const assetWaitlist = defineQuery({
   waitsFor,
   answer: async (viewer, { id }: OfAsset, models) => {
     const visibility = await assetVisibility(viewer, id, models);
-    const waitingBookings = await models.bookings.waitlist(viewer.association, id);
+    const waitingBookings = await models.bookings.waitlist(id);
     const places = new Map(waitingBookings.map(({ booking, place }) => [booking.id, place]));
     const visible = visibleParts(
       waitingBookings.map(({ booking }) => booking),
@@ -87,7 +86,7 @@ export const displacedBookings = defineQuery({
     models,
   ): Promise<BookingDocument[]> => {
     const visibility = await assetVisibility(viewer, id, models);
-    const displaced = await models.bookings.displacedBy(viewer.association, id, command);
+    const displaced = await models.bookings.displacedBy(id, command);
     return visibleParts(displaced, visibility);
   },
 });
@@ -101,7 +100,6 @@ const ever = { from: '0000-01-01T00:00:00.000Z' as Instant, until: '9999-12-31T2
 
 /** Merges the pages of several enterprises. Each begins after the same booking, in the same order. */
 async function bookingPage(
-  association: AssociationId,
   { start, end, statuses, ...paged }: BookingsArgs,
   whose: readonly Whose[],
   models: ReadModels,
@@ -111,7 +109,7 @@ async function bookingPage(
     ...(statuses?.length && { statuses }),
   };
   const pages = await Promise.all(
-    whose.map((who) => models.bookings.bookings(association, pageRequest(paged), { ...who, ...only })),
+    whose.map((who) => models.bookings.bookings(pageRequest(paged), { ...who, ...only })),
   );
   const found = pages.flatMap(({ entries }) => entries).sort(byTime);
   if (paged.backward) found.reverse();
@@ -127,6 +125,6 @@ type OfEnterprise = Pick<BookingDocument, 'assetId' | 'enterpriseId'>;
 
 async function maySee(viewer: Viewer, { assetId, enterpriseId }: OfEnterprise, models: ReadModels): Promise<boolean> {
   if (await viewer.sees(enterpriseId)) return true;
-  const asset = await models.sharedAssets.asset(viewer.association, assetId);
+  const asset = await models.sharedAssets.asset(assetId);
   return asset !== undefined && managesAsset(viewer, asset);
 }

@@ -59,7 +59,7 @@ export const assetFreeSlots = defineQuery({
   answer: async (viewer, { id, minutes, first, ...asked }: OfAsset & FreeSlotsArgs, models): Promise<Slot[]> => {
     const search = { ...periodIn(asked, maxDays), minutes, count: first, now: models.clock.now() };
     await knownAsset(viewer, id, models);
-    return models.sharedAssets.freeSlots(viewer.association, id, search);
+    return models.sharedAssets.freeSlots(id, search);
   },
 });
 
@@ -69,14 +69,13 @@ export const assetFreeSpans = defineQuery({
   answer: async (viewer, { id, ...asked }: OfAsset & SpanArgs, models): Promise<Slot[]> => {
     const search = { ...periodIn(asked, maxDays), now: models.clock.now() };
     await knownAsset(viewer, id, models);
-    return models.sharedAssets.freeSpans(viewer.association, id, search);
+    return models.sharedAssets.freeSpans(id, search);
   },
 });
 
 /** Everybody sees that a time is taken, but only some people see by whom. */
 async function entriesIn(viewer: Viewer, asset: AssetDocument, period: Period, models: ReadModels): Promise<Entries> {
-  const { association } = viewer;
-  const takenTimes = await models.sharedAssets.calendar(association, asset.id, period, models.clock.now());
+  const takenTimes = await models.sharedAssets.calendar(asset.id, period, models.clock.now());
   const { names: seesNames, own } = await assetVisibility(viewer, asset.id, models);
   const isVisible = ({ enterpriseId }: CalendarEntry) => seesNames || !enterpriseId || own.includes(enterpriseId);
   return takenTimes.map((entry) => {
@@ -96,7 +95,7 @@ async function daysOf(
   const period = { from: days[0]!.start, until: days.at(-1)!.end };
   const [entries, free] = await Promise.all([
     entriesIn(viewer, asset, period, models),
-    models.sharedAssets.freeSpans(viewer.association, asset.id, { ...period, now: models.clock.now() }),
+    models.sharedAssets.freeSpans(asset.id, { ...period, now: models.clock.now() }),
   ]);
   return days.map(({ date, ...span }) => {
     const isThen = (slot: Slot): boolean => overlap(slot, span);

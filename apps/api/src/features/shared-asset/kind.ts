@@ -22,8 +22,8 @@ export const assetKind: Kind = {
   list: sharedAssetList,
   stages: assetStages,
   tasks: [findAssetTasks, findBookingsToConfirm],
-  outcomes: async (association, own, models) => {
-    const { entries } = await models.sharedAssets.assets(association, { first: searchLimit });
-    return outcomesOfFunding(entries, association, own, models);
+  outcomes: async (own, models) => {
+    const { entries } = await models.sharedAssets.assets({ first: searchLimit });
+    return outcomesOfFunding(entries, own, models);
   },
 };

@@ -16,7 +16,7 @@ export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'asset
 
 export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
-  const { entries } = await models.sharedAssets.assets(viewer.association, { first: searchLimit });
+  const { entries } = await models.sharedAssets.assets({ first: searchLimit });
   const raising = entries.filter(({ phase }) => phase === 'FUNDING');
   return [
     ...(await findFundingTasks(raising, search)),
@@ -28,13 +28,12 @@ export const findAssetTasks: FindTasks = async (search) => {
 };
 
 /** The steps of a coordinator before members can book an asset. They depend on its funding and on its proposals. */
-async function listSteps({ id, phase }: AssetDocument, { viewer, models }: TaskSearch): Promise<Steps> {
+async function listSteps({ id, phase }: AssetDocument, { models }: TaskSearch): Promise<Steps> {
   if (phase === 'ACQUIRED') return ['commissionAsset'];
-  const isFunded =
-    phase === 'FUNDING' && (await models.fundings.of(viewer.association, id)).at(-1)?.outcome === 'REACHED';
+  const isFunded = phase === 'FUNDING' && (await models.fundings.ofAction(id)).at(-1)?.outcome === 'REACHED';
   if (phase !== 'PROPOSED' && !isFunded) return [];
   // A cost that waits for a second person does not have to be entered again.
-  const { entries } = await models.proposals.open(viewer.association, { first: searchLimit }, id);
+  const { entries } = await models.proposals.open({ first: searchLimit }, id);
   return [entries.every(({ kind }) => kind !== 'INVOICE') && 'recordAcquisition'];
 }
 
@@ -45,7 +44,7 @@ async function findHandOversAndReturns(
 ): Promise<PossibleTask[]> {
   if (!custodianIds.includes(viewer.person) && !viewer.holds('COORDINATOR')) return [];
   const only = { asset: assetId, statuses: ['CONFIRMED', 'IN_USE'] } as const;
-  const { entries } = await models.bookings.bookings(viewer.association, { first: searchLimit }, only);
+  const { entries } = await models.bookings.bookings({ first: searchLimit }, only);
   return entries.map(({ id, enterpriseId, status, end, noShowAt }) => ({
     ...(status === 'IN_USE'
       ? { definition: RecordReturn, dueAt: end }
@@ -56,10 +55,10 @@ async function findHandOversAndReturns(
 }
 
 /** Bookings that are held until the enterprise confirms them. Some of them wait for an approval instead. */
-export const findBookingsToConfirm: FindTasks = ({ viewer, own, models }) =>
+export const findBookingsToConfirm: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
     const only = { enterprise: enterpriseId, statuses: ['HELD'] } as const;
-    const { entries } = await models.bookings.bookings(viewer.association, { first: searchLimit }, only);
+    const { entries } = await models.bookings.bookings({ first: searchLimit }, only);
     return entries.map(({ id, assetId, expiresAt }) => ({
       definition: ConfirmBooking,
       input: { assetId, bookingId: id, enterpriseId },

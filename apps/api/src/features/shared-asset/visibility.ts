@@ -37,19 +37,18 @@ export async function visibilityOf(viewer: Viewer, asset: Seen, models: Models):
   return {
     all,
     names: all || isOpenToMembers,
-    totals: totals || (await ownsSome(own, viewer, asset, models)),
+    totals: totals || (await ownsSome(own, asset, models)),
     own,
   };
 }
 
 async function ownsSome(
   own: readonly EnterpriseId[],
-  { association }: Viewer,
   { id, owner, shareCapital }: Seen,
   { sharedAssets }: Models,
 ): Promise<boolean> {
   if (owner.enterpriseId !== undefined && own.includes(owner.enterpriseId)) return true;
   if (!shareCapital?.issued || own.length === 0) return false;
-  const details = await sharedAssets.file(association, id);
+  const details = await sharedAssets.file(id);
   return visibleParts(details?.shares ?? [], { own }).length > 0;
 }

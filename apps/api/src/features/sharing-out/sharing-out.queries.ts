@@ -15,7 +15,7 @@ const waitsFor = [distributions.name, readModelsOfKinds(sharingOutCommands)];
 
 /** The distributions as the viewer may see them, by their rights in the joint action. */
 async function visibleTo(viewer: Viewer, { id }: OfAction, models: ReadModels): Promise<DistributionDocument[]> {
-  const found = await models.distributions.of(viewer.association, id);
+  const found = await models.distributions.ofAction(id);
   if (found.length === 0) return [];
   const visibility = await kindOf(id).visibility!(viewer, id, models);
   return found.map((distribution) => visiblePart(visibility, distributionShape, distribution));

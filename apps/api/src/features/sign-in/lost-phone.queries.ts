@@ -13,7 +13,7 @@ import {
   type LostPhoneStatus,
   type PersonState,
 } from '@jointly/domain';
-import { described, enumSchema, nullable, type AssociationId, type PersonId } from '@jointly/kernel';
+import { described, enumSchema, nullable, type PersonId } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -46,10 +46,10 @@ export const lostPhoneShape = defineDocument('LostPhone', 'A report that a perso
 export type Report = LostPhone & { readonly personId: PersonId; readonly status: LostPhoneStatus };
 
 /** The reports that are not cancelled. They are found in a read model and then read from the log. */
-export async function reportsIn(association: AssociationId, models: ReadModels): Promise<Report[]> {
-  const { lostPhoneIds = [] } = (await models.directory.association(association)) ?? {};
+export async function reportsIn(models: ReadModels): Promise<Report[]> {
+  const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
   const found = lostPhoneIds.map(async (personId) => {
-    const { lostPhone } = (await models.load<PersonState>(personStream(association, personId))).state;
+    const { lostPhone } = (await models.load<PersonState>(personStream(models.association, personId))).state;
     return lostPhone ? [{ ...lostPhone, personId, status: lostPhoneStatus(lostPhone, models.clock.now()) }] : [];
   });
   return (await Promise.all(found)).flat();
@@ -81,9 +81,7 @@ export const inputToDecide = defineQuery({
 export const lostPhones = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, _args: object, models) => {
-    const reports = (await reportsIn(viewer.association, models)).filter(
-      (one) => one.confirmed ?? one.status !== 'OVER',
-    );
+    const reports = (await reportsIn(models)).filter((one) => one.confirmed ?? one.status !== 'OVER');
     const shown = await Promise.all(reports.map((report) => shownTo(viewer, report, models)));
     return shown.filter(({ status, mayCancel }) => status !== 'OVER' || mayCancel);
   },

@@ -15,7 +15,7 @@ const signInProgress = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, _args: object, models) => {
     if (!viewer.holds('COORDINATOR', 'TREASURER')) return null;
-    const used = await models.directory.allUsedCodes(viewer.association);
+    const used = await models.directory.allUsedCodes();
     return { personIds: [...new Set(used.map(({ personId }) => personId))] };
   },
 });

@@ -99,11 +99,11 @@ export const expiredSignInCodes = defineQuery({
       handedOut !== undefined && handedOut.expiresAt <= models.clock.now();
     const expired = state.sheets.filter(isExpired);
     if (expired.length === 0) return null;
-    const usedCodes = await models.directory.usedCodes(association, state.sheets);
+    const usedCodes = await models.directory.usedCodes(state.sheets);
     const done = new Set(usedCodes.map(({ personId }) => personId));
     for (const { personIds } of state.sheets.filter((sheet) => !isExpired(sheet)))
       for (const id of personIds) done.add(id);
-    const mandates = await models.directory.mandatesIn(association);
+    const mandates = await models.directory.mandates();
     const delegates = new Set(mandates.flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : [one.personId])));
     const personIds = [...new Set(expired.flatMap((sheet) => sheet.personIds))].filter(
       (id) => delegates.has(id) && !done.has(id),
@@ -122,7 +122,7 @@ export const mandatesOnSheet = defineQuery({
   answer: async (viewer, { id }: { readonly id: string }, models): Promise<MandateDocument[]> => {
     const sheet = (await sheetsFor(viewer, models)).find(({ sheetId }) => sheetId === id);
     if (!sheet) return [];
-    const all = await viewer.once(models.directory, 'mandates', () => models.directory.mandatesIn(viewer.association));
+    const all = await viewer.once(models.directory, 'mandates', () => models.directory.mandates());
     return all.filter((one) => !hasEnded(one, models.clock.now()) && sheet.personIds.includes(one.personId));
   },
 });
@@ -131,7 +131,7 @@ export const mandatesOnSheet = defineQuery({
 async function codesOn(sheet: SignInSheet, viewer: Viewer, models: ReadModels) {
   const { sheetId, personIds, preparedBy, isOwn } = sheet;
   const { association, person } = viewer;
-  const usedCodes = await models.directory.usedCodes(association, [sheet]);
+  const usedCodes = await models.directory.usedCodes([sheet]);
   const signedIn = new Set(usedCodes.map(({ personId }) => personId));
   return personIds.map((personId) => {
     const [first, second] = models.signInCode(association, sheetId, personId);

@@ -13,7 +13,7 @@ import {
 } from '@jointly/domain';
 import { canonicalJson, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
 import { bidFiles, evidenceOf, requireAll, type SealedBid } from '@jointly/papers';
-import type { ReadModels } from '@jointly/installation';
+import type { AllReadModels } from '@jointly/installation';
 import type { BidLink, Invitation, Receipt } from '@jointly/console-contract';
 import { WorkBudget } from '../../core/graphql/work-budget';
 import { userError, type UserError } from '../../core/graphql/mutation.graphql';
@@ -44,7 +44,7 @@ const isId = /^[\w-]{1,80}$/;
 @Injectable()
 export class Bidding {
   constructor(
-    @Inject(READ_MODELS) private readonly models: ReadModels,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
     private readonly budget: WorkBudget,
   ) {}
 
@@ -56,14 +56,14 @@ export class Bidding {
     const file = await this.fileOf(found);
     // Otherwise a new time on the file would show that the supplier has bid.
     if (file) await this.models.bids.touch(file);
-    const { name, timeZone } = (await this.models.directory.association(association))!;
+    const { name, timeZone } = (await this.models.of(association).directory.association())!;
     const { title, item, currency, terms } = purchase;
     // Whether the supplier can still send a bid.
     const takes = latenessOf(purchase, tender, this.models.clock.now()) === undefined;
     // Suppliers see the members' quantity rounded to two digits.
     const about = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
     const wanted = { ...tender, title, item, currency, about, packSize: terms.packSize, takes };
-    const restoredAt = restoredDuring(association, tender, this.models);
+    const restoredAt = restoredDuring(tender, this.models.of(association));
     return { association: name, timeZone, restoredAt, ...wanted, ...resultFor(found) };
   }
 

@@ -19,7 +19,7 @@ const maxPurchases = 100;
 
 /** The last purchases whose delivery is complete. They are read once for all suppliers of a request. */
 async function delivered({ association }: Viewer, { bulkPurchases: list, load }: ReadModels): Promise<Purchase[]> {
-  const { entries } = await list.actions(association, { first: maxPurchases }, { phases });
+  const { entries } = await list.actions({ first: maxPurchases }, { phases });
   const all = await Promise.all(entries.map(({ id }) => load<BulkPurchaseState>(bulkPurchaseStream(association, id))));
   return all.flatMap(({ state }) => (state.status !== 'ABSENT' && state.confirmation ? [state] : []));
 }

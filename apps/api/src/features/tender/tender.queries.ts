@@ -16,7 +16,6 @@ import { directory, defineDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { bidFiles, requireAll } from '@jointly/papers';
 import { defineQuery } from '../../core/queries/queries';
-import type { Viewer } from '../../core/queries/viewer';
 import { restoredDuring } from './restored';
 
 const { supplierIds: _, ...invitation } = invitationFields;
@@ -52,7 +51,7 @@ export const tenderShape = defineDocument('Tender', 'An invitation of suppliers 
   isSealed: described(Type.Boolean(), 'Whether the bids are still sealed.'),
 });
 
-async function tenderOf({ association }: Viewer, id: string, { load }: ReadModels) {
+async function tenderOf(id: string, { association, load }: ReadModels) {
   const { state } = await load<BulkPurchaseState>(bulkPurchaseStream(association, id));
   return state.status === 'ABSENT' ? undefined : state.tender;
 }
@@ -61,7 +60,7 @@ async function tenderOf({ association }: Viewer, id: string, { load }: ReadModel
 export const tender = defineQuery({
   waitsFor: [directory.name],
   answer: async (viewer, { id }: { readonly id: string }, models) => {
-    const found = await tenderOf(viewer, id, models);
+    const found = await tenderOf(id, models);
     if (!found || !(await viewer.withRightsIn(id)).seesTotals) return null;
     const { tenderId, supplierIds } = found;
     // Two people each have one half of every link. Nobody else gets one.
@@ -71,7 +70,7 @@ export const tender = defineQuery({
       // Several suppliers may share a phone, and the end of the id says whose half it is.
       return code ? `/enter/bid/${viewer.association}/${id}/${code}?of=${supplierId.slice(-6)}` : null;
     };
-    const suppliers = await models.directory.suppliersById(viewer.association, supplierIds);
+    const suppliers = await models.directory.suppliersById(supplierIds);
     return {
       ...found,
       id: tenderId,
@@ -81,7 +80,7 @@ export const tender = defineQuery({
         const contacts = { phone: models.name(phone), email: models.name(email) };
         return { supplierId, ...contacts, link: linkOf(supplierId) };
       }),
-      restoredAt: restoredDuring(viewer.association, found, models),
+      restoredAt: restoredDuring(found, models),
       isSealed: areBidsSealed(found),
       linksToBeSentByIds: linksAwaitedFrom(found, models.clock.now()),
     };
@@ -96,7 +95,7 @@ export const sealedBids = defineQuery({
   waitsFor: [],
   answer: async (viewer, { purchaseId }: { readonly purchaseId?: string }, models) => {
     const { association } = viewer;
-    const files = bidFiles(association, await tenderOf(viewer, purchaseId!, models));
+    const files = bidFiles(association, await tenderOf(purchaseId!, models));
     return {
       make: () => Promise.all([...files.values()].map((name) => models.bids.make(name))),
       require: () => requireAll(models, files),

@@ -1,13 +1,11 @@
 import { associationBook } from '@jointly/domain';
-import { money, type AssociationId, type Instant, type Money } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
-import { sql, type Kysely, type SelectQueryBuilder } from 'kysely';
-import { parseDocument } from '../../documents';
-import { pageOf, type Page, type PageRequest } from '../../paging';
-import { pageBy } from '../../select';
+import { money, type Instant, type Money } from '@jointly/kernel';
+import { sql } from 'kysely';
+import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
 import type { AccountItemKind } from '../documents';
 import type { accounts } from '../projection';
-import { noYears, yearsKey } from './closings';
+import type { Reader, Select } from '../../reader';
+import { noYears } from './closings';
 import type { BookYears } from './documents';
 import type { Cut, YearCuts } from './cuts';
 import type { UnfinishedWork } from './shapes';
@@ -25,7 +23,7 @@ export interface Posting {
 
 const ownDate = sql<Instant>`coalesce("belongsAt", "datedAt")`;
 
-type Entries = SelectQueryBuilder<SchemaOf<typeof accounts>, 'entries', object>;
+type Entries = Select<typeof accounts, 'entries'>;
 
 async function sumsOf(entries: Entries): Promise<Balances> {
   const found = await entries
@@ -56,15 +54,12 @@ function withFeeLines(lines: readonly Line[]): Line[] {
 export class YearQueries {
   /** @param book null for the association's own */
   constructor(
-    private readonly database: Kysely<SchemaOf<typeof accounts>>,
-    private readonly association: AssociationId,
+    private readonly reader: Reader<typeof accounts>,
     private readonly book: string | null,
   ) {}
 
   async years(): Promise<BookYears> {
-    const key = yearsKey(this.association, this.book);
-    const found = await this.database.selectFrom('years').select('document').where('key', '=', key).executeTakeFirst();
-    return found ? parseDocument<BookYears>(found) : noYears;
+    return (await this.reader.get('years', this.book ?? associationBook)) ?? noYears;
   }
 
   /** The earliest accounting date; null while the book is empty. */
@@ -105,20 +100,18 @@ export class YearQueries {
 
   /** The postings that count within a period, in the order in which they were recorded. */
   async journal(from: Instant | null, until: Instant | null, page: PageRequest): Promise<Page<Posting>> {
-    const found = await this.counting(from, until)
+    const postings = this.counting(from, until)
       .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency'])
       .select(sql<string>`json_group_array(json_array(account, minor))`.as('lines'))
-      .groupBy('sequence')
-      .$call(pageBy('sequence', page))
-      .execute();
-    const postings = found.map(({ lines, currency, ...posting }) => ({
+      .groupBy('sequence');
+    const found = await readPage(postings, page, { by: 'sequence' });
+    return mapPage(found, ({ lines, currency, ...posting }) => ({
       ...posting,
       lines: withFeeLines(JSON.parse(lines) as Line[]).map(([account, minor]) => ({
         account,
         amount: money(minor, currency),
       })),
     }));
-    return pageOf(postings, page.first);
   }
 
   /** The number of those postings on all pages. */
@@ -136,10 +129,8 @@ export class YearQueries {
       WHEN party = ${this.book ?? associationBook} THEN 'UNNAMED_ITEMS'
       WHEN ${field('inFavourOf')} = 'ASSOCIATION' AND ${field('dueAt')} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
     const minor = sql<number>`sum(iif(status = 'ENTERED', ${field('$.amount.minor')}, ${field('$.open.minor')}))`;
-    const found = await this.database
-      .selectFrom('items')
-      .where('association', '=', this.association)
-      .where('book', 'is', this.book)
+    const found = await this.reader
+      .from('items', { book: this.book })
       .where(sql<boolean>`(status = 'ENTERED' OR "isOpen" = 1) AND ${field('datedAt')} < ${endsAt}`)
       .select([kind.as('kind'), sql<number>`count(*)`.as('count'), minor.as('minor')])
       .groupBy(sql`1`)
@@ -158,25 +149,20 @@ export class YearQueries {
   }
 
   private entries(beforeSequence: number | null = null) {
-    return this.database
-      .selectFrom('entries')
-      .where('association', '=', this.association)
-      .where('book', 'is', this.book)
+    return this.reader
+      .from('entries', { book: this.book })
       .$if(beforeSequence !== null, (query) => query.where('sequence', '<', beforeSequence!));
   }
 }
 
 /** The balances of every closing in every book, in the order of the log. `verify` derives them again. */
-export async function closedBalances(database: Kysely<SchemaOf<typeof accounts>>, association: AssociationId) {
-  const found = await database.selectFrom('years').select('document').where('association', '=', association).execute();
-  const all = found
-    .map(parseDocument<BookYears>)
-    .flatMap(({ book, closings }) => closings.map((one) => ({ book, ...one })));
+export async function closedBalances(reader: Reader<typeof accounts>) {
+  const all = (await reader.find('years')).flatMap(({ book, closings }) => closings.map((one) => ({ book, ...one })));
   return Promise.all(
     all
       .sort((one, other) => one.sequence - other.sequence)
       .map(async ({ book, endsAt, sequence }) => {
-        const balances = await new YearQueries(database, association, book).posted({ until: endsAt, sequence });
+        const balances = await new YearQueries(reader, book).posted({ until: endsAt, sequence });
         return { sequence, closed: { book: book ?? associationBook, endsAt, balances: Object.fromEntries(balances) } };
       }),
   );

@@ -7,16 +7,7 @@ import {
   SetAccountNumbers,
   type EntryLine,
 } from '@jointly/domain';
-import {
-  etb,
-  idIn,
-  memberId,
-  PurchaseStory,
-  secondTreasurer,
-  Story,
-  testAssociation,
-  treasurer,
-} from '@jointly/domain/testing';
+import { etb, idIn, memberId, PurchaseStory, secondTreasurer, Story, treasurer } from '@jointly/domain/testing';
 import { days, instant, later, type Instant } from '@jointly/kernel';
 import fc from 'fast-check';
 import { lookAt } from '../../testing/look-at';
@@ -54,7 +45,7 @@ function billed(rules = {}) {
 
 const counted = async (accounts: AccountQueries, datedUntil: Instant) =>
   Object.fromEntries(
-    (await accounts.balances(testAssociation, { datedUntil })).flatMap(({ account, balance }) =>
+    (await accounts.balances({ datedUntil })).flatMap(({ account, balance }) =>
       balance.minor === 0 ? [] : [[account, balance.minor]],
     ),
   );
@@ -71,9 +62,9 @@ describe('A payment of December that is confirmed after the year was closed', ()
 
   const stateOf = (story: Books, itemId: string) =>
     read(story, async (accounts) => {
-      const [item] = await accounts.itemsById(testAssociation, [itemId]);
-      const open = await accounts.openItemsByDate(testAssociation, startOf(2027), 10);
-      const [line] = (await accounts.statement(testAssociation, member, { first: 1 }, { latestFirst: true })).entries;
+      const [item] = await accounts.itemsById([itemId]);
+      const open = await accounts.openItemsByDate(startOf(2027), 10);
+      const [line] = (await accounts.statement(member, { first: 1 }, { latestFirst: true })).entries;
       expect(line).toMatchObject({ datedAt: item!.datedAt, belongsAt: item!.belongsAt });
       const owed = open.find(({ partyId }) => partyId === member)!.open.minor;
       const { bank } = await counted(accounts, startOf(2027));
@@ -90,7 +81,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
     expect([change(story, 'reopen', 2026), change(story, 'close', 2026)]).toEqual([true, true]);
     expect(await stateOf(story, itemId)).toEqual({ datedAt: paidAt, belongsAt: null, owed: 9_000_00, bank: 500_00 });
     const statements = await read(story, async (accounts) => {
-      const queries = accounts.yearsOf(testAssociation);
+      const queries = accounts.yearsOfBook();
       const { closings } = await queries.years();
       return Promise.all(
         closings.map(async (one) => [one.number, (await queries.posted(cutsOfClosing(one).closing)).get('bank')]),
@@ -106,7 +97,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
 it('A statement shows the fee of a purchase as income, although it is posted to the reserve', async () => {
   const story = billed({ purchaseFee: '0.01' });
   const balances = await read(story, (accounts) =>
-    accounts.yearsOf(testAssociation).balances({ until: startOf(2027), sequence: null }),
+    accounts.yearsOfBook().balances({ until: startOf(2027), sequence: null }),
   );
   expect(story.balance('reserve')).toBeLessThan(0);
   const { rows } = sectionOf('INCOME', balances, new Map(), 'ETB');
@@ -131,7 +122,7 @@ it('A book keeps account numbers that a later change does not name, and drops a 
   story.does(SetAccountNumbers, { numbers: [{ group: 'CASH', number: '530' }] }, treasurer);
   const proposed = story.does(CloseYear, { yearEndsAt: startOf(2027), cashCounted: etb(0) }, treasurer);
   story.does(RejectYearChange, { yearChangeId: idIn(proposed, 'yearChangeId') }, treasurer);
-  expect(await read(story, (accounts) => accounts.yearsOf(testAssociation).years())).toMatchObject({
+  expect(await read(story, (accounts) => accounts.yearsOfBook().years())).toMatchObject({
     numbers: { BANK: '512', CASH: '530' },
     closings: [],
     waiting: null,
@@ -202,14 +193,12 @@ describe('Whatever is paid, reversed, closed and reopened, in whatever order', (
     'no later command changes a closed year, or a statement that was replaced',
     () =>
       holds(52, async (accounts, atClosing) => {
-        expect((await accounts.closedBalances(testAssociation)).map(({ closed }) => closed.balances)).toEqual(
-          atClosing,
-        );
-        const book = await accounts.yearsOf(testAssociation).years();
+        expect((await accounts.closedBalances()).map(({ closed }) => closed.balances)).toEqual(atClosing);
+        const book = await accounts.yearsOfBook().years();
         for (const closing of standingClosings(book)) {
           const expected = atClosing[book.closings.indexOf(closing)]!;
           expect(await counted(accounts, closing.endsAt)).toEqual(expected);
-          const open = (await accounts.openItemsByDate(testAssociation, closing.endsAt, 100)).filter(
+          const open = (await accounts.openItemsByDate(closing.endsAt, 100)).filter(
             ({ partyId }) => partyId === member,
           );
           const owed = open.reduce((sum, item) => sum + (item.inFavourOf === 'PARTY' ? -1 : 1) * item.open.minor, 0);
@@ -223,7 +212,7 @@ describe('Whatever is paid, reversed, closed and reopened, in whatever order', (
     'each year opens with the previous closing balances, and its journal adds up to its own',
     () =>
       holds(53, async (accounts) => {
-        const queries = accounts.yearsOf(testAssociation);
+        const queries = accounts.yearsOfBook();
         const book = await queries.years();
         let carried = new Map<string, number>();
         for (const { startsAt, endsAt } of [...years, 2029].map(yearOf)) {

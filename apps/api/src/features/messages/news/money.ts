@@ -1,6 +1,6 @@
 // Tells a member that its payment was received, and that it has a new invoice.
 import type { ReadModels } from '@jointly/installation';
-import { formatMoney, money, type AssociationId, type EnterpriseId, type Money } from '@jointly/kernel';
+import { formatMoney, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { MemberInvoiceDocument } from '@jointly/read-models';
 import { isRecent } from '../../joint-actions/outcomes';
 import type { FindNews, FoundNews } from './news';
@@ -10,9 +10,9 @@ const most = 20;
 
 const shown = ({ minor, currency }: Money) => ({ amount: formatMoney(money(Math.abs(minor), currency)), currency });
 
-export const newsOfPayments: FindNews = async (association, enterpriseId, models) => {
+export const newsOfPayments: FindNews = async (enterpriseId, models) => {
   const only = { party: enterpriseId, kinds: ['PAYMENT_IN', 'DEPOSIT'], status: 'POSTED' } as const;
-  const { entries } = await models.accounts.items(association, { first: most, backward: true }, only);
+  const { entries } = await models.accounts.items({ first: most, backward: true }, only);
   return entries
     .filter(({ amount, recordedAt }) => amount.minor !== 0 && isRecent(recordedAt, models))
     .map(({ id: subjectId, amount, paidAt, recordedAt }): FoundNews => ({
@@ -21,15 +21,15 @@ export const newsOfPayments: FindNews = async (association, enterpriseId, models
     }));
 };
 
-export const newsOfInvoices: FindNews = async (association, enterpriseId, models) => {
-  const { entries } = await models.memberInvoices.list(association, { first: most }, { enterpriseId });
+export const newsOfInvoices: FindNews = async (enterpriseId, models) => {
+  const { entries } = await models.memberInvoices.list({ first: most }, { enterpriseId });
   const found = entries
     .filter(({ issuedAt }) => isRecent(issuedAt, models))
     .map(async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
       const all = entries.filter((one) => one.actionId === actionId);
-      const [round] = await models.orderRounds.roundsById(association, [actionId]);
-      const { title = '' } = round ?? (await models.bulkPurchases.action(association, actionId)) ?? {};
-      const isPaid = await arePaid(all, association, enterpriseId, models);
+      const [round] = await models.orderRounds.roundsById([actionId]);
+      const { title = '' } = round ?? (await models.bulkPurchases.action(actionId)) ?? {};
+      const isPaid = await arePaid(all, enterpriseId, models);
       return { subjectId, enterpriseId, title, became, number, amount: shown(total), ...(!isPaid && { dueAt }) };
     });
   return Promise.all(found);
@@ -38,12 +38,11 @@ export const newsOfInvoices: FindNews = async (association, enterpriseId, models
 /** The charge may reach the account a moment after its invoice. Until then, the invoice does not count as paid. */
 async function arePaid(
   invoices: readonly MemberInvoiceDocument[],
-  association: AssociationId,
   party: EnterpriseId,
   { accounts }: ReadModels,
 ): Promise<boolean> {
   const only = { party, actionId: invoices[0]!.actionId, kinds: ['CHARGE'] } as const;
-  const { entries } = await accounts.items(association, { first: most }, only);
+  const { entries } = await accounts.items({ first: most }, only);
   const settled = entries.reduce((sum, { amount, open }) => sum + amount.minor - open.minor, 0);
   return settled >= invoices.reduce((sum, { total }) => sum + total.minor, 0);
 }

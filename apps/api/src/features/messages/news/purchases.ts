@@ -8,11 +8,11 @@ import type { FindNews, FoundNews } from './news';
 
 const delivered = { phases: ['DELIVERING', 'SETTLING', 'CLOSED'] } as const;
 
-export const newsOfPurchases: FindNews = async (association, member, models) => {
-  const { entries } = await models.bulkPurchases.actions(association, { first: searchLimit }, delivered);
+export const newsOfPurchases: FindNews = async (member, models) => {
+  const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, delivered);
   const recent = entries.filter(({ phase, phaseSince }) => phase === 'DELIVERING' || isRecent(phaseSince, models));
   const found = recent.map(async (action) => {
-    const part = await models.bulkPurchases.participant(association, action.id, member);
+    const part = await models.bulkPurchases.participant(action.id, member);
     return part?.commitment?.status === 'BINDING' ? newsFor(part, action, models) : [];
   });
   return (await Promise.all(found)).flat();
@@ -20,9 +20,9 @@ export const newsOfPurchases: FindNews = async (association, member, models) => 
 
 /** Goods are announced once they have passed the inspection, so that nobody comes for goods that are sent back. */
 async function newsFor(part: ParticipantDocument, action: ActionDocument, models: ReadModels): Promise<FoundNews[]> {
-  const { association, id: subjectId, title, item, collection: place, phase, phaseSince } = action;
+  const { id: subjectId, title, item, collection: place, phase, phaseSince } = action;
   const { enterpriseId, acceptedQuantity: gets, commitment, isHandedOut } = part;
-  const deliveries = (await models.bulkPurchases.purchase(association, subjectId))?.deliveries ?? [];
+  const deliveries = (await models.bulkPurchases.purchase(subjectId))?.deliveries ?? [];
   const last = deliveries.findLast(({ inspection }) => inspection && Number(inspection.accepted.value) > 0);
   const isNew = last !== undefined && isRecent(last.recordedAt, models);
   const about = { subjectId, enterpriseId, title };

@@ -1,7 +1,7 @@
 // Tells the members in an order round that their goods have arrived, and of which articles they get less.
 import { orderRoundStream, plannedFor, requireExisting, type RoundState } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, type AssociationId, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import type { OrderRoundDocument } from '@jointly/read-models';
 import { isRecent } from '../../joint-actions/outcomes';
 import { articlesIn } from '../../order-round/reading';
@@ -10,26 +10,22 @@ import type { FindNews, FoundNews } from './news';
 /** The member's newest baskets that are looked at. */
 const newest = { first: 20 };
 
-export const newsOfRounds: FindNews = async (association, member, models) => {
-  const { entries } = await models.orderRounds.answersOf(association, member, newest, { status: 'FILLED' });
-  const rounds = await models.orderRounds.roundsById(
-    association,
-    entries.map(({ roundId }) => roundId),
-  );
+export const newsOfRounds: FindNews = async (member, models) => {
+  const { entries } = await models.orderRounds.memberAnswers(member, newest, { status: 'FILLED' });
+  const rounds = await models.orderRounds.roundsById(entries.map(({ roundId }) => roundId));
   const recent = rounds.filter((one) => !one.calledOffAt && isRecent(one.receivedAt ?? one.orderedAt, models));
-  return (await Promise.all(recent.map((round) => newsFor(association, member, round, models)))).flat();
+  return (await Promise.all(recent.map((round) => newsFor(member, round, models)))).flat();
 };
 
 async function newsFor(
-  association: AssociationId,
   enterpriseId: EnterpriseId,
   { id: subjectId, title, receivedAt: at, pickUp }: OrderRoundDocument,
   models: ReadModels,
 ): Promise<FoundNews[]> {
-  const round = requireExisting((await models.load<RoundState>(orderRoundStream(association, subjectId))).state);
+  const round = requireExisting((await models.load<RoundState>(orderRoundStream(models.association, subjectId))).state);
   // The members' parts are still being recorded.
   if (round.allotting) return [];
-  const articles = await articlesIn(association, round.priceListId, models);
+  const articles = await articlesIn(round.priceListId, models);
   const lines = (round.baskets.get(enterpriseId)?.lines ?? []).map(({ article, quantity }) => {
     const { name, unit } = articles.get(article)!;
     return {

@@ -1,6 +1,6 @@
 // An import that was cut off may have entered a member and its person, but not the mandate that links them.
 import type { ReadModels } from '@jointly/installation';
-import { groupBy, type AssociationId } from '@jointly/kernel';
+import { groupBy } from '@jointly/kernel';
 import { eventAt } from '../../../core/queries/event-at';
 
 const fields = ['name', 'phone', 'otherPhones', 'email', 'sex', 'yearOfBirth'] as const;
@@ -18,15 +18,11 @@ export type TakeLeftPerson = (member: Entry, details: Details) => string | undef
 const keyOf = (details: Details): string => JSON.stringify(fields.map((field) => details[field] ?? null));
 
 /** Only a person who was entered by the same request as the member counts, so that no namesake gets the mandate. */
-export async function leftPeople(
-  association: AssociationId,
-  people: ReadonlyMap<string, Details>,
-  models: ReadModels,
-): Promise<TakeLeftPerson> {
-  const withoutMandate = await models.directory.peopleWithoutMandate(association);
+export async function leftPeople(people: ReadonlyMap<string, Details>, models: ReadModels): Promise<TakeLeftPerson> {
+  const withoutMandate = await models.directory.peopleWithoutMandate();
   const byDetails = groupBy(withoutMandate, ({ id }) => keyOf(people.get(id) ?? {}));
   const taken = new Set<Entry>();
-  const requestOf = ({ since }: Entry) => eventAt(association, since, models).event.metadata.correlationId;
+  const requestOf = ({ since }: Entry) => eventAt(since, models).event.metadata.correlationId;
   return (member, details) => {
     const alike = byDetails.get(keyOf(details)) ?? [];
     const found = alike.find((person) => !taken.has(person) && requestOf(person) === requestOf(member));

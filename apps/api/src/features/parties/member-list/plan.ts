@@ -33,8 +33,8 @@ interface Asked {
 export const planned = defineQuery({
   waitsFor: [directory.name],
   latest: true,
-  answer: async ({ association }, { members, request }: Asked, models) => {
-    const register = await registerOf(association, models);
+  answer: async (_viewer, { members, request }: Asked, models) => {
+    const register = await registerOf(models);
     const plans = await Promise.all(
       members.map((row, index) => planOf(row, register, `namesake ${index} of ${request}`)),
     );

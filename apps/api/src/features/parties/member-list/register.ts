@@ -1,6 +1,5 @@
 // The register of enterprises, as a list of members is compared with it.
 import { legalIdentityStream, type LegalIdentityState } from '@jointly/domain';
-import type { AssociationId } from '@jointly/kernel';
 import type { EnterpriseDocument, MandateDocument, PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { plain } from '../../../core/queries/search';
@@ -45,16 +44,15 @@ export interface Register {
   withContact(contact: string): readonly KnownMember[];
 }
 
-export async function registerOf(association: AssociationId, models: ReadModels): Promise<Register> {
-  const { entries } = await models.directory.enterprises(association, { first: 100_000 });
-  const people = new Map((await models.directory.people(association)).map((one) => [one.id, delegateOf(one, models)]));
-  const mandates = indexed(await models.directory.mandatesIn(association), ({ enterpriseId }) => [enterpriseId]);
+export async function registerOf(models: ReadModels): Promise<Register> {
+  const { association } = models;
+  const { entries } = await models.directory.enterprises({ first: 100_000 });
+  const people = new Map((await models.directory.people()).map((one) => [one.id, delegateOf(one, models)]));
+  const mandates = indexed(await models.directory.mandates(), ({ enterpriseId }) => [enterpriseId]);
   const peopleOf = (id: string, fits: (mandate: MandateDocument) => boolean) =>
     mandates(id).flatMap((mandate) => (fits(mandate) && people.get(mandate.personId)) || []);
   const joinedIds = entries.flatMap(({ duplicateIds = [] }) => duplicateIds);
-  const joined = indexed(await models.directory.enterprisesById(association, joinedIds), ({ originalId }) => [
-    originalId!,
-  ]);
+  const joined = indexed(await models.directory.enterprisesById(joinedIds), ({ originalId }) => [originalId!]);
   const all = entries.map(({ id, since, membership, memberNumber, name, village }) => ({
     ...{ id, since, membership, memberNumber, name: models.name(name), village: models.name(village) },
     otherNames: joined(id).flatMap((other) => models.name(other.name) ?? []),
@@ -81,7 +79,7 @@ export async function registerOf(association: AssociationId, models: ReadModels)
   );
   return {
     nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => joined(id))]),
-    takeLeftPerson: await leftPeople(association, people, models),
+    takeLeftPerson: await leftPeople(people, models),
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),
     withContact: indexed(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),

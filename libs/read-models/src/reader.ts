@@ -1,0 +1,168 @@
+// The only way to the tables of a read model. A reader is bound to one association, and finds nothing of another.
+import type { AssociationId } from '@jointly/kernel';
+import type { AnswerCache, SchemaOf } from '@jointly/projections';
+import { CompiledQuery, sql, type AliasedSelectQueryBuilder, type Kysely } from 'kysely';
+import type { RawBuilder, SelectQueryBuilder } from 'kysely';
+import { documentKey, parseShared } from './documents';
+import { firstPage, type Page, type PageRequest } from './paging';
+
+interface ReadModel {
+  readonly name: string;
+  readonly tables: object;
+}
+
+type Table<Model> = keyof SchemaOf<Model> & string;
+
+type Document<Model extends ReadModel, Name> = Model['tables'][Name & keyof Model['tables']] extends {
+  readonly __document?: infer Stored;
+}
+  ? Stored
+  : never;
+
+/** A query on one table, to which conditions and columns can be added. */
+export type Select<Model, Name extends Table<Model>> = SelectQueryBuilder<SchemaOf<Model>, Name, object>;
+
+/** An id may consist of several parts. */
+type Id = string | readonly string[];
+
+/**
+ * Several callers may get the same document or list, so nobody may change one. The SQL for documents is put together
+ * here, since Kysely takes longer to build such a query than SQLite takes to answer it.
+ */
+export class Reader<Model extends ReadModel> {
+  /** The readers of all associations share the database, with its prepared statements, and the cache. */
+  constructor(
+    private readonly model: Model,
+    private readonly database: Kysely<SchemaOf<Model>>,
+    readonly association: AssociationId,
+    private readonly cache?: AnswerCache,
+  ) {}
+
+  /** Keeps an answer until the read model changes. `question` is the name of the query, followed by its arguments. */
+  cached<Answer extends object>(question: readonly unknown[], read: () => Promise<Answer>): Promise<Answer> {
+    return this.cache?.answer(this.model.name, JSON.stringify([this.association, question]), read) ?? read();
+  }
+
+  key(id: Id): string {
+    return typeof id === 'string' ? documentKey(this.association, id) : documentKey(this.association, ...id);
+  }
+
+  /** Without an id, it is the document about the association itself. */
+  async get<Name extends Table<Model>>(table: Name, id: Id = []): Promise<Document<Model, Name> | undefined> {
+    return (await this.documents(table, 'key = ?', [this.key(id)]))[0];
+  }
+
+  /** The documents come in no particular order. Ids that do not exist are left out. */
+  byIds<Name extends Table<Model>>(table: Name, ids: readonly Id[]): Promise<Document<Model, Name>[]> {
+    // All keys are one parameter, so that one prepared statement serves for any number of them.
+    const keys = JSON.stringify(ids.map((id) => this.key(id)));
+    return this.documents(table, 'key IN (SELECT value FROM json_each(?))', [keys]);
+  }
+
+  /** @param rest SQL that follows the conditions on the columns: `AND …`, `ORDER BY …` or `LIMIT …` */
+  find<Name extends Table<Model>>(
+    table: Name,
+    columns: Columns = {},
+    rest?: RawBuilder<unknown>,
+  ): Promise<Document<Model, Name>[]> {
+    const { text, parameters } = this.conditions(columns);
+    const more = rest?.compile(this.database) ?? { sql: '', parameters: [] };
+    return this.documents(table, `${text} ${more.sql}`, [...parameters, ...more.parameters]);
+  }
+
+  /** Searches the text of each document for an id, so this is for small tables. */
+  mentioning<Name extends Table<Model>>(table: Name, id: string): Promise<Document<Model, Name>[]> {
+    return this.find(table, {}, sql`AND instr(document, ${id}) > 0`);
+  }
+
+  /** A page in the order of the column `since`, which has the number of the first event about a document. */
+  async oldestFirst<Name extends Table<Model>>(
+    table: Name,
+    { first, after, backward }: PageRequest,
+    columns: Columns = {},
+  ): Promise<Page<Document<Model, Name>>> {
+    const { text, parameters } = this.conditions(columns);
+    const rest = backward ? 'since < ? ORDER BY since DESC' : 'since > ? ORDER BY since';
+    const start = after ?? (backward ? Number.MAX_SAFE_INTEGER : 0);
+    const found = await this.documents(table, `${text} AND ${rest} LIMIT ?`, [...parameters, start, first + 1]);
+    return firstPage(found, first);
+  }
+
+  newestFirst<Name extends Table<Model>>(
+    table: Name,
+    page: PageRequest,
+    columns?: Columns,
+  ): Promise<Page<Document<Model, Name>>> {
+    return this.oldestFirst(table, { ...page, backward: !page.backward }, columns);
+  }
+
+  async count(table: Table<Model>, columns: Columns): Promise<number> {
+    const { text, parameters } = this.conditions(columns);
+    const [row] = await this.rows<{ n: number }>(`SELECT count(*) AS n FROM "${table}" WHERE ${text}`, parameters);
+    return row!.n;
+  }
+
+  /** Begins any other query, on the association's rows whose columns have these values. */
+  from<Name extends Table<Model>>(table: Name, columns: Columns = {}): Select<Model, Name> {
+    const { text, parameters } = this.conditions(columns);
+    // These are the two arguments that a template would pass.
+    return this.wholeTable(table).where(
+      sql<boolean>(text.split('?') as unknown as TemplateStringsArray, ...parameters),
+    );
+  }
+
+  /** The same in the order of the keys, which needs no index on the association. */
+  fromKeys<Name extends Table<Model>>(table: Name, afterKey = this.key('')): Select<Model, Name> {
+    // Keys begin with the association and "/", and "0" follows "/" in ASCII.
+    return this.wholeTable(table)
+      .where(sql<boolean>`key > ${afterKey} AND key < ${`${this.association}0`}`)
+      .orderBy(sql`key`);
+  }
+
+  /** Begins a query on the result of another one. */
+  fromResult<Row, Alias extends string>(query: AliasedSelectQueryBuilder<Row, Alias>) {
+    return this.database.selectFrom(query);
+  }
+
+  private wholeTable<Name extends Table<Model>>(table: Name): Select<Model, Name> {
+    return this.database.selectFrom(table) as unknown as Select<Model, Name>;
+  }
+
+  private conditions(columns: Columns) {
+    return columnConditions({ ...columns, association: this.association });
+  }
+
+  private async documents<Name extends Table<Model>>(table: Name, condition: string, parameters: unknown[]) {
+    const rows = await this.rows<{ document: string }>(
+      `SELECT document FROM "${table}" WHERE ${condition}`,
+      parameters,
+    );
+    return rows.map(parseShared<Document<Model, Name>>);
+  }
+
+  private async rows<Row>(text: string, parameters: unknown[]): Promise<Row[]> {
+    return (await this.database.executeQuery<Row>(CompiledQuery.raw(text, parameters))).rows;
+  }
+}
+
+/** The values that columns must have; a list means one of them. Columns that are undefined are not compared. */
+export type Columns = Readonly<Record<string, string | number | null | readonly string[] | undefined>>;
+
+/** SQL with a question mark for each parameter. */
+function columnConditions(columns: Columns): { text: string; parameters: unknown[] } {
+  const conditions: string[] = [];
+  const parameters: unknown[] = [];
+  for (const [column, value] of Object.entries(columns)) {
+    if (value === undefined) continue;
+    const allowed: readonly unknown[] = Array.isArray(value) ? value : [value];
+    conditions.push(value === null ? `"${column}" IS ?` : `"${column}" IN (${allowed.map(() => '?').join(', ')})`);
+    parameters.push(...allowed);
+  }
+  return { text: conditions.join(' AND '), parameters };
+}
+
+/** Joins conditions with AND. Those that are absent are left out. */
+export function allOf(conditions: readonly (RawBuilder<unknown> | false | '' | undefined)[]): RawBuilder<boolean> {
+  const present = conditions.flatMap((condition) => condition || []);
+  return sql<boolean>`${sql.join([sql`1`, ...present], sql` AND `)}`;
+}
