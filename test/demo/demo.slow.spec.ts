@@ -49,7 +49,7 @@ describe('The demonstration', () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  it('says where its data is, which an auditor finds sound, and whose totals are what their parts add up to', async () => {
+  it('has data that passes an audit, and running totals that match the facts', async () => {
     const { code, out } = await jointly(ready.dataDirectory, ['audit', 'verify', ready.dataDirectory]);
     expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
     const { byTotals, byFacts } = await figuresOfAll(ready.dataDirectory);

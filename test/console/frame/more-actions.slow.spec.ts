@@ -95,19 +95,16 @@ describe('The forms under "More actions"', () => {
   });
 
   // The server checks an input against the command's declaration first. Only then does the command look for what it names.
-  it.each(declaredCommands)(
-    'ask for every field of %s, and the command gets as far as looking up its made-up ids',
-    async (command) => {
-      const { form, fields } = await formOf(command);
-      fillIn(form);
-      const home = `${server.url}/village/actions`;
-      const sent = [...submission(form, undefined, home).body!.keys()].map((name) => name.split('.')[0]);
-      expect(sent).toEqual(expect.arrayContaining(fields));
-      await coordinator.goto(home);
-      await (coordinator as HttpPage).submit(form, undefined);
-      expect(await coordinator.getByRole('alert').innerText()).toMatch(
-        /^This [a-z ]+ does not exist|^Funding of this is not open/,
-      );
-    },
-  );
+  it.each(declaredCommands)('ask for every field of %s, and send input that passes validation', async (command) => {
+    const { form, fields } = await formOf(command);
+    fillIn(form);
+    const home = `${server.url}/village/actions`;
+    const sent = [...submission(form, undefined, home).body!.keys()].map((name) => name.split('.')[0]);
+    expect(sent).toEqual(expect.arrayContaining(fields));
+    await coordinator.goto(home);
+    await (coordinator as HttpPage).submit(form, undefined);
+    expect(await coordinator.getByRole('alert').innerText()).toMatch(
+      /^This [a-z ]+ does not exist|^Funding of this is not open/,
+    );
+  });
 });

@@ -101,7 +101,7 @@ describe('bad input', () => {
     expect([status, body.errors[0].extensions.code]).toEqual([400, 'GRAPHQL_VALIDATION_FAILED']);
   });
 
-  it('with a key that was used for something else is refused, and leaves what was done', async () => {
+  it('with an idempotency key that was used for other input is refused, and the first command stays', async () => {
     const { by } = village.members[1]!;
     const mine = demand({ enterpriseId: village.members[1]!.enterpriseId, idempotencyKey: 'once' });
     const first = await by.does('registerDemand', mine);
@@ -174,7 +174,7 @@ describe('bad input', () => {
     });
   });
 
-  it('of roles and mandates is refused', async () => {
+  it('from somebody without the role or mandate is refused', async () => {
     const [first, second] = village.members;
     expect(await first!.by.isRefused('closeDemand', { purchaseId })).toBe('NOT_PERMITTED');
     expect(await first!.by.isRefused('registerDemand', demand({ enterpriseId: second!.enterpriseId }))).toBe(

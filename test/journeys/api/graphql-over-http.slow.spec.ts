@@ -32,7 +32,7 @@ describe('The server speaks GraphQL over HTTP', () => {
     expect((await asks('https://elsewhere.example.org'))[0]).toBeNull();
   });
 
-  it('tells whoever asks again by GET that nothing has changed', async () => {
+  it('answers a repeated GET with 304 if nothing has changed', async () => {
     const headers = { authorization: `Bearer ${await server.token('operator')}` };
     const url = `${server.url}/graphql?query=${encodeURIComponent('{ __typename }')}`;
     const tag = (await fetch(url, { headers })).headers.get('etag')!;
@@ -40,7 +40,7 @@ describe('The server speaks GraphQL over HTTP', () => {
     expect([again.status, await again.text()]).toEqual([304, '']);
   });
 
-  it('packs long answers for whoever takes them so', async () => {
+  it('compresses long answers for clients that accept gzip', async () => {
     const headers = { authorization: `Bearer ${await server.token('operator')}`, 'content-type': 'application/json' };
     const body = JSON.stringify({ query: '{ __schema { types { name description } } }' });
     const answer = await fetch(`${server.url}/graphql`, { method: 'POST', headers, body });

@@ -10,7 +10,7 @@ describe('A list of members', () => {
   });
   afterAll(() => server.discard());
 
-  it('can name another delegate of an enterprise that left, which does not come back by that', async () => {
+  it('can name another delegate of a former member, which stays a former member', async () => {
     const { by, members } = await found(server, 'village', 1);
     const id = members[0]!.enterpriseId;
     await by.coordinator.does('endMembership', { enterpriseId: id, reason: 'Moved away.' });
@@ -23,7 +23,7 @@ describe('A list of members', () => {
     expect(enterprise.mandates).toContainEqual({ person: { name: 'Sara' } });
   });
 
-  it('answers with every proposal that waits for another person because of it', async () => {
+  it('returns the proposals that its import opened', async () => {
     const { by } = await found(server, 'holeta', 0);
     const members = ['Hawi', 'Sara', 'Tola'].map((name, n) => ({ name, phones: [`091122334${n}`] }));
     const { proposals } = await by.coordinator.does(
@@ -47,7 +47,7 @@ describe('A list of members', () => {
     expect(numbers.sort()).toEqual(['M-1', 'M-2', 'M-3', 'M-4']);
   });
 
-  it('is not shown to a member that is on it with others, whichever way it was recorded', async () => {
+  it('is not shown as evidence to a member if other members are on it too', async () => {
     const { by, members } = await found(server, 'ambo', 2);
     const appoints = async (enterpriseId: string, name: string) => {
       const { personId } = await by.coordinator.does('registerPerson', { person: { name } }, 'personId');
@@ -62,7 +62,7 @@ describe('A list of members', () => {
     expect(withoutPaper).toEqual({ proposals: [{ evidence: null }] });
   });
 
-  it('changes nobody who only has the same name, and whoever has the same telephone number too', async () => {
+  it('adds a namesake as a new member, and updates a member whose name and telephone number both match', async () => {
     const { by } = await found(server, 'valley', 0);
     const enter = (...members: object[]) => by.coordinator.say('registerEnterprises', { members, evidence });
     const abebe = { name: 'Abebe Kebede', village: 'Ambo', phones: ['0911223344'] };

@@ -124,7 +124,7 @@ describe('bad input about shared assets', () => {
     expect(await inspector.isRefused('setTariff', { assetId, ...hourly })).toBe('NOT_PERMITTED');
   });
 
-  it('on paper that nobody has confirmed is answered with no booking: there is none yet', async () => {
+  it('gives no booking id for a booking on paper that is not confirmed yet', async () => {
     const paper = { ...wish({ evidence }), ...slot(9, '09:00', '11:00') };
     expect((await village.by.coordinator.does('requestBooking', paper, 'bookingId')).bookingId).toBeNull();
   });
@@ -215,7 +215,7 @@ describe('bad input about shared assets', () => {
         'minutes',
       ],
       ['more bookings than a page has', 'bookings(first: 101) { nodes { id } }', 'first'],
-    ])('is told what to mend: %s', async (_what, selection, field) => {
+    ])('is refused, naming the argument: %s', async (_what, selection, field) => {
       expect(await reason(selection)).toMatchObject({ code: 'BAD_USER_INPUT', field });
     });
 

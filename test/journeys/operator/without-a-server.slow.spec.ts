@@ -34,7 +34,7 @@ describe('An operator, while no server runs,', () => {
     expect(readFileSync(at('backup', 'bids', 'tender_1'), 'utf8')).toBe('sealed');
   });
 
-  it('has the bids in a backup that were opened while the log was copied', async () => {
+  it('backs up the sealed bids as they were before and after the log was copied', async () => {
     mkdirSync(at('bids'));
     writeFileSync(at('bids', 'tender_1'), 'sealed');
     const backup = jointly(['store', 'backup', at('backup')]);
@@ -87,7 +87,7 @@ describe('An operator, while no server runs,', () => {
     expect([await eventsIn(onServer), await eventsIn({})]).toEqual(['42', '9']);
   });
 
-  it('goes on with an export after a restore, but not with one of events that were lost', async () => {
+  it('continues an export after a restore, unless the export has events that were lost', async () => {
     const exportTo = (file: string): Promise<Ran> => jointly(['audit', 'export', 'kaffa', '--to', at(file)]);
     const restore = (): Promise<Ran> => jointly(['store', 'restore', at('backup'), '--replace']);
     await jointly(['store', 'backup', at('backup')]);
