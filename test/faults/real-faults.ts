@@ -19,13 +19,17 @@ const makers = {
   libfaketime: () => existsSync(fakeTimeLibrary),
 };
 
+/** Whether this machine has all that is needed. If not, it prints what is skipped. */
+export function machineHas(needed: readonly (keyof typeof makers)[], skipped: string): boolean {
+  const missing = needed.filter((maker) => !makers[maker]());
+  if (missing.length > 0) process.stderr.write(`Skipped, for want of ${missing.join(' and ')}: ${skipped}\n`);
+  return missing.length === 0;
+}
+
 /** A test of a real fault. Where this machine can't make it, the test is skipped and says so. */
 export function itWith(needed: readonly (keyof typeof makers)[], title: string, test: () => Promise<void>): void {
-  const missing = needed.filter((maker) => !makers[maker]());
-  if (missing.length === 0) return it(title, test);
-  process.stderr.write(`Skipped, for want of ${missing.join(' and ')}: ${title}\n`);
   // oxlint-disable-next-line jointly/no-silenced-test -- a machine without the tool can't make the fault, and has just said so
-  it.skip(`${title} (for want of ${missing.join(' and ')})`, test);
+  (machineHas(needed, title) ? it : it.skip)(title, test);
 }
 
 /** A disk of its own, small enough to be full at once. */

@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { format } from 'node:util';
 import { report } from '@jointly/terminal';
 import { commandLine } from '../../apps/cli/src/command-line';
@@ -37,4 +39,12 @@ export async function jointly(directory: string, args: readonly string[], settin
     process.exitCode = undefined;
     process.env = environment;
   }
+}
+
+/** Exports the log of an association, and expects `jointly audit verify` to find no fault in it. */
+export async function expectSoundLog({ directory }: { directory: string }, association: string): Promise<void> {
+  const file = join(directory, `${association}.ndjson`);
+  rmSync(file, { force: true });
+  await jointly(directory, ['audit', 'export', association, '--to', file]);
+  expect(await jointly(directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
 }

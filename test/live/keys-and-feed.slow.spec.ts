@@ -5,6 +5,7 @@ import { send, signIn } from '../console/driver';
 import { Client, moveClock, proposals, verdict } from '../harness/client';
 import { jointly } from '../harness/command-line';
 import { SpawnedServer } from '../harness/spawned-server';
+import { step } from '../harness/story';
 import { found, giveRole, opening, type Village } from '../scenes/village';
 import { approvedKey, book, feedFields, Follower, sendWith } from './follower';
 import { exchange, refresh } from '../sessions/app';
@@ -33,162 +34,166 @@ const read = async (token: string, types?: string[]) => (await new Follower(toke
 const typesIn = async (token: string) => new Set((await read(token)).map(({ type }) => type));
 const feed = `{ eventFeed { ${feedFields} } }`;
 
-describe('The feed', () => {
-  it('gives an auditor every event in order, with names encrypted', async () => {
-    const events = await read(auditor);
-    expect(events.map(({ sequence }) => sequence)).toEqual(events.map((_, index) => index + 1));
-    expect(events.find(({ type }) => type === 'PersonRegistered').data.name).toHaveProperty('ciphertext');
-    expect(JSON.stringify(events)).not.toMatch(/Almaz|Delegate of/);
-  });
-
-  it('is filtered by type, and by the joint actions of a permit', async () => {
-    const opened = async (token: string) =>
-      (await read(token, ['BulkPurchaseOpened'])).map(({ data }) => data.purchaseId);
-    await giveRole(server, village, 'donor', { ...permit, scope: { purpose: 'Our grant', actions: [purchases[1]] } });
-    expect(await opened(auditor)).toEqual(purchases);
-    expect(await opened(await server.token('donor'))).toEqual([purchases[1]]);
-  });
-
-  it.each(['delegate0', 'coordinator', 'treasurer'])('is withheld from the %s', async (who) => {
-    await expect(read(await server.token(`${who}@village`))).rejects.toThrow(/^Only auditors/);
-  });
-
-  it.each([
-    ['types: ["ItemPostd"]', 'types'],
-    ['types: []', 'types'],
-    ['after: "abc"', 'after'],
-    ['first: 101', 'first'],
-  ])('refuses %s', async (args, field) => {
-    const { errors } = await sendWith(server.url, auditor, `{ eventFeed(${args}) { nodes { id } } }`);
-    expect(errors[0].extensions).toMatchObject({ code: 'BAD_USER_INPUT', field });
-  });
-
-  it('records one look for each reader and day, so a subscriber does not wake itself', async () => {
-    const looks = async () => (await read(auditor, ['FeedRead'])).length;
-    const listener = new Listener(server.url, auditor);
-    const heard = listener.subscribe(`subscription { eventFeed(first: 1, types: ["FeedRead"]) { ${feedFields} } }`);
-    await pause(1_000);
-    // The auditor and the donor have looked.
-    expect(await looks()).toBe(2);
-    await moveClock(server, '2026-01-06T08:00:00Z');
-    await heard.message(() => heard.messages.length >= 3);
-    await pause(1_000);
-    expect([await looks(), heard.messages.length]).toEqual([3, 3]);
-    await listener.close();
-  });
-
-  it('ends an auditor’s subscription with the permit', async () => {
-    const donor = await Client.of(server, 'donor', 'village');
-    const listener = new Listener(server.url, await server.token('donor'));
-    const heard = listener.subscribe(`subscription ${feed}`);
-    await heard.message();
-    const personId = (await donor.ask('{ me { person { id } } }')).me.person.id;
-    await village.by.coordinator.does('revokeRole', { personId, role: 'AUDITOR' });
-    expect(await heard.ending()).toMatchObject({ code: 'FORBIDDEN' });
-    await listener.close();
-  });
-
-  it('is withheld from an auditor who is also a treasurer, since it has the ballots', async () => {
-    const officer = await giveRole(server, village, 'officer', { ...permit, scope: { purpose: 'Own audit' } });
-    const token = await server.token('officer');
-    expect(await typesIn(token)).toContain('AssociationFounded');
-    const personId = (await officer.ask('{ me { person { id } } }')).me.person.id;
-    const granted = await village.by.coordinator.does('grantRole', { personId, role: 'TREASURER' }, proposals);
-    await village.by.treasurer.does('decide', verdict(granted, 'FOR', undefined, { subject: 'officer' }));
-    await expect(read(token)).rejects.toThrow(/^The feed shows how each member voted/);
-  });
-});
-
-describe('A key', () => {
-  const input = { name: 'Books', scopes: ['MONEY'], endsAt: '2026-12-01T00:00:00Z' };
-
-  it('shows its secret once, and the log has only its hash', async () => {
-    const make = () =>
-      village.by.treasurer.does('createProgramKey', { ...input, idempotencyKey: 'once' }, 'programKeyId secret');
-    const [first, again] = [await make(), await make()];
-    expect(again).toMatchObject({ programKeyId: first['programKeyId'], secret: null });
-    expect(JSON.stringify(await read(auditor))).not.toContain(first['secret'].split('.').at(-1));
-    await village.by.treasurer.does('revokeProgramKey', { programKeyId: first['programKeyId'] });
-  });
-
-  it('reads only the events of its scopes, and never logins', async () => {
-    const money = await typesIn((await approvedKey(village, ['MONEY'])).secret);
-    expect(money).toEqual(new Set(['AssociationFounded', 'ItemEntered', 'ItemPosted']));
-    const others = await typesIn((await approvedKey(village, ['JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE'])).secret);
-    expect([...(await typesIn(auditor))].filter((type) => !others.has(type)).sort()).toEqual([
-      'IdentityLinked',
-      'ItemEntered',
-      'ItemPosted',
-    ]);
-  });
-
-  it('can do nothing else, and obtains no code or session', async () => {
-    const { secret } = await approvedKey(village, ['MONEY']);
-    for (const query of [
-      '{ me { roles } signInSheets { id } trialBalance { account } programKeys { id } }',
-      'mutation { registerSupplier(input: { idempotencyKey: "a", name: "A" }) { supplierId } }',
-      '{ sessions { id } }',
-      'mutation { endSession(input: { idempotencyKey: "a", sessionId: "a" }) { consistencyToken } }',
-      'mutation { giveOwnSignInCode(input: { idempotencyKey: "a" }) { consistencyToken } }',
-    ]) {
-      const answer = await sendWith(server.url, secret, query);
-      expect(Object.values(answer.data ?? {}).filter(Boolean)).toEqual([]);
-      expect(JSON.stringify(answer)).toContain('can only read');
-    }
-    for (const answer of [await exchange(server, secret), await refresh(server, { refresh_token: secret })])
-      expect(answer).toMatchObject({ status: 400, error: 'invalid_grant' });
-    const headers = { authorization: `Bearer ${secret}` };
-    expect((await fetch(`${server.url}/log-export`, { headers })).status).toBe(401);
-    const listener = new Listener(server.url, secret);
-    expect(await listener.subscribe('subscription { myTasksChanged { command } }').ending()).toMatchObject({
-      code: 'FORBIDDEN',
+test('Auditors and programs with a key read the event feed', async () => {
+  await step('The feed', async () => {
+    await step('gives an auditor every event in order, with names encrypted', async () => {
+      const events = await read(auditor);
+      expect(events.map(({ sequence }) => sequence)).toEqual(events.map((_, index) => index + 1));
+      expect(events.find(({ type }) => type === 'PersonRegistered').data.name).toHaveProperty('ciphertext');
+      expect(JSON.stringify(events)).not.toMatch(/Almaz|Delegate of/);
     });
-    await listener.close();
+
+    await step('is filtered by type, and by the joint actions of a permit', async () => {
+      const opened = async (token: string) =>
+        (await read(token, ['BulkPurchaseOpened'])).map(({ data }) => data.purchaseId);
+      await giveRole(server, village, 'donor', { ...permit, scope: { purpose: 'Our grant', actions: [purchases[1]] } });
+      expect(await opened(auditor)).toEqual(purchases);
+      expect(await opened(await server.token('donor'))).toEqual([purchases[1]]);
+    });
+
+    for (const who of ['delegate0', 'coordinator', 'treasurer'])
+      await step(`is withheld from the ${who}`, async () => {
+        await expect(read(await server.token(`${who}@village`))).rejects.toThrow(/^Only auditors/);
+      });
+
+    for (const [args, field] of [
+      ['types: ["ItemPostd"]', 'types'],
+      ['types: []', 'types'],
+      ['after: "abc"', 'after'],
+      ['first: 101', 'first'],
+    ] as const)
+      await step(`refuses ${args}`, async () => {
+        const { errors } = await sendWith(server.url, auditor, `{ eventFeed(${args}) { nodes { id } } }`);
+        expect(errors[0].extensions).toMatchObject({ code: 'BAD_USER_INPUT', field });
+      });
+
+    await step('records one look for each reader and day, so a subscriber does not wake itself', async () => {
+      const looks = async () => (await read(auditor, ['FeedRead'])).length;
+      const listener = new Listener(server.url, auditor);
+      const heard = listener.subscribe(`subscription { eventFeed(first: 1, types: ["FeedRead"]) { ${feedFields} } }`);
+      await pause(1_000);
+      // The auditor and the donor have looked.
+      expect(await looks()).toBe(2);
+      await moveClock(server, '2026-01-06T08:00:00Z');
+      await heard.message(() => heard.messages.length >= 3);
+      await pause(1_000);
+      expect([await looks(), heard.messages.length]).toEqual([3, 3]);
+      await listener.close();
+    });
+
+    await step('ends an auditor’s subscription with the permit', async () => {
+      const donor = await Client.of(server, 'donor', 'village');
+      const listener = new Listener(server.url, await server.token('donor'));
+      const heard = listener.subscribe(`subscription ${feed}`);
+      await heard.message();
+      const personId = (await donor.ask('{ me { person { id } } }')).me.person.id;
+      await village.by.coordinator.does('revokeRole', { personId, role: 'AUDITOR' });
+      expect(await heard.ending()).toMatchObject({ code: 'FORBIDDEN' });
+      await listener.close();
+    });
+
+    await step('is withheld from an auditor who is also a treasurer, since it has the ballots', async () => {
+      const officer = await giveRole(server, village, 'officer', { ...permit, scope: { purpose: 'Own audit' } });
+      const token = await server.token('officer');
+      expect(await typesIn(token)).toContain('AssociationFounded');
+      const personId = (await officer.ask('{ me { person { id } } }')).me.person.id;
+      const granted = await village.by.coordinator.does('grantRole', { personId, role: 'TREASURER' }, proposals);
+      await village.by.treasurer.does('decide', verdict(granted, 'FOR', undefined, { subject: 'officer' }));
+      await expect(read(token)).rejects.toThrow(/^The feed shows how each member voted/);
+    });
   });
 
-  it('is refused if it is cut off or names another association', async () => {
-    const { secret } = await approvedKey(village, ['MONEY']);
-    for (const wrong of [secret.slice(0, -1), secret.replace('village', 'other'), 'jointly_key.'])
-      expect(await sendWith(server.url, wrong, feed)).toMatchObject({ status: 401 });
+  await step('A key', async () => {
+    const input = { name: 'Books', scopes: ['MONEY'], endsAt: '2026-12-01T00:00:00Z' };
+
+    await step('shows its secret once, and the log has only its hash', async () => {
+      const make = () =>
+        village.by.treasurer.does('createProgramKey', { ...input, idempotencyKey: 'once' }, 'programKeyId secret');
+      const [first, again] = [await make(), await make()];
+      expect(again).toMatchObject({ programKeyId: first['programKeyId'], secret: null });
+      expect(JSON.stringify(await read(auditor))).not.toContain(first['secret'].split('.').at(-1));
+      await village.by.treasurer.does('revokeProgramKey', { programKeyId: first['programKeyId'] });
+    });
+
+    await step('reads only the events of its scopes, and never logins', async () => {
+      const money = await typesIn((await approvedKey(village, ['MONEY'])).secret);
+      expect(money).toEqual(new Set(['AssociationFounded', 'ItemEntered', 'ItemPosted']));
+      const others = await typesIn((await approvedKey(village, ['JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE'])).secret);
+      expect([...(await typesIn(auditor))].filter((type) => !others.has(type)).sort()).toEqual([
+        'IdentityLinked',
+        'ItemEntered',
+        'ItemPosted',
+      ]);
+    });
+
+    await step('can do nothing else, and obtains no code or session', async () => {
+      const { secret } = await approvedKey(village, ['MONEY']);
+      for (const query of [
+        '{ me { roles } signInSheets { id } trialBalance { account } programKeys { id } }',
+        'mutation { registerSupplier(input: { idempotencyKey: "a", name: "A" }) { supplierId } }',
+        '{ sessions { id } }',
+        'mutation { endSession(input: { idempotencyKey: "a", sessionId: "a" }) { consistencyToken } }',
+        'mutation { giveOwnSignInCode(input: { idempotencyKey: "a" }) { consistencyToken } }',
+      ]) {
+        const answer = await sendWith(server.url, secret, query);
+        expect(Object.values(answer.data ?? {}).filter(Boolean)).toEqual([]);
+        expect(JSON.stringify(answer)).toContain('can only read');
+      }
+      for (const answer of [await exchange(server, secret), await refresh(server, { refresh_token: secret })])
+        expect(answer).toMatchObject({ status: 400, error: 'invalid_grant' });
+      const headers = { authorization: `Bearer ${secret}` };
+      expect((await fetch(`${server.url}/log-export`, { headers })).status).toBe(401);
+      const listener = new Listener(server.url, secret);
+      expect(await listener.subscribe('subscription { myTasksChanged { command } }').ending()).toMatchObject({
+        code: 'FORBIDDEN',
+      });
+      await listener.close();
+    });
+
+    await step('is refused if it is cut off or names another association', async () => {
+      const { secret } = await approvedKey(village, ['MONEY']);
+      for (const wrong of [secret.slice(0, -1), secret.replace('village', 'other'), 'jointly_key.'])
+        expect(await sendWith(server.url, wrong, feed)).toMatchObject({ status: 401 });
+    });
+
+    await step('ends with its maker’s role, and its connection is closed', async () => {
+      const { cashier, coordinator } = village.by;
+      const made = await cashier.does('createProgramKey', input, `secret ${proposals}`);
+      await coordinator.does('decide', verdict(made));
+      const heard = new Listener(server.url, made['secret']).subscribe(`subscription ${feed}`);
+      await heard.message();
+      const personId = (await cashier.ask('{ me { person { id } } }')).me.person.id;
+      await coordinator.does('revokeRole', { personId, role: 'TREASURER' });
+      expect(await heard.ending()).toEqual({ code: 4403, reason: expect.stringContaining('ended with the role') });
+    });
+
+    await step('is made, approved and revoked in the pages', async () => {
+      const { treasurer, coordinator } = village.by;
+      const [maker, approver, member] = await signIn(server, village, [treasurer, coordinator, village.members[0]!.by]);
+      const address = `${server.url}/village/people/keys`;
+      expect((await member.goto(address))?.status()).toBeGreaterThanOrEqual(403);
+      await maker.goto(address);
+      await send(maker, 'Create key', { Program: 'Ledger <sync>', 'Valid until': '2026-12-31' });
+      const [secret] = /jointly_key\.[\w.-]+/.exec(await maker.content())!;
+      await expect(read(secret)).rejects.toThrow(/waits for a second person/);
+      await maker.goto(address);
+      expect(await maker.content()).not.toContain(secret);
+
+      await approver.goto(`${server.url}/village/tasks`);
+      expect(await approver.content()).toMatch(/Give this program a key\?.*Ledger &lt;sync.*Accounts and payments/s);
+      await send(approver, 'Approve');
+      expect(await read(secret, ['ItemPosted'])).toHaveLength(1);
+
+      await maker.goto(address);
+      await send(maker, 'Revoke “Ledger <sync>” for good');
+      await expect(read(secret)).rejects.toThrow(/was revoked/);
+    });
   });
 
-  it('ends with its maker’s role, and its connection is closed', async () => {
-    const { cashier, coordinator } = village.by;
-    const made = await cashier.does('createProgramKey', input, `secret ${proposals}`);
-    await coordinator.does('decide', verdict(made));
-    const heard = new Listener(server.url, made['secret']).subscribe(`subscription ${feed}`);
-    await heard.message();
-    const personId = (await cashier.ask('{ me { person { id } } }')).me.person.id;
-    await coordinator.does('revokeRole', { personId, role: 'TREASURER' });
-    expect(await heard.ending()).toEqual({ code: 4403, reason: expect.stringContaining('ended with the role') });
+  await step('An audit finds no fault in a log with keys and looks', async () => {
+    const file = join(server.directory, 'export.ndjson');
+    const headers = { authorization: `Bearer ${auditor}` };
+    writeFileSync(file, await (await fetch(`${server.url}/log-export`, { headers })).text());
+    expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
   });
-
-  it('is made, approved and revoked in the pages', async () => {
-    const { treasurer, coordinator } = village.by;
-    const [maker, approver, member] = await signIn(server, village, [treasurer, coordinator, village.members[0]!.by]);
-    const address = `${server.url}/village/people/keys`;
-    expect((await member.goto(address))?.status()).toBeGreaterThanOrEqual(403);
-    await maker.goto(address);
-    await send(maker, 'Create key', { Program: 'Ledger <sync>', 'Valid until': '2026-12-31' });
-    const [secret] = /jointly_key\.[\w.-]+/.exec(await maker.content())!;
-    await expect(read(secret)).rejects.toThrow(/waits for a second person/);
-    await maker.goto(address);
-    expect(await maker.content()).not.toContain(secret);
-
-    await approver.goto(`${server.url}/village/tasks`);
-    expect(await approver.content()).toMatch(/Give this program a key\?.*Ledger &lt;sync.*Accounts and payments/s);
-    await send(approver, 'Approve');
-    expect(await read(secret, ['ItemPosted'])).toHaveLength(1);
-
-    await maker.goto(address);
-    await send(maker, 'Revoke “Ledger <sync>” for good');
-    await expect(read(secret)).rejects.toThrow(/was revoked/);
-  });
-});
-
-it('An audit finds no fault in a log with keys and looks', async () => {
-  const file = join(server.directory, 'export.ndjson');
-  const headers = { authorization: `Bearer ${auditor}` };
-  writeFileSync(file, await (await fetch(`${server.url}/log-export`, { headers })).text());
-  expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
 });

@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { startStandIn, type StandIn } from '../eventstoredb/stand-in/stand-in';
+import { startStandIn } from '../eventstoredb/stand-in/stand-in';
 import { Client } from '../harness/client';
 import { jointly } from '../harness/command-line';
 import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
+import { afterTest, step } from '../harness/story';
 import { found, type Village } from '../scenes/village';
 import { approvedKey, book, feedFields, Follower, resume, totalsOfApi } from './follower';
 import { Listener } from './listener';
@@ -78,29 +79,23 @@ describe('With the embedded log', () => {
   });
 });
 
-describe('With two servers on EventStoreDB', () => {
-  let standIn: StandIn;
-  let settings: Record<string, string>;
-  let servers: SpawnedServer[];
-  let village: Village;
-  let key: Awaited<ReturnType<typeof approvedKey>>;
-  let follower: Follower;
-
-  beforeAll(async () => {
-    standIn = await startStandIn();
-    settings = { JOINTLY_EVENT_STORE_URL: standIn.url, JOINTLY_MASTER_KEY: randomBytes(32).toString('base64') };
-    const first = await SpawnedServer.here(undefined, settings);
-    village = await found(first, 'village', 0, ['coordinator', 'treasurer']);
-    servers = [first, await SpawnedServer.here(undefined, settings)];
-    key = await approvedKey(village, ['MONEY']);
-    follower = new Follower(key.secret);
-  });
-  afterAll(async () => {
+test('With two servers on EventStoreDB', async () => {
+  const standIn = await startStandIn();
+  const settings: Record<string, string> = {
+    JOINTLY_EVENT_STORE_URL: standIn.url,
+    JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),
+  };
+  const first = await SpawnedServer.here(undefined, settings);
+  let village = await found(first, 'village', 0, ['coordinator', 'treasurer']);
+  let servers = [first, await SpawnedServer.here(undefined, settings)];
+  const key = await approvedKey(village, ['MONEY']);
+  const follower = new Follower(key.secret);
+  afterTest(async () => {
     for (const server of servers) await server.discard();
     standIn.stop();
   });
 
-  it('a program changes the server with each page, and gets each event once', async () => {
+  await step('a program changes the server with each page, and gets each event once', async () => {
     for (const amount of [1_000, -150.25, 20.1]) {
       await book(village, amount);
       await follower.catchUp(...servers);
@@ -110,7 +105,7 @@ describe('With two servers on EventStoreDB', () => {
     expect(standIn.log.records.filter(({ type }) => type === 'FeedRead')).toHaveLength(1);
   });
 
-  it('subscribers of one server hear what is written on the other', async () => {
+  await step('subscribers of one server hear what is written on the other', async () => {
     const program = new Listener(servers[1]!.url, key.secret);
     const person = new Listener(servers[1]!.url, await servers[0]!.token('coordinator@village'));
     const query = `subscription ($after: String) { eventFeed(after: $after) { ${feedFields} } }`;
@@ -132,7 +127,7 @@ describe('With two servers on EventStoreDB', () => {
     await Promise.all([program.close(), person.close()]);
   });
 
-  it('a program learns what survived a restore of the database', async () => {
+  await step('a program learns what survived a restore of the database', async () => {
     const [backup, last] = [standIn.log.records.length, follower.cursor];
     await book(village, 777);
     await expectWhole(follower, servers[0]!, village);

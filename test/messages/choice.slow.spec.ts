@@ -1,23 +1,18 @@
 import { whenHealthIs } from '../faults/health';
 import { eventually, moveClock, proposals, verdict } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
-import { found, opening, type Village } from '../scenes/village';
+import { afterTest, step } from '../harness/story';
+import { found, opening } from '../scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-describe('A person who gets messages', () => {
-  let receivers: Receivers;
-  let server: SpawnedServer;
-  let village: Village;
-
-  beforeAll(async () => {
-    receivers = await Receivers.start();
-    server = await SpawnedServer.here(undefined, receivers.settings);
-    village = await found(server, 'village', 2);
-    await isReachedBy(village, village.members[0]!.personId, { email: 'one@example.org' });
-  });
-  afterAll(async () => {
-    await server?.discard();
-    await receivers?.stop();
+test('A person who gets messages', async () => {
+  const receivers = await Receivers.start();
+  const server = await SpawnedServer.here(undefined, receivers.settings);
+  const village = await found(server, 'village', 2);
+  await isReachedBy(village, village.members[0]!.personId, { email: 'one@example.org' });
+  afterTest(async () => {
+    await server.discard();
+    await receivers.stop();
   });
 
   /** Opens a purchase, and lets the next morning come. */
@@ -35,7 +30,7 @@ describe('A person who gets messages', () => {
     return (await fetch(`${server.url}${address}`, body ? { method: 'POST', headers, body } : {})).text();
   };
 
-  it('stops them with the button behind the link, without signing in, and starts them again', async () => {
+  await step('stops them with the button behind the link, without signing in, and starts them again', async () => {
     await invite('Seed', '2026-01-06T05:00:00.000Z');
     await receivers.have(1);
     // Mail scanners open links.
@@ -55,7 +50,7 @@ describe('A person who gets messages', () => {
     expect(reached).toMatchObject([{ isReached: true, obstacle: null }]);
   });
 
-  it('chooses the hour and the language', async () => {
+  await step('chooses the hour and the language', async () => {
     expect(await page({ hour: '17', stopped: '' }, 'fr')).toContain('Par téléphone ou par e-mail');
     await invite('Sacks', '2026-01-07T05:00:00.000Z');
     await moveClock(server, '2026-01-07T14:00:00.000Z');
@@ -63,7 +58,7 @@ describe('A person who gets messages', () => {
     expect(receivers.mails[1]!.text).toContain('au plus tard le 20 janvier');
   });
 
-  it('has the reason shown to the coordinator if messages can’t reach them', async () => {
+  await step('has the reason shown to the coordinator if messages can’t reach them', async () => {
     const { coordinator, treasurer } = village.by;
     const [phone, { personId }] = ['+251911000002', village.members[1]!];
     const obstacle = async (): Promise<string> => {
@@ -83,7 +78,7 @@ describe('A person who gets messages', () => {
     await whenHealthIs('ready', server);
   });
 
-  it('is shown no page for an address that the server did not issue', async () => {
+  await step('is shown no page for an address that the server did not issue', async () => {
     const { personId } = village.members[1]!;
     for (const address of [`village.${personId}.AAAAAAAAAAAAAAAA`, `village.${personId}`, 'village'])
       expect((await fetch(`${server.url}/my-messages/${address}`)).status).toBe(404);

@@ -1,36 +1,28 @@
 import { moveClock } from '../harness/client';
 import { signedIn, withCode, type Browsing } from '../harness/sign-in';
 import { SpawnedServer } from '../harness/spawned-server';
-import { found, type Village } from '../scenes/village';
+import { afterTest, step } from '../harness/story';
+import { found } from '../scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-describe('The only coordinator loses her phone', () => {
+test('The only coordinator loses her phone', async () => {
   const page = '/village/people/lost-phone';
-  let receivers: Receivers;
-  let server: SpawnedServer;
-  let village: Village;
-  let personId: string;
-  let origin: string;
-  let lostPhone: Browsing, treasurer: Browsing, delegate: Browsing, otherDelegate: Browsing;
-
-  beforeAll(async () => {
-    receivers = await Receivers.start();
-    server = await SpawnedServer.here(undefined, receivers.settings);
-    origin = receivers.settings['JOINTLY_PUBLIC_URL']!;
-    village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
-    const { by, members } = village;
-    personId = (await by.coordinator.ask('{ me { person { id } } }')).me.person.id;
-    await isReachedBy(village, personId, { phone: '+251911000001' });
-    await isReachedBy(village, personId, { email: 'almaz@example.org' });
-    await isReachedBy(village, members[1]!.personId, { phone: '+251911000002' });
-    lostPhone = await signedIn(server, by.coordinator, origin);
-    treasurer = await signedIn(server, by.treasurer, origin);
-    delegate = await signedIn(server, members[0]!.by, origin);
-    otherDelegate = await signedIn(server, members[1]!.by, origin);
-  });
-  afterAll(async () => {
-    await server?.discard();
-    await receivers?.stop();
+  const receivers = await Receivers.start();
+  const server = await SpawnedServer.here(undefined, receivers.settings);
+  const origin = receivers.settings['JOINTLY_PUBLIC_URL']!;
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const personId: string = (await by.coordinator.ask('{ me { person { id } } }')).me.person.id;
+  await isReachedBy(village, personId, { phone: '+251911000001' });
+  await isReachedBy(village, personId, { email: 'almaz@example.org' });
+  await isReachedBy(village, members[1]!.personId, { phone: '+251911000002' });
+  const lostPhone = await signedIn(server, by.coordinator, origin);
+  const treasurer = await signedIn(server, by.treasurer, origin);
+  const delegate = await signedIn(server, members[0]!.by, origin);
+  const otherDelegate = await signedIn(server, members[1]!.by, origin);
+  afterTest(async () => {
+    await server.discard();
+    await receivers.stop();
   });
 
   const read = async (who: Browsing, path = page): Promise<string> => (await who(path)).text();
@@ -46,13 +38,13 @@ describe('The only coordinator loses her phone', () => {
     return (await who(page, new URLSearchParams({ ...Object.fromEntries(hidden), ...more }))).status;
   }
 
-  it('The treasurer signs her out at once, in the browser and in the API', async () => {
+  await step('The treasurer signs her out at once, in the browser and in the API', async () => {
     expect(await send(treasurer, 'reportLostPhone', { personId })).toBe(303);
     expect((await lostPhone('/village')).status).toBe(401);
     await expect(village.by.coordinator.ask('{ association { name } }')).rejects.toThrow('UNAUTHENTICATED');
   });
 
-  it('A delegate confirms it, and her old contacts and the other members are told', async () => {
+  await step('A delegate confirms it, and her old contacts and the other members are told', async () => {
     expect(await read(delegate, '/village')).toContain('treasurer reports that Almaz lost their phone');
     expect(await read(treasurer)).not.toContain('confirmLostPhone');
     expect(await send(delegate, 'confirmLostPhone')).toBe(303);
@@ -63,7 +55,7 @@ describe('The only coordinator loses her phone', () => {
     expect([await halfOf(treasurer), await halfOf(delegate)]).toEqual([undefined, undefined]);
   });
 
-  it('Her old contacts get no code', async () => {
+  await step('Her old contacts get no code', async () => {
     for (const to of ['+251911000001', 'almaz@example.org', '+251911000002'])
       await lostPhone('/enter', new URLSearchParams({ to, then: '/village' }));
     const codes = () => receivers.posts.filter(({ type }) => type === 'sign_in.code').map(({ to }) => to);
@@ -71,14 +63,14 @@ describe('The only coordinator loses her phone', () => {
     expect(codes()).toEqual(['+251911000002']);
   });
 
-  it('A day later she signs in with a half from each of the two', async () => {
+  await step('A day later she signs in with a half from each of the two', async () => {
     await moveClock(server, '2026-01-06T12:00:00Z');
     expect(await halfOf(otherDelegate)).toBeUndefined();
     const newPhone = await withCode(server, `${await halfOf(delegate)} ${await halfOf(treasurer)}`, origin);
     expect(await read(newPhone, '/village')).toMatch(/Almaz<small>coordinator/i);
   });
 
-  it('Forms for messages that lack a field are answered', async () => {
+  await step('Forms for messages that lack a field are answered', async () => {
     const choice = new URL(receivers.posts.find(({ parts }) => parts['stop'])!.parts['stop']!).pathname;
     const forms = [
       ['/enter', { to: '+251911000002' }],

@@ -2,29 +2,24 @@ import { moveClock } from '../harness/client';
 import { contractCocoa, openCocoa } from '../scenes/cocoa';
 import { decide, foundCompany, paysShares, registerCompany } from '../scenes/company';
 import { SpawnedServer } from '../harness/spawned-server';
+import { afterTest, step } from '../harness/story';
 import { statutes } from '../scenes/statutes';
 import { birr, found, kg, type Village } from '../scenes/village';
 import { personOf, press, pressInService, slot } from '../scenes/workshop';
 import { isReachedBy, Receivers } from './receivers';
 
-describe('Members who took part are told', () => {
+test('Members who took part are told', async () => {
   const phone = '+251911000001';
-  let receivers: Receivers;
-  let server: SpawnedServer;
-  let village: Village;
-
-  beforeAll(async () => {
-    receivers = await Receivers.start();
-    server = await SpawnedServer.here(undefined, receivers.settings);
-    village = await found(server, 'village', 4);
-    await isReachedBy(village, village.members[0]!.personId, { phone });
-  });
-  afterAll(async () => {
-    await server?.discard();
-    await receivers?.stop();
+  const receivers = await Receivers.start();
+  const server = await SpawnedServer.here(undefined, receivers.settings);
+  const village = await found(server, 'village', 4);
+  await isReachedBy(village, village.members[0]!.personId, { phone });
+  afterTest(async () => {
+    await server.discard();
+    await receivers.stop();
   });
 
-  it('that a joint sale goes ahead', async () => {
+  await step('that a joint sale goes ahead', async () => {
     const saleId = await openCocoa(village);
     const [{ by, enterpriseId }] = village.members as [Village['members'][number]];
     await by.does('promiseToSell', { saleId, enterpriseId, promised: [{ grade: 'fermented', quantity: kg(500) }] });
@@ -33,7 +28,7 @@ describe('Members who took part are told', () => {
     await receivers.told(phone, '"Cocoa" goes ahead');
   });
 
-  it('that a slot for which they waited is theirs', async () => {
+  await step('that a slot for which they waited is theirs', async () => {
     const assetId = await pressInService(village);
     const [waiting, first] = village.members;
     const book = ({ by, enterpriseId }: Village['members'][number], orWait: boolean) =>
@@ -48,7 +43,7 @@ describe('Members who took part are told', () => {
     );
   });
 
-  it('that the money for equipment did not come together', async () => {
+  await step('that the money for equipment did not come together', async () => {
     const { coordinator, inspector } = village.by;
     const title = 'Second press';
     const asset = { ...press(village, await personOf(inspector)), title };
@@ -60,7 +55,7 @@ describe('Members who took part are told', () => {
     await receivers.told(phone, '"Second press" does not go ahead');
   });
 
-  it('that a vote passed', async () => {
+  await step('that a vote passed', async () => {
     const company = { clusterId: village.clusterId, title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z' };
     const rules = { rulePackId: 'ethiopia_plc', rules: statutes() };
     const { consortiumId } = await village.by.coordinator.does(

@@ -1,6 +1,7 @@
 import { eventually, moveClock, proposals, verdict, type Payload } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
-import { birr, evidence, found, kg, opening, type Village } from '../scenes/village';
+import { afterTest, step } from '../harness/story';
+import { birr, evidence, found, kg, opening } from '../scenes/village';
 import { enterMembers, inviteAll, phoneOf } from './crowd';
 import { Phone } from './phone';
 import { Receivers } from './receivers';
@@ -10,25 +11,19 @@ const all = Array.from({ length: 60 }, (_, n) => phoneOf(n));
 const [online, atMeeting, byCall] = [all.slice(0, 40), all.slice(40, 55), all.slice(55)];
 const note = { uri: 'file:calls.pdf', sha256: 'd'.repeat(64) };
 
-describe('A purchase of 60 members, who are told what concerns them', () => {
-  let receivers: Receivers;
-  let server: SpawnedServer;
-  let village: Village;
+test('A purchase of 60 members, who are told what concerns them', async () => {
   let purchaseId: string;
   /** The number of posts that were checked already. */
   let checked = 0;
   const phones = new Map<string, Phone>();
   const enterprises = new Map<string, string>();
-
-  beforeAll(async () => {
-    receivers = await Receivers.start();
-    server = await SpawnedServer.start(undefined, { ...receivers.settings, JOINTLY_WORK_PER_PERSON: '100000' });
-    village = await found(server, 'village', 0);
-    await enterMembers(village, all.length);
-  });
-  afterAll(async () => {
-    await server?.discard();
-    await receivers?.stop();
+  const receivers = await Receivers.start();
+  const server = await SpawnedServer.start(undefined, { ...receivers.settings, JOINTLY_WORK_PER_PERSON: '100000' });
+  const village = await found(server, 'village', 0);
+  await enterMembers(village, all.length);
+  afterTest(async () => {
+    await server.discard();
+    await receivers.stop();
   });
 
   /** Lets the time come, and checks that since the last time exactly these people were told exactly this. */
@@ -58,7 +53,7 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
     if (entered.length > 0) await treasurer.does('decide', verdict({ proposals: entered }));
   };
 
-  it('invites all members by message, and they enter their demands', async () => {
+  await step('invites all members by message, and they enter their demands', async () => {
     ({ purchaseId } = await inviteAll(village, {}));
     await areTold(all, 'Please answer by 20 January', '2026-01-06T05:00:00.000Z');
     for (const { to, parts } of receivers.posts.slice()) {
@@ -69,13 +64,13 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
     for (const phone of online) await phones.get(phone)!.takes('10');
   });
 
-  it('reminds those who have not answered on the day before the deadline', async () => {
+  await step('reminds those who have not answered on the day before the deadline', async () => {
     await areTold([...atMeeting, ...byCall], 'Please answer by', '2026-01-19T05:00:00.000Z');
     await enter('registerDemand', {});
     await village.by.coordinator.does('closeDemand', { purchaseId });
   });
 
-  it('tells all that there is a price, to which they commit', async () => {
+  await step('tells all that there is a price, to which they commit', async () => {
     const { coordinator, verifier, approver } = village.by;
     const quoted = { basis: 'STANDALONE', source: 'Merkato list', quotedAt: '2026-01-04T00:00:00Z', evidence };
     const schedule = [{ from: '0', unitPrice: birr('12') }];
@@ -95,7 +90,7 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
     await enter('makeCommitment', { maximumLandedUnitPrice: birr('11') });
   });
 
-  it('tells all that it goes ahead, and then what they owe', async () => {
+  await step('tells all that it goes ahead, and then what they owe', async () => {
     const { coordinator, inspector, treasurer } = village.by;
     await moveClock(server, '2026-02-11T05:00:00.000Z');
     await coordinator.does('confirmPurchase', { purchaseId });
@@ -108,7 +103,7 @@ describe('A purchase of 60 members, who are told what concerns them', () => {
     await areTold(all, 'Your invoice', '2026-02-12T05:00:00.000Z');
   });
 
-  it('is closed when all have paid, and each is thanked once', async () => {
+  await step('is closed when all have paid, and each is thanked once', async () => {
     const { treasurer, cashier, coordinator } = village.by;
     const paid = { direction: 'IN', amount: birr('100'), reference: 'Seed', paidAt: '2026-02-12T00:00:00Z' };
     const payments = [...enterprises.values()].map((id) => ({ party: { kind: 'MEMBER', id }, ...paid }));

@@ -1,29 +1,24 @@
 import { whenHealthIs } from '../faults/health';
 import { moveClock } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
-import { found, kg, opening, type Village } from '../scenes/village';
+import { afterTest, step } from '../harness/story';
+import { found, kg, opening } from '../scenes/village';
 import { isReachedBy, Receivers } from './receivers';
 
-describe('People are told what waits for them', () => {
-  let receivers: Receivers;
-  let server: SpawnedServer;
-  let village: Village;
+test('People are told what waits for them', async () => {
   let purchaseId: string;
-
-  beforeAll(async () => {
-    receivers = await Receivers.start();
-    server = await SpawnedServer.here(undefined, receivers.settings);
-    village = await found(server, 'village', 3);
-    const [one, other] = village.members;
-    await isReachedBy(village, one!.personId, { phone: '+251911000001' });
-    await isReachedBy(village, other!.personId, { email: 'other@example.org' });
-  });
-  afterAll(async () => {
-    await server?.discard();
-    await receivers?.stop();
+  const receivers = await Receivers.start();
+  const server = await SpawnedServer.here(undefined, receivers.settings);
+  const village = await found(server, 'village', 3);
+  const [one, other] = village.members;
+  await isReachedBy(village, one!.personId, { phone: '+251911000001' });
+  await isReachedBy(village, other!.personId, { email: 'other@example.org' });
+  afterTest(async () => {
+    await server.discard();
+    await receivers.stop();
   });
 
-  it('at the hour of the daily message, by telephone or else by e-mail', async () => {
+  await step('at the hour of the daily message, by telephone or else by e-mail', async () => {
     const { coordinator } = village.by;
     ({ purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId'));
     const enterpriseIds = village.members.map(({ enterpriseId }) => enterpriseId);
@@ -52,7 +47,7 @@ describe('People are told what waits for them', () => {
     expect(mail!.text).toContain(`http://127.0.0.1:4310/village/purchases/${purchaseId}?for=${enterpriseIds[1]}`);
   });
 
-  it('again after a minute if the receiver refuses, and health says why meanwhile', async () => {
+  await step('again after a minute if the receiver refuses, and health says why meanwhile', async () => {
     const { coordinator } = village.by;
     const soon = { ...opening(village, { demandClosesAt: '2026-01-07T00:00:00Z' }), title: 'Sacks' };
     const { purchaseId } = await coordinator.does('openBulkPurchase', soon, 'purchaseId');
@@ -71,7 +66,7 @@ describe('People are told what waits for them', () => {
     await whenHealthIs('ready', server);
   });
 
-  it('at once of a purchase that was called off, if they took part', async () => {
+  await step('at once of a purchase that was called off, if they took part', async () => {
     await village.by.coordinator.does('cancelBulkPurchase', { purchaseId, reason: 'The seed is sold out.' });
     await isReachedBy(village, village.members[2]!.personId, { phone: '+251911000003' });
     await receivers.have(4);

@@ -1,6 +1,7 @@
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { codesFor } from '../../harness/sign-in';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../scenes/village';
 import { download } from '../browser/browser';
 import { enter, send, signIn, type Page } from '../driver';
@@ -76,8 +77,8 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-describe('An auditor', () => {
-  it('is invited by a coordinator and approved by a treasurer, and signing in is no look at any records', async () => {
+test('An auditor', async () => {
+  await step('is invited and approved, and signing in is not recorded as a look', async () => {
     await open(coordinator, 'audit/auditors/new');
     await send(coordinator, 'Invite auditor', {
       Name: 'Selam',
@@ -97,7 +98,7 @@ describe('An auditor', () => {
     expect(await text(treasurer)).not.toContain('looked at the records');
   });
 
-  it('traces the total saving to the paper of an invoice, and the officers see that', async () => {
+  await step('traces the total saving to the paper of an invoice, and the officers see that', async () => {
     await follow(auditor, 'Compared with buying alone');
     expect(await text(auditor)).toContain('12,000.00');
     await follow(auditor, 'Oilseed for spring');
@@ -111,7 +112,7 @@ describe('An auditor', () => {
     expect(await text(treasurer)).toContain('Selam looked at the savings and their papers of Oilseed for spring.');
   });
 
-  it('filters the history, reads both dates of an invoice, and downloads it', async () => {
+  await step('filters the history, reads both dates of an invoice, and downloads it', async () => {
     await open(auditor, `audit/history?about=${purchaseId}&from=2026-01-12`);
     const shown = await text(auditor);
     expect(shown).toContain('Presser 0 replaced its commitment by a new one');
@@ -126,7 +127,7 @@ describe('An auditor', () => {
     ]);
   });
 
-  it('sees a purchase, the books and the indicators as they were, and what the next event changed', async () => {
+  await step('sees a purchase, books and indicators at a past event, and what the next one changed', async () => {
     await open(auditor, `audit/replay?of=${purchaseId}&day=2026-01-06`);
     expect(await text(auditor)).toContain('Phase committing');
     await follow(auditor, 'Next event');
@@ -142,7 +143,7 @@ describe('An auditor', () => {
     }
   });
 
-  it('gets nothing from outside the period of a permit, and a member gets nothing at all', async () => {
+  await step('gets nothing from outside the period of a permit, and a member gets nothing at all', async () => {
     const scope = { purpose: 'Loan', end: '2026-01-10T00:00:00Z' };
     const early = await giveRole(server, village, 'early@bank', {
       role: 'AUDITOR',
@@ -164,7 +165,7 @@ describe('An auditor', () => {
     });
   });
 
-  it('who acts for a member is approved only after a warning', async () => {
+  await step('who acts for a member is approved only after a warning', async () => {
     await open(coordinator, 'audit/auditors/new?known=1');
     await coordinator.locator('select[name=personId]').selectOption(village.members[0]!.personId);
     await coordinator.getByText('Limit to some joint actions').click();
@@ -173,24 +174,24 @@ describe('An auditor', () => {
     await open(treasurer, 'tasks');
     expect(await text(treasurer)).toMatch(/This person acts for a member.*Oilseed for spring.*Acts for Presser 0/);
   });
-});
 
-it('A member who cites the hash of a supplier’s invoice can’t open it, and a coordinator opens the invoice', async () => {
-  const { by, enterpriseId } = village.members[1]!;
-  const { myObligations } = await eventually(
-    () => by.ask('{ myObligations { id } }'),
-    (found) => found.myObligations.length > 0,
-  );
-  const claim = {
-    enterpriseId,
-    lineId: myObligations[0].id,
-    reason: 'OTHER',
-    statement: 'Too much.',
-    evidence: invoicePaper,
-  };
-  const { dispute } = await by.does('openDispute', claim, 'dispute { statements { evidence { path } } }');
-  expect(dispute.statements).toEqual([{ evidence: { path: null } }]);
-  const query = 'query ($id: ID!) { bulkPurchase(id: $id) { invoices { evidence { path } } } }';
-  const { bulkPurchase } = await village.by.coordinator.ask(query, { id: purchaseId });
-  expect(bulkPurchase.invoices).toEqual([{ evidence: { path: expect.stringContaining('/evidence/') } }]);
+  await step('a member who cites the hash of an invoice can’t open it, but a coordinator can', async () => {
+    const { by, enterpriseId } = village.members[1]!;
+    const { myObligations } = await eventually(
+      () => by.ask('{ myObligations { id } }'),
+      (found) => found.myObligations.length > 0,
+    );
+    const claim = {
+      enterpriseId,
+      lineId: myObligations[0].id,
+      reason: 'OTHER',
+      statement: 'Too much.',
+      evidence: invoicePaper,
+    };
+    const { dispute } = await by.does('openDispute', claim, 'dispute { statements { evidence { path } } }');
+    expect(dispute.statements).toEqual([{ evidence: { path: null } }]);
+    const query = 'query ($id: ID!) { bulkPurchase(id: $id) { invoices { evidence { path } } } }';
+    const { bulkPurchase } = await village.by.coordinator.ask(query, { id: purchaseId });
+    expect(bulkPurchase.invoices).toEqual([{ evidence: { path: expect.stringContaining('/evidence/') } }]);
+  });
 });

@@ -8,8 +8,9 @@ import type { Page as BrowserPage } from 'playwright-core';
 import { caughtUp } from '../../harness/caught-up';
 import { proposals, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { birr, found, giveRole, kg, opening, type Village } from '../../scenes/village';
-import { browser, describeInBrowser, download, flawsOf, withScript } from '../browser/browser';
+import { browser, download, flawsOf, hasBrowser, withScript } from '../browser/browser';
 import { newPhone } from '../browser/chromium';
 import { send, signIn, type Page } from '../driver';
 import { axeFaultsOf } from '../browser/faults';
@@ -100,8 +101,8 @@ beforeAll(async () => {
 });
 afterAll(() => server?.discard());
 
-describe('Three purchases of 99,000 under a limit of 100,000, two of them with a tripled baseline', () => {
-  it('warn the verifier and the approver before they decide', async () => {
+test('Three purchases of 99,000 under a limit of 100,000, two of them with a tripled baseline', async () => {
+  await step('warn the verifier and the approver before they decide', async () => {
     for (const [title, total] of [
       ['Seed two', '198,000'],
       ['Seed three', '297,000'],
@@ -116,7 +117,7 @@ describe('Three purchases of 99,000 under a limit of 100,000, two of them with a
     }
   });
 
-  it('are found by the auditor, with the rule, an innocent explanation and the three awards', async () => {
+  await step('are found by the auditor, with the rule, an innocent explanation and the three awards', async () => {
     await textAt(pages.auditor, 'audit');
     await pages.auditor.getByRole('link', { name: 'Purchases that pass a limit together' }).click();
     const text = await pages.auditor.locator('main').innerText();
@@ -126,7 +127,7 @@ describe('Three purchases of 99,000 under a limit of 100,000, two of them with a
     expect(await flawsOf(pages.auditor)).toEqual([]);
   });
 
-  it('get a note from the coordinator, which the report prints with the scope, the totals and the checkpoint', async () => {
+  await step('get a note from the coordinator, which the report prints with totals and checkpoint', async () => {
     await pages.coordinator.goto(pages.auditor.url());
     await send(pages.coordinator, 'Add note', { 'Your explanation': 'The <b>store</b> holds one load.' });
     const report = await textAt(pages.auditor, 'audit/report');
@@ -136,7 +137,7 @@ describe('Three purchases of 99,000 under a limit of 100,000, two of them with a
     expect(await flawsOf(pages.auditor)).toEqual([]);
   });
 
-  it('show an auditor of one purchase only the findings within it', async () => {
+  await step('show an auditor of one purchase only the findings within it', async () => {
     for (const path of ['audit/findings', 'audit/report']) {
       const text = await textAt(pages.limited, path);
       expect(text).toContain('Only Seed Union made an offer for “Seed one”');
@@ -146,7 +147,7 @@ describe('Three purchases of 99,000 under a limit of 100,000, two of them with a
     expect((await limited.ask(`{ finding(id: "${id}") { rule } }`)).finding).toBeNull();
   });
 
-  it('show a member nothing, and take no note from an auditor or on an unknown finding', async () => {
+  await step('show a member nothing, and take no note from an auditor or on an unknown finding', async () => {
     const member = village.members[0]!;
     const { body } = await member.by.send('{ findings { count } logCheck { size } }');
     expect(body.data).toEqual({ findings: null, logCheck: null });
@@ -156,43 +157,41 @@ describe('Three purchases of 99,000 under a limit of 100,000, two of them with a
     expect(await full.isRefused('answerFinding', note)).toBe('NOT_PERMITTED');
     expect(await village.by.treasurer.isRefused('answerFinding', note)).toBe('NOT_FOUND');
   });
-});
 
-it('An export under a permit hides other purchases, has no keys to names, and records each look', async () => {
-  const lines = (await (await exportFor('dawit@bank')).text())
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-  const typesIn = (id: string) => new Set(lines.filter(({ subject }) => subject?.endsWith(id)).map(({ type }) => type));
-  expect(typesIn(ids[0]!)).toContain('AwardApproved');
-  expect([...typesIn(ids[1]!)]).toEqual(['jointly.hidden']);
-  expect(lines.filter(({ type }) => /^jointly\.(opened|shown)/.test(type))).toEqual([]);
-  const views = lines.filter(({ type }) => type === 'LogInspected').map(({ data }) => data[1].data.view);
-  expect(views).toEqual(expect.arrayContaining(['FINDINGS', 'REPORT', 'EXPORT']));
-});
+  await step('an export under a permit hides other purchases and names, and records each look', async () => {
+    const lines = (await (await exportFor('dawit@bank')).text())
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    const typesIn = (id: string) =>
+      new Set(lines.filter(({ subject }) => subject?.endsWith(id)).map(({ type }) => type));
+    expect(typesIn(ids[0]!)).toContain('AwardApproved');
+    expect([...typesIn(ids[1]!)]).toEqual(['jointly.hidden']);
+    expect(lines.filter(({ type }) => /^jointly\.(opened|shown)/.test(type))).toEqual([]);
+    const views = lines.filter(({ type }) => type === 'LogInspected').map(({ data }) => data[1].data.view);
+    expect(views).toEqual(expect.arrayContaining(['FINDINGS', 'REPORT', 'EXPORT']));
+  });
 
-describeInBrowser('The offline verifier', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'verifier-'));
-  const saved = ({ name, text }: { name: string; text: string }): string => {
-    writeFileSync(join(folder, name), text);
-    return join(folder, name);
-  };
-  let files: Record<'checkpoint' | 'key' | 'log' | 'verifier', string>;
-  const changed = (change: (log: string) => string) =>
-    saved({ name: 'changed.ndjson', text: change(readFileSync(files.log, 'utf8')) });
+  if (!hasBrowser('the offline verifier')) return;
+  await step('The offline verifier', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'verifier-'));
+    const saved = ({ name, text }: { name: string; text: string }): string => {
+      writeFileSync(join(folder, name), text);
+      return join(folder, name);
+    };
+    const changed = (change: (log: string) => string) =>
+      saved({ name: 'changed.ndjson', text: change(readFileSync(files.log, 'utf8')) });
 
-  /** Opens the file without a connection, and returns its result. */
-  async function verify(log: string, kept = [files.checkpoint, files.key], papers: string[] = [], locale = 'en') {
-    const page = await newPhone(await browser(), { offline: true, locale });
-    await page.goto(pathToFileURL(files.verifier).href);
-    for (const [id, chosen] of Object.entries({ log, kept, papers }))
-      await page.locator(`#${id}`).setInputFiles(chosen);
-    await page.locator('button').click();
-    await page.locator('#result h2').waitFor();
-    return { page, text: await page.locator('#result').innerText() };
-  }
-
-  beforeAll(async () => {
+    /** Opens the file without a connection, and returns its result. */
+    async function verify(log: string, kept = [files.checkpoint, files.key], papers: string[] = [], locale = 'en') {
+      const page = await newPhone(await browser(), { offline: true, locale });
+      await page.goto(pathToFileURL(files.verifier).href);
+      for (const [id, chosen] of Object.entries({ log, kept, papers }))
+        await page.locator(`#${id}`).setInputFiles(chosen);
+      await page.locator('button').click();
+      await page.locator('#result h2').waitFor();
+      return { page, text: await page.locator('#result').innerText() };
+    }
     const build = "(await import('./scripts/verifier.mjs')).buildVerifier('dist/apps/verifier/jointly-verifier.html')";
     execFileSync(process.execPath, ['--input-type=module', '-e', build]);
     await textAt(pages.auditor, 'audit/export');
@@ -200,51 +199,55 @@ describeInBrowser('The offline verifier', () => {
     const save = async (name: string) => saved(await download(page, name));
     const log = await save('Download the log');
     await page.getByText('The log is in your downloads.').waitFor();
-    files = {
+    const files: Record<'checkpoint' | 'key' | 'log' | 'verifier', string> = {
       log,
       checkpoint: await save('Save the checkpoint'),
       key: await save('Save the key'),
       verifier: await save('Download the verifier'),
     };
-  });
 
-  it('accepts a true export, and says what it checked and what it did not', async () => {
-    const { page, text } = await verify(files.log, undefined, [
-      saved({ name: 'offer.pdf', text: paperOf('offer Seed one') }),
-    ]);
-    expect(text).toMatch(/^No fault was found\n/);
-    expect(text).toMatch(
-      /signed the log[^]*match your checkpoint[^]*totals that the server showed[^]*1 paper is exactly/,
-    );
-    expect(text).toMatch(/What was not checked[^]*6 papers[^]*told the truth/);
-    expect(await page.locator('main').innerText()).toContain('A verifier from the audited server proves less');
-    expect(await axeFaultsOf(page, {})).toEqual([]);
-  });
-
-  it('refuses an export with a changed price, and names the entry', async () => {
-    const { text } = await verify(changed((log) => log.replace('"amount":"330"', '"amount":"110"')));
-    expect(text).toMatch(/^Refused[^]*Entry \d+ of village: its content was changed/);
-  });
-
-  it('refuses a changed signature, a checkpoint of another log, and a changed paper', async () => {
-    const signature = /(— jointly\/\S+ \S{20})(\S)/g;
-    const forged = changed((log) => log.replace(signature, (_, start, one) => start + (one === 'A' ? 'B' : 'A')));
-    const kept = [files.key, saved({ name: 'other.txt', text: `12 ${'A'.repeat(32)}` })];
-    const { text } = await verify(forged, kept, [saved({ name: 'offer.pdf', text: paperOf('another offer') })]);
-    expect(text).toMatch(/^Refused[^]*not signed by the key[^]*not those of the checkpoint[^]*names “offer.pdf”/);
-  });
-
-  it('accepts an export under a limited permit, and says in French that proof needs a key and a checkpoint', async () => {
-    const log = saved({ name: 'part.ndjson', text: await (await exportFor('dawit@bank')).text() });
-    const { text } = await verify(log, [], [], 'fr-SN');
-    expect(text).toMatch(/^Aucune anomalie, mais[^]*écritures masquées/);
-  });
-
-  it('accepts an export from the command line, with its names', async () => {
-    const to = join(folder, 'names.ndjson');
-    execFileSync(process.execPath, ['dist/apps/cli/src/main.js', 'audit', 'export', 'village', '--names', '--to', to], {
-      env: { JOINTLY_DATA_DIR: server.directory },
+    await step('accepts a true export, and says what it checked and what it did not', async () => {
+      const { page, text } = await verify(files.log, undefined, [
+        saved({ name: 'offer.pdf', text: paperOf('offer Seed one') }),
+      ]);
+      expect(text).toMatch(/^No fault was found\n/);
+      expect(text).toMatch(
+        /signed the log[^]*match your checkpoint[^]*totals that the server showed[^]*1 paper is exactly/,
+      );
+      expect(text).toMatch(/What was not checked[^]*6 papers[^]*told the truth/);
+      expect(await page.locator('main').innerText()).toContain('A verifier from the audited server proves less');
+      expect(await axeFaultsOf(page, {})).toEqual([]);
     });
-    expect((await verify(to)).text).toMatch(/^No fault was found\n/);
+
+    await step('refuses an export with a changed price, and names the entry', async () => {
+      const { text } = await verify(changed((log) => log.replace('"amount":"330"', '"amount":"110"')));
+      expect(text).toMatch(/^Refused[^]*Entry \d+ of village: its content was changed/);
+    });
+
+    await step('refuses a changed signature, a checkpoint of another log, and a changed paper', async () => {
+      const signature = /(— jointly\/\S+ \S{20})(\S)/g;
+      const forged = changed((log) => log.replace(signature, (_, start, one) => start + (one === 'A' ? 'B' : 'A')));
+      const kept = [files.key, saved({ name: 'other.txt', text: `12 ${'A'.repeat(32)}` })];
+      const { text } = await verify(forged, kept, [saved({ name: 'offer.pdf', text: paperOf('another offer') })]);
+      expect(text).toMatch(/^Refused[^]*not signed by the key[^]*not those of the checkpoint[^]*names “offer.pdf”/);
+    });
+
+    await step('accepts a limited export, and asks in French for a key and a checkpoint', async () => {
+      const log = saved({ name: 'part.ndjson', text: await (await exportFor('dawit@bank')).text() });
+      const { text } = await verify(log, [], [], 'fr-SN');
+      expect(text).toMatch(/^Aucune anomalie, mais[^]*écritures masquées/);
+    });
+
+    await step('accepts an export from the command line, with its names', async () => {
+      const to = join(folder, 'names.ndjson');
+      execFileSync(
+        process.execPath,
+        ['dist/apps/cli/src/main.js', 'audit', 'export', 'village', '--names', '--to', to],
+        {
+          env: { JOINTLY_DATA_DIR: server.directory },
+        },
+      );
+      expect((await verify(to)).text).toMatch(/^No fault was found\n/);
+    });
   });
 });

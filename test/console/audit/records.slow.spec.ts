@@ -7,6 +7,7 @@ import { jointly } from '../../harness/command-line';
 import { foundCompany } from '../../scenes/company';
 import { agreed } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { statutes } from '../../scenes/statutes';
 import { birr, evidence, found, guest, type Village } from '../../scenes/village';
 import { send, signIn } from '../driver';
@@ -77,116 +78,120 @@ const yearOf = async (year: number) =>
     )
   ).associationRecord;
 
-describe('the association’s record', () => {
-  it('shows a member the finished quarters only', async () => {
-    const all = { k: 1, n: 1 };
-    expect(await yearOf(2026)).toEqual({
-      quarters: [{ pricesHeld: all, delivered: all, suppliersPaid: all, recordedPromptly: { k: 2, n: 3 } }],
-      returning: null,
-      growingStakes: null,
+test('An association shows its own record, and a member takes its record to a lender', async () => {
+  await step('the association’s record', async () => {
+    await step('shows a member the finished quarters only', async () => {
+      const all = { k: 1, n: 1 };
+      expect(await yearOf(2026)).toEqual({
+        quarters: [{ pricesHeld: all, delivered: all, suppliersPaid: all, recordedPromptly: { k: 2, n: 3 } }],
+        returning: null,
+        growingStakes: null,
+      });
+    });
+
+    await step('counts a late delivery and an unpaid invoice, and withholds what only one member did', async () => {
+      await on('2026-07-01');
+      const [, second] = (await yearOf(2026)).quarters;
+      const none = { k: 0, n: 1 };
+      expect(second).toEqual({
+        pricesHeld: { k: 1, n: 1 },
+        delivered: none,
+        suppliersPaid: none,
+        recordedPromptly: null,
+      });
+      const [home] = await signIn(server, village, [bekele.by]);
+      await home.getByRole('link', { name: 'The association’s record' }).click();
+      expect(await home.getByRole('row').filter({ hasText: 'Orders delivered on time' }).innerText()).toMatch(
+        /1 of 1[^]*0 of 1/,
+      );
     });
   });
 
-  it('counts a late delivery and an unpaid invoice, and withholds what only one member did', async () => {
-    await on('2026-07-01');
-    const [, second] = (await yearOf(2026)).quarters;
-    const none = { k: 0, n: 1 };
-    expect(second).toEqual({
-      pricesHeld: { k: 1, n: 1 },
-      delivered: none,
-      suppliersPaid: none,
-      recordedPromptly: null,
+  await step('a record for a lender', async () => {
+    const query = (fields: string) => `{ paymentRecord(enterpriseId: "${ama.enterpriseId}") { ${fields} } }`;
+    let file: string;
+
+    function lenderChecks(text: string, key: string) {
+      writeFileSync(join(server.directory, 'record.json'), text);
+      return spawnSync(process.execPath, ['docs/check-proof.mjs', join(server.directory, 'record.json'), key]).status;
+    }
+
+    await step('is refused for another member, for an officer, and with another registration number', async () => {
+      const { enterpriseId } = ama;
+      for (const by of [bekele.by, village.by.coordinator])
+        expect(await by.isRefused('issuePaymentRecord', { enterpriseId })).toBe('NO_MANDATE');
+      const wrong = { enterpriseId, registrationNumber: 'ET-Presser 1' };
+      expect(await ama.by.isRefused('issuePaymentRecord', wrong)).toBe('OTHER_REGISTRATION_NUMBER');
     });
-    const [home] = await signIn(server, village, [bekele.by]);
-    await home.getByRole('link', { name: 'The association’s record' }).click();
-    expect(await home.getByRole('row').filter({ hasText: 'Orders delivered on time' }).innerText()).toMatch(
-      /1 of 1[^]*0 of 1/,
-    );
-  });
-});
 
-describe('a record for a lender', () => {
-  const query = (fields: string) => `{ paymentRecord(enterpriseId: "${ama.enterpriseId}") { ${fields} } }`;
-  let file: string;
-
-  function lenderChecks(text: string, key: string) {
-    writeFileSync(join(server.directory, 'record.json'), text);
-    return spawnSync(process.execPath, ['docs/check-proof.mjs', join(server.directory, 'record.json'), key]).status;
-  }
-
-  it('is refused for another member, for an officer, and with another registration number', async () => {
-    const { enterpriseId } = ama;
-    for (const by of [bekele.by, village.by.coordinator])
-      expect(await by.isRefused('issuePaymentRecord', { enterpriseId })).toBe('NO_MANDATE');
-    const wrong = { enterpriseId, registrationNumber: 'ET-Presser 1' };
-    expect(await ama.by.isRefused('issuePaymentRecord', wrong)).toBe('OTHER_REGISTRATION_NUMBER');
-  });
-
-  it('is issued in the pages with every bill, what was late and what is unpaid', async () => {
-    const [home] = await signIn(server, village, [ama.by]);
-    await home.getByRole('link', { name: 'Payment record for a lender' }).click();
-    await send(home, 'Issue record', { 'Registration or member number': 'ET-Presser 0' });
-    expect(await home.locator('article').innerText()).toMatch(
-      /Payment record of Presser 0[^]*ET-Presser 0[^]*with receipt/,
-    );
-    expect(await home.locator('article tbody th').allInnerTexts()).toEqual(['9 March 2026', '12 May 2026']);
-    const bills = 'bills { amount unpaid daysPastDue payments { amount hasEvidence } }';
-    const { paymentRecord } = await ama.by.ask(
-      query(`figures { billed owed highestBalance arrearsTo30 arrearsTo60 daysLate ${bills} }`),
-    );
-    expect(paymentRecord.figures).toEqual({
-      billed: '900.00',
-      owed: '150.00',
-      highestBalance: '450.00',
-      arrearsTo30: '0.00',
-      arrearsTo60: '150.00',
-      // 300 were 10 days late, and 150 are 50 days late.
-      daysLate: '11.7',
-      bills: [
-        { amount: '450.00', unpaid: '0.00', daysPastDue: 0, payments: [{ amount: '450.00', hasEvidence: true }] },
-        { amount: '450.00', unpaid: '150.00', daysPastDue: 50, payments: [{ amount: '300.00', hasEvidence: true }] },
-      ],
+    await step('is issued in the pages with every bill, what was late and what is unpaid', async () => {
+      const [home] = await signIn(server, village, [ama.by]);
+      await home.getByRole('link', { name: 'Payment record for a lender' }).click();
+      await send(home, 'Issue record', { 'Registration or member number': 'ET-Presser 0' });
+      expect(await home.locator('article').innerText()).toMatch(
+        /Payment record of Presser 0[^]*ET-Presser 0[^]*with receipt/,
+      );
+      expect(await home.locator('article tbody th').allInnerTexts()).toEqual(['9 March 2026', '12 May 2026']);
+      const bills = 'bills { amount unpaid daysPastDue payments { amount hasEvidence } }';
+      const { paymentRecord } = await ama.by.ask(
+        query(`figures { billed owed highestBalance arrearsTo30 arrearsTo60 daysLate ${bills} }`),
+      );
+      expect(paymentRecord.figures).toEqual({
+        billed: '900.00',
+        owed: '150.00',
+        highestBalance: '450.00',
+        arrearsTo30: '0.00',
+        arrearsTo60: '150.00',
+        // 300 were 10 days late, and 150 are 50 days late.
+        daysLate: '11.7',
+        bills: [
+          { amount: '450.00', unpaid: '0.00', daysPastDue: 0, payments: [{ amount: '450.00', hasEvidence: true }] },
+          { amount: '450.00', unpaid: '150.00', daysPastDue: 50, payments: [{ amount: '300.00', hasEvidence: true }] },
+        ],
+      });
+      expect(await ama.by.isRefused('issuePaymentRecord', { enterpriseId: ama.enterpriseId })).toBe(
+        'RECORD_IS_CURRENT',
+      );
     });
-    expect(await ama.by.isRefused('issuePaymentRecord', { enterpriseId: ama.enterpriseId })).toBe('RECORD_IS_CURRENT');
+
+    await step('is checked by a lender, who notices a changed figure and a changed name', async () => {
+      file = (await ama.by.ask(`{ paymentRecordFile(enterpriseId: "${ama.enterpriseId}") { text } }`)).paymentRecordFile
+        .text;
+      const { key } = (await village.by.coordinator.ask('{ checkpoint { key } }')).checkpoint;
+      expect(file).not.toMatch(/flour|Presser 1/i);
+      expect(lenderChecks(file, key)).toBe(0);
+      expect(lenderChecks(file.replace('"owed": "150.00"', '"owed": "0.00"'), key)).toBe(2);
+      expect(lenderChecks(file.replace('"member": "Presser 0"', '"member": "Presser 9"'), key)).toBe(2);
+    });
+
+    await step('is read by other members only while it is shown to their consortium', async () => {
+      const { clusterId, by } = village;
+      const proposal = { clusterId, title: 'Guarantees', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
+      const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
+      await foundCompany(village, consortiumId);
+      const outsider = await guest(server, village);
+      const readers = () =>
+        Promise.all([bekele, outsider].map(async (one) => (await one.by.ask(query('member'))).paymentRecord));
+      expect(await readers()).toEqual([null, null]);
+      await ama.by.does('showPaymentRecord', { enterpriseId: ama.enterpriseId, consortiumId });
+      expect(await readers()).toEqual([{ member: 'Presser 0' }, null]);
+      await ama.by.does('showPaymentRecord', { enterpriseId: ama.enterpriseId });
+      expect(await readers()).toEqual([null, null]);
+    });
+
+    await step('is computed again by an audit', async () => {
+      const exported = join(server.directory, 'mill.ndjson');
+      await jointly(server.directory, ['audit', 'export', 'mill', '--to', exported]);
+      expect(readFileSync(exported, 'utf8')).toContain('PaymentRecordIssued');
+      expect(await jointly(server.directory, ['audit', 'verify', exported])).toMatchObject({ code: 0 });
+    });
   });
 
-  it('is checked by a lender, who notices a changed figure and a changed name', async () => {
-    file = (await ama.by.ask(`{ paymentRecordFile(enterpriseId: "${ama.enterpriseId}") { text } }`)).paymentRecordFile
-      .text;
-    const { key } = (await village.by.coordinator.ask('{ checkpoint { key } }')).checkpoint;
-    expect(file).not.toMatch(/flour|Presser 1/i);
-    expect(lenderChecks(file, key)).toBe(0);
-    expect(lenderChecks(file.replace('"owed": "150.00"', '"owed": "0.00"'), key)).toBe(2);
-    expect(lenderChecks(file.replace('"member": "Presser 0"', '"member": "Presser 9"'), key)).toBe(2);
+  await step('says after a year how many members came back', async () => {
+    await on('2027-02-01');
+    await agreed(village, undefined, { expiresAt: '2027-12-01T00:00:00Z' });
+    await round(3, '2027-03', '07', [ama, bekele]);
+    await on('2028-01-02');
+    expect(await yearOf(2027)).toMatchObject({ returning: { k: 2, n: 3 }, growingStakes: null });
   });
-
-  it('is read by other members only while it is shown to their consortium', async () => {
-    const { clusterId, by } = village;
-    const proposal = { clusterId, title: 'Guarantees', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
-    const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
-    await foundCompany(village, consortiumId);
-    const outsider = await guest(server, village);
-    const readers = () =>
-      Promise.all([bekele, outsider].map(async (one) => (await one.by.ask(query('member'))).paymentRecord));
-    expect(await readers()).toEqual([null, null]);
-    await ama.by.does('showPaymentRecord', { enterpriseId: ama.enterpriseId, consortiumId });
-    expect(await readers()).toEqual([{ member: 'Presser 0' }, null]);
-    await ama.by.does('showPaymentRecord', { enterpriseId: ama.enterpriseId });
-    expect(await readers()).toEqual([null, null]);
-  });
-
-  it('is computed again by an audit', async () => {
-    const exported = join(server.directory, 'mill.ndjson');
-    await jointly(server.directory, ['audit', 'export', 'mill', '--to', exported]);
-    expect(readFileSync(exported, 'utf8')).toContain('PaymentRecordIssued');
-    expect(await jointly(server.directory, ['audit', 'verify', exported])).toMatchObject({ code: 0 });
-  });
-});
-
-it('says after a year how many members came back', async () => {
-  await on('2027-02-01');
-  await agreed(village, undefined, { expiresAt: '2027-12-01T00:00:00Z' });
-  await round(3, '2027-03', '07', [ama, bekele]);
-  await on('2028-01-02');
-  expect(await yearOf(2027)).toMatchObject({ returning: { k: 2, n: 3 }, growingStakes: null });
 });

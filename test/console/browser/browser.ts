@@ -17,7 +17,8 @@ afterEach(async () => {
 });
 afterAll(async () => (await started)?.close());
 
-function hasBrowser(skipped: string): boolean {
+/** Whether this machine has a browser. If not, it prints what is skipped. */
+export function hasBrowser(skipped: string): boolean {
   const missing = 'no Chromium or Chrome found; install one, or run: npx playwright-core install --with-deps chromium';
   if (!executablePath) process.stderr.write(`Skipped: ${skipped} (${missing})\n`);
   return executablePath !== undefined;

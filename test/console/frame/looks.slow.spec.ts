@@ -200,7 +200,7 @@ describeInBrowser('The console', () => {
     expect(answer.status).toBe(401);
   });
 
-  it('stays with the firm that was chosen by who acts for two', async () => {
+  it('keeps the firm that a delegate of two firms has chosen', async () => {
     const [delegate, , other] = village.members;
     await appoint(village, delegate!, { enterpriseId: other!.enterpriseId, scopes: ['COMMIT'] });
     const page = await enter(links[0]!);

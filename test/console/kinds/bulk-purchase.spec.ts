@@ -1,32 +1,27 @@
+import { zipObject } from 'es-toolkit';
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 import { flawsOf, isOnOnePage, lookAt, withScript } from '../browser/browser';
 import { openTask, send, signIn, type Page } from '../driver';
 
-describe('A whole purchase from the console alone', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let staff: Record<'coordinator' | 'approver' | 'verifier' | 'inspector' | 'treasurer' | 'cashier', Page>;
-  let members: Page[];
+test('A whole purchase from the console alone', async () => {
   let purchase: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-    const { coordinator, approver, verifier, inspector, treasurer, cashier } = village.by;
-    const officers = { coordinator, approver, verifier, inspector, treasurer, cashier };
-    const people = [...Object.values(officers), ...village.members.map(({ by }) => by)];
-    const pages = await signIn(server, village, people);
-    staff = Object.fromEntries(Object.keys(officers).map((who, index) => [who, pages[index]])) as typeof staff;
-    members = pages.slice(Object.keys(officers).length);
-  });
-  afterAll(() => server?.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { coordinator, approver, verifier, inspector, treasurer, cashier } = village.by;
+  const officers = { coordinator, approver, verifier, inspector, treasurer, cashier };
+  const people = [...Object.values(officers), ...village.members.map(({ by }) => by)];
+  const pages = await signIn(server, village, people);
+  const staff = zipObject(Object.keys(officers) as (keyof typeof officers)[], pages);
+  const members = pages.slice(Object.keys(officers).length);
 
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${purchase}`);
   const stage = (page: Page) => page.locator('.steps [aria-current]').innerText();
 
-  it('is opened, and every member says how much', async () => {
+  await step('is opened, and every member says how much', async () => {
     const { coordinator } = staff;
     await coordinator.goto(`${server.url}/village/purchases/new`);
     await send(coordinator, 'Create purchase', {
@@ -64,7 +59,7 @@ describe('A whole purchase from the console alone', () => {
     }
   });
 
-  it('gets its price alone, an offer, and a second person’s word on both', async () => {
+  await step('gets a baseline price and an offer, which a second person approves', async () => {
     const { coordinator, verifier, approver } = staff;
     await at(coordinator);
     await send(coordinator, 'Save shop price', {
@@ -111,7 +106,7 @@ describe('A whole purchase from the console alone', () => {
     expect(await stage(approver)).toContain('Orders');
   });
 
-  it('records no quantity but the one that the button names and the field holds', async () => {
+  await step('records no quantity but the one that the button names and the field holds', async () => {
     for (const page of [await withScript(members[0]!), members[0]!]) {
       await at(page);
       const field = page.getByLabel('Quantity (kg)');
@@ -128,7 +123,7 @@ describe('A whole purchase from the console alone', () => {
     expect(bulkPurchases.nodes).toEqual([{ committed: { members: 0 } }]);
   });
 
-  it('is committed to by members who see what they pay at most, and confirmed', async () => {
+  await step('is committed to by members who see what they pay at most, and confirmed', async () => {
     for (const page of [await withScript(members[0]!), ...members.slice(1)]) {
       await at(page);
       await page.getByRole('heading', { name: 'You pay at most' }).waitFor();
@@ -141,7 +136,7 @@ describe('A whole purchase from the console alone', () => {
     expect(await stage(coordinator)).toBe('Delivery');
   });
 
-  it('is delivered, checked, billed and shared', async () => {
+  await step('is delivered, checked, billed and shared', async () => {
     const { coordinator, inspector, treasurer } = staff;
     await moveClock(server, '2026-02-12T08:00:00Z');
     await at(coordinator);
@@ -157,7 +152,7 @@ describe('A whole purchase from the console alone', () => {
     expect(await stage(treasurer)).toBe('Payment');
   });
 
-  it('is disputed by a member from its bill, which somebody answers, and two who have no part in it settle', async () => {
+  await step('has a bill that a member disputes, and two uninvolved people settle the dispute', async () => {
     const { coordinator, approver, cashier } = staff;
     const { by } = village;
     for (const who of ['approver', 'cashier'] as const) {
@@ -185,7 +180,7 @@ describe('A whole purchase from the console alone', () => {
     await member.getByText('Nothing changes').waitFor();
   });
 
-  it('is paid by members, from the bank’s list, and to the supplier: each takes two people', async () => {
+  await step('is paid by members, from the bank’s list, and to the supplier: each takes two people', async () => {
     const { cashier, treasurer } = staff;
     await members[0]!.goto(`${server.url}/village/money`);
     const owed = await members[0]!.locator('.figure b').innerText();
@@ -208,7 +203,7 @@ describe('A whole purchase from the console alone', () => {
     await members[0]!.getByRole('heading', { name: 'Nothing to pay' }).waitFor();
   });
 
-  it('gives each member a receipt and a statement on paper, signed for all that the log holds', async () => {
+  await step('gives each member a receipt and a statement on paper, signed for all that the log holds', async () => {
     const { treasurer } = staff;
     await treasurer.goto(`${server.url}/village/members/${village.members[0]!.enterpriseId}`);
     await treasurer.getByRole('link', { name: 'Statement of account' }).click();
@@ -220,7 +215,7 @@ describe('A whole purchase from the console alone', () => {
     expect(size).toBeGreaterThanOrEqual(entry!);
   });
 
-  it('shows each member what stayed with it, and why', async () => {
+  await step('shows each member what it saved, and how that was calculated', async () => {
     const [page] = members;
     const saved = page!.getByRole('link', { name: /Oilseed for spring/ });
     await eventually(

@@ -1,25 +1,22 @@
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 import { flawsOf } from '../browser/browser';
-import { openTask, send, signIn, type Page } from '../driver';
+import { openTask, send, signIn } from '../driver';
 
-describe('A shared machine and a consortium, from nothing, in the pages of two officers and a member', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let treasurer: Page;
-  let member: Page;
+test('A shared machine and a consortium, from nothing, in the pages of two officers and a member', async () => {
   let company: string;
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const [coordinator, treasurer, member] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    members[0]!.by,
+  ]);
 
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
-    const { by, members } = village;
-    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
-  });
-  afterAll(() => server?.discard());
-
-  it('adds a machine, whose cost a second person confirms, and a member books it', async () => {
+  await step('adds a machine, whose cost a second person confirms, and a member books it', async () => {
     await coordinator.goto(`${server.url}/village/equipment`);
     await coordinator.getByRole('link', { name: 'Add equipment' }).click();
     await send(coordinator, 'Add equipment', { Name: 'Filter press' });
@@ -37,7 +34,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     await member.getByRole('heading', { name: 'Bookings' }).waitFor();
   });
 
-  it('changes when members can use the machine', async () => {
+  await step('changes when members can use the machine', async () => {
     await coordinator.getByRole('main').getByRole('link', { name: 'Settings' }).click();
     const change = coordinator.locator('details', { hasText: 'Edit booking rules' });
     await change.locator('summary').click();
@@ -50,7 +47,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     expect(times).not.toContain('Monday');
   });
 
-  it('proposes a consortium, whose statutes members find at home and sign, on a phone or on paper', async () => {
+  await step('proposes a consortium, whose statutes members sign on a phone or on paper', async () => {
     await coordinator.goto(`${server.url}/village/consortia`);
     await coordinator.getByRole('link', { name: 'New consortium' }).click();
     await coordinator.getByRole('link', { name: 'Private limited company, Ethiopia' }).click();
@@ -70,7 +67,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     await send(treasurer, 'Approve');
   });
 
-  it('proposes a company in another currency, and corrects its rate', async () => {
+  await step('proposes a company in another currency, and corrects its rate', async () => {
     await coordinator.goto(`${server.url}/village/consortia/new?law=ethiopia_plc&currency=EUR`);
     const rate = (costs: string) => ({
       '1 EUR costs': costs,
@@ -83,7 +80,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     await coordinator.getByText('1 EUR = 150 ETB, NBE').waitFor();
   });
 
-  it('has forms that everybody can use', async () => {
+  await step('has forms that everybody can use', async () => {
     for (const form of ['equipment/new', 'consortia/new?law=ethiopia_plc']) {
       await coordinator.goto(`${server.url}/village/${form}`);
       for (const folded of await coordinator.locator('main summary').all()) await folded.click();
@@ -91,7 +88,7 @@ describe('A shared machine and a consortium, from nothing, in the pages of two o
     }
   });
 
-  it('ends with its registration, which also enters it among the enterprises', async () => {
+  await step('ends with its registration, which also enters it among the enterprises', async () => {
     await coordinator.goto(company);
     await send(coordinator, 'Found consortium');
     await send(coordinator, 'Record registration', { 'Registration number': 'ET-77' });

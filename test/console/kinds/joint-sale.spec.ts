@@ -1,33 +1,28 @@
+import { zipObject } from 'es-toolkit';
 import { eventually, moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
-describe('A whole joint sale from the console alone', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let staff: Record<'coordinator' | 'approver' | 'verifier' | 'inspector' | 'treasurer' | 'cashier', Page>;
-  let members: Page[];
+test('A whole joint sale from the console alone', async () => {
   let sale: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    const { coordinator, approver, verifier, inspector, treasurer, cashier } = village.by;
-    const officers = { coordinator, approver, verifier, inspector, treasurer, cashier };
-    const people = [...Object.values(officers), ...village.members.map(({ by }) => by)];
-    const pages = await signIn(server, village, people);
-    staff = Object.fromEntries(Object.keys(officers).map((who, index) => [who, pages[index]])) as typeof staff;
-    members = pages.slice(Object.keys(officers).length);
-  });
-  afterAll(() => server?.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const { coordinator, approver, verifier, inspector, treasurer, cashier } = village.by;
+  const officers = { coordinator, approver, verifier, inspector, treasurer, cashier };
+  const people = [...Object.values(officers), ...village.members.map(({ by }) => by)];
+  const pages = await signIn(server, village, people);
+  const staff = zipObject(Object.keys(officers) as (keyof typeof officers)[], pages);
+  const members = pages.slice(Object.keys(officers).length);
 
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${sale}`);
 
   /** The fields of a rate. */
   const rate = (value: string) => ({ '1 EUR costs, ETB': value, 'Where the rate is from': 'National Bank' });
 
-  it('is opened, and every member is asked to promise', async () => {
+  await step('is opened, and every member is asked to promise', async () => {
     const { coordinator } = staff;
     await coordinator.goto(`${server.url}/village/sales/new`);
     await send(coordinator, 'Create sale', {
@@ -44,7 +39,7 @@ describe('A whole joint sale from the console alone', () => {
     }
   });
 
-  it('has its offers compared with selling alone, and one of them approved by a second person', async () => {
+  await step('has its offers compared with selling alone, and one of them approved by a second person', async () => {
     const { coordinator, verifier, approver } = staff;
     await at(verifier);
     await send(verifier, 'Save prices', { 'fermented (ETB per kg)': '2' });
@@ -61,7 +56,7 @@ describe('A whole joint sale from the console alone', () => {
     await send(approver, 'Approve');
   });
 
-  it('is weighed and graded, sent to the buyer, and judged by it', async () => {
+  await step('is weighed and graded, sent to the buyer, and judged by it', async () => {
     const { coordinator, inspector, treasurer } = staff;
     for (const [place, page] of members.entries()) {
       await at(inspector);
@@ -87,7 +82,7 @@ describe('A whole joint sale from the console alone', () => {
     expect(await lot.innerText()).toContain('2,400.00');
   });
 
-  it('has a cost, which is corrected and then removed', async () => {
+  await step('has a cost, which is corrected and then removed', async () => {
     const { treasurer } = staff;
     await at(treasurer);
     await send(treasurer, 'Add cost', { 'What for': 'Transport', ETB: '500' });
@@ -105,7 +100,7 @@ describe('A whole joint sale from the console alone', () => {
     expect(await cost.count()).toBe(0);
   });
 
-  it('is paid by the buyer, shared out, and paid to its members', async () => {
+  await step('is paid by the buyer, shared out, and paid to its members', async () => {
     const { cashier, treasurer, verifier } = staff;
     await moveClock(server, '2026-03-02T08:00:00Z');
     await cashier.goto(`${server.url}/village/money/bank`);

@@ -1,50 +1,45 @@
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { statutes } from '../../scenes/statutes';
-import { birr, found, type Village } from '../../scenes/village';
+import { birr, found } from '../../scenes/village';
 import { send, signIn, type Page } from '../driver';
 
-describe('A bank’s loan to shoemakers, in the pages of two officers of their consortium and a member', () => {
-  let server: SpawnedServer;
-  let village: Village;
+test('A bank’s loan to shoemakers, in the pages of two officers of their consortium and a member', async () => {
   let chair: Page;
   let treasurer: Page;
   let shoemaker: Page;
-  let company: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'medina', 3);
-    const { clusterId, supplierId, members, by } = village;
-    const proposal = { clusterId, title: 'Shoes', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
-    const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
-    await foundCompany(village, consortiumId);
-    await paysShares(village, birr(20_000));
-    await registerCompany(village, consortiumId);
-    const [first, second] = members;
-    const loan = { amount: birr(600_000), supplierId, dueAt: '2028-01-01T00:00:00Z' };
-    const agenda = [
-      { subject: 'ELECT', personId: first!.personId, office: 'CHAIR' },
-      { subject: 'ELECT', personId: second!.personId, office: 'TREASURER' },
-      { subject: 'BORROW', ...loan },
-    ];
-    const when = { startsAt: '2026-02-02T08:00:00Z', endsAt: '2026-02-02T10:00:00Z' };
-    await decide(server, village, { consortiumId, agenda, ...when });
-    const paid = { direction: 'IN', amount: loan.amount, reference: 'Loan', paidAt: when.endsAt, book: consortiumId };
-    const payments = [{ party: { kind: 'SUPPLIER', id: supplierId }, ...paid }];
-    await second!.by.does('decide', verdict(await first!.by.does('enterPayments', { payments }, proposals)));
-    [chair, treasurer, shoemaker] = await signIn(server, village, [first!.by, second!.by, members[2]!.by]);
-    company = `${server.url}/medina/consortia/${consortiumId as string}`;
-  });
-  afterAll(() => server?.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'medina', 3);
+  const { clusterId, supplierId, members, by } = village;
+  const proposal = { clusterId, title: 'Shoes', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
+  const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
+  await foundCompany(village, consortiumId);
+  await paysShares(village, birr(20_000));
+  await registerCompany(village, consortiumId);
+  const [first, second] = members;
+  const loan = { amount: birr(600_000), supplierId, dueAt: '2028-01-01T00:00:00Z' };
+  const agenda = [
+    { subject: 'ELECT', personId: first!.personId, office: 'CHAIR' },
+    { subject: 'ELECT', personId: second!.personId, office: 'TREASURER' },
+    { subject: 'BORROW', ...loan },
+  ];
+  const when = { startsAt: '2026-02-02T08:00:00Z', endsAt: '2026-02-02T10:00:00Z' };
+  await decide(server, village, { consortiumId, agenda, ...when });
+  const paid = { direction: 'IN', amount: loan.amount, reference: 'Loan', paidAt: when.endsAt, book: consortiumId };
+  const payments = [{ party: { kind: 'SUPPLIER', id: supplierId }, ...paid }];
+  await second!.by.does('decide', verdict(await first!.by.does('enterPayments', { payments }, proposals)));
+  [chair, treasurer, shoemaker] = await signIn(server, village, [first!.by, second!.by, members[2]!.by]);
+  const company = `${server.url}/medina/consortia/${consortiumId as string}`;
 
   const confirms = async (): Promise<void> => {
     await treasurer.goto(`${server.url}/medina/money/confirm`);
     await send(treasurer, 'Approve selected');
   };
 
-  it('is lent on to the member, who sees what is due each month', async () => {
+  await step('is lent on to the member, who sees what is due each month', async () => {
     await chair.goto(company);
     await chair.locator('main').getByRole('link', { name: 'Money' }).click();
     await chair.getByRole('link', { name: 'Lend to a member' }).click();
@@ -59,12 +54,12 @@ describe('A bank’s loan to shoemakers, in the pages of two officers of their c
     expect(await shoemaker.getByRole('row').filter({ hasText: 'Due 31 Dec' }).innerText()).toContain('33,333.');
   });
 
-  it('is nothing that a member without an office can lend', async () => {
+  await step('can’t be lent by a member without an office', async () => {
     const answer = await shoemaker.goto(`${company}/money`);
     expect(answer!.status()).toBe(403);
   });
 
-  it('is paid back', async () => {
+  await step('is paid back', async () => {
     await chair.goto(`${company}/money`);
     await chair.getByRole('link', { name: 'To receive' }).click();
     expect(await chair.getByText(/^Due /).allInnerTexts()).toEqual(['Due 31 Oct', 'Due 30 Nov', 'Due 31 Dec']);
@@ -79,7 +74,7 @@ describe('A bank’s loan to shoemakers, in the pages of two officers of their c
     expect(await shoemaker.getByText(/^Due /).allInnerTexts()).toEqual(['Due 30 Nov', 'Due 31 Dec']);
   });
 
-  it('is in the consortium’s own annual statement, which its two officers close', async () => {
+  await step('is in the consortium’s own annual statement, which its two officers close', async () => {
     await moveClock(server, '2027-01-04T08:00:00.000Z');
     [chair, treasurer] = await signIn(server, village, [village.members[0]!.by, village.members[1]!.by]);
     const money = company.replace('/consortia/', '/money/');

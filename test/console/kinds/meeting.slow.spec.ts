@@ -1,32 +1,25 @@
 import { eventually, moveClock } from '../../harness/client';
 import { foundCompany, registerCompany } from '../../scenes/company';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { statutes } from '../../scenes/statutes';
-import { found, type Village } from '../../scenes/village';
+import { found } from '../../scenes/village';
 import { flawsOf, isOnOnePage, withScript } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 
-describe('A meeting', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let consortiumId: string;
-  let members: Page[];
-  let coordinator: Page;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 4);
-    const proposal = { title: 'REOP plc', clusterId: village.clusterId, rules: statutes({ OFFICERS_UP_TO: '5000' }) };
-    const dated = { ...proposal, registrationDueAt: '2027-01-01T00:00:00Z' };
-    ({ consortiumId } = await village.by.coordinator.does('proposeConsortium', dated, 'consortiumId'));
-    await foundCompany(village, consortiumId);
-    await registerCompany(village, consortiumId);
-    [coordinator, ...members] = await signIn(server, village, [
-      village.by.coordinator,
-      ...village.members.map(({ by }) => by),
-    ]);
-  });
-  afterAll(() => server?.discard());
+test('A meeting', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4);
+  const proposal = { title: 'REOP plc', clusterId: village.clusterId, rules: statutes({ OFFICERS_UP_TO: '5000' }) };
+  const dated = { ...proposal, registrationDueAt: '2027-01-01T00:00:00Z' };
+  const { consortiumId } = await village.by.coordinator.does('proposeConsortium', dated, 'consortiumId');
+  await foundCompany(village, consortiumId);
+  await registerCompany(village, consortiumId);
+  const [coordinator, ...members] = await signIn(server, village, [
+    village.by.coordinator,
+    ...village.members.map(({ by }) => by),
+  ]);
 
   const call = (more: object, day: string) =>
     village.by.coordinator.does('callMeeting', {
@@ -38,7 +31,7 @@ describe('A meeting', () => {
     });
   const elect = () => ({ subject: 'ELECT', personId: village.members[0]!.personId, office: 'CHAIR' });
 
-  it('is voted at from members’ phones, also for who can’t come, and says why it passed', async () => {
+  await step('takes votes from phones and by proxy, and says why a motion passed', async () => {
     const [voter, second, third] = members as [Page, Page, Page];
     const expelled = { subject: 'EXCLUDE', enterpriseId: village.members[3]!.enterpriseId };
     await call({ agenda: [elect(), expelled] }, '2026-02-02');
@@ -89,7 +82,7 @@ describe('A meeting', () => {
     await coordinator.getByText('Needed: 1/2, which is 2 (art. 7).').waitFor();
   });
 
-  it('is called by who runs it, counted by tellers, compared by a second person, and has its minutes', async () => {
+  await step('is called by its chair, counted by tellers, checked by a second person, and minuted', async () => {
     const [chair] = members as [Page];
     await coordinator.goto(`${server.url}/village/consortia/${consortiumId}`);
     expect(await flawsOf(coordinator)).toEqual([]);
@@ -164,7 +157,7 @@ describe('A meeting', () => {
     await isOnOnePage(coordinator);
   });
 
-  it('is not needed for spending that the statutes leave to the chair', async () => {
+  await step('is not needed for spending that the statutes leave to the chair', async () => {
     const [chair] = members as [Page];
     await chair.goto(`${server.url}/village/consortia/${consortiumId}`);
     await chair.getByRole('link', { name: 'Decide as an officer' }).click();

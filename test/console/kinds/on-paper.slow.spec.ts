@@ -2,9 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, opening, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found, opening } from '../../scenes/village';
 import { flawsOf, withScript } from '../browser/browser';
-import { paper, signIn, type Page } from '../driver';
+import { paper, signIn } from '../driver';
 
 interface Participant {
   readonly enterprise: { readonly name: string };
@@ -16,24 +17,19 @@ interface Participant {
 const jpegHead = 'ffd8ffc0001108012c019003011100021100031100ffda0002ffd9';
 const onePixelBitmap = '424d1e000000000000001a0000000c0000000100010001001800ffffff00';
 
-describe('Members without a phone, whose answers a coordinator types in after a meeting', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let treasurer: Page;
-  let member: Page;
-  let purchaseId: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 4);
-    const { by, members } = village;
-    purchaseId = (await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId')).purchaseId;
-    const enterpriseIds = members.map(({ enterpriseId }) => enterpriseId);
-    await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
-    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[3]!.by]);
-  });
-  afterAll(() => server?.discard());
+test('Members without a phone, whose answers a coordinator types in after a meeting', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4);
+  const { by, members } = village;
+  const purchaseId: string = (await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId')).purchaseId;
+  const enterpriseIds = members.map(({ enterpriseId }) => enterpriseId);
+  await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
+  const [coordinator, treasurer, member] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    members[3]!.by,
+  ]);
 
   const row = (name: string) => coordinator.locator('tbody tr').filter({ hasText: name });
 
@@ -65,7 +61,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     );
   };
 
-  it('say how much they need, and a wrongly typed row is corrected', async () => {
+  await step('say how much they need, and a wrongly typed row is corrected', async () => {
     expect(await typeIn({ 'Presser 0': '3000', 'Presser 1': '200', 'Presser 3': '200' })).toHaveLength(3);
     await save();
     const corrected = await typeIn({ 'Presser 0': '300', 'Presser 2': '0' });
@@ -80,7 +76,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     expect((await eventually(participants, (now) => now.includes(expected[2]!))).sort()).toEqual(expected);
   });
 
-  it('sign a list of several pages, whose photos are kept as one paper', async () => {
+  await step('sign a list of several pages, whose photos are kept as one paper', async () => {
     await coordinator.goto(`${server.url}/village/purchases/${purchaseId}/answers`);
     const phone = await withScript(coordinator);
     await phone.getByLabel('Presser 1').fill('200');
@@ -97,7 +93,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     expect(kept.filter((text) => /^%PDF[^]*\/Count 3>>/.test(text))).toHaveLength(1);
   });
 
-  it('order what they asked for, another quantity or nothing, and only who signed is recorded', async () => {
+  await step('order what they asked for, another quantity or nothing, and only who signed is recorded', async () => {
     const { by, supplierId } = village;
     await by.coordinator.does('closeDemand', { purchaseId });
     const schedule = [{ from: '0', unitPrice: birr(90) }];
@@ -136,7 +132,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     expect((await eventually(participants, (now) => now.includes(expected[2]!))).sort()).toEqual(expected);
   });
 
-  it('stay bound if a second person refuses what was typed, and the coordinator sees why', async () => {
+  await step('stay bound if a second person refuses what was typed, and the coordinator sees why', async () => {
     await typeIn({ 'Presser 0': '0' });
     await save();
     await treasurer.goto(`${server.url}/village/purchases/${purchaseId}`);
@@ -150,7 +146,7 @@ describe('Members without a phone, whose answers a coordinator types in after a 
     expect(await participants()).toContain('Presser 0: JOINED 300');
   });
 
-  it('take an order back, and can say no on their own phone too', async () => {
+  await step('take an order back, and can say no on their own phone too', async () => {
     await typeIn({ 'Presser 0': '0' });
     await save();
     expect(await participants()).toContain('Presser 0: JOINED 300');

@@ -1,5 +1,6 @@
 import { agreed, millPrices, opened } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
 
@@ -22,8 +23,8 @@ afterAll(() => server?.discard());
 const textAt = async (page: Page, url: string) => page.goto(url).then(() => page.getByRole('main').innerText());
 
 // Each test continues where the one before it ended.
-describe('Corrections in the pages of an order round', () => {
-  it('a member declines, and a coordinator enters the basket that it signed later', async () => {
+test('Corrections in the pages of an order round', async () => {
+  await step('a member declines, and a coordinator enters the basket that it signed later', async () => {
     await member.goto(round);
     await send(member, 'Not ordering this time');
     expect(await textAt(member, round)).toContain('You order nothing');
@@ -38,14 +39,14 @@ describe('Corrections in the pages of an order round', () => {
     expect(await textAt(coordinator, `${round}/meeting?paper=1`)).toMatch(/White flour, 100.00[^]*Presser 1/);
   });
 
-  it('a coordinator reopens the baskets', async () => {
+  await step('a coordinator reopens the baskets', async () => {
     await coordinator.goto(round);
     await send(coordinator, 'Close ordering now');
     await send(coordinator, 'Save deadline', { Deadline: '2026-02-01T17:00' });
     expect(await textAt(member, round)).toContain('Closes 1 Feb, 17:00');
   });
 
-  it('an inspector corrects the delivery, and a treasurer voids an invoice', async () => {
+  await step('an inspector corrects the delivery, and a treasurer voids an invoice', async () => {
     await send(coordinator, 'Close ordering now');
     await send(coordinator, 'Place order for 470.00 ETB');
     await inspector.goto(round);
@@ -59,7 +60,7 @@ describe('Corrections in the pages of an order round', () => {
     expect(await textAt(treasurer, round)).toContain('Record the supplier’s invoice');
   });
 
-  it('an approver declares an interest in the supplier, and another officer ends it', async () => {
+  await step('an approver declares an interest in the supplier, and another officer ends it', async () => {
     await approver.goto(agreement);
     await send(approver, 'Declare your interest', { Why: 'My brother owns it' });
     expect(await textAt(coordinator, agreement)).toContain('My brother owns it');
@@ -67,7 +68,7 @@ describe('Corrections in the pages of an order round', () => {
     expect(await textAt(coordinator, agreement)).not.toContain('My brother owns it');
   });
 
-  it('every role gets a page or a plain refusal at every address', async () => {
+  await step('every role gets a page or a plain refusal at every address', async () => {
     const parts = ['', '/baskets', '/no-answer', '/order', '/slips', '/receipt', '/invoice', '/billing', '/members/x'];
     const lists = [
       'rounds',

@@ -1,6 +1,7 @@
 import { caughtUp } from '../../harness/caught-up';
 import { millPrices } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { openTask, paper, send, signIn, type Locator, type Page } from '../driver';
 
@@ -30,8 +31,8 @@ const spices = Array.from({ length: 40 }, (_, place) => `P${place}\tSpice ${plac
 const prices = [millPrices, 'Spices\t\t\t\t\t\t', ...spices].join('\n');
 
 // Each test continues where the one before it ended.
-describe('Order rounds in the pages', () => {
-  it('a coordinator imports a price list, and answers a question without choosing the file again', async () => {
+test('Order rounds in the pages', async () => {
+  await step('a coordinator imports a price list, and answers a question without choosing the file again', async () => {
     await open(coordinator, 'rounds');
     await link(coordinator, 'Import a price list').click();
     await coordinator
@@ -50,7 +51,7 @@ describe('Order rounds in the pages', () => {
     expect(await row(coordinator, 'White flour')).toMatch(/10%\s+120.00\s+100.00/);
   });
 
-  it('an approver sees the articles and approves the terms', async () => {
+  await step('an approver sees the articles and approves the terms', async () => {
     await link(coordinator, 'Propose these prices').click();
     await send(coordinator, 'Send for approval', {
       'Short code': 'MILL',
@@ -64,7 +65,7 @@ describe('Order rounds in the pages', () => {
     expect(await text(approver)).toContain('Valid until');
   });
 
-  it('a member keeps what it typed while it searches a long list, and is told what is wrong', async () => {
+  await step('a member keeps what it typed while it searches a long list, and is told what is wrong', async () => {
     await coordinator.reload();
     await link(coordinator, 'Open a round').click();
     await send(coordinator, 'Open MILL-1', { 'Pick-up': 'The store' });
@@ -85,7 +86,7 @@ describe('Order rounds in the pages', () => {
     expect(await row(ama, 'White flour')).toMatch(/5 bags\s+up to 6/);
   });
 
-  it('a coordinator enters baskets from a meeting, and members with empty rows stay unanswered', async () => {
+  await step('a coordinator enters baskets from a meeting, and members with empty rows stay unanswered', async () => {
     await link(coordinator, 'Baskets from a meeting').click();
     for (const hasText of ['White flour', 'Salt'])
       await coordinator.getByRole('row').filter({ hasText }).getByRole('link', { name: 'Add' }).click();
@@ -99,7 +100,7 @@ describe('Order rounds in the pages', () => {
     expect(await coordinator.getByRole('table').getByRole('link').allInnerTexts()).toEqual(['Presser 3']);
   });
 
-  it('a coordinator leaves a basket out, and gets a purchase order that names no member', async () => {
+  await step('a coordinator leaves a basket out, and gets a purchase order that names no member', async () => {
     await coordinator.goto(round);
     await send(coordinator, 'Close ordering now');
     await link(coordinator, 'Leave out baskets').click();
@@ -113,7 +114,7 @@ describe('Order rounds in the pages', () => {
     );
   });
 
-  it('an inspector counts a shortage, prints the slips, and records what a member really took', async () => {
+  await step('an inspector counts a shortage, prints the slips, and records what a member really took', async () => {
     await openTask(inspector, 'Check in the delivery');
     await send(inspector, 'Confirm delivery', { 'Received: White flour': '7' });
     await link(inspector, 'Hand-out slips').click();
@@ -128,7 +129,7 @@ describe('Order rounds in the pages', () => {
     expect(await row(bekele, 'Salt')).toMatch(/10 pieces\s+9 pieces/);
   });
 
-  it('a treasurer bills an invoice that differs once it is approved, and a member prints its own', async () => {
+  await step('a treasurer bills an invoice that differs once it is approved, and a member prints its own', async () => {
     await open(treasurer, 'invoices/details');
     await send(treasurer, 'Save details', { 'Postal address': 'Market Road 1\nAdama', 'Tax number': 'TIN-1' });
     await open(ama, 'invoices/details');
@@ -152,7 +153,7 @@ describe('Order rounds in the pages', () => {
     expect(await text(ama)).not.toContain('Presser 1');
   });
 
-  it('a member is asked at home to pay the bill of a round', async () => {
+  await step('a member is asked at home to pay the bill of a round', async () => {
     await open(ama, 'home');
     expect(await text(ama)).toMatch(/Pay ([\d.]+) ETB\s+MILL-1[^]*You owe\s+\1/);
     expect(await text(ama)).toContain('Your savings are not counted here');
@@ -161,7 +162,7 @@ describe('Order rounds in the pages', () => {
     expect(await text(ama)).toContain('MILL-1');
   });
 
-  it('a treasurer records a credit note, and bills the difference', async () => {
+  await step('a treasurer records a credit note, and bills the difference', async () => {
     await link(treasurer, 'Record a credit note').click();
     await send(treasurer, 'Record credit note', {
       'Credit note number': 'C-1',
@@ -176,11 +177,11 @@ describe('Order rounds in the pages', () => {
     expect(await text(treasurer)).toMatch(/Credit note 000003[^]*Corrects invoice\s+000001/);
   });
 
-  it('the officers repeat a round in at most 15 clicks from opening to billing', async () => {
+  await step('the officers repeat a round in at most 15 clicks from opening to billing', async () => {
     // Each link, button, field and file counts as a click. Everybody begins at home.
     let clicks = 0;
     const click = (what: Locator) => (clicks++, what.click());
-    const task = (page: Page, step: string) => (clicks++, openTask(page, step));
+    const task = (page: Page, title: string) => (clicks++, openTask(page, title));
     await open(coordinator, 'home');
     await click(link(coordinator, 'Order rounds'));
     await click(button(coordinator, 'Open MILL-2'));
@@ -205,7 +206,7 @@ describe('Order rounds in the pages', () => {
     expect(clicks).toBeLessThanOrEqual(15);
   });
 
-  it('a coordinator sees what a new list changes, and compares it with the old one', async () => {
+  await step('a coordinator sees what a new list changes, and compares it with the old one', async () => {
     await open(coordinator, 'rounds/import');
     await coordinator.getByLabel('Or paste the cells').fill(prices.replace('100.00', '110.00'));
     await button(coordinator, 'Preview').click();
@@ -216,7 +217,7 @@ describe('Order rounds in the pages', () => {
     expect(await row(coordinator, 'Lowest')).toContain('882.00');
   });
 
-  it('a coordinator cancels a round and ends the agreement, and members read why', async () => {
+  await step('a coordinator cancels a round and ends the agreement, and members read why', async () => {
     await open(coordinator, 'rounds');
     await send(coordinator, 'Open MILL-3');
     await send(coordinator, 'Cancel the round', { Why: 'The mill is closed' });

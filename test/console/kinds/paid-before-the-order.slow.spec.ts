@@ -1,34 +1,26 @@
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found } from '../../scenes/village';
 import { flawsOf } from '../browser/browser';
 import { send, signIn, type Page } from '../driver';
 
-describe('A purchase of bags that members pay for before the order, in the console', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let treasurer: Page;
-  let cashier: Page;
-  let members: Page[];
+test('A purchase of bags that members pay for before the order, in the console', async () => {
   let purchase: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-    const { by } = village;
-    [coordinator, treasurer, cashier, ...members] = await signIn(server, village, [
-      by.coordinator,
-      by.treasurer,
-      by.cashier,
-      ...village.members.map((member) => member.by),
-    ]);
-  });
-  afterAll(() => server?.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { by } = village;
+  const [coordinator, treasurer, cashier, ...members] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    by.cashier,
+    ...village.members.map((member) => member.by),
+  ]);
 
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${purchase}`);
 
-  it('is opened with the size of a bag, and half of the money asked for by a day', async () => {
+  await step('is opened with the size of a bag, and half of the money asked for by a day', async () => {
     await coordinator.goto(`${server.url}/village/purchases/new`);
     const said = {
       Name: 'Feed in bags',
@@ -50,7 +42,7 @@ describe('A purchase of bags that members pay for before the order, in the conso
     await send(coordinator, 'Invite members');
   });
 
-  it('takes whole bags, and adds one with each press', async () => {
+  await step('takes whole bags, and adds one with each press', async () => {
     const [page] = members as [Page];
     await at(page);
     await page.getByText('Sold in packs of 25 kg.').waitFor();
@@ -68,7 +60,7 @@ describe('A purchase of bags that members pay for before the order, in the conso
     }
   });
 
-  it('tells each member at home and in its purchase what to pay by when, and where', async () => {
+  await step('tells each member at home and in its purchase what to pay by when, and where', async () => {
     await awarded();
     const { by } = village;
     const account = { provider: 'Bank of Abyssinia', number: '1000 2000 3000', holder: 'Village' };
@@ -90,7 +82,7 @@ describe('A purchase of bags that members pay for before the order, in the conso
     await page.getByText(/^Due .*15 Feb/).waitFor();
   });
 
-  it('waits for the payments from the bank’s list, and leaves out who has not paid after the last day', async () => {
+  await step('waits for payments, and leaves out members who have not paid by the last day', async () => {
     await moveClock(server, '2026-02-11T08:00:00Z');
     await cashier.goto(`${server.url}/village/money/bank`);
     await cashier.getByLabel('Paste').fill('11 Feb 2026\t4750\tPRESSER 0\n11 Feb 2026\t9500\tPRESSER 1');
@@ -117,7 +109,7 @@ describe('A purchase of bags that members pay for before the order, in the conso
     await send(coordinator, 'Confirm purchase');
   });
 
-  it('owes the money back when it is called off, and the treasurer pays it', async () => {
+  await step('owes the money back when it is called off, and the treasurer pays it', async () => {
     await send(coordinator, 'Cancel purchase', { Why: 'The supplier has none.' });
     const back = () => cashier.getByRole('row').filter({ hasText: 'Presser' }).allInnerTexts();
     await eventually(

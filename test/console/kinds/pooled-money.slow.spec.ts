@@ -1,30 +1,21 @@
 import { eventually } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 import { openTask, send, signIn, type Page } from '../driver';
 
-describe('Members pool money, in the pages alone', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let treasurer: Page;
-  let verifier: Page;
-  let first: Page;
-  let second: Page;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier']);
-    const { by, members } = village;
-    [coordinator, treasurer, verifier, first, second] = await signIn(server, village, [
-      by.coordinator,
-      by.treasurer,
-      by.verifier,
-      members[0]!.by,
-      members[1]!.by,
-    ]);
-  });
-  afterAll(() => server?.discard());
+test('Members pool money, in the pages alone', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier']);
+  const { by, members } = village;
+  const [coordinator, treasurer, verifier, first, second] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    by.verifier,
+    members[0]!.by,
+    members[1]!.by,
+  ]);
 
   const follow = (page: Page, name: string) =>
     page.getByRole('main').getByRole('link', { name, exact: true }).first().click();
@@ -45,7 +36,7 @@ describe('Members pool money, in the pages alone', () => {
       (count) => count > 0,
     );
 
-  it('a coordinator runs a campaign from its budget to its end, and a member sees its share and its saving', async () => {
+  await step('a coordinator runs a whole campaign, and a member sees its share and its saving', async () => {
     await coordinator.goto(`${server.url}/village/campaigns/new`);
     await send(coordinator, 'Continue to budget', { Name: 'Fair of Adama', Goal: 'To find buyers.' });
     const campaign = coordinator.url();
@@ -83,7 +74,7 @@ describe('Members pool money, in the pages alone', () => {
     expect(await stat(coordinator, 'Reported sales')).toBe('9,000.00');
   });
 
-  it('members buy a machine together and pay by its meter, and officers see its use and income', async () => {
+  await step('members buy a machine together and pay by its meter, and officers see its use and income', async () => {
     await coordinator.goto(`${server.url}/village/equipment/new`);
     await send(coordinator, 'Add equipment', { Name: 'Seed cleaner', 'Unit of its meter': 'kg' });
     const machine = coordinator.url();

@@ -1,37 +1,30 @@
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
-describe('A programme over several clusters, in the pages', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let members: Page[];
-  let clusters: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
-    await village.by.coordinator.does('createCluster', {
-      name: 'Weavers',
-      sector: 'Cloth',
-      territory: 'Gullele',
-      stage: 'PRE_CLUSTER',
-    });
-    [coordinator, ...members] = await signIn(server, village, [
-      village.by.coordinator,
-      ...village.members.map(({ by }) => by),
-    ]);
-    clusters = `${server.url}/village/clusters`;
+test('A programme over several clusters, in the pages', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
+  await village.by.coordinator.does('createCluster', {
+    name: 'Weavers',
+    sector: 'Cloth',
+    territory: 'Gullele',
+    stage: 'PRE_CLUSTER',
   });
-  afterAll(() => server?.discard());
+  const [coordinator, ...members] = await signIn(server, village, [
+    village.by.coordinator,
+    ...village.members.map(({ by }) => by),
+  ]);
+  const clusters = `${server.url}/village/clusters`;
 
   const main = (page: Page) => page.getByRole('main').innerText();
   const fill = async (page: Page, fields: Record<string, string>) => {
     for (const [name, value] of Object.entries(fields)) await page.locator(`[name="${name}"]`).first().fill(value);
   };
 
-  it('ranks the candidates, and leads from the choice to the diagnostic', async () => {
+  await step('ranks the candidates, and leads from the choice to the diagnostic', async () => {
     await coordinator.goto(clusters);
     await coordinator.getByRole('link', { name: 'All clusters' }).click();
     await coordinator.getByRole('link', { name: 'Selection' }).click();
@@ -59,13 +52,13 @@ describe('A programme over several clusters, in the pages', () => {
     expect(await main(coordinator)).toMatch(/What buyers ask for\s+Hotels\s+Oil in cans/);
   });
 
-  it('records a partner cluster with a joint venture', async () => {
+  await step('records a partner cluster with a joint venture', async () => {
     await send(coordinator, 'Add partner cluster', { Name: 'Adama', 'Country or region': 'Oromia' });
     await send(coordinator, 'Save result', { Title: 'A day in Adama', 'Participants from both clusters': '43' });
     expect(await main(coordinator)).toMatch(/Adama · Oromia[^]*A day in Adama[^]*43 participants/);
   });
 
-  it('collects the figures of three firms, and adds their total to the strategy', async () => {
+  await step('collects the figures of three firms, and adds their total to the strategy', async () => {
     const firms = `${clusters}/${village.clusterId}/firms`;
     for (const member of members) {
       await member.goto(firms);
@@ -88,7 +81,7 @@ describe('A programme over several clusters, in the pages', () => {
     expect((await members[0]!.goto(`${clusters}/all`))!.status()).toBe(404);
   });
 
-  it('records a training of workers, and says whose sex is not recorded', async () => {
+  await step('records a training of workers, and says whose sex is not recorded', async () => {
     await coordinator.goto(`${clusters}/${village.clusterId}/training`);
     await fill(coordinator, { topic: 'Hygiene', place: 'The hall', 'newGuests.0.name': 'Tigist' });
     await coordinator.locator('input[type=file]').setInputFiles(paper);

@@ -1,35 +1,27 @@
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, giveRole, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found, giveRole } from '../../scenes/village';
 import { download, flawsOf, withScript } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 
-describe('A cluster’s plan', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let agent: Page;
-  let member: Page;
-  let coordinator: Page;
-  let treasurer: Page;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 1);
-    const { by, members } = village;
-    const { networkId } = await by.coordinator.does('formNetwork', { name: 'Adama' }, 'networkId');
-    await members[0]!.by.does('joinNetwork', { networkId, enterpriseId: members[0]!.enterpriseId });
-    [agent, member, coordinator, treasurer] = await signIn(server, village, [
-      by.agent,
-      members[0]!.by,
-      by.coordinator,
-      by.treasurer,
-    ]);
-  });
-  afterAll(() => server?.discard());
+test('A cluster’s plan', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 1);
+  const { by, members } = village;
+  const { networkId } = await by.coordinator.does('formNetwork', { name: 'Adama' }, 'networkId');
+  await members[0]!.by.does('joinNetwork', { networkId, enterpriseId: members[0]!.enterpriseId });
+  const [agent, member, coordinator, treasurer] = await signIn(server, village, [
+    by.agent,
+    members[0]!.by,
+    by.coordinator,
+    by.treasurer,
+  ]);
 
   const vision = 'Every presser has seed in spring.';
   const row = (page: Page, name: string, place = 0) => page.getByRole('group', { name }).nth(place);
 
-  it('is written by the agent, who fills in only what it needs', async () => {
+  await step('is written by the agent, who fills in only what it needs', async () => {
     await agent.getByRole('link', { name: 'Plan', exact: true }).click();
     const page = await withScript(agent);
     await page.getByRole('heading', { name: 'There is no plan yet' }).waitFor();
@@ -51,7 +43,7 @@ describe('A cluster’s plan', () => {
     expect(text).toContain('Chamber <b> · Due 30 June');
   });
 
-  it('shows the latest figure that was reported for a target, until it is voided', async () => {
+  await step('shows the latest figure that was reported for a target, until it is voided', async () => {
     await agent.reload();
     await agent.getByText('Report a figure').click();
     await agent.locator('[name=value]').fill('950');
@@ -71,7 +63,7 @@ describe('A cluster’s plan', () => {
     expect(await agent.getByText('950').count()).toBe(0);
   });
 
-  it('begins with a study of where the cluster stands', async () => {
+  await step('begins with a study of where the cluster stands', async () => {
     await agent.getByRole('link', { name: 'Organisation' }).click();
     await agent.getByText('Record a study').click();
     await agent.getByLabel('Too much to organise').check();
@@ -81,7 +73,7 @@ describe('A cluster’s plan', () => {
     expect(await agent.getByRole('main').innerText()).toMatch(/Too much to organise\s+Strengths\s+Old trade/);
   });
 
-  it('has trainings beside the activity that they belong to', async () => {
+  await step('has trainings beside the activity that they belong to', async () => {
     await agent.getByRole('link', { name: 'Record a training or a visit' }).click();
     await agent.getByLabel('Topic').fill('Oil content');
     await agent.getByLabel('Where').fill('University');
@@ -102,7 +94,7 @@ describe('A cluster’s plan', () => {
     await agent.getByRole('link', { name: 'Photo of the signed list' }).waitFor();
   });
 
-  it('is reported for a period, on paper and for a spreadsheet', async () => {
+  await step('is reported for a period, on paper and for a spreadsheet', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     await agent.getByRole('link', { name: 'Report', exact: true }).click();
     const page = await withScript(agent);
@@ -122,7 +114,7 @@ describe('A cluster’s plan', () => {
     await agent.getByRole('link', { name: 'Oil content of seed' }).click();
   });
 
-  it('shows how the cluster develops', async () => {
+  await step('shows how the cluster develops', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     await agent.getByRole('link', { name: 'Progress' }).click();
     await agent.getByRole('img', { name: 'Members on a ring' }).waitFor();
@@ -134,7 +126,7 @@ describe('A cluster’s plan', () => {
     await agent.getByRole('link', { name: 'Oil content of seed' }).click();
   });
 
-  it('loses a training that did not take place', async () => {
+  await step('loses a training that did not take place', async () => {
     await agent.getByText('Remove this training').first().click();
     await agent.getByLabel('Why').fill('It rained.');
     await agent.getByRole('button', { name: 'Remove this training' }).click();
@@ -142,7 +134,7 @@ describe('A cluster’s plan', () => {
     expect(await agent.getByText('Oil content of seed').count()).toBe(0);
   });
 
-  it('is guided by a commission, which has seats and minutes', async () => {
+  await step('is guided by a commission, which has seats and minutes', async () => {
     const commission = agent.locator('section', { has: agent.getByRole('heading', { name: 'Commission' }) });
     await agent.getByRole('link', { name: 'Organisation' }).click();
     await commission.getByText('Edit the seats').click();
@@ -161,7 +153,7 @@ describe('A cluster’s plan', () => {
     await commission.getByText('Buy seed in May.').waitFor({ state: 'detached' });
   });
 
-  it('belongs to a cluster that reaches another stage, as two people confirm by the evidence', async () => {
+  await step('belongs to a cluster that reaches another stage, as two people confirm by the evidence', async () => {
     await coordinator.goto(`${server.url}/village/clusters`);
     await coordinator.getByRole('link', { name: 'Organisation' }).click();
     await coordinator.getByText('Change the stage').first().click();
@@ -180,7 +172,7 @@ describe('A cluster’s plan', () => {
     await coordinator.getByRole('link', { name: 'Performing cluster' }).waitFor();
   });
 
-  it('has partners with duties, which are done or missed', async () => {
+  await step('has partners with duties, which are done or missed', async () => {
     await coordinator.goto(`${server.url}/village/people/suppliers`);
     await coordinator.getByLabel('Name').fill('Municipality of Adama');
     await coordinator.getByLabel('Not a supplier? Say what it is').selectOption('public authorities');
@@ -202,7 +194,7 @@ describe('A cluster’s plan', () => {
     await duty.locator('.badge', { hasText: 'Missed' }).waitFor();
   });
 
-  it('has activities in which members say that they would take part, and take it back', async () => {
+  await step('has activities in which members say that they would take part, and take it back', async () => {
     const counted = async () => {
       await agent.goto(`${server.url}/village/clusters`);
       return agent.getByText('1 would take part').count();
@@ -216,7 +208,7 @@ describe('A cluster’s plan', () => {
     expect(await counted()).toBe(0);
   });
 
-  it('is revised, and can still be read as it was', async () => {
+  await step('is revised, and can still be read as it was', async () => {
     await agent.getByText('Revise the plan').click();
     await agent.getByLabel('Vision').fill('We press for export.');
     await agent.getByRole('button', { name: 'Adopt this plan' }).click();
@@ -230,20 +222,20 @@ describe('A cluster’s plan', () => {
     await agent.getByRole('heading', { name: vision }).waitFor();
   });
 
-  it('is read by members, without the figures of all and without forms', async () => {
+  await step('is read by members, without the figures of all and without forms', async () => {
     await member.getByRole('link', { name: 'Plan', exact: true }).click();
     const text = await member.getByRole('main').innerText();
     expect(text).toMatch(/Members taking part\s+target: 12/);
     expect(await member.getByText('Revise the plan').count()).toBe(0);
   });
 
-  it('leads to the networks of members, with who belongs to them', async () => {
+  await step('leads to the networks of members, with who belongs to them', async () => {
     await member.getByRole('link', { name: 'Networks' }).click();
     await member.getByRole('main').getByRole('link', { name: 'Adama' }).click();
     expect(await member.getByRole('main').innerText()).toMatch(/Adama\s+It has no leader[^]*1 member[^]*Presser 0/);
   });
 
-  it('can limit a role, which is taken back and can be given again', async () => {
+  await step('can limit a role, which is taken back and can be given again', async () => {
     await coordinator.goto(`${server.url}/village/people`);
     await coordinator.getByText('Add an officer').click();
     const form = coordinator.locator('form', { has: coordinator.getByLabel('Only in this cluster') });
@@ -257,7 +249,7 @@ describe('A cluster’s plan', () => {
     expect(await form.locator('option').first().innerText()).toBe('treasurer');
   });
 
-  it('is on the pages of an agent whose role is limited to it', async () => {
+  await step('is on the pages of an agent whose role is limited to it', async () => {
     const limited = await giveRole(server, village, 'limited', { role: 'CDA', clusterIds: [village.clusterId] });
     const [page] = await signIn(server, village, [limited]);
     const statusOf = async (path: string) => [path, (await page.goto(`${server.url}${path}`))!.status()];
@@ -273,7 +265,7 @@ describe('A cluster’s plan', () => {
     await page.getByText('Revise the plan').waitFor();
   });
 
-  it('has nothing that axe finds hard to use', async () => {
+  await step('has nothing that axe finds hard to use', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     expect(await flawsOf(agent)).toEqual([]);
     for (const name of ['Organisation', 'Progress', 'Report', 'Record a training or a visit']) {

@@ -1,27 +1,23 @@
 import { eventually, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, kg, opening, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found, kg, opening } from '../../scenes/village';
 import { flawsOf } from '../browser/browser';
-import { send, signIn, type Page } from '../driver';
+import { send, signIn } from '../driver';
 
-describe('A purchase whose goods are handed out, and which is then opened again', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let treasurer: Page;
-  let member: Page;
-  let purchase: string;
+test('A purchase whose goods are handed out, and which is then opened again', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { by, members } = village;
+  const purchase = `${server.url}/village/purchases/${await delivered()}`;
+  const [coordinator, treasurer, member] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    members[0]!.by,
+  ]);
 
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-    const { by, members } = village;
-    purchase = `${server.url}/village/purchases/${await delivered()}`;
-    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
-  });
-  afterAll(() => server?.discard());
-
-  it('keeps the typed quantities if together they are more than what arrived', async () => {
+  await step('keeps the typed quantities if together they are more than what arrived', async () => {
     await coordinator.goto(purchase);
     await coordinator.getByRole('link', { name: 'Record hand-out' }).click();
     await coordinator.getByLabel('Presser 0').fill('900');
@@ -31,7 +27,7 @@ describe('A purchase whose goods are handed out, and which is then opened again'
     expect(await flawsOf(coordinator)).toEqual([]);
   });
 
-  it('bills members for what they took, once a second person has approved it', async () => {
+  await step('bills members for what they took, once a second person has approved it', async () => {
     await send(coordinator, 'Save hand-out', { 'Presser 0': '190', 'Presser 1': '210' });
     await coordinator.getByText('The quantities of the hand-out are waiting for approval.').waitFor();
     await treasurer.goto(purchase);
@@ -52,13 +48,13 @@ describe('A purchase whose goods are handed out, and which is then opened again'
     );
   });
 
-  it('fills in the earlier hand-out, since a new one replaces it', async () => {
+  await step('fills in the earlier hand-out, since a new one replaces it', async () => {
     await coordinator.goto(`${purchase}/hand-out`);
     const typed = [0, 1, 2].map((place) => coordinator.getByLabel(`Presser ${place}`).inputValue());
     expect(await Promise.all(typed)).toEqual(['190', '210', '']);
   });
 
-  it('is opened again with its members, whose requests keep what they did not change', async () => {
+  await step('is opened again with its members, whose requests keep what they did not change', async () => {
     await coordinator.goto(purchase);
     await coordinator.getByRole('link', { name: 'Open again' }).click();
     await send(coordinator, 'Open purchase', { Name: 'Oilseed for autumn' });

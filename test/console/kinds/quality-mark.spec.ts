@@ -1,29 +1,26 @@
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
-import { openTask, send, signIn, type Page } from '../driver';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
+import { openTask, send, signIn } from '../driver';
 
-describe('A quality mark, in the pages of two officers and a member', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let treasurer: Page;
-  let member: Page;
+test('A quality mark, in the pages of two officers and a member', async () => {
   let mark: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 1, ['coordinator', 'treasurer']);
-    const { by, members } = village;
-    [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, members[0]!.by]);
-  });
-  afterAll(() => server?.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 1, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const [coordinator, treasurer, member] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    members[0]!.by,
+  ]);
 
   const standing = async (): Promise<string> => {
     await member.goto(mark);
     return member.getByRole('row').filter({ hasText: 'Presser 0' }).innerText();
   };
 
-  it('is created, applied for and given', async () => {
+  await step('is created, applied for and given', async () => {
     await coordinator.goto(`${server.url}/village/marks`);
     await coordinator.getByRole('link', { name: 'Create a quality mark' }).click();
     const criteria = { 'Name of the mark': 'Pure oil', Requirements: 'No additives.' };
@@ -39,7 +36,7 @@ describe('A quality mark, in the pages of two officers and a member', () => {
     expect(await standing()).toMatch(/Niger seed oil[^]*valid[^]*5 Jan 2027/);
   });
 
-  it('is renewed by another application, which the member can withdraw', async () => {
+  await step('is renewed by another application, which the member can withdraw', async () => {
     await member.goto(mark);
     await send(member, 'Apply for these products', { 'Product 2': 'Soap' });
     expect(await standing()).toMatch(/valid\s*Applied/);
@@ -47,7 +44,7 @@ describe('A quality mark, in the pages of two officers and a member', () => {
     expect(await standing()).not.toContain('Applied');
   });
 
-  it('is suspended after a check, once the member has answered', async () => {
+  await step('is suspended after a check, once the member has answered', async () => {
     await treasurer.goto(mark);
     await treasurer.getByText('Record a check of products').click();
     await treasurer.getByLabel('What was checked').selectOption({ label: 'Products that have the mark' });

@@ -1,28 +1,21 @@
 import { moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 import { demanded } from '../../scenes/tender';
 import { flawsOf, withScript } from '../browser/browser';
 import { newPage, paper, send, signIn, type Page } from '../driver';
 
 const names = ['Gojam Grain', 'Metema House', 'Wollo Seed'];
 
-describe('Sealed bids from phones', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let approver: Page;
-  let purchase: string;
+test('Sealed bids from phones', async () => {
   const suppliers: Page[] = [];
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-    for (const name of names) await village.by.coordinator.does('registerSupplier', { name });
-    purchase = `${server.url}/village/purchases/${await demanded(village)}`;
-    [coordinator, approver] = await signIn(server, village, [village.by.coordinator, village.by.approver]);
-  });
-  afterAll(() => server?.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  for (const name of names) await village.by.coordinator.does('registerSupplier', { name });
+  const purchase = `${server.url}/village/purchases/${await demanded(village)}`;
+  const [coordinator, approver] = await signIn(server, village, [village.by.coordinator, village.by.approver]);
 
   /** The messages that the page lets an officer send, in the order of the suppliers. */
   const messages = async (page: Page): Promise<string[]> => {
@@ -33,7 +26,7 @@ describe('Sealed bids from phones', () => {
   };
   const halves = async (page: Page) => (await messages(page)).map((text) => /http\S+$/.exec(text)![0]);
 
-  it('begin with an invitation by two officers, who send each supplier half of its link', async () => {
+  await step('begin with an invitation by two officers, who send each supplier half of its link', async () => {
     await coordinator.goto(purchase);
     await coordinator.getByText('Ask suppliers for sealed bids').click();
     for (const box of await coordinator.locator('[name=supplierIds]').all()) await box.check();
@@ -66,7 +59,7 @@ describe('Sealed bids from phones', () => {
     }
   });
 
-  it('are sent by suppliers, who get a receipt, can replace their bid and never see it again', async () => {
+  await step('are sent by suppliers, who get a receipt, can replace their bid and never see it again', async () => {
     const [far, second, late, none] = suppliers as [Page, Page, Page, Page];
     const near = await withScript(second);
     const signed = 'Photos or a PDF of your signed offer';
@@ -113,7 +106,7 @@ describe('Sealed bids from phones', () => {
     await late.getByRole('alert').getByText('on record that you tried later').waitFor();
   });
 
-  it('are entered from paper by one officer and confirmed by another', async () => {
+  await step('are entered from paper by one officer and confirmed by another', async () => {
     await coordinator.goto(purchase);
     await coordinator.getByText('Add an offer').click();
     await coordinator.getByLabel('Supplier').first().selectOption('Wollo Seed');
@@ -125,7 +118,7 @@ describe('Sealed bids from phones', () => {
     await send(approver, 'Approve');
   });
 
-  it('are opened by two officers and ranked by what members pay, and a reason is needed for the dearest', async () => {
+  await step('are opened by two officers and ranked by cost, and the dearest needs a reason', async () => {
     await coordinator.goto(purchase);
     await send(coordinator, 'Open bids');
     await approver.goto(purchase);
@@ -156,12 +149,12 @@ describe('Sealed bids from phones', () => {
     ]);
   });
 
-  it('come from suppliers that the association lists', async () => {
+  await step('come from suppliers that the association lists', async () => {
     await coordinator.goto(`${server.url}/village/people/suppliers`);
     for (const name of names) await coordinator.getByText(name).waitFor();
   });
 
-  it('are needed above an amount, which a second person has to agree to raise', async () => {
+  await step('are needed above an amount, which a second person has to agree to raise', async () => {
     const settings = `${server.url}/village/people/settings`;
     const amount = async (): Promise<string> => {
       await coordinator.goto(settings);
@@ -178,7 +171,7 @@ describe('Sealed bids from phones', () => {
     expect(await amount()).toBe('500,000');
   });
 
-  it('leave one event for each supplier, and the late one is on record as late', async () => {
+  await step('leave one event for each supplier, and the late one is on record as late', async () => {
     const { history } = await village.by.coordinator.ask(
       'query ($id: ID!) { history(id: $id, first: 100) { nodes { says } } }',
       { id: purchase.split('/').at(-1) },

@@ -1,32 +1,23 @@
 import { eventually, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { birr, found, type Village } from '../../scenes/village';
 import { pressInService, slot } from '../../scenes/workshop';
 import { flawsOf, lookAt } from '../browser/browser';
 import { paper, send, signIn, type Locator, type Page } from '../driver';
 
-describe('The page of a shared asset', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let first: Page;
-  let second: Page;
-  let custodian: Page;
-  let coordinator: Page;
-  let press: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    press = await pressInService(village);
-    const { by, members } = village;
-    [first, second, custodian, coordinator] = await signIn(server, village, [
-      members[0]!.by,
-      members[1]!.by,
-      by.inspector,
-      by.coordinator,
-    ]);
-  });
-  afterAll(() => server?.discard());
+test('The page of a shared asset', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const press = await pressInService(village);
+  const { by, members } = village;
+  const [first, second, custodian, coordinator] = await signIn(server, village, [
+    members[0]!.by,
+    members[1]!.by,
+    by.inspector,
+    by.coordinator,
+  ]);
 
   const books = (day: number, from: string, until: string) => {
     const [{ enterpriseId, by }] = village.members as [Village['members'][number]];
@@ -35,7 +26,7 @@ describe('The page of a shared asset', () => {
   const open = (page: Page, asset = press) => page.goto(`${server.url}/village/equipment/${asset}`);
   const times = (form: Locator, label: string) => form.getByLabel(label).locator('option').allTextContents();
 
-  it('keeps what a member paid early for its booking, until the booking is given back', async () => {
+  await step('keeps what a member paid early for its booking, until the booking is given back', async () => {
     const { treasurer, cashier } = village.by;
     const { enterpriseId: id, by } = village.members[1]!;
     const request = { assetId: press, enterpriseId: id, ...slot(9, '08:00', '12:00') };
@@ -54,7 +45,7 @@ describe('The page of a shared asset', () => {
     expect(await eventually(refunds, (count) => count > 0)).toBe(1);
   });
 
-  it('offers 9:20 and then full hours after a booking until 9:20', async () => {
+  await step('offers 9:20 and then full hours after a booking until 9:20', async () => {
     await books(6, '08:00', '09:20');
     await open(second);
     const free = second.locator('details', { hasText: '9:20 – 18:00' });
@@ -62,7 +53,7 @@ describe('The page of a shared asset', () => {
     expect((await times(free, 'Until')).at(-1)).toBe('18:00');
   });
 
-  it('shows a full day, on which a member can wait for a part that another member gives back', async () => {
+  await step('shows a full day, on which a member can wait for a part that another member gives back', async () => {
     await books(7, '08:00', '18:00');
     await open(second);
     const full = second.locator('details', { hasText: 'Fully booked: 8:00 – 18:00' });
@@ -86,7 +77,7 @@ describe('The page of a shared asset', () => {
     expect(await flawsOf(first)).toEqual([]);
   });
 
-  it('lets a coordinator book for a member without a phone, from what the member signed', async () => {
+  await step('lets a coordinator book for a member without a phone, from what the member signed', async () => {
     await open(coordinator);
     await coordinator.getByRole('link', { name: 'Book for a member without a phone' }).click();
     await coordinator.getByRole('combobox', { name: 'Member' }).selectOption({ label: 'Presser 1' });
@@ -125,9 +116,9 @@ describe('The page of a shared asset', () => {
     expect(await eventually(seen, (count) => count === 0)).toBe(0);
   });
 
-  it('is where a custodian hands it over and takes it back, as the home page says', async () => {
-    const exchange = async (step: string, button: string): Promise<void> => {
-      const link = custodian.getByRole('listitem').filter({ hasText: step }).getByRole('link');
+  await step('is where a custodian hands it over and takes it back, as the home page says', async () => {
+    const exchange = async (title: string, button: string): Promise<void> => {
+      const link = custodian.getByRole('listitem').filter({ hasText: title }).getByRole('link');
       await eventually(
         () => custodian.goto(`${server.url}/village`).then(() => link.count()),
         (count) => count === 1,
@@ -141,7 +132,7 @@ describe('The page of a shared asset', () => {
     expect(await custodian.getByText('Take back equipment').count()).toBe(0);
   });
 
-  it('lets a member pick several days of an asset that is open day and night', async () => {
+  await step('lets a member pick several days of an asset that is open day and night', async () => {
     const other = await pressInService(village, { openingHours: [], maximumMinutes: 10_080 });
     await open(second, other);
     const thursday = second.locator('details[name=free]', { hasText: 'Thursday' }).first();
@@ -151,7 +142,7 @@ describe('The page of a shared asset', () => {
     await second.getByText('0:00 – 11 January, 18:00').waitFor();
   });
 
-  it('lets a coordinator correct a use after it is retired, which counts once a second person agrees', async () => {
+  await step('lets a coordinator correct a use of a retired asset, with a second person’s approval', async () => {
     const other = await pressInService(village);
     const { enterpriseId, by } = village.members[1]!;
     const request = { assetId: other, enterpriseId, ...slot(5, '13:00', '15:00') };
@@ -195,7 +186,7 @@ describe('The page of a shared asset', () => {
     });
   });
 
-  it('lets its custodian record a breakdown and its end, and a coordinator retire it', async () => {
+  await step('lets its custodian record a breakdown and its end, and a coordinator retire it', async () => {
     const other = await pressInService(village);
     await open(custodian, `${other}/settings`);
     expect(await custodian.getByText('Retire it for good').count()).toBe(0);

@@ -1,27 +1,20 @@
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 import { download, lookAt } from '../browser/browser';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
-describe('A coordinator and a treasurer, with nobody else', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let treasurer: Page;
-  let member: Page;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
-    const [phone] = village.members;
-    [coordinator, treasurer, member] = await signIn(server, village, [
-      village.by.coordinator,
-      village.by.treasurer,
-      phone!.by,
-    ]);
-  });
-  afterAll(() => server?.discard());
+test('A coordinator and a treasurer, with nobody else', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const [phone] = village.members;
+  const [coordinator, treasurer, member] = await signIn(server, village, [
+    village.by.coordinator,
+    village.by.treasurer,
+    phone!.by,
+  ]);
 
   /** The coordinator types in what the member without a phone wrote on the list. */
   const typeAnswer = async (quantity: string, fields: Record<string, string> = {}): Promise<void> => {
@@ -49,12 +42,12 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await treasurer.getByRole('row').filter({ hasText: name }).filter({ hasText: 'Waiting for' }).waitFor();
   };
 
-  const isAsked = async (page: Page, step: string): Promise<boolean> => {
+  const isAsked = async (page: Page, title: string): Promise<boolean> => {
     await page.goto(`${server.url}/village`);
-    return (await page.getByRole('listitem').filter({ hasText: step }).count()) > 0;
+    return (await page.getByRole('listitem').filter({ hasText: title }).count()) > 0;
   };
 
-  it('ask all members, with and without a phone', async () => {
+  await step('ask all members, with and without a phone', async () => {
     await coordinator.goto(`${server.url}/village/purchases/new`);
     await send(coordinator, 'Create purchase', {
       Name: 'Seed',
@@ -78,7 +71,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await typeAnswer('200');
   });
 
-  it('find a supplier, and agree on its offer', async () => {
+  await step('find a supplier, and agree on its offer', async () => {
     await send(coordinator, 'Save shop price', {
       'From quantity (kg)': '0',
       'ETB per kg': '100',
@@ -121,7 +114,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await send(treasurer, 'Approve');
   });
 
-  it('order, and check what comes', async () => {
+  await step('order, and check what comes', async () => {
     await openTask(member, 'Seed');
     await member.getByRole('button', { name: 'Order 300 kg for Presser 0' }).click();
     await member.getByText('You ordered 300 kg.').waitFor();
@@ -182,7 +175,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await send(treasurer, 'Record invoice', { 'Invoice number': 'SU-1', 'Goods (ETB)': '40,000' });
   });
 
-  it('say where to pay, take cash, and pay the supplier, each confirmed by the other', async () => {
+  await step('say where to pay, take cash, and pay the supplier, each confirmed by the other', async () => {
     await member.goto(`${server.url}/village`);
     await member.getByText(/^The account to pay to is not confirmed yet\. Pay in cash to \S/).waitFor();
     await coordinator.goto(`${server.url}/village`);
@@ -214,7 +207,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await treasurer.getByRole('heading', { name: 'Receipt' }).waitFor();
   });
 
-  it('pay nothing back while somebody says that the payment is wrong', async () => {
+  await step('pay nothing back while somebody says that the payment is wrong', async () => {
     await treasurer.goto(`${server.url}/village/money/payments`);
     await treasurer.getByRole('row').filter({ hasText: 'Presser 1' }).getByRole('link', { name: 'Receipt' }).click();
     await treasurer.getByRole('link', { name: 'Reverse this payment' }).click();
@@ -227,7 +220,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     await send(coordinator, 'Reject request', { Why: 'It was 17,000.' });
   });
 
-  it('pay back what a member paid too much', async () => {
+  await step('pay back what a member paid too much', async () => {
     await openTask(treasurer, 'Pay 1 refund');
     await treasurer.getByRole('link', { name: 'Record payment' }).click();
     await send(treasurer, 'Record payment');
@@ -243,7 +236,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     expect(await nothing.count()).toBe(1);
   });
 
-  it('see what came of it, and take the list home', async () => {
+  await step('see the results, and download the list', async () => {
     const total = coordinator.locator('.saved .figure b');
     await eventually(
       () => coordinator.goto(`${server.url}/village/results`).then(() => total.allInnerTexts()),
@@ -256,7 +249,7 @@ describe('A coordinator and a treasurer, with nobody else', () => {
     expect(await coordinator.locator('.stat').first().innerText()).toMatch(/Members saved\s+10,000\.00 ETB/);
   });
 
-  it('take back a payment that was entered wrongly', async () => {
+  await step('take back a payment that was entered wrongly', async () => {
     await treasurer.goto(`${server.url}/village/money/payments`);
     await treasurer.getByRole('link', { name: 'Presser 0' }).click();
     await send(treasurer, 'Reverse 24,000.00 ETB', { Reason: 'It was another amount.' });

@@ -1,6 +1,7 @@
 import { eventually, moveClock } from '../../harness/client';
 import { jointly } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { flawsOf, withScript } from '../browser/browser';
 import { enter, newPage, paper, type Page } from '../driver';
 
@@ -21,31 +22,25 @@ const list = [
 ].join('\r\n');
 const file = (text: string) => ({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
 
-describe('The first day of an association, by two people with their list of members', () => {
-  let server: SpawnedServer;
-  let coordinator: Page;
-  let treasurer: Page;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    const founding = ['--name', 'Oil Pressers of Adama', '--currency', 'ETB', '--time-zone', 'Africa/Addis_Ababa'];
-    const people = [
-      '--coordinator',
-      'Almaz',
-      '--subject',
-      'almaz',
-      '--treasurer',
-      'Bekele',
-      '--treasurer-subject',
-      'bekele',
-    ];
-    const { err } = await jointly(server.directory, ['association', 'create', 'adama', ...founding, ...people], {
-      JOINTLY_URL: server.url,
-    });
-    const links = err.match(/http\S+\/enter\/\w+/g)!;
-    [coordinator, treasurer] = (await Promise.all(links.map(enter))) as [Page, Page];
+test('The first day of an association, by two people with their list of members', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const founding = ['--name', 'Oil Pressers of Adama', '--currency', 'ETB', '--time-zone', 'Africa/Addis_Ababa'];
+  const people = [
+    '--coordinator',
+    'Almaz',
+    '--subject',
+    'almaz',
+    '--treasurer',
+    'Bekele',
+    '--treasurer-subject',
+    'bekele',
+  ];
+  const { err } = await jointly(server.directory, ['association', 'create', 'adama', ...founding, ...people], {
+    JOINTLY_URL: server.url,
   });
-  afterAll(() => server?.discard());
+  const links = err.match(/http\S+\/enter\/\w+/g)!;
+  const [coordinator, treasurer] = (await Promise.all(links.map(enter))) as [Page, Page];
 
   const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
 
@@ -61,7 +56,7 @@ describe('The first day of an association, by two people with their list of memb
       }),
     );
 
-  it('begins with the list: what can’t be read is named, the rest is entered with one button', async () => {
+  await step('begins with the list: what can’t be read is named, the rest is entered with one button', async () => {
     await coordinator.getByRole('heading', { name: 'First steps' }).waitFor();
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByRole('link', { name: 'Add your members' }).click();
@@ -78,7 +73,7 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.getByText('60 codes are waiting for approval.').waitFor();
   });
 
-  it('goes on with the treasurer, who reads whom they confirm, all at once', async () => {
+  await step('goes on with the treasurer, who reads whom they confirm, all at once', async () => {
     await treasurer.reload();
     await treasurer.getByRole('link', { name: 'Approve sign-in codes for 60 people' }).click();
     await treasurer.getByRole('button', { name: 'Approve codes' }).waitFor();
@@ -102,7 +97,7 @@ describe('The first day of an association, by two people with their list of memb
     expect(await treasurer.getByRole('link', { name: 'Send your half of each code' }).count()).toBe(0);
   });
 
-  it('ends with a member who taps two links and is signed in, and types nothing', async () => {
+  await step('ends with a member who taps two links and is signed in, and types nothing', async () => {
     const halves = await halvesFor('Żaneta Łoś', '/251922000003');
     await coordinator.getByText('Al-Hassan Press, Member number M-59').first().waitFor();
     const member = newPage();
@@ -116,7 +111,7 @@ describe('The first day of an association, by two people with their list of memb
     expect(await links.count()).toBe(0);
   });
 
-  it('finds members whatever the case, accents, apostrophes and hyphens, and sorts them by name', async () => {
+  await step('finds members whatever the case, accents, apostrophes and hyphens, and sorts them by name', async () => {
     for (const [search, name] of [
       ['al hassan', 'Al-Hassan Press'],
       ['bahailu', 'Ba’Hailu Oil'],
@@ -132,7 +127,7 @@ describe('The first day of an association, by two people with their list of memb
     expect(await flawsOf(coordinator)).toEqual([]);
   });
 
-  it('takes the list again: changes are taken over, what is new is added, and nobody is entered twice', async () => {
+  await step('imports the list again with changes and new rows, and enters nobody twice', async () => {
     await coordinator.goto(`${server.url}/adama/members/import`);
     const changed = list.replace('922000003', '922000033');
     await coordinator.getByLabel('Your list').setInputFiles(file(`${changed}\r\n62;New Press;Sara;0933 000 001;Ambo`));
@@ -144,7 +139,7 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.getByText('61 members', { exact: true }).waitFor();
   });
 
-  it('sends codes to a changed number once a second person has confirmed it', async () => {
+  await step('sends codes to a changed number once a second person has confirmed it', async () => {
     const phone = async () => {
       await coordinator.goto(`${server.url}/adama/members?q=Al-Hassan`);
       return coordinator.getByRole('row').locator('[href^=tel]').innerText();
@@ -159,7 +154,7 @@ describe('The first day of an association, by two people with their list of memb
     expect(await phone()).toBe('+251922000033');
   });
 
-  it('keeps what was typed where the server refuses a form', async () => {
+  await step('keeps what was typed where the server refuses a form', async () => {
     await coordinator.goto(`${server.url}/adama/members/new`);
     const page = await withScript(coordinator);
     await page.getByLabel('Name').first().fill('Late Press');
@@ -177,7 +172,7 @@ describe('The first day of an association, by two people with their list of memb
     await page.getByText('62 members', { exact: true }).waitFor();
   });
 
-  it('lets an officer speak for a member with the same sign-in', async () => {
+  await step('lets an officer speak for a member with the same sign-in', async () => {
     await coordinator.goto(`${server.url}/adama/members?q=Late`);
     await coordinator.getByRole('link', { name: 'Late Press' }).click();
     await coordinator.getByText('Add an officer as contact person').click();
@@ -203,7 +198,7 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.getByRole('heading', { name: 'Late Press' }).waitFor();
   });
 
-  it('appoints anybody, whom a search finds by their own name too', async () => {
+  await step('appoints anybody, whom a search finds by their own name too', async () => {
     await coordinator.goto(`${server.url}/adama/people`);
     await coordinator.getByText('Add an officer').click();
     await coordinator.getByLabel('Search for a member or a person').fill('zaneta los');
@@ -214,7 +209,7 @@ describe('The first day of an association, by two people with their list of memb
     await coordinator.getByRole('row').filter({ hasText: 'Żaneta Łoś' }).getByText('verifier').waitFor();
   });
 
-  it('hands an office over to a successor, who first gets a code from the leaving officer and the coordinator', async () => {
+  await step('hands an office over to a successor, who gets a sign-in code from two officers', async () => {
     await coordinator.goto(`${server.url}/adama/people?q=sara`);
     await coordinator.locator('select[name=personId]').first().selectOption({ label: 'Sara, Late Press' });
     await coordinator.getByLabel('Role').first().selectOption({ label: 'treasurer' });
@@ -248,7 +243,7 @@ describe('The first day of an association, by two people with their list of memb
     await successor.getByRole('link', { name: 'Money' }).first().waitFor();
   });
 
-  it('finds out at home whose codes ran out, and asks for new ones', async () => {
+  await step('finds out at home whose codes ran out, and asks for new ones', async () => {
     await moveClock(server, '2026-01-11T08:00:00Z');
     const renew = coordinator.getByRole('link', { name: /Make new codes for \d+ people who could not sign in yet/ });
     await eventually(

@@ -1,22 +1,18 @@
 import fc from 'fast-check';
 import { eventually } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { evidence, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { evidence, found } from '../../scenes/village';
 import { flawsOf } from '../browser/browser';
-import { paper, signIn, type Page } from '../driver';
+import { paper, signIn } from '../driver';
 import { submission } from '../driver/form';
 import type { HttpPage } from '../driver/http-page';
 
-describe('A coordinator imports a list of members', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let page: Page;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    [page] = await signIn(server, village, [village.by.coordinator]);
-  });
-  afterAll(() => server?.discard());
+test('A coordinator imports a list of members', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const [page] = await signIn(server, village, [village.by.coordinator]);
 
   async function upload(content: string | Buffer): Promise<void> {
     await page.goto(`${server.url}/village/members/import?language=en`);
@@ -31,7 +27,7 @@ describe('A coordinator imports a list of members', () => {
     await page.getByRole('button', { name: button }).click();
   }
 
-  it('says what unknown columns contain, and corrects a cell', async () => {
+  await step('says what unknown columns contain, and corrects a cell', async () => {
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Ambo\nSara Alemu;0922;Ambo');
     await page.getByText('No members were found.').waitFor();
     await page.getByLabel('Column A: Kundi contains').selectOption('Business name');
@@ -46,7 +42,7 @@ describe('A coordinator imports a list of members', () => {
     await page.getByText('2 members added').waitFor();
   });
 
-  it('gets the same columns for the next list, sees old and new values, and decides about a namesake', async () => {
+  await step('reuses the columns for the next list, sees the changes, and decides on a namesake', async () => {
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Guder\nSara Alemu;0933445566;Holeta\nPresser 0;;');
     await page.getByText('These are your choices from an earlier list').waitFor();
     await page.getByText('0 new, 1 changed, 1 unchanged.').waitFor();
@@ -58,7 +54,7 @@ describe('A coordinator imports a list of members', () => {
     await page.getByText('1 member added, 1 updated').waitFor();
   });
 
-  it('follows a long list to its end, although the form is sent twice, and a treasurer approves it in parts', async () => {
+  await step('sends a long list twice, which is imported once and approved in parts', async () => {
     const town = await found(server, 'town', 0, ['coordinator', 'treasurer']);
     const [coordinator, treasurer] = await signIn(server, town, [town.by.coordinator, town.by.treasurer]);
     const progress = `${server.url}/town/members/import/progress?rows=230`;
@@ -96,7 +92,7 @@ describe('A coordinator imports a list of members', () => {
     expect((await town.by.treasurer.ask('{ proposals { id } }')).proposals).toEqual([]);
   });
 
-  it('changes nothing with the downloaded list, in any language and format', async () => {
+  await step('changes nothing with the downloaded list, in any language and format', async () => {
     const words = fc.constantFrom(
       'Total',
       'Name',

@@ -1,23 +1,17 @@
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 import { send, signIn, type Page } from '../driver';
 
-describe('A coordinator and a treasurer', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let coordinator: Page;
-  let treasurer: Page;
+test('A coordinator and a treasurer', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
   const text = (page: Page) => page.getByRole('main').innerText();
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
+  const [coordinator, treasurer] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
 
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
-    [coordinator, treasurer] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
-  });
-  afterAll(() => server?.discard());
-
-  it('change rules: a harmless change applies at once, and a looser one once it is approved', async () => {
+  await step('change rules: a harmless change applies at once, and a looser one once it is approved', async () => {
     const approvals = 'Approvals for an award';
     await open(coordinator, 'people/settings');
     await send(coordinator, 'Save rules', { [approvals]: '2', 'Invoices may exceed': '5%' });
@@ -35,14 +29,14 @@ describe('A coordinator and a treasurer', () => {
     expect(await coordinator.getByLabel('Invoices may exceed').inputValue()).toBe('5%');
   });
 
-  it('add a second cluster, which a new member can join', async () => {
+  await step('add a second cluster, which a new member can join', async () => {
     await open(coordinator, 'people/clusters');
     await send(coordinator, 'Add cluster', { Name: 'Weavers', Trade: 'Weaving', Area: 'Ambo' });
     await open(coordinator, 'members/new');
     expect(await coordinator.getByLabel('Cluster').innerText()).toContain('Weavers');
   });
 
-  it('enter a network with its members and its leader', async () => {
+  await step('enter a network with its members and its leader', async () => {
     await open(coordinator, 'members/networks');
     await send(coordinator, 'Add network', { Name: 'Bonanza' });
     await coordinator.getByRole('link', { name: 'Bonanza' }).click();

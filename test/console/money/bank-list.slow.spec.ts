@@ -2,21 +2,16 @@ import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
 import { eventually } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { flawsOf, lookAt, withScript } from '../browser/browser';
 import { send, signIn, type Page } from '../driver';
 
-describe('A bank’s list in the console', () => {
-  let server: SpawnedServer;
-  let treasurer: Page;
-  let coordinator: Page;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    const village = await found(server, 'village', 2);
-    [treasurer, coordinator] = await signIn(server, village, [village.by.treasurer, village.by.coordinator]);
-  });
-  afterAll(() => server?.discard());
+test('A bank’s list in the console', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const [treasurer, coordinator] = await signIn(server, village, [village.by.treasurer, village.by.coordinator]);
 
   const payments = (page: Page) => page.getByRole('table', { name: 'Bank payments' });
 
@@ -27,7 +22,7 @@ describe('A bank’s list in the console', () => {
     await page.getByRole('button', { name: /^Match/ }).click();
   };
 
-  it('comes as a file, and every row is shown with what becomes of it', async () => {
+  await step('comes as a file, and every row is shown with what becomes of it', async () => {
     const rows = ['18/12/2025;PRESSER 1;250,00', '19/12/2025;CHARGE;-3,50', '20/12/2025;PRESSER 0;many'];
     await bring('list.csv', Buffer.from(['Date;Libellé;Montant', ...rows].join('\r\n'), 'latin1'));
     await treasurer.getByText('1 not read').waitFor();
@@ -39,7 +34,7 @@ describe('A bank’s list in the console', () => {
     expect(await flawsOf(treasurer)).toEqual([]);
   });
 
-  it('enters an advance payment for whoever is chosen by name, and marks it the next time', async () => {
+  await step('enters an advance payment for whoever is chosen by name, and marks it the next time', async () => {
     await lookAt(treasurer, async (shown) => {
       const another = shown.getByLabel('Another member').first();
       expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
@@ -51,7 +46,7 @@ describe('A bank’s list in the console', () => {
     await treasurer.getByText('1 entered already').waitFor();
   });
 
-  it('is asked about where its days can be read in two ways', async () => {
+  await step('is asked about where its days can be read in two ways', async () => {
     const page = await withScript(treasurer);
     await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,5.00', page);
     await page.getByRole('button', { name: '3 February' }).click();
@@ -59,7 +54,7 @@ describe('A bank’s list in the console', () => {
     expect(await payments(page).locator('td').first().innerText()).toBe('3 February');
   });
 
-  it('is read with the columns that the treasurer chooses, also the next time', async () => {
+  await step('is read with the columns that the treasurer chooses, also the next time', async () => {
     const list = (amount: string) => `Siku;Nani;Toka;Ingia\n2025-12-21;PRESSER 1;;${amount}\n2025-12-22;FEE;3,50;`;
     await bring('list.csv', list('70,00'));
     await treasurer.getByText('The columns are not clear').waitFor();
@@ -71,7 +66,7 @@ describe('A bank’s list in the console', () => {
     expect(await payments(treasurer).locator('.num').allInnerTexts()).toEqual(['80.00', '−3.50']);
   });
 
-  it('is shown 200 rows at a time, and only the page that is shown is entered', async () => {
+  await step('is shown 200 rows at a time, and only the page that is shown is entered', async () => {
     const rows = Array.from({ length: 450 }, (_, row) => `2025-12-23;PAYER ${row};${row + 1}.00`);
     await bring('list.csv', ['Date;Text;Amount', ...rows].join('\n'));
     expect(await payments(treasurer).locator('.num').count()).toBe(200);
@@ -89,7 +84,7 @@ describe('A bank’s list in the console', () => {
     ]);
   });
 
-  it('is not taken from a stranger, however long it is', async () => {
+  await step('is not taken from a stranger, however long it is', async () => {
     const length = { 'content-length': 100 * 2 ** 20, 'content-type': 'multipart/form-data; boundary=x' };
     const sent = request(`${server.url}/village/money/bank`, {
       method: 'POST',
@@ -101,7 +96,7 @@ describe('A bank’s list in the console', () => {
     expect(answer.statusCode).toBe(401);
   });
 
-  it('can be completed by money from before the first entry, which a second person confirms', async () => {
+  await step('can be completed by money from before the first entry, which a second person confirms', async () => {
     await treasurer.goto(`${server.url}/village/money/surplus`);
     await treasurer.getByLabel('Account', { exact: true }).selectOption('Cash');
     await send(treasurer, 'Record extra money', { Amount: '1,000', Reason: 'Opening balance' });
@@ -113,7 +108,7 @@ describe('A bank’s list in the console', () => {
     expect(await flawsOf(treasurer)).toEqual([]);
   });
 
-  it('can be completed by cash that was taken to the bank, which a second person may refuse', async () => {
+  await step('can be completed by cash that was taken to the bank, which a second person may refuse', async () => {
     await treasurer.goto(`${server.url}/village/money/transfer`);
     await send(treasurer, 'Record a transfer', { Amount: '300', Reason: 'Slip 1' });
     const entry = coordinator.getByRole('row').filter({ hasText: '−300.00 in cash, +300.00 in the bank' });
@@ -128,7 +123,7 @@ describe('A bank’s list in the console', () => {
     expect(await eventually(refusals, (count) => count > 0)).toBe(1);
   });
 
-  it('is refused with a reason where it is no list', async () => {
+  await step('is refused with a reason where it is no list', async () => {
     await bring('list.pdf', '%PDF-1.7 a paper');
     await treasurer.getByText('This kind of file cannot be read.').waitFor();
   });

@@ -1,13 +1,11 @@
 import { cheeseDelivered } from '../../scenes/cheese';
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found } from '../../scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
 
-describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let purchaseId: string;
+test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => {
   let treasurer: Page;
   let coordinator: Page;
   let member: Page;
@@ -35,22 +33,19 @@ describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
       () => open(treasurer, 'money/receive').then(() => rows('To receive')),
       (all) => all.length === count,
     );
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    const { by, members } = village;
-    purchaseId = await cheeseDelivered(server, village, {
-      tiers: [{ from: '1', unitPrice: { amount: '0.415', currency: 'USD' } }],
-      exchange: { rate: '24', source: 'National Bank', publishedAt: '2026-01-04T00:00:00Z' },
-    });
-    const rule = await by.coordinator.does('changeRules', { smallDifferenceLimit: birr(1) }, proposals);
-    await by.treasurer.does('decide', verdict(rule));
-    [treasurer, coordinator, member] = await signIn(server, village, [by.treasurer, by.coordinator, members[0]!.by]);
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const { by, members } = village;
+  const purchaseId = await cheeseDelivered(server, village, {
+    tiers: [{ from: '1', unitPrice: { amount: '0.415', currency: 'USD' } }],
+    exchange: { rate: '24', source: 'National Bank', publishedAt: '2026-01-04T00:00:00Z' },
   });
-  afterAll(() => server?.discard());
+  const rule = await by.coordinator.does('changeRules', { smallDifferenceLimit: birr(1) }, proposals);
+  await by.treasurer.does('decide', verdict(rule));
+  [treasurer, coordinator, member] = await signIn(server, village, [by.treasurer, by.coordinator, members[0]!.by]);
 
-  it('records the invoice in dollars, and members are billed at the rate of the offer', async () => {
+  await step('records the invoice in dollars, and members are billed at the rate of the offer', async () => {
     await open(treasurer, `purchases/${purchaseId}`);
     await treasurer.locator('input[name=evidence]').first().setInputFiles(paper);
     await treasurer.locator('input[name=number]').fill('U-1');
@@ -63,7 +58,7 @@ describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
     await billsOf(4);
   });
 
-  it('sees who owes how much for how long', async () => {
+  await step('sees who owes how much for how long', async () => {
     await moveClock(server, '2026-04-20T08:00:00Z');
     const { by, members } = village;
     [treasurer, coordinator, member] = await signIn(server, village, [by.treasurer, by.coordinator, members[0]!.by]);
@@ -79,7 +74,7 @@ describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
     ]);
   });
 
-  it('brings a bank list, in which one transfer pays two bills, and learns what the cash book lacks', async () => {
+  await step('imports a bank list with one transfer for two bills, and sees what the cash book lacks', async () => {
     const list = ['2026-04-01,PRESSER 0,50.30,50.30', '2026-04-02,LEDGER FEE,-3.50,46.80'];
     await bring(...list);
     expect(await words(treasurer)).toMatch(/Presser 0 Pays 2 bills.*differ by 46\.80 ETB on 2 April/);
@@ -99,7 +94,7 @@ describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
     expect(await words(treasurer)).toMatch(/Difference from before 1 April.* 1,000\.00 ETB/);
   });
 
-  it('takes 49.50 in cash for a bill of 49.80, and the receipt shows what was let go', async () => {
+  await step('takes 49.50 in cash for a bill of 49.80, and the receipt shows what was let go', async () => {
     await open(treasurer, 'money/receive');
     await treasurer.getByRole('row').filter({ hasText: '49.80' }).getByRole('link', { name: 'Presser 1' }).click();
     await treasurer.getByLabel('Payment method').selectOption('Cash');
@@ -116,7 +111,7 @@ describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
     expect(await words(treasurer)).toMatch(/49\.50.*Small difference, no longer owed 0\.30 ETB/);
   });
 
-  it('enters both amounts of the bank’s paper, and the bill is settled', async () => {
+  await step('enters both amounts of the bank’s paper, and the bill is settled', async () => {
     await open(treasurer, 'money/pay');
     await treasurer.getByRole('row').filter({ hasText: 'U-1' }).getByRole('link', { name: 'Seed Union' }).click();
     expect(await treasurer.getByLabel('Sent to the supplier (USD)').inputValue()).toBe('4.15');
@@ -128,7 +123,7 @@ describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
     expect(await rows('To pay')).toEqual([expect.stringContaining('F-1')]);
   });
 
-  it('reads the month in the cash book, with the balances before, in between and after', async () => {
+  await step('reads the month in the cash book, with the balances before, in between and after', async () => {
     await open(treasurer, 'money');
     expect(await rows('Cash book')).toEqual([
       'Opening balance 1 Apr 0.00 49.50',
@@ -141,7 +136,7 @@ describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
     expect(await treasurer.getByText('CSV').getAttribute('href')).toContain('/money/cashbook?from=&until=&show=CASH');
   });
 
-  it('writes off a member’s credit, and the member is told', async () => {
+  await step('writes off a member’s credit, and the member is told', async () => {
     const party = { kind: 'MEMBER', id: village.members[0]!.enterpriseId };
     const payment = { party, direction: 'IN', amount: birr(20), paidAt: '2026-04-19T08:00:00Z', reference: 'Twice' };
     const entered = await village.by.treasurer.does('enterPayments', { payments: [payment] }, proposals);
@@ -153,7 +148,7 @@ describe('A treasurer whose supplier quoted 0.415 USD at a rate of 24', () => {
     expect(await words(member)).toContain('20.00 ETB of your credit was written off');
   });
 
-  it('prints all statements in one go, and a member sees none of this', async () => {
+  await step('prints all statements in one go, and a member sees none of this', async () => {
     await open(treasurer, 'print/statements/all?from=2026-04-01');
     expect((await treasurer.locator('article.print').allInnerTexts()).map(plain)).toEqual([
       expect.stringMatching(/Presser 0.*brought forward 50\.30/),

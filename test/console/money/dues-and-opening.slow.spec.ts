@@ -1,15 +1,10 @@
 import { eventually } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, found } from '../../scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
-describe('A treasurer who starts to keep the books here', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let treasurer: Page;
-  let coordinator: Page;
-  let member: Page;
-
+test('A treasurer who starts to keep the books here', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
   const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
   const text = async (page: Page) => (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
@@ -35,16 +30,17 @@ describe('A treasurer who starts to keep the books here', () => {
     await send(coordinator, 'Approve selected');
     return shown;
   };
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const { by, members } = village;
+  const [treasurer, coordinator, member] = await signIn(server, village, [
+    by.treasurer,
+    by.coordinator,
+    members[0]!.by,
+  ]);
 
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    const { by, members } = village;
-    [treasurer, coordinator, member] = await signIn(server, village, [by.treasurer, by.coordinator, members[0]!.by]);
-  });
-  afterAll(() => server?.discard());
-
-  it('enters the opening balances with a pasted list, and corrects a name in the preview', async () => {
+  await step('enters the opening balances with a pasted list, and corrects a name in the preview', async () => {
     await open(treasurer, 'money/opening');
     await treasurer.getByLabel('Balances at the end of').fill('2025-12-31');
     await treasurer.getByLabel('Bank').fill('10,000');
@@ -62,7 +58,7 @@ describe('A treasurer who starts to keep the books here', () => {
     await booked({ bank: 10_000, loan: -1_500, reserve: -6_900, opening: 0 });
   });
 
-  it('lets the member check its opening balance, and dispute a debt that was due long ago', async () => {
+  await step('lets the member check its opening balance, and dispute a debt that was due long ago', async () => {
     await openTask(member, 'Check your opening balance');
     await member.getByRole('link', { name: 'Report a problem' }).first().click();
     await member.locator('[name=statement]').fill('We paid this in March.');
@@ -73,7 +69,7 @@ describe('A treasurer who starts to keep the books here', () => {
     await shows(treasurer, 'disputes', /Presser 0/);
   });
 
-  it('previews dues with a joining fee, which members owe once they are approved', async () => {
+  await step('previews dues with a joining fee, which members owe once they are approved', async () => {
     await open(treasurer, 'money/dues');
     await treasurer.getByRole('link', { name: 'Charge dues' }).click();
     await treasurer.getByLabel('Amount for each member').fill('a lot');
@@ -90,7 +86,7 @@ describe('A treasurer who starts to keep the books here', () => {
     await shows(member, 'money', /Dues 2026.*200\.00/);
   });
 
-  it('finds nobody to charge in the same run again, until one member’s dues are taken back', async () => {
+  await step('finds nobody to charge in the same run again, until one member’s dues are taken back', async () => {
     const openRun = () =>
       open(treasurer, 'money/dues').then(() => treasurer.getByRole('link', { name: 'Dues 2026' }).click());
     const repeat = async () => {
@@ -109,7 +105,7 @@ describe('A treasurer who starts to keep the books here', () => {
     expect(await repeat()).toMatch(/1 of 2 members will be charged/);
   });
 
-  it('shows a member neither the runs nor another member’s dispute, and refuses an unknown party', async () => {
+  await step('shows a member neither the runs nor another member’s dispute, and refuses an unknown party', async () => {
     const { by } = village.members[0]!;
     const { duesRuns } = await village.by.treasurer.ask('{ duesRuns { id } }');
     expect(await by.ask('{ duesRuns { id } }')).toEqual({ duesRuns: null });
@@ -121,7 +117,7 @@ describe('A treasurer who starts to keep the books here', () => {
     await expect(village.by.treasurer.does('proposeOpeningList', list)).rejects.toThrow(/NOT_FOUND/);
   });
 
-  it('records the rent with its receipt, and a shortfall with its reason', async () => {
+  await step('records the rent with its receipt, and a shortfall with its reason', async () => {
     await open(treasurer, 'money/expense');
     await treasurer.getByLabel('Category').selectOption('Rent and utilities');
     await treasurer.getByLabel('Receipt or invoice').setInputFiles(paper);
@@ -133,7 +129,7 @@ describe('A treasurer who starts to keep the books here', () => {
     await shows(treasurer, 'money', /Rent and utilities/);
   });
 
-  it('books rows of a bank list as a fee and as interest, and they are recognised the next time', async () => {
+  await step('books rows of a bank list as a fee and as interest, and they are recognised the next time', async () => {
     const bring = async () => {
       await open(treasurer, 'money/bank');
       const buffer = Buffer.from('Date;Text;Amount\n2026-01-02;LEDGER FEE;-3,50\n2026-01-03;CREDIT INTEREST;12,25');

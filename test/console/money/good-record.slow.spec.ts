@@ -1,13 +1,11 @@
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { agreed, millPrices } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found } from '../../scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
 
-describe('A member’s record in the pages', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let agreementId: string;
+test('A member’s record in the pages', async () => {
   let treasurer: Page;
   let cashier: Page;
   let member: Page;
@@ -51,16 +49,13 @@ describe('A member’s record in the pages', () => {
         '{ accountItems(first: 9, kinds: [PAYMENT_IN]) { nodes { id countedAt evidence { path } } } }',
       )
     ).accountItems.nodes.at(-1);
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 1, ['coordinator', 'approver', 'treasurer', 'cashier', 'inspector']);
+  const terms = { freight: birr(0), paidAhead: true, waivedForGoodRecord: true };
+  const { agreementId } = await agreed(village, millPrices, terms);
 
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 1, ['coordinator', 'approver', 'treasurer', 'cashier', 'inspector']);
-    const terms = { freight: birr(0), paidAhead: true, waivedForGoodRecord: true };
-    ({ agreementId } = await agreed(village, millPrices, terms));
-  });
-  afterAll(() => server?.discard());
-
-  it('a treasurer is warned before a late entry harms the record, and two people mend it with a receipt', async () => {
+  await step('a treasurer is warned that a late entry harms the record, and a receipt corrects it', async () => {
     const bill = await billed('2026-01-10T00:00:00Z');
     await on('2026-02-25');
     await open(treasurer, `money/items/${bill}`);
@@ -85,7 +80,7 @@ describe('A member’s record in the pages', () => {
     expect(await text(member)).not.toContain('counts in the record from');
   });
 
-  it('a bank’s list that is imported late is the evidence of its rows', async () => {
+  await step('a bank’s list that is imported late is the evidence of its rows', async () => {
     await billed('2026-03-01T00:00:00Z');
     await on('2026-04-20');
     const list = 'Date;Text;Amount\n2026-03-20;PRESSER 0;500.00';
@@ -98,7 +93,7 @@ describe('A member’s record in the pages', () => {
     expect([countedAt, stored.split(/\r?\n/)]).toEqual([null, list.split('\n')]);
   });
 
-  it('a member that paid on time learns that it need not pay its basket ahead', async () => {
+  await step('a member that paid on time learns that it need not pay its basket ahead', async () => {
     const roundId = await filled('2026-04-25T00:00:00Z');
     await village.by.coordinator.does('changeRoundDeadline', { roundId });
     await open(member, `rounds/${roundId}`);

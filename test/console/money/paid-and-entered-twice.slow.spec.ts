@@ -5,6 +5,7 @@ import { caughtUp } from '../../harness/caught-up';
 import { eventually, proposals, verdict } from '../../harness/client';
 import { agreed } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
@@ -45,122 +46,131 @@ async function isPausedAt(now: string): Promise<boolean> {
   return areRemindersPaused(myObligations[0], now as Instant);
 }
 
-describe('A member that has paid', () => {
-  it('says so, and reads why the treasurer did not find the payment', async () => {
-    await open(member, 'money');
-    await send(member, 'Tell the treasurer', { Reference: 'QX17' });
-    expect(await text(member)).toContain('The treasurer will check it');
-    expect([await isPausedAt('2026-01-18T08:00:00Z'), await isPausedAt('2026-01-20T08:00:00Z')]).toEqual([true, false]);
-    await open(treasurer, 'money/receive');
-    expect(await text(treasurer)).toContain('Reported as paid');
-    await openTask(treasurer, 'Check a payment that Presser 0 reported');
-    expect(await text(treasurer)).toContain('QX17');
-    await send(treasurer, 'Tell the member', { 'Message to the member': 'QX17 is not on our statement.' });
-    await open(member, 'money');
-    expect(await text(member)).toContain('QX17 is not on our statement.');
-    expect(await isPausedAt('2026-01-06T08:00:00Z')).toBe(false);
+test('A member reports a payment, and officers merge what was entered twice', async () => {
+  await step('A member that has paid', async () => {
+    await step('reports the payment, and reads why the treasurer did not find it', async () => {
+      await open(member, 'money');
+      await send(member, 'Tell the treasurer', { Reference: 'QX17' });
+      expect(await text(member)).toContain('The treasurer will check it');
+      expect([await isPausedAt('2026-01-18T08:00:00Z'), await isPausedAt('2026-01-20T08:00:00Z')]).toEqual([
+        true,
+        false,
+      ]);
+      await open(treasurer, 'money/receive');
+      expect(await text(treasurer)).toContain('Reported as paid');
+      await openTask(treasurer, 'Check a payment that Presser 0 reported');
+      expect(await text(treasurer)).toContain('QX17');
+      await send(treasurer, 'Tell the member', { 'Message to the member': 'QX17 is not on our statement.' });
+      await open(member, 'money');
+      expect(await text(member)).toContain('QX17 is not on our statement.');
+      expect(await isPausedAt('2026-01-06T08:00:00Z')).toBe(false);
+    });
+
+    await step('reads a refusal in the language of its app, with the same code', async () => {
+      const { myObligations } = await village.members[0]!.by.ask('{ myObligations { id } }');
+      const query = `mutation { withdrawPaymentNotice(input: { idempotencyKey: "again", itemId: "${myObligations[0].id}" }) { userErrors { code message } } }`;
+      const authorization = `Bearer ${await server.token(village.members[0]!.login.subject)}`;
+      const refusalIn = async (language: string) => {
+        const headers = { authorization, 'content-type': 'application/json', 'accept-language': language };
+        const answer = await fetch(`${server.url}/graphql`, {
+          method: 'POST',
+          headers,
+          body: JSON.stringify({ query }),
+        });
+        return JSON.parse(await answer.text()).data.withdrawPaymentNotice.userErrors[0];
+      };
+      const [english, french] = [await refusalIn('en'), await refusalIn('en;q=0.5, am, fr-SN;q=0.8')];
+      expect([english.code, french.code]).toEqual(['NOT_FOUND', 'NOT_FOUND']);
+      expect(french.message).toBe(textsOf('fr')['refusal.NOT_FOUND']);
+      expect(await refusalIn('am')).toEqual(english);
+    });
+
+    await step('adds the receipt, and owes nothing once two officers have booked the payment', async () => {
+      await member.locator('summary').filter({ hasText: 'I have paid' }).click();
+      await member.getByLabel('Receipt or bank slip').setInputFiles(paper);
+      await send(member, 'Tell the treasurer');
+      await openTask(treasurer, 'Check a payment that Presser 0 reported');
+      await treasurer.getByRole('button', { name: /^Record .*470/ }).click();
+      await open(member, 'money');
+      expect(await text(member)).toContain('A second officer has to approve it');
+      const query = '{ accountItems(first: 1, kinds: [PAYMENT_IN]) { nodes { amount { amount } evidence { path } } } }';
+      const [payment] = (await village.by.coordinator.ask(query)).accountItems.nodes;
+      expect(payment.amount.amount).toBe('470.00');
+      expect(await (await fetch(`${server.url}${payment.evidence.path}`)).text()).toBe(paper.buffer.toString());
+      await open(coordinator, 'money/confirm');
+      await send(coordinator, 'Approve selected');
+      await open(member, 'money');
+      expect(await text(member)).not.toContain('Already paid?');
+    });
   });
 
-  it('reads a refusal in the language of its app, with the same code', async () => {
-    const { myObligations } = await village.members[0]!.by.ask('{ myObligations { id } }');
-    const query = `mutation { withdrawPaymentNotice(input: { idempotencyKey: "again", itemId: "${myObligations[0].id}" }) { userErrors { code message } } }`;
-    const authorization = `Bearer ${await server.token(village.members[0]!.login.subject)}`;
-    const refusalIn = async (language: string) => {
-      const headers = { authorization, 'content-type': 'application/json', 'accept-language': language };
-      const answer = await fetch(`${server.url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query }) });
-      return JSON.parse(await answer.text()).data.withdrawPaymentNotice.userErrors[0];
+  await step('A member or a person that was entered twice', async () => {
+    const entry = (index: number) => village.members[index]!;
+    const listed = async () =>
+      (
+        await village.by.coordinator.ask('{ enterprises(first: 9, byName: true) { nodes { name } } }')
+      ).enterprises.nodes.map(({ name }: { name: string }) => name);
+    const delegatesOf = async (index: number): Promise<string[]> => {
+      const query = 'query ($id: ID!) { enterprise(id: $id) { mandates { endedAt person { name } } } }';
+      const { mandates } = (await village.by.coordinator.ask(query, { id: entry(index).enterpriseId })).enterprise;
+      return mandates
+        .flatMap((one: { endedAt: unknown; person: { name: string } }) => (one.endedAt ? [] : one.person.name))
+        .sort();
     };
-    const [english, french] = [await refusalIn('en'), await refusalIn('en;q=0.5, am, fr-SN;q=0.8')];
-    expect([english.code, french.code]).toEqual(['NOT_FOUND', 'NOT_FOUND']);
-    expect(french.message).toBe(textsOf('fr')['refusal.NOT_FOUND']);
-    expect(await refusalIn('am')).toEqual(english);
-  });
+    const openJoining = async (index: number) => {
+      await open(coordinator, `members/${entry(index).enterpriseId}`);
+      await coordinator.getByRole('link', { name: 'Entered twice?' }).click();
+    };
+    const approve = async (): Promise<string> => {
+      await open(treasurer, 'tasks');
+      const card = await text(treasurer);
+      await send(treasurer, 'Approve');
+      await caughtUp(server);
+      return card;
+    };
 
-  it('adds the receipt, and owes nothing once two officers have booked the payment', async () => {
-    await member.locator('summary').filter({ hasText: 'I have paid' }).click();
-    await member.getByLabel('Receipt or bank slip').setInputFiles(paper);
-    await send(member, 'Tell the treasurer');
-    await openTask(treasurer, 'Check a payment that Presser 0 reported');
-    await treasurer.getByRole('button', { name: /^Record .*470/ }).click();
-    await open(member, 'money');
-    expect(await text(member)).toContain('A second officer has to approve it');
-    const query = '{ accountItems(first: 1, kinds: [PAYMENT_IN]) { nodes { amount { amount } evidence { path } } } }';
-    const [payment] = (await village.by.coordinator.ask(query)).accountItems.nodes;
-    expect(payment.amount.amount).toBe('470.00');
-    expect(await (await fetch(`${server.url}${payment.evidence.path}`)).text()).toBe(paper.buffer.toString());
-    await open(coordinator, 'money/confirm');
-    await send(coordinator, 'Approve selected');
-    await open(member, 'money');
-    expect(await text(member)).not.toContain('Already paid?');
-  });
-});
+    await step('stays if it has ordered something', async () => {
+      await openJoining(1);
+      await coordinator.getByLabel('Entry that stays').selectOption(entry(0).enterpriseId);
+      await coordinator.getByRole('button', { name: 'Join members' }).click();
+      expect(await text(coordinator)).toContain('This entry has a history');
+    });
 
-describe('A member or a person that was entered twice', () => {
-  const entry = (index: number) => village.members[index]!;
-  const listed = async () =>
-    (
-      await village.by.coordinator.ask('{ enterprises(first: 9, byName: true) { nodes { name } } }')
-    ).enterprises.nodes.map(({ name }: { name: string }) => name);
-  const delegatesOf = async (index: number): Promise<string[]> => {
-    const query = 'query ($id: ID!) { enterprise(id: $id) { mandates { endedAt person { name } } } }';
-    const { mandates } = (await village.by.coordinator.ask(query, { id: entry(index).enterpriseId })).enterprise;
-    return mandates
-      .flatMap((one: { endedAt: unknown; person: { name: string } }) => (one.endedAt ? [] : one.person.name))
-      .sort();
-  };
-  const openJoining = async (index: number) => {
-    await open(coordinator, `members/${entry(index).enterpriseId}`);
-    await coordinator.getByRole('link', { name: 'Entered twice?' }).click();
-  };
-  const approve = async (): Promise<string> => {
-    await open(treasurer, 'tasks');
-    const card = await text(treasurer);
-    await send(treasurer, 'Approve');
-    await caughtUp(server);
-    return card;
-  };
+    await step('leaves the list once a second officer approves, and its delegate acts for the original', async () => {
+      await openJoining(2);
+      await coordinator.getByLabel('Entry that stays').selectOption(entry(0).enterpriseId);
+      await send(coordinator, 'Join members');
+      expect(await text(coordinator)).toContain('You asked to join the two entries.');
+      expect(await approve()).toMatch(/Join these two entries.*Presser 2.*Presser 0.*Delegate of Presser 2/);
+      expect(await listed()).toEqual(['Presser 0', 'Presser 1', 'Presser 3']);
+      expect(await delegatesOf(0)).toEqual(['Delegate of Presser 0', 'Delegate of Presser 2']);
+    });
 
-  it('stays if it has ordered something', async () => {
-    await openJoining(1);
-    await coordinator.getByLabel('Entry that stays').selectOption(entry(0).enterpriseId);
-    await coordinator.getByRole('button', { name: 'Join members' }).click();
-    expect(await text(coordinator)).toContain('This entry has a history');
-  });
+    await step('is not entered again by the list that doubled it', async () => {
+      const members = [{ name: 'Presser 2', registrationNumber: 'ET-Presser 2' }];
+      await village.by.coordinator.does('registerEnterprises', { members, evidence });
+      expect(await listed()).toEqual(['Presser 0', 'Presser 1', 'Presser 3']);
+    });
 
-  it('leaves the list once a second officer approves, and its delegate acts for the original', async () => {
-    await openJoining(2);
-    await coordinator.getByLabel('Entry that stays').selectOption(entry(0).enterpriseId);
-    await send(coordinator, 'Join members');
-    expect(await text(coordinator)).toContain('You asked to join the two entries.');
-    expect(await approve()).toMatch(/Join these two entries.*Presser 2.*Presser 0.*Delegate of Presser 2/);
-    expect(await listed()).toEqual(['Presser 0', 'Presser 1', 'Presser 3']);
-    expect(await delegatesOf(0)).toEqual(['Delegate of Presser 0', 'Delegate of Presser 2']);
-  });
+    await step('is listed again after a coordinator separates it', async () => {
+      await openJoining(0);
+      await send(coordinator, 'Separate');
+      await eventually(listed, (names) => names.length === 4);
+      await caughtUp(server);
+      expect(await delegatesOf(0)).toEqual(['Delegate of Presser 0']);
+    });
 
-  it('is not entered again by the list that doubled it', async () => {
-    const members = [{ name: 'Presser 2', registrationNumber: 'ET-Presser 2' }];
-    await village.by.coordinator.does('registerEnterprises', { members, evidence });
-    expect(await listed()).toEqual(['Presser 0', 'Presser 1', 'Presser 3']);
-  });
-
-  it('is listed again after a coordinator separates it', async () => {
-    await openJoining(0);
-    await send(coordinator, 'Separate');
-    await eventually(listed, (names) => names.length === 4);
-    await caughtUp(server);
-    expect(await delegatesOf(0)).toEqual(['Delegate of Presser 0']);
-  });
-
-  it('passes a person’s mandate to the person’s first entry, whose login two officers have checked', async () => {
-    const { personId: id, login } = entry(1);
-    const corrected = await village.by.coordinator.does('correctEntry', { id, login }, proposals);
-    await village.by.treasurer.does('decide', verdict(corrected, 'FOR', undefined, login));
-    await caughtUp(server);
-    await openJoining(3);
-    await coordinator.getByLabel('Duplicate').selectOption(entry(3).personId);
-    await coordinator.getByLabel('Person who stays').selectOption(entry(1).personId);
-    await send(coordinator, 'Join people');
-    await approve();
-    expect(await delegatesOf(3)).toEqual(['Delegate of Presser 1']);
+    await step('passes a mandate to the person’s first entry, once two officers check its login', async () => {
+      const { personId: id, login } = entry(1);
+      const corrected = await village.by.coordinator.does('correctEntry', { id, login }, proposals);
+      await village.by.treasurer.does('decide', verdict(corrected, 'FOR', undefined, login));
+      await caughtUp(server);
+      await openJoining(3);
+      await coordinator.getByLabel('Duplicate').selectOption(entry(3).personId);
+      await coordinator.getByLabel('Person who stays').selectOption(entry(1).personId);
+      await send(coordinator, 'Join people');
+      await approve();
+      expect(await delegatesOf(3)).toEqual(['Delegate of Presser 1']);
+    });
   });
 });

@@ -1,16 +1,11 @@
 import { cheeseDelivered } from '../../scenes/cheese';
 import { eventually, moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found } from '../../scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
 
-describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let treasurer: Page;
-  let coordinator: Page;
-  let member: Page;
-
+test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
   const row = (page: Page, hasText: string) => page.getByRole('row').filter({ hasText });
   const words = async (page: Page, hasText: string) => (await row(page, hasText).innerText()).replaceAll(/\s+/g, ' ');
@@ -22,24 +17,25 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
     await open(coordinator, 'money/confirm');
     await send(coordinator, 'Approve selected');
   };
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const { by, supplierId, members } = village;
+  const purchaseId = await cheeseDelivered(server, village);
+  const lines = [{ kind: 'GOODS', amount: birr(100) }];
+  await by.treasurer.does('recordInvoice', { purchaseId, supplierId, number: 'D-1', lines, evidence });
+  await moveClock(server, '2026-06-10T08:00:00Z');
+  const [treasurer, coordinator, member] = await signIn(server, village, [
+    by.treasurer,
+    by.coordinator,
+    members[0]!.by,
+  ]);
+  await eventually(
+    () => open(treasurer, 'money/receive').then(() => row(treasurer, 'Presser').count()),
+    (count) => count === 2,
+  );
 
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    const { by, supplierId, members } = village;
-    const purchaseId = await cheeseDelivered(server, village);
-    const lines = [{ kind: 'GOODS', amount: birr(100) }];
-    await by.treasurer.does('recordInvoice', { purchaseId, supplierId, number: 'D-1', lines, evidence });
-    await moveClock(server, '2026-06-10T08:00:00Z');
-    [treasurer, coordinator, member] = await signIn(server, village, [by.treasurer, by.coordinator, members[0]!.by]);
-    await eventually(
-      () => open(treasurer, 'money/receive').then(() => row(treasurer, 'Presser').count()),
-      (count) => count === 2,
-    );
-  });
-  afterAll(() => server?.discard());
-
-  it('pays a part of the invoice, and the approver sees all that takes effect', async () => {
+  await step('pays a part of the invoice, and the approver sees all that takes effect', async () => {
     await openBill('pay', 'Seed Union');
     expect(await treasurer.getByLabel('Amount').inputValue()).toBe('100');
     await send(treasurer, 'Record payment', { Amount: '60', Reference: 'Cheque 7', 'Paid on': '2026-06-01' });
@@ -52,7 +48,7 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
     expect(await words(treasurer, 'Seed Union')).toMatch(/100\.00 60\.00 40\.00/);
   });
 
-  it('finds a member’s bill by name, and is asked about more than is owed', async () => {
+  await step('finds a member’s bill by name, and is asked about more than is owed', async () => {
     await open(treasurer, 'money/receive?q=presser+0');
     expect(await row(treasurer, 'Presser').count()).toBe(1);
     await treasurer.getByRole('link', { name: 'Record payment' }).click();
@@ -67,7 +63,7 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
     await approve();
   });
 
-  it('prints statements that begin with the balance brought forward, also for a period without entries', async () => {
+  await step('prints statements with the balance brought forward, also for an empty period', async () => {
     const statement = `print/statement/${village.members[0]!.enterpriseId}`;
     await open(member, `${statement}?from=2026-05-01`);
     expect(await words(member, 'brought forward')).toMatch(/^1 May Balance brought forward 50\.00$/);
@@ -77,7 +73,7 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
     await member.getByText('Presser 0 owes 0.28 ETB').waitFor();
   });
 
-  it('finds the member’s invoice from its bill, and so does the member', async () => {
+  await step('finds the member’s invoice from its bill, and so does the member', async () => {
     await openBill('receive', 'Presser 0');
     await open(member, 'money');
     for (const page of [treasurer, member]) {
@@ -86,7 +82,7 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
     }
   });
 
-  it('writes off the rest, also for a member that left', async () => {
+  await step('writes off the rest, also for a member that left', async () => {
     const { enterpriseId } = village.members[1]!;
     await village.by.coordinator.does('endMembership', { enterpriseId, reason: 'Moved away.' });
     await openBill('receive', 'Presser 0');
@@ -100,7 +96,7 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
     expect(await words(treasurer, 'Moved away')).toMatch(/31 May 50\.00/);
   });
 
-  it('reverses a write-off on an earlier day, and the bill is open again', async () => {
+  await step('reverses a write-off on an earlier day, and the bill is open again', async () => {
     await open(treasurer, 'money/payments');
     await row(treasurer, 'Moved away').getByRole('link').click();
     await send(treasurer, 'Reverse 50.00 ETB', { Reason: 'Came back', 'Date in the books': '2026-06-03' });
@@ -111,7 +107,7 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
     expect(await words(treasurer, 'Presser 1')).toMatch(/days overdue 50\.00 0\.00 50\.00/);
   });
 
-  it('records a transfer with its day, and keeps what was typed if the day is in the future', async () => {
+  await step('records a transfer with its day, and keeps what was typed if the day is in the future', async () => {
     await open(treasurer, 'money/transfer');
     const typed = { Amount: '20', Reason: 'Slip 5521', 'Date in the books': '2027-01-01' };
     for (const [label, value] of Object.entries(typed)) await treasurer.getByLabel(label).fill(value);
@@ -121,7 +117,7 @@ describe('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.
     expect(await words(treasurer, 'Slip 5521')).toMatch(/5 Jun 20\.00 Waiting for approval/);
   });
 
-  it('is the only one of them to see the books', async () => {
+  await step('sees the books, which members can’t', async () => {
     for (const path of ['money/receive', 'money/transfer']) expect((await open(member, path))!.status()).toBe(403);
   });
 });

@@ -1,12 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import readSheet from 'read-excel-file/node';
-import { itWith } from '../../faults/real-faults';
+import { machineHas } from '../../faults/real-faults';
 import { caughtUp } from '../../harness/caught-up';
 import { moveClock, proposals, verdict } from '../../harness/client';
 import { jointly } from '../../harness/command-line';
 import { agreed } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 import { send, signIn, type Page } from '../driver';
 import type { HttpPage } from '../driver/http-page';
@@ -71,8 +72,8 @@ beforeAll(async () => {
 afterAll(() => server.discard());
 
 // Each test continues where the one before it ended.
-describe('A treasurer keeps the books of a year and of the next January', () => {
-  it('from the opening list through dues, purchases, cash, a bounced payment and a write-off', async () => {
+test('A treasurer keeps the books of a year and of the next January', async () => {
+  await step('from the opening list through dues, purchases, cash, a bounced payment and a write-off', async () => {
     const owed = { kind: 'RECEIVABLE', party: partyOf(chaltu), amount: birr(40), dueAt: at('2025-12-01') };
     const lines = [
       { kind: 'BANK', amount: birr(1000) },
@@ -125,7 +126,7 @@ describe('A treasurer keeps the books of a year and of the next January', () => 
     });
   });
 
-  it('sees what is unfinished, counts the cash, and closes the year with a second person', async () => {
+  await step('sees what is unfinished, counts the cash, and closes the year with a second person', async () => {
     [treasurer, cashier] = await signIn(server, village, [by.treasurer, by.cashier]);
     await treasurer.goto(`${money}/statement`);
     await treasurer.getByRole('link', { name: '2026 has ended' }).click();
@@ -148,7 +149,7 @@ describe('A treasurer keeps the books of a year and of the next January', () => 
     expect((await statementOf(end)).closing).toMatchObject({ number: 1 });
   });
 
-  it('finds a late invoice on 1 January, and the closed year as it was', async () => {
+  await step('finds a late invoice on 1 January, and the closed year as it was', async () => {
     const closed = await statementOf(end);
     await recordsInvoice('A-2', '2026-12-20');
     await by.treasurer.does('billRound', { roundId });
@@ -167,7 +168,7 @@ describe('A treasurer keeps the books of a year and of the next January', () => 
     ]);
   });
 
-  it('prints the statement with last year beside it, what members saved, and the checkpoint', async () => {
+  await step('prints the statement with last year beside it, what members saved, and the checkpoint', async () => {
     await treasurer.goto(`${money}/statement?year=2026-12-31`);
     await treasurer.getByRole('link', { name: 'Print' }).click();
     expect([
@@ -196,7 +197,8 @@ describe('A treasurer keeps the books of a year and of the next January', () => 
     expect(await jointly(server.directory, ['audit', 'verify', file, '--checkpoint', kept])).toMatchObject({ code: 0 });
   });
 
-  itWith(['hledger'], 'hands over journals in which hledger finds the balance of each account', async () => {
+  await step('hands over journals in which hledger finds the balance of each account', async () => {
+    if (!machineHas(['hledger'], 'the journals of a treasurer’s year')) return;
     for (const [period, yearEndsAt] of [
       ['from=2026-01-01&until=2026-12-31', end],
       ['from=2027-01-01', null],
@@ -208,7 +210,7 @@ describe('A treasurer keeps the books of a year and of the next January', () => 
     }
   });
 
-  it('sets account numbers, and downloads real dates and numbers', async () => {
+  await step('sets account numbers, and downloads real dates and numbers', async () => {
     await treasurer.goto(`${money}/account-numbers`);
     await send(treasurer, 'Save numbers', { Bank: '512' });
     const period = 'from=2026-12-31&until=2026-12-31';
@@ -225,7 +227,7 @@ describe('A treasurer keeps the books of a year and of the next January', () => 
     await treasurer.goto(`${money}?language=en`);
   });
 
-  it('reopens the year, and closes it again while payments are approved', async () => {
+  await step('reopens the year, and closes it again while payments are approved', async () => {
     const first = await statementOf(end);
     await treasurer.goto(`${money}/statement?year=2026-12-31`);
     await send(treasurer, 'Reopen 2026', { Why: 'The invoice belongs to December.' });
@@ -269,7 +271,7 @@ describe('A treasurer keeps the books of a year and of the next January', () => 
     expect(await statementOf(end, 1)).toEqual(first);
   });
 
-  it('and an auditor derives the balances of both closings from the log', async () => {
+  await step('and an auditor derives the balances of both closings from the log', async () => {
     const file = join(server.directory, 'closed.ndjson');
     await jointly(server.directory, ['audit', 'export', 'mill', '--to', file]);
     expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
@@ -285,7 +287,7 @@ describe('A treasurer keeps the books of a year and of the next January', () => 
     expect(out + err).toContain('the server showed closedYears that do not follow from the log');
   });
 
-  it('which members can’t see or close', async () => {
+  await step('members can’t see or close the year', async () => {
     const seen = await ama.by.send(
       '{ annualStatement { surplus { amount } } journal(first: 1) { nodes { sequence } } }',
     );

@@ -28,6 +28,8 @@ beforeAll(async () => {
   node = await RemoteNode.open({ url: standIn.url, clock: 'controlled', directory, ...times });
 });
 
+beforeEach(() => void round++);
+
 afterAll(async () => {
   await node.close();
   standIn.stop();
@@ -49,7 +51,6 @@ async function appendUntilAnswered(append: Append): Promise<void> {
 
 /** Several writers, each appending two events at a time to a stream of its own. */
 async function write(duringIt: () => Promise<void> | void): Promise<void> {
-  round++;
   const writer = async (index: number): Promise<void> => {
     for (let at = noStream; at < appends * 2 - 1; at += 2)
       await appendUntilAnswered(exampleAppend(streamOf(index), at, 2));
@@ -124,7 +125,6 @@ describe('appends', () => {
   });
 
   test('of many large events, cut while they wait for the network', async () => {
-    round++;
     const large = (index: number): Append => {
       const note = 'x'.repeat(200 * 1024);
       const events = Array.from({ length: 4 }, (_, n) => exampleEvent(streamOf(index), n, 'first', note));

@@ -6,6 +6,7 @@ import { testAssociation } from '@jointly/domain/testing';
 import { openKeys } from '@jointly/privacy';
 import { openLog } from '../../../apps/cli/src/store/places';
 import { jointly, type Ran } from '../../harness/command-line';
+import { step } from '../../harness/story';
 import { Nodes } from '../nodes';
 import { startStandIn, type StandIn } from '../stand-in/stand-in';
 
@@ -74,8 +75,8 @@ afterAll(async () => {
   for (const database of databases) database.stop();
 });
 
-describe('An auditor who kept the key and a checkpoint', () => {
-  it('verifies an export after a move to EventStoreDB, and is told the key under its new name', async () => {
+test('An auditor who kept the key and a checkpoint', async () => {
+  await step('verifies an export after a move to EventStoreDB, and is told the key under its new name', async () => {
     await moveTo(databases[0]!.url);
     await keep('second');
     const result = await verify(await exportTo('second.ndjson'));
@@ -83,12 +84,12 @@ describe('An auditor who kept the key and a checkpoint', () => {
     expect(result.out).toContain(readFileSync(file('second.key'), 'utf8'));
   });
 
-  it('can use a checkpoint from before the move with the key from after it, and the other way round', async () => {
+  await step('can combine a checkpoint and a key from before and after the move, both ways', async () => {
     expect(await verify('second.ndjson', 'second', 'first')).toEqual(afterMove);
     expect(await verify('second.ndjson', 'first', 'second')).toEqual(accepted(/first 20 match/));
   });
 
-  it('checks the proof of an event and the proof that the log has only grown', async () => {
+  await step('checks the proof of an event and the proof that the log has only grown', async () => {
     await operator('audit', 'prove', file('second.ndjson'), `${testAssociation}/15`, '--to', file('event.proof'));
     await operator('audit', 'prove', file('second.ndjson'), file('first.txt'), '--to', file('growth.proof'));
     expect(await verify('event.proof')).toEqual(accepted(/is event 15 of[^]*has another id/));
@@ -98,7 +99,7 @@ describe('An auditor who kept the key and a checkpoint', () => {
     expect([status, String(stderr)]).toEqual([0, expect.stringContaining('has another id')]);
   });
 
-  it('verifies an export after a move back to the first place, where the log has its first id again', async () => {
+  await step('verifies an export after a move back, where the log has its first id again', async () => {
     await exportTo('continued.ndjson');
     await moveTo('sqlite:');
     const result = await verify(await exportTo('back.ndjson'));
@@ -106,7 +107,7 @@ describe('An auditor who kept the key and a checkpoint', () => {
     expect(result.out).not.toContain('another id');
   });
 
-  it('verifies an export after a move to a second database, which was then restored', async () => {
+  await step('verifies an export after a move to a second database, which was then restored', async () => {
     await moveTo(databases[1]!.url);
     await exportTo('continued.ndjson');
     await operator('store', 'restored');
@@ -115,7 +116,7 @@ describe('An auditor who kept the key and a checkpoint', () => {
     expect(await verify(await exportTo('restored.ndjson'))).toEqual(afterMove);
   });
 
-  it('verifies an export after a move to a new machine, also one that was continued through all moves', async () => {
+  await step('verifies an export on a new machine, and one that was continued through all moves', async () => {
     data = nodes.newDirectory();
     await moveTo('sqlite:');
     expect(await verify(await exportTo('last.ndjson'))).toEqual(afterMove);

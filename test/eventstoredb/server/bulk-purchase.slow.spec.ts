@@ -11,7 +11,8 @@ beforeAll(async () => {
 });
 afterAll(() => standIn.stop());
 
-test('the whole history is in the log on the server', () => {
+// The journey has really used that log.
+afterEach(() => {
   const types = standIn.log.records.map(({ type }) => type);
   expect(types).toEqual(expect.arrayContaining(['LogCreated', 'AssociationFounded', 'DemandRegistered']));
 });

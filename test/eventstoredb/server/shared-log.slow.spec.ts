@@ -1,29 +1,25 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startStandIn, type StandIn } from '../stand-in/stand-in';
+import { startStandIn } from '../stand-in/stand-in';
 import { eventually, type Client } from '../../harness/client';
 import { freshDirectory, SpawnedServer, startFails } from '../../harness/spawned-server';
-import { found, plan, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found, plan } from '../../scenes/village';
 
 const nameOf = async (client: Client, id: string): Promise<string | null> =>
   (await client.ask('query ($id: ID!) { person(id: $id) { name } }', { id })).person?.name;
 
-describe('servers on one log', () => {
-  let standIn: StandIn;
-  let settings: Record<string, string>;
-  let village: Village;
+test('servers on one log', async () => {
   const servers: SpawnedServer[] = [];
-  beforeAll(async () => {
-    standIn = await startStandIn();
-    settings = {
-      JOINTLY_EVENT_STORE_URL: standIn.url,
-      JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),
-      JOINTLY_CLOCK: 'wall',
-    };
-    village = await found(await start(), 'village', 1);
-  });
-  afterAll(async () => {
+  const standIn = await startStandIn();
+  const settings: Record<string, string> = {
+    JOINTLY_EVENT_STORE_URL: standIn.url,
+    JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),
+    JOINTLY_CLOCK: 'wall',
+  };
+  const village = await found(await start(), 'village', 1);
+  afterTest(async () => {
     for (const server of servers) await server.discard();
     standIn.stop();
   });
@@ -34,7 +30,7 @@ describe('servers on one log', () => {
     return server;
   }
 
-  it('need no more than the address of the log and the master key', async () => {
+  await step('need no more than the address of the log and the master key', async () => {
     const second = await start();
     // A token of the first server, on the second one.
     const coordinator = village.by.coordinator.on(second);
@@ -45,7 +41,7 @@ describe('servers on one log', () => {
     expect(await nameOf(village.by.coordinator, added['personId'])).toBe('Hawi');
   });
 
-  it('show what was just written on the other one, and refuse what was just forbidden there', async () => {
+  await step('show what was just written on the other one, and refuse what was just forbidden there', async () => {
     const { coordinator, agent } = village.by;
     const person = { name: 'Chaltu', login: { subject: 'chaltu' } };
     const { personId } = await coordinator.does('registerPerson', { person }, 'personId');
@@ -58,14 +54,14 @@ describe('servers on one log', () => {
     expect(await adopted()).toBe('NOT_PERMITTED');
   });
 
-  it('do not start without the master key', async () => {
+  await step('do not start without the master key', async () => {
     const JOINTLY_DATA_DIR = freshDirectory();
     const printed = await startFails({ JOINTLY_EVENT_STORE_URL: standIn.url, JOINTLY_CLOCK: 'wall', JOINTLY_DATA_DIR });
     expect(printed).toMatch(/^This server has no master key\. Set JOINTLY_MASTER_KEY to /);
     rmSync(JOINTLY_DATA_DIR, { recursive: true });
   });
 
-  it('take no commands while their clock differs from that of the log’s server', async () => {
+  await step('take no commands while their clock differs from that of the log’s server', async () => {
     const { coordinator } = village.by;
     const clockError = async (): Promise<string | undefined> => {
       const answer = await fetch(`${servers[0]!.url}/health/ready`);
@@ -88,7 +84,7 @@ describe('servers on one log', () => {
     await register();
   });
 
-  it('all refuse the key of a person who was erased on one of them', async () => {
+  await step('all refuse the key of a person who was erased on one of them', async () => {
     const [first, second] = [village.by.coordinator, village.by.coordinator.on(servers[1]!)];
     const { personId } = await first.does('registerPerson', { person: { name: 'Gone' } }, 'personId');
     expect(await nameOf(second, personId)).toBe('Gone');
@@ -101,7 +97,7 @@ describe('servers on one log', () => {
     ).toBeNull();
   });
 
-  it('take over the keys that an earlier version kept in the directory of its only server', async () => {
+  await step('take over the keys that an earlier version kept in the directory of its only server', async () => {
     for (const server of servers) await server.stop();
     standIn.log.forget('log-keys');
     await start(servers[0]!.directory);

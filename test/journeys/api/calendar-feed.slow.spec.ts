@@ -1,23 +1,18 @@
 import { moveClock, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { appoint, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { appoint, found } from '../../scenes/village';
 import { personOf, pressInService, slot } from '../../scenes/workshop';
 
-describe('a calendar that programs subscribe to', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let assetId: string;
-  let bookingId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    assetId = await pressInService(village);
-    const { by, enterpriseId } = village.members[0]!;
-    const wanted = { assetId, enterpriseId, ...slot(6, '09:00', '11:00'), purpose: 'A secret recipe' };
-    bookingId = (await by.does('requestBooking', wanted, 'bookingId')).bookingId;
-    village.members[1]!.by.token = by.token;
-  });
-  afterAll(() => server.discard());
+test('a calendar that programs subscribe to', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const assetId = await pressInService(village);
+  const { by, enterpriseId } = village.members[0]!;
+  const wanted = { assetId, enterpriseId, ...slot(6, '09:00', '11:00'), purpose: 'A secret recipe' };
+  const bookingId: string = (await by.does('requestBooking', wanted, 'bookingId')).bookingId;
+  village.members[1]!.by.token = by.token;
 
   const feedQuery = `query ($assetId: ID, $enterpriseId: ID) {
     calendarFeed(assetId: $assetId, enterpriseId: $enterpriseId) { path expiresAt }
@@ -33,7 +28,7 @@ describe('a calendar that programs subscribe to', () => {
     return Object.fromEntries(names.map((name) => [name, of(name)]));
   };
 
-  it('is read without a token by whoever has its address, for half a year', async () => {
+  await step('is read without a token by whoever has its address, for half a year', async () => {
     const { path, expiresAt } = await feed(village.members[0]!.by, { assetId });
     expect(path).toMatch(/^\/calendar\/[\w-]+\.ics$/);
     expect(expiresAt).toBe('2026-07-04T08:00:00.000Z');
@@ -45,7 +40,7 @@ describe('a calendar that programs subscribe to', () => {
     ]);
   });
 
-  it('shows when an asset is taken, and nothing of whose booking it is', async () => {
+  await step('shows when an asset is taken, and nothing of whose booking it is', async () => {
     const others = await feed(village.members[1]!.by, { assetId });
     const exportEntries = await entries(
       others.path,
@@ -69,7 +64,7 @@ describe('a calendar that programs subscribe to', () => {
     expect(await (await read(others.path)).text()).not.toMatch(/Presser|secret|enterprise_|booking_/);
   });
 
-  it('shows an enterprise its bookings by what the assets are called', async () => {
+  await step('shows an enterprise its bookings by what the assets are called', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { path } = await feed(by, { enterpriseId });
     expect(await entries(path, 'SUMMARY', 'X-WR-CALNAME')).toEqual({
@@ -78,7 +73,7 @@ describe('a calendar that programs subscribe to', () => {
     });
   });
 
-  it('tells a program that nothing has changed, and what has', async () => {
+  await step('tells a program that nothing has changed, and what has', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { path } = await feed(by, { enterpriseId });
     const tag = (await read(path)).headers.get('etag')!;
@@ -93,7 +88,7 @@ describe('a calendar that programs subscribe to', () => {
     });
   });
 
-  it('shows one’s own bookings as they stand, and others’ alike whatever becomes of them', async () => {
+  await step('shows one’s own bookings as they stand, and others’ alike whatever becomes of them', async () => {
     const [first, second] = village.members;
     const { by, enterpriseId } = first!;
     const held = { assetId, enterpriseId, ...slot(7, '09:00', '11:00') };
@@ -121,7 +116,7 @@ describe('a calendar that programs subscribe to', () => {
     return [answer.status, errors[0]!.extensions.code, errors[0]!.message];
   };
 
-  it('gives the same answer for every invalid address, without a reason', async () => {
+  await step('gives the same answer for every invalid address, without a reason', async () => {
     const { path } = await feed(village.members[0]!.by, { assetId });
     const expected = [404, 'NOT_FOUND', expect.any(String)];
     const none = await nothing('/calendar/guess.ics');
@@ -131,7 +126,7 @@ describe('a calendar that programs subscribe to', () => {
       expect(await nothing(other)).toEqual(none);
   });
 
-  it('is refused for an unknown asset, and for other people’s enterprises', async () => {
+  await step('is refused for an unknown asset, and for other people’s enterprises', async () => {
     const [first, second] = village.members;
     const refused = async (by: Client, variables: object): Promise<string> => {
       const { body } = await by.send(feedQuery, variables);
@@ -143,7 +138,7 @@ describe('a calendar that programs subscribe to', () => {
     expect(await refused(first!.by, { assetId, enterpriseId: first!.enterpriseId })).toBe('BAD_USER_INPUT');
   });
 
-  it('ends with the mandate that it was given under, for good', async () => {
+  await step('ends with the mandate that it was given under, for good', async () => {
     const { by, enterpriseId } = village.members[1]!;
     const { coordinator } = village.by;
     const addresses = [await feed(by, { enterpriseId }), await feed(by, { assetId })];
@@ -161,7 +156,7 @@ describe('a calendar that programs subscribe to', () => {
     expect((await read((await feed(by, { enterpriseId })).path)).status).toBe(200);
   });
 
-  it('ends with the role that it was given under, and with the person', async () => {
+  await step('ends with the role that it was given under, and with the person', async () => {
     const { coordinator, treasurer, verifier } = village.by;
     const { enterpriseId } = village.members[0]!;
     const books = await feed(treasurer, { enterpriseId });
@@ -174,7 +169,7 @@ describe('a calendar that programs subscribe to', () => {
     for (const { path } of [books, times]) expect((await read(path)).status).toBe(404);
   });
 
-  it('ends after half a year', async () => {
+  await step('ends after half a year', async () => {
     const { by } = village.members[0]!;
     const { path } = await feed(by, { assetId });
     await moveClock(server, '2026-07-04T07:59:59.999Z');
@@ -183,7 +178,7 @@ describe('a calendar that programs subscribe to', () => {
     expect((await read(path)).status).toBe(404);
   });
 
-  it('ends when its person signs out everywhere', async () => {
+  await step('ends when its person signs out everywhere', async () => {
     const { by } = village.members[0]!;
     const { path } = await feed(by, { assetId });
     await moveClock(server, '2026-07-05T08:00:00.000Z');

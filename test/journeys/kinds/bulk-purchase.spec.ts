@@ -1,23 +1,19 @@
 import { Client, moveClock, proposals, verdict } from '../../harness/client';
-import { itCountsInItsCluster } from './counted-in-cluster';
+import { checkClusterFigures } from './counted-in-cluster';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, kg, opening, plan, type Village } from '../../scenes/village';
 
 /** What officers had accepted so far, enterprises' own mutations aside. */
 const mutationsOf = ({ by }: Village): number => Object.values(by).reduce((sum, { accepted }) => sum + accepted, 0);
 
-describe('a bulk purchase, from its opening to what it saved', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let purchaseId: string;
-  let before: number;
-  beforeAll(async () => {
-    server = await SpawnedServer.start();
-    village = await found(server, 'village', 3);
-    await village.by.agent.does('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
-    before = mutationsOf(village);
-  });
-  afterAll(() => server.discard());
+test('a bulk purchase, from its opening to what it saved', async () => {
+  let purchaseId = '';
+  let server = await SpawnedServer.start();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  await village.by.agent.does('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
+  let before = mutationsOf(village);
 
   const quantities = [200, 300, 100];
   const phase = async (after: Client = village.by.coordinator) => {
@@ -25,7 +21,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     return (await village.by.coordinator.ask(query, { id: purchaseId }, after.token)).bulkPurchase.phase;
   };
 
-  it('opens with its terms and invites the members', async () => {
+  await step('opens with its terms and invites the members', async () => {
     const { coordinator } = village.by;
     const selected = 'purchaseId bulkPurchase { title phase }';
     const opened = await coordinator.does('openBulkPurchase', opening(village), selected);
@@ -38,14 +34,14 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect(await phase()).toBe('OPEN');
   });
 
-  it('pools what the members demand', async () => {
+  await step('pools what the members demand', async () => {
     for (const [n, { by, enterpriseId }] of village.members.entries())
       await by.does('registerDemand', { purchaseId, enterpriseId, quantity: kg(quantities[n]!), termsVersion: 1 });
     await village.by.coordinator.does('closeDemand', { purchaseId });
     expect(await phase()).toBe('POOLED');
   });
 
-  it('has verified what they would pay alone before the first offer comes in', async () => {
+  await step('has verified what they would pay alone before the first offer comes in', async () => {
     const { coordinator, verifier, approver } = village.by;
     const quoted = { basis: 'STANDALONE', source: 'Merkato list', quotedAt: '2026-01-04T00:00:00Z', evidence };
     const declared = await coordinator.does(
@@ -77,7 +73,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect(await phase(approver)).toBe('COMMITTING');
   });
 
-  it('tells a member what it will pay, and nothing of the others', async () => {
+  await step('tells a member what it will pay, and nothing of the others', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { whatWillIPay, bulkPurchase } = await by.ask(
       `query ($purchaseId: ID!, $enterpriseId: ID!) {
@@ -103,7 +99,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     });
   });
 
-  it('tells each what they may do now, and what not yet or no more', async () => {
+  await step('tells each person which actions are available now', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = `query ($id: ID!, $enterpriseId: ID) {
       bulkPurchase(id: $id) { viewerActions(enterpriseId: $enterpriseId) { command refusal { code } } }
@@ -121,7 +117,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect(Object.keys(coordinator)).not.toContain('makeCommitment');
   });
 
-  it('binds members up to the price that each names, and is ordered when it is confirmed', async () => {
+  await step('binds members up to the price that each names, and is ordered when it is confirmed', async () => {
     const isThresholdMet = async (): Promise<boolean> => {
       const query = `query ($purchaseId: ID!, $enterpriseId: ID!) {
         whatWillIPay(purchaseId: $purchaseId, enterpriseId: $enterpriseId) { threshold { met } }
@@ -140,7 +136,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect(await phase()).toBe('ORDERED');
   });
 
-  it('receives the goods in parts and shares what was accepted', async () => {
+  await step('receives the goods in parts and shares what was accepted', async () => {
     const { coordinator, inspector } = village.by;
     for (const [quantity, accepted] of [
       [400, 400],
@@ -162,7 +158,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect(await phase(inspector)).toBe('SETTLING');
   });
 
-  it('charges each member its part of the invoice, line by line, to the last cent', async () => {
+  await step('charges each member its part of the invoice, line by line, to the last cent', async () => {
     const { treasurer, coordinator } = village.by;
     await treasurer.does('recordInvoice', {
       purchaseId,
@@ -196,7 +192,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect(charged.reduce((a: number, b: number) => a + b, 0)).toBeCloseTo(46_330, 2);
   });
 
-  it('tells a member its own part of each cost, and not what all come to together', async () => {
+  await step('tells a member its own part of each cost, and not what all come to together', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const lines = '{ allocations { lines { amount { amount } lineAmount { amount } totalWeight } } }';
     const query = `query ($id: ID!, $enterpriseId: ID!) {
@@ -208,7 +204,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect([Number(amount.amount) > 0, memberTotal]).toEqual([true, { lineAmount: null, totalWeight: null }]);
   });
 
-  it('asks who may decide on it about a cost that is above what members agreed to pay', async () => {
+  await step('asks who may decide on it about a cost that is above what members agreed to pay', async () => {
     const spent = mutationsOf(village);
     const { treasurer, cashier } = village.by;
     const duty = { number: 'D-1', lines: [{ kind: 'DUTY', amount: birr('5000') }], evidence };
@@ -226,7 +222,7 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     before += mutationsOf(village) - spent;
   });
 
-  it('is closed by the last payment, entered from the bank’s list by one person and confirmed by another', async () => {
+  await step('is closed by the last payment, which one person imports and another confirms', async () => {
     const { treasurer, cashier } = village.by;
     const paid = { paidAt: '2026-02-11T00:00:00Z', reference: 'transfer' };
     const payments: object[] = [];
@@ -250,11 +246,11 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect(await phase(cashier)).toBe('CLOSED');
   });
 
-  it('takes 20 mutations of the association’s officers at most', () => {
+  await step('takes 20 mutations of the association’s officers at most', () => {
     expect(mutationsOf(village) - before).toBeLessThanOrEqual(20);
   });
 
-  it('shows each member its participation, savings, reliability and statement', async () => {
+  await step('shows each member its participation, savings, reliability and statement', async () => {
     const { cashier } = village.by;
     const { enterpriseId, by } = village.members[0]!;
     by.token = cashier.token;
@@ -284,9 +280,9 @@ describe('a bulk purchase, from its opening to what it saved', () => {
     expect(actions.memberStatement.nodes[1].balance.amount).toBe('0.00');
   });
 
-  itCountsInItsCluster(() => ({ server, village, purchaseId }));
+  await checkClusterFigures({ server, village, purchaseId });
 
-  it('is all there after the server was killed and started again', async () => {
+  await step('is all there after the server was killed and started again', async () => {
     const { directory } = server;
     await server.stop('SIGKILL');
     server = await SpawnedServer.here(directory);

@@ -1,19 +1,16 @@
 import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
 import { codesFor, enterWith } from '../../harness/sign-in';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 
-describe('a campaign', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let municipality: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-    const { coordinator } = village.by;
-    municipality = (await coordinator.does('registerSupplier', { name: 'Municipality' }, 'supplierId')).supplierId;
-  });
-  afterAll(() => server.discard());
+test('a campaign', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { coordinator } = village.by;
+  const municipality: string = (await coordinator.does('registerSupplier', { name: 'Municipality' }, 'supplierId'))
+    .supplierId;
 
   const look = async (id: string, fields: string, by: Client = village.by.coordinator) =>
     (await by.ask(`query ($id: ID!) { campaign(id: $id) { ${fields} } }`, { id })).campaign;
@@ -57,7 +54,7 @@ describe('a campaign', () => {
       ),
     ).toEqual({ phase });
 
-  it('is paid by many, one of whom never pays and one late, and gives back what is left', async () => {
+  await step('is paid by many, one of whom never pays and one late, and gives back what is left', async () => {
     const { coordinator, treasurer, cashier, verifier } = village.by;
     const { campaignId, grantId } = await raised();
     const [first, second, third] = village.members.map(({ enterpriseId }) => enterpriseId) as [string, string, string];
@@ -135,7 +132,7 @@ describe('a campaign', () => {
     return { cookie: cookies.join('; '), origin: server.url };
   };
 
-  it('stands on a member’s home with what it saved, and apart from that with what it sold', async () => {
+  await step('shows on a member’s home page, with its saving and its sales apart', async () => {
     const headers = await enters(village.members[0]!.by);
     const home = await (await fetch(`${server.url}/village`, { headers })).text();
     const text = home.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
@@ -143,7 +140,7 @@ describe('a campaign', () => {
     expect(text).toContain('from joint campaigns: 5,000.00 ETB');
   });
 
-  it('refuses wrong input by name, and records none of it', async () => {
+  await step('refuses wrong input by name, and records none of it', async () => {
     const { coordinator, treasurer } = village.by;
     const { campaignId, grantId } = await raised();
     const withdrawn = { grantId, reason: 'The council voted it down.' };
@@ -177,7 +174,7 @@ describe('a campaign', () => {
     await coordinator.does('endCampaign', { campaignId, reason: 'It rains.' });
   });
 
-  it('gives everything back where it is called off', async () => {
+  await step('gives everything back where it is called off', async () => {
     const { coordinator } = village.by;
     const { campaignId } = await raised();
     for (const { enterpriseId } of village.members) await pays('MEMBER', enterpriseId, 'IN', 300);
@@ -192,7 +189,7 @@ describe('a campaign', () => {
     expect(its).toMatchObject(Array(2).fill({ balance: { amount: '0.00' } }));
   });
 
-  it('is ended in the console by a person who says which members had a stand', async () => {
+  await step('is ended in the console by a person who says which members had a stand', async () => {
     const { campaignId } = await raised();
     const { treasurer } = village.by;
     const cost = { campaignId, line: 'Stands', amount: birr(700), supplierId: village.supplierId, evidence };

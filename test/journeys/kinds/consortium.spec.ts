@@ -1,14 +1,11 @@
 import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
 import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { statutes } from '../../scenes/statutes';
-import { birr, found, opening, type Village } from '../../scenes/village';
+import { birr, found, opening } from '../../scenes/village';
 
-describe('a consortium', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let consortiumId: string;
-
+test('a consortium', async () => {
   const proposal = (over: object = {}) => ({
     clusterId: village.clusterId,
     title: 'REOP plc',
@@ -23,14 +20,12 @@ describe('a consortium', () => {
     shares: 1,
     statutesVersion: 1,
   });
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 4);
-    const { coordinator } = village.by;
-    consortiumId = (await coordinator.does('proposeConsortium', proposal(), 'consortiumId')).consortiumId as string;
-  });
-  afterAll(() => server.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  let village = await found(server, 'village', 4);
+  const { coordinator } = village.by;
+  const consortiumId: string = (await coordinator.does('proposeConsortium', proposal(), 'consortiumId'))
+    .consortiumId as string;
 
   const look = async (who: Client, fields: string) =>
     (await who.ask(`query ($id: ID!) { consortium(id: $id) { ${fields} } }`, { id: consortiumId })).consortium;
@@ -43,7 +38,7 @@ describe('a consortium', () => {
       )
     ).accountItems.nodes;
 
-  it('is founded, decides, and pays 16,000 birr for a share of 20,000 after a year of loss', async () => {
+  await step('is founded, decides, and pays 16,000 birr for a share of 20,000 after a year of loss', async () => {
     const { treasurer } = village.by;
     await foundCompany(village, consortiumId);
     await paysShares(village, birr(20_000));
@@ -86,7 +81,7 @@ describe('a consortium', () => {
     expect(bankRows).toEqual([{ certainty: 'UNKNOWN' }]);
   });
 
-  it('lists a transfer in its book beside the items of its parties', async () => {
+  await step('lists a transfer in its book beside the items of its parties', async () => {
     const [chair, , keeper] = village.members;
     const transfer = { book: consortiumId, from: 'BANK', to: 'CASH', amount: birr(100), reason: 'Petty cash.' };
     await keeper!.by.does('decide', verdict(await chair!.by.does('enterTransfer', transfer, proposals)));
@@ -95,7 +90,7 @@ describe('a consortium', () => {
     expect(nodes).toContainEqual(expect.objectContaining({ kind: 'TRANSFER' }));
   });
 
-  it('pays a bill without a party, whether the payment names its own account or the association’s', async () => {
+  await step('pays a bill without a party, from its own account or from the association’s', async () => {
     const [chair, , keeper] = village.members;
     const items = `{ accountItems(first: 9, book: "${consortiumId}", open: true) { nodes { id party { id } open { amount } } } }`;
     const open = async () => (await keeper!.by.ask(items)).accountItems.nodes;
@@ -112,7 +107,7 @@ describe('a consortium', () => {
     expect(await open()).toEqual([]);
   });
 
-  it('has its own officers asked where somebody disputes its figures, and not the association’s', async () => {
+  await step('has its own officers asked where somebody disputes its figures, and not the association’s', async () => {
     const [chair, leaver] = village.members;
     const { enterpriseId, by } = leaver!;
     const items =
@@ -131,7 +126,7 @@ describe('a consortium', () => {
     await by.does('withdrawDispute', { disputeId });
   });
 
-  it('takes votes however many meetings are called after, and tells no stranger what is on an agenda', async () => {
+  await step('takes votes after many later meetings were called, and hides agendas from strangers', async () => {
     const [voter, stranger] = village.members;
     for (const day of ['2026-06-10', '2026-11-01', '2026-11-02', '2026-11-03'])
       await village.by.coordinator.does('callMeeting', {
@@ -155,7 +150,7 @@ describe('a consortium', () => {
     ]).toEqual([[], true]);
   });
 
-  it('shows nobody the votes of others before they are counted', async () => {
+  await step('shows nobody the votes of others before they are counted', async () => {
     const [voter, , other] = village.members;
     const { enterpriseId, by } = voter!;
     const voted =
@@ -177,7 +172,7 @@ describe('a consortium', () => {
     ]);
   });
 
-  it('is a legal person that its officers act for, and calls capital by a decision alone', async () => {
+  await step('is a legal person that its officers act for, and calls capital by a decision alone', async () => {
     const { coordinator } = village.by;
     const [chair] = village.members;
     const { me } = await eventually(
@@ -214,7 +209,7 @@ describe('a consortium', () => {
     expect(fundings).toEqual([{ target: { amount: '20000.00' }, outcome: null }]);
   });
 
-  it.each<[string, string, () => object, string, string | null]>([
+  for (const [what, verb, input, code, path] of [
     [
       'a rule that is no number',
       'proposeConsortium',
@@ -247,11 +242,12 @@ describe('a consortium', () => {
       'NO_AGENDA',
       'agenda',
     ],
-  ])('is refused with %s, naming the field', async (_what, verb, input, code, path) => {
-    const by = verb === 'signStatutes' ? village.members[0]!.by : village.by.coordinator;
-    const { userErrors } = await by.say(verb, input());
-    expect(userErrors).toMatchObject([{ code, path }]);
-  });
+  ] satisfies [string, string, () => object, string, string | null][])
+    await step(`is refused with ${what}, naming the field`, async () => {
+      const by = verb === 'signStatutes' ? village.members[0]!.by : village.by.coordinator;
+      const { userErrors } = await by.say(verb, input());
+      expect(userErrors).toMatchObject([{ code, path }]);
+    });
 });
 
 const canVote = ({ command, refusal }: { readonly command: string; readonly refusal: unknown }): boolean =>

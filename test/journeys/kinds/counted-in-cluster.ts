@@ -1,5 +1,6 @@
 import { Client, moveClock, proposals, verdict } from '../../harness/client';
 import type { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import type { Village } from '../../scenes/village';
 
 interface Story {
@@ -9,9 +10,8 @@ interface Story {
 }
 
 /** Checks what the programme of a cluster shows of a purchase that was closed. */
-export function itCountsInItsCluster(story: () => Story): void {
-  it('moves the targets of its cluster, which only people with a role see', async () => {
-    const { village } = story();
+export async function checkClusterFigures({ server, village, purchaseId }: Story): Promise<void> {
+  await step('moves the targets of its cluster, which only people with a role see', async () => {
     const query = '{ clusters(first: 1) { nodes { targets { name first reached } } } }';
     const seenBy = async (who: Client): Promise<Record<string, string>[] | null> =>
       (await who.ask(query, {}, village.by.cashier.token)).clusters.nodes[0].targets;
@@ -30,8 +30,7 @@ export function itCountsInItsCluster(story: () => Story): void {
     expect(await seenBy(village.members[0]!.by)).toBeNull();
   });
 
-  it('is in the report of the cluster for the period in which it took place', async () => {
-    const { village, purchaseId } = story();
+  await step('is in the report of the cluster for the period in which it took place', async () => {
     const { clusterId, by } = village;
     const query = `query ($id: ID!) { cluster(id: $id) {
       before: results(end: "2026-01-04T00:00:00Z") { members }
@@ -44,8 +43,7 @@ export function itCountsInItsCluster(story: () => Story): void {
     expect(cluster).toEqual({ before: [], results: [purchase], after: [], targets: [] });
   });
 
-  it('links the members that took part, with names for people who keep the books only', async () => {
-    const { village, purchaseId } = story();
+  await step('links the members that took part, with names for people who keep the books only', async () => {
     const { clusterId, by, members } = village;
     const query = `query ($id: ID!) { cluster(id: $id) {
       ties { members linked density withoutAgent withoutFirst enterprises { id } actions { places action { id } } }
@@ -63,8 +61,8 @@ export function itCountsInItsCluster(story: () => Story): void {
     expect(await seenBy(members[0]!.by)).toEqual({ ties: null, months: null });
   });
 
-  it('counts in the figures of its cluster, and not in those of another', async () => {
-    const { clusterId, by } = story().village;
+  await step('counts in the figures of its cluster, and not in those of another', async () => {
+    const { clusterId, by } = village;
     const next = { name: 'Weavers', sector: 'Cloth', territory: 'Addis Ababa', stage: 'PRE_CLUSTER' };
     const { clusterId: other } = await by.coordinator.does('createCluster', next, 'clusterId');
     const query = `query ($clusterId: ID!) {
@@ -87,8 +85,7 @@ export function itCountsInItsCluster(story: () => Story): void {
     expect(await figuresOf('cluster_unknown')).toEqual(nothing);
   });
 
-  it('counts in the totals of its quarter once that is over, also for who follows several associations', async () => {
-    const { server, village } = story();
+  await step('counts in the totals of its quarter once that is over, also for a programme', async () => {
     const { coordinator, treasurer } = village.by;
     const login = { subject: 'ministry' };
     const granted = await coordinator.does(

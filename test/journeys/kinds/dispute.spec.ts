@@ -1,25 +1,12 @@
 import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, found, kg, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, found, kg } from '../../scenes/village';
 import { ofAsset, personOf, pressInService, slot, testingRun } from '../../scenes/workshop';
 
-describe('a dispute between a member and its association', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let assetId: string;
-  let mediators: Client[];
-  /** The member who disputes, and the bill. */
-  let member: Village['members'][number];
+test('a dispute between a member and its association', async () => {
   let lineId: string;
   let disputeId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    member = village.members[0]!;
-    assetId = await pressInService(village);
-    mediators = await Promise.all(['university', 'chamber'].map((subject) => mediator(subject)));
-  });
-  afterAll(() => server.discard());
 
   const mediates = (personId: string) =>
     village.by.coordinator.does('grantRole', { personId, role: 'MEDIATOR' }, proposals);
@@ -61,7 +48,15 @@ describe('a dispute between a member and its association', () => {
     return (await member.by.ask(query, { id: member.enterpriseId })).reliability.n;
   };
 
-  it('puts the bill on hold, and is hidden from competitors', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  /** The member who disputes, and the bill. */
+  const member = village.members[0]!;
+  const assetId = await pressInService(village);
+  const mediators = await Promise.all(['university', 'chamber'].map((subject) => mediator(subject)));
+
+  await step('puts the bill on hold, and is hidden from competitors', async () => {
     const { inspector } = village.by;
     const use = { bookingId: await book(6), condition: 'GOOD' };
     await moveClock(server, '2026-01-06T06:00:00.000Z');
@@ -91,7 +86,7 @@ describe('a dispute between a member and its association', () => {
     expect(await Promise.all(refused)).toEqual(['NO_MANDATE', 'NOT_FOUND']);
   });
 
-  it('halves the bill once two uninvolved mediators have proposed and approved that', async () => {
+  await step('halves the bill once two uninvolved mediators have proposed and approved that', async () => {
     const [first, second] = mediators;
     first!.token = member.by.token;
     const { toDo } = (await first!.ask('{ me { toDo { command subject { id } } } }')).me;
@@ -114,7 +109,7 @@ describe('a dispute between a member and its association', () => {
     expect(await owed()).toEqual([{ id: lineId, open: { amount: '50.00' }, standing: 'DUE', dispute: null }]);
   });
 
-  it('counts neither way where a no-show was nobody’s fault', async () => {
+  await step('counts neither way where a no-show was nobody’s fault', async () => {
     const missed = await book(8);
     await moveClock(server, '2026-01-08T12:00:00.000Z');
     expect(await eventually(reliability, (n) => n === 3)).toBe(3);
@@ -131,7 +126,7 @@ describe('a dispute between a member and its association', () => {
     expect(await reliability()).toBe(2);
   });
 
-  it('can’t be decided by the person who recorded the bill, however long the history is', async () => {
+  await step('can’t be decided by the person who recorded the bill, however long the history is', async () => {
     const { coordinator, treasurer } = village.by;
     const { runId } = await coordinator.does('scheduleRun', testingRun(assetId), 'runId');
     for (let quantity = 1; quantity <= 20; quantity++)

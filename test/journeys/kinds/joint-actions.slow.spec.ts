@@ -1,27 +1,23 @@
 import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
 import { contractCocoa, openCocoa } from '../../scenes/cocoa';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, kg, opening as purchaseOpening, type Village } from '../../scenes/village';
 import { ofAsset, pressInService, slot } from '../../scenes/workshop';
 
-describe('the joint actions of an association, of all kinds,', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let assetId: string;
-  let purchaseId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    assetId = await pressInService(village, { approval: 'REQUIRED' });
-    const { coordinator } = village.by;
-    purchaseId = (await coordinator.does('openBulkPurchase', purchaseOpening(village), 'purchaseId')).purchaseId;
-    const enterpriseIds = village.members.map(({ enterpriseId }) => enterpriseId);
-    await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
-    for (const { by } of village.members) by.token = coordinator.token;
-  });
-  afterAll(() => server.discard());
+test('the joint actions of an association, of all kinds,', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const assetId = await pressInService(village, { approval: 'REQUIRED' });
+  const { coordinator } = village.by;
+  const purchaseId: string = (await coordinator.does('openBulkPurchase', purchaseOpening(village), 'purchaseId'))
+    .purchaseId;
+  const enterpriseIds = village.members.map(({ enterpriseId }) => enterpriseId);
+  await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
+  for (const { by } of village.members) by.token = coordinator.token;
 
-  it('are one list, newest first, that can be filtered by stage and title', async () => {
+  await step('are one list, newest first, that can be filtered by stage and title', async () => {
     const { by } = village.members[0]!;
     const list = async (only = '') =>
       (await by.ask(`{ jointActions(first: 10${only}) { nodes { __typename id title stage dueAt } } }`)).jointActions
@@ -42,7 +38,7 @@ describe('the joint actions of an association, of all kinds,', () => {
     expect(await list(', end: "2026-01-01T00:00:00Z"')).toEqual([]);
   });
 
-  it('show their deadlines, each by the rules of its kind', async () => {
+  await step('show their deadlines, each by the rules of its kind', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = `query ($id: ID!, $enterpriseId: ID) {
       node(id: $id) { ... on JointAction { viewerActions(enterpriseId: $enterpriseId) { command dueAt refusal { code remedy } } } }
@@ -60,7 +56,7 @@ describe('the joint actions of an association, of all kinds,', () => {
     });
   });
 
-  it('give tasks to the people that they wait for, until those are done', async () => {
+  await step('give tasks to the people that they wait for, until those are done', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = '{ me { associations { id } toDo { command dueAt enterprise { id } subject { id } } } }';
     const asked = { command: 'registerDemand', dueAt: '2026-01-20T00:00:00.000Z' };
@@ -72,7 +68,7 @@ describe('the joint actions of an association, of all kinds,', () => {
     expect((await by.ask(query)).me.toDo).toEqual([]);
   });
 
-  it('have figures for each month', async () => {
+  await step('have figures for each month', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = `query ($enterpriseId: ID) {
       figuresByMonth(enterpriseId: $enterpriseId, start: "2025-11-30T12:00:00Z", end: "2026-02-10T00:00:00Z") {
@@ -89,7 +85,7 @@ describe('the joint actions of an association, of all kinds,', () => {
     ]);
   });
 
-  it('can be previewed before anybody is bound', async () => {
+  await step('can be previewed before anybody is bound', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { start, end } = slot(7, '09:00', '11:00');
     const quote = `quote(enterpriseId: "${enterpriseId}", start: "${start}", end: "${end}") {
@@ -105,7 +101,7 @@ describe('the joint actions of an association, of all kinds,', () => {
     expect(freeSpans).toEqual([{ start: '2026-01-07T08:00:00.000Z', end: '2026-01-07T15:00:00.000Z' }]);
   });
 
-  it('are found by id, as is everything that they refer to', async () => {
+  await step('are found by id, as is everything that they refer to', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const wish = { assetId, enterpriseId, ...slot(8, '09:00', '11:00') };
     const asked = await by.does('requestBooking', wish, `bookingId ${proposals}`);
@@ -128,7 +124,7 @@ describe('the joint actions of an association, of all kinds,', () => {
     expect((await by.ask('{ node(id: "nothing") { id } }')).node).toBeNull();
   });
 
-  it('include a sale, from promise to payout, which reopens when a payment bounces', async () => {
+  await step('include a sale, from promise to payout, which reopens when a payment bounces', async () => {
     const { coordinator, cashier, treasurer, verifier, inspector } = village.by;
     const look = async (fields: string, who = coordinator) =>
       (await who.ask(`query ($id: ID!) { jointSale(id: $id) { ${fields} } }`, { id: saleId })).jointSale;
@@ -193,7 +189,7 @@ describe('the joint actions of an association, of all kinds,', () => {
     await isAt('DELIVERED');
   });
 
-  it('include a quality mark, whose licences anybody can check: valid, suspended after 14 days, and restored', async () => {
+  await step('include a quality mark, whose public check shows a suspension and its end', async () => {
     const { coordinator, inspector, verifier } = village.by;
     const [{ by, enterpriseId }, other] = village.members as [Village['members'][number], Village['members'][number]];
     const criteria = { title: 'Pressed cold', requirements: 'Never above 50 °C.', years: 3, evidence };

@@ -4,6 +4,7 @@ import { proposals, verdict, type Client } from '../../harness/client';
 import { jointly } from '../../harness/command-line';
 import { agreed, millPrices, opened, proposed } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { birr, evidence, found, plan, type Village } from '../../scenes/village';
 
 let server: SpawnedServer;
@@ -36,8 +37,8 @@ const line = (article: string, quantity: number, most?: number) => ({
 const amount = (value: string) => ({ amount: value });
 
 // Each test continues where the one before it ended.
-describe('an order round over HTTP', () => {
-  it('imports nothing of a price list with wrong rows, and names each of them', async () => {
+test('an order round over HTTP', async () => {
+  await step('imports nothing of a price list with wrong rows, and names each of them', async () => {
     const { coordinator } = village.by;
     const text = `${millPrices}\nS2\tSugar\tpiece\t1\task\t0%\t\nF1\tFlour again\tbag\t4\t90.00\t10%\t`;
     const input = { supplierId: village.supplierId, file: Buffer.from(text).toString('base64') };
@@ -52,7 +53,7 @@ describe('an order round over HTTP', () => {
     expect(await ama.by.isRefused('importPriceListFile', input)).toBe('NOT_PERMITTED');
   });
 
-  it('asks a member for its basket, and lets it search the articles and price a draft', async () => {
+  await step('asks a member for its basket, and lets it search the articles and price a draft', async () => {
     expect(await tasksOf(ama.by)).toEqual(['setBasket']);
     const fields = `sections { name articleCount } articles(first: 9, search: "BROWN teff") { nodes { code } }
       basketQuote(lines: [{ article: "F1", quantity: "2.0", most: "3" }]) { goods { amount } limitWithTax { amount } savingOnGoods { amount } }`;
@@ -72,7 +73,7 @@ describe('an order round over HTTP', () => {
     expect(await tasksOf(ama.by)).toEqual([]);
   });
 
-  it('takes baskets from a meeting all or none, and counts them once another person has confirmed them', async () => {
+  await step('takes all baskets of a meeting or none, and counts them once they are confirmed', async () => {
     const { coordinator, treasurer } = village.by;
     const baskets = [{ enterpriseId: bekele.enterpriseId, lines: [line('F1', 2), line('S1', 10)] }];
     const wrong = [...baskets, { enterpriseId: chaltu.enterpriseId, lines: [line('X', 1)] }];
@@ -99,7 +100,7 @@ describe('an order round over HTTP', () => {
     });
   });
 
-  it('marks the baskets that are paid ahead, and makes no refund of that credit', async () => {
+  await step('marks the baskets that are paid ahead, and makes no refund of that credit', async () => {
     const { coordinator, treasurer, cashier } = village.by;
     const party = { kind: 'MEMBER', id: ama.enterpriseId };
     const payment = { party, direction: 'IN', amount: birr(800), paidAt: '2026-01-05T08:00:00Z', reference: 'Ahead' };
@@ -111,7 +112,7 @@ describe('an order round over HTTP', () => {
     expect(await tasksOf(treasurer)).not.toContain('enterPayments');
   });
 
-  it('gives each officer the next step as a task, and fills in the forms', async () => {
+  await step('gives each officer the next step as a task, and fills in the forms', async () => {
     const { coordinator, inspector, treasurer, cashier } = village.by;
     await coordinator.does('changeRoundDeadline', { roundId });
     expect(await tasksOf(coordinator)).toContain('placeRoundOrder');
@@ -142,7 +143,7 @@ describe('an order round over HTTP', () => {
     });
   });
 
-  it('shows a member its own basket and bill, and nothing of the others’', async () => {
+  await step('shows a member its own basket and bill, and nothing of the others’', async () => {
     const fields = `basket { number lines { allotted taken } bill { total { amount } saving { amount } } }
       other: basket(enterpriseId: "${bekele.enterpriseId}") { status } again: lastBasket(enterpriseId: "${bekele.enterpriseId}") { goods { amount } }
       baskets(first: 9) { totalCount } silent: baskets(first: 9, status: NO_ANSWER) { nodes { status } }
@@ -171,7 +172,7 @@ describe('an order round over HTTP', () => {
     });
   });
 
-  it('counts in savings and participation, and lets a member dispute its bill', async () => {
+  await step('counts in savings and participation, and lets a member dispute its bill', async () => {
     await caughtUp(server);
     const figures = `{ savings(actionId: "${roundId}") { basis realised { n saving { amount } } }
       participation(actionId: "${roundId}") { funnel { invited } } jointActions(first: 9) { nodes { title stage } } }`;
@@ -187,7 +188,7 @@ describe('an order round over HTTP', () => {
     );
   });
 
-  it('counts towards the targets of its cluster’s plan', async () => {
+  await step('counts towards the targets of its cluster’s plan', async () => {
     const { by, clusterId } = village;
     await by.agent.does('adoptClusterPlan', { clusterId, ...plan });
     const { cluster } = await by.agent.ask(`{ cluster(id: "${clusterId}") { targets { indicator reached } } }`);
@@ -198,7 +199,7 @@ describe('an order round over HTTP', () => {
     ]);
   });
 
-  it('shows an approver what a new list changes, and the last order at its prices', async () => {
+  await step('shows an approver what a new list changes, and the last order at its prices', async () => {
     const { proposal, priceListId } = await proposed(
       village,
       millPrices.replace('100.00', '110.00').replace('S1', 'S9'),
@@ -237,12 +238,12 @@ describe('an order round over HTTP', () => {
     expect(comparePriceLists).toEqual([{ total: amount('250.00'), missingArticles: [] }]);
   });
 
-  it('refuses the code of an agreement for another supplier', async () => {
+  await step('refuses the code of an agreement for another supplier', async () => {
     const { supplierId } = await village.by.coordinator.does('registerSupplier', { name: 'Bako Mill' }, 'supplierId');
     await expect(proposed({ ...village, supplierId })).rejects.toThrow('AGREEMENT_CODE_TAKEN');
   });
 
-  it('opens the next round as last time, where a member copies what is still listed of its last basket', async () => {
+  await step('opens the next round, where a member copies the listed articles of its last basket', async () => {
     const { coordinator } = village.by;
     const { supplyAgreement } = await coordinator.ask(`{ supplyAgreement(id: "${agreementId}") {
       nextRound { number closesAt cluster { id } refusal { code } } versions { status } viewerActions { command refusal { code } } } }`);
@@ -262,7 +263,7 @@ describe('an order round over HTTP', () => {
     });
   });
 
-  it('leaves a log that an auditor can verify, and that explains a member’s saving', async () => {
+  await step('leaves a log that an auditor can verify, and that explains a member’s saving', async () => {
     await caughtUp(server);
     const file = join(server.directory, 'mill.ndjson');
     await jointly(server.directory, ['audit', 'export', 'mill', '--to', file]);

@@ -2,6 +2,7 @@ import { caughtUp } from '../../harness/caught-up';
 import { moveClock, type Client } from '../../harness/client';
 import { jointly } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { birr, evidence, found, giveRole, type Village } from '../../scenes/village';
 
 const up = (count: number) => Array.from({ length: count }, (_, n) => n);
@@ -23,7 +24,7 @@ const tasksOf = async (by: Client, command: string): Promise<object[]> => {
 const endsAt = '2030-01-01T00:00:00Z';
 const few = ['coordinator', 'treasurer'] as const;
 
-describe('Turkey', () => {
+test('Turkey', async () => {
   let village: Village;
   let agent: Client;
   let clusterId: string;
@@ -34,7 +35,7 @@ describe('Turkey', () => {
     ...figures,
   });
 
-  it('trains 26 experts, and assesses 10 buyers and 10 support organisations', async () => {
+  await step('trains 26 experts, and assesses 10 buyers and 10 support organisations', async () => {
     village = await found(server, 'turkey', 3, few);
     ({ clusterId } = village);
     agent = await giveRole(server, village, 'adiyaman', { role: 'CDA', clusterIds: [clusterId] });
@@ -63,7 +64,7 @@ describe('Turkey', () => {
     expect(await agent.isRefused('setSelectionCriteria', { criteria: [] })).toBe('NOT_PERMITTED');
   });
 
-  it('asks members for their figures, and shows a report to no competitor', async () => {
+  await step('asks members for their figures, and shows a report to no competitor', async () => {
     const [first, second] = village.members;
     const targets = [
       { name: 'Jobs', indicator: 'JOBS', level: 'IMPACT', value: '1500' },
@@ -99,7 +100,7 @@ describe('Turkey', () => {
     expect(await agent.isRefused('publishFirmTotals', { clusterId, year: 2025 })).toBe('TOO_FEW_REPORTS');
   });
 
-  it('publishes the conduct of 100 firms once, without the exports of the only exporter', async () => {
+  await step('publishes the conduct of 100 firms once, without the exports of the only exporter', async () => {
     const { coordinator } = village.by;
     for (const n of up(99)) {
       const firm = { name: `Mill ${n}`, kind: 'FIRM', size: 'SMALL', clusterId, sector: 'Textiles', isMember: true };
@@ -136,7 +137,7 @@ describe('Turkey', () => {
     expect(await agent.isRefused('publishFirmTotals', { clusterId, year: 2025 })).toBe('REPORTS_CLOSED');
   });
 
-  it('makes a quarter’s report the task of the person whom the target names, and counts meetings', async () => {
+  await step('makes a quarter’s report the task of the person whom the target names, and counts meetings', async () => {
     const [first, second] = village.members;
     expect(await tasksOf(first!.by, 'reportClusterFigure')).toEqual([]);
     await moveClock(server, '2026-04-02T08:00:00.000Z');
@@ -176,10 +177,10 @@ describe('Turkey', () => {
       { meetings: 2, attendance: '75' },
     ]);
   });
-});
 
-it('an audit finds no fault in it', async () => {
-  const file = `${server.directory}/turkey.ndjson`;
-  await jointly(server.directory, ['audit', 'export', 'turkey', '--to', file]);
-  expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
+  await step('an audit finds no fault in it', async () => {
+    const file = `${server.directory}/turkey.ndjson`;
+    await jointly(server.directory, ['audit', 'export', 'turkey', '--to', file]);
+    expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
+  });
 });

@@ -1,19 +1,16 @@
 import { Client, proposals, verdict } from '../../harness/client';
 import { openCocoa } from '../../scenes/cocoa';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { evidence, found, opening, plan, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { evidence, found, opening, plan } from '../../scenes/village';
 
-describe('a cluster’s programme', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 4);
-    await village.by.agent.does('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
-  });
-  afterAll(() => server.discard());
+test('a cluster’s programme', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4);
+  await village.by.agent.does('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
 
-  it('is all that an agent sees and changes whose role is limited to it', async () => {
+  await step('an agent whose role is limited to the cluster sees and changes only this one', async () => {
     const { by, clusterId } = village;
     const next = { name: 'Weavers', sector: 'Cloth', territory: 'Adama', stage: 'PRE_CLUSTER' };
     const { clusterId: other } = await by.coordinator.does('createCluster', next, 'clusterId');
@@ -37,7 +34,7 @@ describe('a cluster’s programme', () => {
     expect(association.roles).toContainEqual({ role: 'CDA', clusters: [{ name: 'Pressers' }] });
   });
 
-  it('has steps that wait for others or for its coordinator, who are told of no other cluster', async () => {
+  await step('officers whose role is limited to the cluster get only its tasks', async () => {
     const { by, clusterId } = village;
     const { clusters } = await by.coordinator.ask('{ clusters(first: 2) { nodes { id } } }');
     const ids = clusters.nodes.map(({ id }: { id: string }) => id);
@@ -63,7 +60,7 @@ describe('a cluster’s programme', () => {
       expect((await who.ask(`{ stuck ${task} }`, {}, by.treasurer.token)).stuck).toEqual([first]);
   });
 
-  it('shows its totals, also in lists, to a coordinator whose role is limited to it', async () => {
+  await step('shows its totals, also in lists, to a coordinator whose role is limited to it', async () => {
     const { by, clusterId } = village;
     const steers = await Client.of(server, 'steers', 'village');
     const { clusters } = await by.coordinator.ask('{ clusters(first: 2) { nodes { id } } }');
@@ -79,7 +76,7 @@ describe('a cluster’s programme', () => {
     }
   });
 
-  it('counts who came to its trainings once, by sex and age, for people who may see totals', async () => {
+  await step('counts who came to its trainings once, by sex and age, for people who may see totals', async () => {
     const { by, members, clusterId } = village;
     const known = [{ sex: 'FEMALE', yearOfBirth: '1999' }, { sex: 'FEMALE', yearOfBirth: '1960' }, { sex: 'MALE' }];
     for (const [n, details] of known.entries())
@@ -118,7 +115,7 @@ describe('a cluster’s programme', () => {
     });
   });
 
-  it('counts who would take part in an activity as long as they are members', async () => {
+  await step('counts who would take part in an activity as long as they are members', async () => {
     const { by, members, clusterId } = village;
     await by.agent.does('adoptClusterPlan', { clusterId, ...plan, activities: [{ name: 'Cut leather' }] });
     const [stays, leaves] = members.slice(2);

@@ -1,20 +1,16 @@
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { found, type Village } from '../../scenes/village';
 import { local, ofAsset, pressInService, slot } from '../../scenes/workshop';
 
-describe('an hour that many want', () => {
+test('an hour that many want', async () => {
   const clients = 200;
-  let server: SpawnedServer;
-  let village: Village;
-  let assetId: string;
   let winner: Village['members'][number];
   let bookingId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', clients);
-    assetId = await pressInService(village);
-  });
-  afterAll(() => server.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', clients);
+  const assetId = await pressInService(village);
 
   const hour = slot(7, '10:00', '11:00');
   const status = async ({ by }: Village['members'][number], id: string) =>
@@ -27,7 +23,7 @@ describe('an hour that many want', () => {
       )
     ).booking;
 
-  it('goes to one of 200 clients; the others are refused and told what is free next', async () => {
+  await step('goes to one of 200 clients; the others are refused and told what is free next', async () => {
     const answers = await Promise.all(
       village.members.map(({ by, enterpriseId }) =>
         by.say('requestBooking', { assetId, enterpriseId, ...hour }, 'bookingId nextFreeSlots { start end }'),
@@ -49,7 +45,7 @@ describe('an hour that many want', () => {
     }
   });
 
-  it('is held for whoever waited first when it comes free, and theirs once they confirm', async () => {
+  await step('is held for whoever waited first when it comes free, and theirs once they confirm', async () => {
     const [first, second] = village.members.filter((member) => member !== winner);
     const wait = async ({ by, enterpriseId }: Village['members'][number]) =>
       (await by.does('requestBooking', { orWait: true, assetId, enterpriseId, ...hour }, 'bookingId')).bookingId;
@@ -65,7 +61,7 @@ describe('an hour that many want', () => {
     [winner, bookingId] = [first!, firstPlace];
   });
 
-  it('is lost to a downtime: nobody is blamed, and other slots are offered', async () => {
+  await step('is lost to a downtime: nobody is blamed, and other slots are offered', async () => {
     const { inspector } = village.by;
     await inspector.does('reportDowntime', { assetId, expectedEndAt: local(8, '18:00'), cause: 'BREAKDOWN' });
     winner.by.token = inspector.token;
@@ -86,7 +82,7 @@ describe('an hour that many want', () => {
     await inspector.does('endDowntime', { assetId });
   });
 
-  it('can be part of a series, whose conflicts are named one by one', async () => {
+  await step('can be part of a series, whose conflicts are named one by one', async () => {
     const other = village.members.find((member) => member !== winner)!;
     const { by, enterpriseId } = other;
     const series = { assetId, enterpriseId, ...slot(8, '08:00', '09:00'), every: 'DAY', lastAt: local(11, '08:00') };

@@ -1,5 +1,6 @@
 import { eventually, moveClock, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { found, type Village } from '../../scenes/village';
 import { local, ofAsset, pressInService, slot } from '../../scenes/workshop';
 
@@ -9,16 +10,11 @@ const oneBooking = `query ($id: ID!) {
   }
 }`;
 
-describe('a custodian’s late entry from paper', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let assetId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-    assetId = await pressInService(village);
-  });
-  afterAll(() => server.discard());
+test('a custodian’s late entry from paper', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const assetId = await pressInService(village);
 
   const seen = async (id: string, by: Client = village.by.inspector) => (await by.ask(oneBooking, { id })).booking;
   const owed = async ({ by }: Village['members'][number]) =>
@@ -36,7 +32,7 @@ describe('a custodian’s late entry from paper', () => {
       ({ status }) => status === 'NO_SHOW',
     );
 
-  it('makes a use of what looked like a no-show, billed as any other and without a fee', async () => {
+  await step('makes a use of what looked like a no-show, billed as any other and without a fee', async () => {
     const { inspector } = village.by;
     const bookingId = await books(0, 6, '09:00', '11:00');
     await moveClock(server, '2026-01-06T14:00:00.000Z');
@@ -64,7 +60,7 @@ describe('a custodian’s late entry from paper', () => {
     ).toEqual(['100.00']);
   });
 
-  it('excuses who could not come, once, and gives the fee back', async () => {
+  await step('excuses who could not come, once, and gives the fee back', async () => {
     const { inspector } = village.by;
     const bookingId = await books(1, 7, '09:00', '10:00');
     await moveClock(server, '2026-01-07T14:00:00.000Z');
@@ -91,7 +87,7 @@ describe('a custodian’s late entry from paper', () => {
     expect(sharedAsset.statement.costRecovery).toEqual({ feeIncome: { amount: '0.00' }, income: { amount: '100.00' } });
   });
 
-  it('lists whom each step of a downtime displaces, and the other slots that they are offered', async () => {
+  await step('lists whom each step of a downtime displaces, and the other slots that they are offered', async () => {
     const { inspector } = village.by;
     const [first, second, third] = [
       await books(0, 8, '09:00', '10:00'),

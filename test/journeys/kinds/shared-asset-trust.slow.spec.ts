@@ -1,16 +1,13 @@
 import { moveClock, proposals, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { appoint, birr, found, kg, type Village } from '../../scenes/village';
 import { ofAsset, personOf, press, pressInService, slot, testingRun } from '../../scenes/workshop';
 
-describe('members who share an asset and compete', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 4);
-  });
-  afterAll(() => server.discard());
+test('members who share an asset and compete', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4);
 
   type Member = Village['members'][number];
   const book = async (assetId: string, { by, enterpriseId }: Member, date: number) => {
@@ -23,7 +20,7 @@ describe('members who share an asset and compete', () => {
     return (await by.ask(ofAsset(selection), { id })).sharedAsset;
   };
 
-  it('are never judged by a custodian from their own firm', async () => {
+  await step('are never judged by a custodian from their own firm', async () => {
     const { coordinator, inspector } = village.by;
     const [first, second] = village.members;
     const assetId = await pressInService(village, { approval: 'REQUIRED' });
@@ -39,7 +36,7 @@ describe('members who share an asset and compete', () => {
     expect(await judge.isRefused('recordReturn', use)).toBe('OWN_MATTER');
   });
 
-  it('get the same answer for a rival’s booking as for an unknown one', async () => {
+  await step('get the same answer for a rival’s booking as for an unknown one', async () => {
     const [first, , rival] = village.members;
     const { booking } = await book(await pressInService(village), first!, 6);
     const refusals = async (of: object) => (await rival!.by.say('releaseBooking', of)).userErrors;
@@ -49,7 +46,7 @@ describe('members who share an asset and compete', () => {
     await first!.by.does('releaseBooking', booking);
   });
 
-  it('learn what a funding and a run come to only once nobody can change its part any more', async () => {
+  await step('learn what a funding and a run come to only once nobody can change its part any more', async () => {
     const { coordinator } = village.by;
     const assetId = await pressInService(village);
     await coordinator.does('openFunding', { actionId: assetId, target: birr('500'), closesAt: '2026-02-01T00:00:00Z' });
@@ -84,7 +81,7 @@ describe('members who share an asset and compete', () => {
     ]);
   });
 
-  it('can’t tell each other’s use from the meter', async () => {
+  await step('can’t tell each other’s use from the meter', async () => {
     const { coordinator, inspector } = village.by;
     const metered = { ...press(village, await personOf(inspector)), meterUnit: 'kg' };
     const { assetId } = await coordinator.does('registerAsset', metered, 'assetId');
@@ -104,7 +101,7 @@ describe('members who share an asset and compete', () => {
     });
   });
 
-  it('can’t book as members once they have left, and get no hand-over once they are erased', async () => {
+  await step('can’t book as members once they have left, and get no hand-over once they are erased', async () => {
     const { coordinator, inspector } = village.by;
     const [, , third, fourth] = village.members;
     const approved = await pressInService(village, { approval: 'REQUIRED' });

@@ -1,6 +1,7 @@
 import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, guest, kg, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found, guest, kg } from '../../scenes/village';
 import {
   accessRules,
   hourly,
@@ -20,21 +21,17 @@ const statusOf = `query ($id: ID!) {
   }
 }`;
 
-describe('other commands on shared assets', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-  });
-  afterAll(() => server.discard());
+test('other commands on shared assets', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
 
   const seen = async (by: Client, id: string, after: Client) => {
     by.token = after.token;
     return (await by.ask(statusOf, { id })).booking;
   };
 
-  it('a booking waits for approval, which nobody gives in a matter of their own', async () => {
+  await step('a booking waits for approval, which nobody gives in a matter of their own', async () => {
     const { coordinator, inspector } = village.by;
     const assetId = await pressInService(village, { approval: 'REQUIRED' });
     const { by, enterpriseId, personId } = village.members[0]!;
@@ -56,7 +53,7 @@ describe('other commands on shared assets', () => {
     await by.does('releaseBooking', { bookingId: first, reason: 'No seed.' });
   });
 
-  it('a hold is confirmed, or runs out by itself', async () => {
+  await step('a hold is confirmed, or runs out by itself', async () => {
     const assetId = await pressInService(village);
     const { by, enterpriseId } = village.members[0]!;
     const hold = async (date: number) =>
@@ -78,7 +75,7 @@ describe('other commands on shared assets', () => {
     expect((await seen(by, kept, by)).status).toBe('CONFIRMED');
   });
 
-  it('a place on the waitlist is left, and rules are changed from the version that was read', async () => {
+  await step('a place on the waitlist is left, and rules are changed from the version that was read', async () => {
     const assetId = await pressInService(village);
     const { coordinator } = village.by;
     const [first, second] = village.members;
@@ -93,7 +90,7 @@ describe('other commands on shared assets', () => {
     expect(await coordinator.isRefused('changeAccessRules', { assetId, rulesVersion: 1, rules })).toBe('STALE_RULES');
   });
 
-  it('a delegate of several enterprises pages through all their bookings in the order of time', async () => {
+  await step('a delegate of several enterprises pages through all their bookings in the order of time', async () => {
     const assetId = await pressInService(village);
     const [first, second] = village.members;
     const { personId, login } = first!;
@@ -124,7 +121,7 @@ describe('other commands on shared assets', () => {
     expect(starts).toEqual(['19', '20', '21', '22']);
   });
 
-  it('use is paid by the meter, by others than members too; a wrong reading is corrected, and the bill with it', async () => {
+  await step('a non-member pays by the meter, and a corrected reading corrects the bill', async () => {
     const { coordinator, inspector } = village.by;
     const { assetId } = await coordinator.does(
       'registerAsset',
@@ -199,7 +196,7 @@ describe('other commands on shared assets', () => {
     expect(await paysInFull(village, visitor)).toBe('420.00');
   });
 
-  it('a member that does not come pays the fee, and sees it', async () => {
+  await step('a member that does not come pays the fee, and sees it', async () => {
     const assetId = await pressInService(village);
     const { by, enterpriseId } = village.members[2]!;
     const wish = { assetId, enterpriseId, ...slot(7, '09:00', '10:00') };
@@ -218,7 +215,7 @@ describe('other commands on shared assets', () => {
     });
   });
 
-  it('maintenance is planned, scheduled, called off and done; downtime is extended', async () => {
+  await step('maintenance is planned, scheduled, called off and done; downtime is extended', async () => {
     const assetId = await pressInService(village);
     const { coordinator, inspector } = village.by;
     await coordinator.does('setMaintenancePlan', { assetId, everyDays: 30 });
@@ -252,7 +249,7 @@ describe('other commands on shared assets', () => {
     await inspector.does('endDowntime', { assetId });
   });
 
-  it('members join a run, and share its cost to the cent', async () => {
+  await step('members join a run, and share its cost to the cent', async () => {
     const assetId = await pressInService(village);
     const { coordinator } = village.by;
     const run = testingRun(assetId);

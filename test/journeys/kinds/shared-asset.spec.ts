@@ -1,20 +1,17 @@
 import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 import { hireRate, hourly, local, ofAsset, paysInFull, personOf, press, slot } from '../../scenes/workshop';
 
-describe('a filter press, from its funding to the surplus that it brings', () => {
-  let server: SpawnedServer;
-  let village: Village;
+test('a filter press, from its funding to the surplus that it brings', async () => {
   let assetId: string;
   let bookingId: string;
   /** The booking, by its id and whose it is. */
   let use: object;
-  beforeAll(async () => {
-    server = await SpawnedServer.start();
-    village = await found(server, 'village', 3);
-  });
-  afterAll(() => server.discard());
+  let server = await SpawnedServer.start();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
 
   const asset = async (by: Client, selection: string) =>
     (await by.ask(ofAsset(selection), { id: assetId })).sharedAsset;
@@ -22,7 +19,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
 
   const pays = (member: Village['members'][number]) => paysInFull(village, member);
 
-  it('is proposed with its rules, and funded by members and a grant', async () => {
+  await step('is proposed with its rules, and funded by members and a grant', async () => {
     const { coordinator, inspector } = village.by;
     const proposed = press(village, await personOf(inspector));
     const registered = await coordinator.does(
@@ -47,13 +44,13 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(await phase()).toBe('FUNDING');
   });
 
-  it('is replayed without a change at an event of its funding', async () => {
+  await step('is replayed without a change at an event of its funding', async () => {
     const query = 'query ($id: ID!) { replayAction(actionId: $id) { lastEntry { type } changes { field } } }';
     const { replayAction } = await village.by.coordinator.ask(query, { id: assetId });
     expect(replayAction).toEqual({ lastEntry: { type: 'ContributionCalled' }, changes: [] });
   });
 
-  it('shows members their own pledges, and what was raised in all only where that tells no other’s', async () => {
+  await step('shows members their own pledges, and hides totals that would reveal another’s', async () => {
     const { by, enterpriseId } = village.members[0]!;
     by.token = village.by.coordinator.token;
     const { fundings } = await asset(
@@ -73,7 +70,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(all.fundings).toEqual([{ pledged: { amount: '400.00' }, members: 2 }]);
   });
 
-  it('is owned by shares once the contributions are paid', async () => {
+  await step('is owned by shares once the contributions are paid', async () => {
     const [first, second] = village.members;
     const { coordinator } = village.by;
     const shares = (of: typeof first, count: number) => ({ assetId, enterpriseId: of!.enterpriseId, shares: count });
@@ -90,7 +87,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(await second!.by.isRefused('transferShare', transfer)).toBe('ABOVE_SHARE_CAP');
   });
 
-  it('is put into service with what its meter shows, a tariff and a rate of hire to compare with', async () => {
+  await step('is put into service with what its meter shows, a tariff and a rate of hire to compare with', async () => {
     const { coordinator, treasurer, verifier } = village.by;
     const worth = { price: birr('3650'), salvage: birr('0'), lifeYears: 10 };
     const bought = await coordinator.does('recordAcquisition', { assetId, ...worth }, proposals);
@@ -103,7 +100,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(await phase()).toBe('AVAILABLE');
   });
 
-  it('is booked, and tells the member what that will cost', async () => {
+  await step('is booked, and tells the member what that will cost', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const wanted = { assetId, enterpriseId, ...slot(6, '09:00', '11:00'), purpose: 'Niger seed' };
     const booked = await by.does(
@@ -122,7 +119,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(booked.nextFreeSlots).toEqual([]);
   });
 
-  it('shows others that the time is taken, and nothing of whose it is', async () => {
+  await step('shows others that the time is taken, and nothing of whose it is', async () => {
     const [owner, other] = village.members;
     const day = `day(date: "2026-01-06") {
       span { start end } open { start end } entries { of start end booking { id status } enterprise { name } }
@@ -153,7 +150,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect((await asset(other!.by, 'bookings(first: 5) { nodes { id } }')).bookings.nodes).toEqual([]);
   });
 
-  it('offers what is free around it, in the hours that it is open', async () => {
+  await step('offers what is free around it, in the hours that it is open', async () => {
     const { by } = village.members[1]!;
     const { freeSlots, week } = await asset(
       by,
@@ -169,7 +166,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(week.days.map((day: { entries: unknown[] }) => day.entries.length)).toEqual([0, 1, 0, 0, 0, 0, 0]);
   });
 
-  it('is handed over, brought back and billed once, by the tariff of its hand-over', async () => {
+  await step('is handed over, brought back and billed once, by the tariff of its hand-over', async () => {
     const { inspector, coordinator } = village.by;
     await moveClock(server, '2026-01-06T06:00:00.000Z');
     await inspector.does('recordHandOver', { ...use, reading: '100', condition: 'GOOD' });
@@ -200,11 +197,11 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(await inspector.isRefused('recordReturn', { ...use, reading: '500', condition: 'GOOD' })).toBe('NOT_IN_USE');
   });
 
-  it('is paid for, by two people', async () => {
+  await step('is paid for, by two people', async () => {
     expect(await pays(village.members[0]!)).toBe('100.00');
   });
 
-  it('has a statement of how it was used and whether that carried it', async () => {
+  await step('has a statement of how it was used and whether that carried it', async () => {
     const { treasurer } = village.by;
     const period = `statement(start: "${local(6, '00:00')}", end: "${local(7, '00:00')}")`;
     const energy = { assetId, category: 'ENERGY', variable: true, amount: birr('25') };
@@ -244,7 +241,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(await asset(village.members[2]!.by, `${period} { uses }`)).toEqual({ statement: null });
   });
 
-  it('gives what it brought in beyond its costs to those who own it', async () => {
+  await step('gives what it brought in beyond its costs to those who own it', async () => {
     const { treasurer, approver } = village.by;
     const proposed = await treasurer.does('proposeDistribution', { actionId: assetId }, proposals);
     expect(await treasurer.isRefused('decide', verdict(proposed))).toBe('SAME_PERSON');
@@ -263,7 +260,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(Math.abs(Number(lines.at(-1).amount.amount))).toBeCloseTo(75 * 0.6, 1);
   });
 
-  it('shows in the member’s savings and reliability', async () => {
+  await step('shows in the member’s savings and reliability', async () => {
     const { by, enterpriseId } = village.members[0]!;
     by.token = village.by.approver.token;
     const { savings, reliability } = await by.ask(
@@ -282,7 +279,7 @@ describe('a filter press, from its funding to the surplus that it brings', () =>
     expect(reliability.n).toBeGreaterThanOrEqual(3);
   });
 
-  it('is all there after the server was killed and started again', async () => {
+  await step('is all there after the server was killed and started again', async () => {
     const { directory } = server;
     await server.stop('SIGKILL');
     server = await SpawnedServer.here(directory);

@@ -2,6 +2,7 @@
 import { eventually, proposals, type Client } from '../../harness/client';
 import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { statutes } from '../../scenes/statutes';
 import { birr, found, type Village } from '../../scenes/village';
 
@@ -42,38 +43,38 @@ async function evidenceFor(reader: Client, id: string) {
   return node.evidence;
 }
 
-describe('A bank’s list', () => {
-  it('opens for the treasurer who approves its rows, and not for an officer who keeps no books', async () => {
+test('A bank’s list', async () => {
+  await step('opens for the treasurer who approves its rows, and not for an officer who keeps no books', async () => {
     const { treasurer, cashier, verifier } = village.by;
     const id = await entered(treasurer, { bankList: '02.02.2026;Presser 2;70.00' });
     expect((await evidenceFor(cashier, id)).path).toEqual(expect.any(String));
     expect((await evidenceFor(verifier, id)).path).toBeNull();
   });
 
-  it('of a consortium opens for its second officer, and not for the member who paid', async () => {
+  await step('of a consortium opens for its second officer, and not for the member who paid', async () => {
     const [chair, treasurer, payer] = village.members.map(({ by }) => by);
     const id = await entered(chair!, { bankList: '02.02.2026;Shoes;70.00' }, { book });
     expect((await evidenceFor(treasurer!, id)).path).toEqual(expect.any(String));
     expect((await evidenceFor(payer!, id)).path).toBeNull();
   });
 
-  it('of the association stays closed to a consortium’s officer who cites its hash', async () => {
+  await step('of the association stays closed to a consortium’s officer who cites its hash', async () => {
     const { treasurer } = village.by;
     const { sha256 } = await evidenceFor(treasurer, await entered(treasurer, { bankList: '02.02.2026;All;70.00' }));
     const chair = village.members[0]!.by;
     const id = await entered(chair, { evidence: { uri: `evidence:${sha256}`, sha256 } }, { book });
     expect((await evidenceFor(chair, id)).path).toBeNull();
   });
-});
 
-it('An officer asks for the proposals of one kind, so that others don’t fill the list', async () => {
-  const { treasurer, cashier } = village.by;
-  await entered(treasurer, {});
-  const list = { datedAt: endsAt, lines: [{ kind: 'CASH', amount: birr(5) }] };
-  const { proposals: opening } = await treasurer.does('proposeOpeningList', list, proposals);
-  const { all, lists } = await eventually(
-    () => cashier.ask('{ all: proposals { id } lists: proposals(kinds: [OPENING_LIST]) { id } }'),
-    (answer) => answer.lists.length > 0,
-  );
-  expect([lists, all.length > 1]).toEqual([opening, true]);
+  await step('An officer asks for the proposals of one kind, so that others don’t fill the list', async () => {
+    const { treasurer, cashier } = village.by;
+    await entered(treasurer, {});
+    const list = { datedAt: endsAt, lines: [{ kind: 'CASH', amount: birr(5) }] };
+    const { proposals: opening } = await treasurer.does('proposeOpeningList', list, proposals);
+    const { all, lists } = await eventually(
+      () => cashier.ask('{ all: proposals { id } lists: proposals(kinds: [OPENING_LIST]) { id } }'),
+      (answer) => answer.lists.length > 0,
+    );
+    expect([lists, all.length > 1]).toEqual([opening, true]);
+  });
 });

@@ -1,25 +1,21 @@
 import { cheeseDelivered } from '../../scenes/cheese';
 import { moveClock, proposals, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, kg, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found, kg } from '../../scenes/village';
 
-describe('two members buy cheese, get their invoices, and buy again', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let purchaseId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.start();
-    village = await found(server, 'village', 2);
-    purchaseId = await cheeseDelivered(server, village);
-  });
-  afterAll(() => server.discard());
+test('two members buy cheese, get their invoices, and buy again', async () => {
+  const server = await SpawnedServer.start();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const purchaseId = await cheeseDelivered(server, village);
 
   const invoices = async (viewer: Client, fields: string, after = village.by.treasurer, only = '') =>
     (await viewer.ask(`{ memberInvoices(first: 10${only}) { nodes { ${fields} } } }`, {}, after.token)).memberInvoices
       .nodes;
   const parties = 'seller { name address taxNumber } buyer { name address taxNumber }';
 
-  it('issues each member a numbered invoice with both parties’ details, which later changes leave alone', async () => {
+  await step('issues numbered invoices, which keep both parties’ details after later changes', async () => {
     const { treasurer, coordinator } = village.by;
     const { by: ana, enterpriseId } = village.members[0]!;
     await treasurer.does('setSellerDetails', { address: 'Market 1\nAdama', taxNumber: 'ET-1' });
@@ -48,7 +44,7 @@ describe('two members buy cheese, get their invoices, and buy again', () => {
     expect(await invoices(treasurer, 'number')).toEqual([{ number: '000002' }, { number: '000001' }]);
   });
 
-  it('shows a member’s invoices and details to no other member and to no inspector', async () => {
+  await step('shows a member’s invoices and details to no other member and to no inspector', async () => {
     const [ana, ben] = [village.members[0]!, village.members[1]!];
     const [{ id }] = await invoices(ana.by, 'id');
     const query = `{ node(id: "${id}") { id } }`;
@@ -61,7 +57,7 @@ describe('two members buy cheese, get their invoices, and buy again', () => {
     expect((await ben.by.ask(details)).enterprise.buyerDetails).toBeNull();
   });
 
-  it('selects the books by the invoice’s date, and by the time of recording as before', async () => {
+  await step('selects the books by the invoice’s date, and by the time of recording as before', async () => {
     const day = '"2026-02-13T00:00:00Z"';
     const books = await village.by.treasurer.ask(`{
       dated: balanceSheet(periodEndsAt: ${day}) { payables { amount } }
@@ -78,7 +74,7 @@ describe('two members buy cheese, get their invoices, and buy again', () => {
     });
   });
 
-  it('corrects the invoices when a second person approves what the cheeses weighed', async () => {
+  await step('corrects the invoices when a second person approves what the cheeses weighed', async () => {
     const { inspector, treasurer } = village.by;
     const members = village.members.map(({ enterpriseId }, n) => ({ enterpriseId, quantity: kg([4.7, 5.3][n]!) }));
     const recorded = await inspector.does('recordHandOut', { purchaseId, members, evidence }, proposals);
@@ -99,7 +95,7 @@ describe('two members buy cheese, get their invoices, and buy again', () => {
     });
   });
 
-  it('keeps numbers and sums when a member that has left is erased', async () => {
+  await step('keeps numbers and sums when a member that has left is erased', async () => {
     const { coordinator, treasurer, cashier } = village.by;
     const { enterpriseId } = village.members[0]!;
     const party = { kind: 'MEMBER', id: enterpriseId };
@@ -115,7 +111,7 @@ describe('two members buy cheese, get their invoices, and buy again', () => {
     expect(await invoices(treasurer, 'buyer { name address taxNumber }', coordinator, only)).toEqual([erased, erased]);
   });
 
-  it('opens the purchase again for those that are still members, and names last time’s supplier', async () => {
+  await step('opens the purchase again for those that are still members, and names last time’s supplier', async () => {
     const fields =
       'phase previous { purchase { id } supplier { name } } participants(first: 5) { nodes { enterprise { id } } }';
     const again = await village.by.coordinator.does(

@@ -6,6 +6,7 @@ import { caughtUp } from '../../harness/caught-up';
 import { moveClock, proposals, verdict } from '../../harness/client';
 import { jointly } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { birr, found, type Village } from '../../scenes/village';
 
 let server: SpawnedServer;
@@ -54,13 +55,13 @@ beforeAll(async () => {
 // This also lets the processes start over, and fails if they post anything again.
 afterAll(() => server.discard());
 
-describe('Three years after a member paid its first dues', () => {
-  it('the server has packed the 64 old items of its account', () => {
+test('Three years after a member paid its first dues', async () => {
+  await step('the server has packed the 64 old items of its account', () => {
     const { items } = compact.mock.results.at(-1)!.value;
     expect(items.size - items.unpacked.size).toBe(64);
   });
 
-  it('two officers take back the first payment, once, and the first dues are owed again', async () => {
+  await step('two officers take back the first payment, once, and the first dues are owed again', async () => {
     expect(await owed()).toEqual([]);
     const [payment] = await items('kinds: [PAYMENT_IN]');
     const reversal = { itemId: payment!.id, reason: 'It was somebody else’s.' };
@@ -69,7 +70,7 @@ describe('Three years after a member paid its first dues', () => {
     expect(await village.by.treasurer.isRefused('reverseItem', reversal)).toBe('ALREADY_REVERSED');
   });
 
-  it('they take back the dues of the second week after a restart, and that payment settles the first', async () => {
+  await step('after a restart they reverse the second week’s dues, whose payment settles the first', async () => {
     await server.stop();
     server = await SpawnedServer.here(server.directory);
     const { by } = village;
@@ -78,7 +79,7 @@ describe('Three years after a member paid its first dues', () => {
     expect(await owed()).toEqual([]);
   });
 
-  it('an auditor finds no fault, and replays the account with all its items', async () => {
+  await step('an auditor finds no fault, and replays the account with all its items', async () => {
     const file = join(server.directory, 'log.ndjson');
     await jointly(server.directory, ['audit', 'export', 'village', '--to', file]);
     expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });

@@ -1,13 +1,12 @@
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { agreedBalances, agreedYear } from './agreed-books';
 import { caughtUp } from '../../harness/caught-up';
 import { cheeseDelivered } from '../../scenes/cheese';
 import { moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
+import { expectSoundLog } from '../../harness/command-line';
 import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
 import { agreed, millPrices } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { statutes } from '../../scenes/statutes';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 
@@ -22,12 +21,13 @@ let year = 2026;
 
 beforeAll(async () => void (server = await SpawnedServer.here()));
 afterAll(() => server.discard());
-afterEach(async () => {
-  const file = join(server.directory, 'log.ndjson');
-  rmSync(file, { force: true });
-  await jointly(server.directory, ['audit', 'export', village.association, '--to', file]);
-  expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
-});
+
+/** A step after which an auditor finds no fault in the log. */
+const auditedStep = (title: string, run: () => Promise<void>): Promise<void> =>
+  step(title, async () => {
+    await run();
+    await expectSoundLog(server, village.association);
+  });
 
 const at = (day: string): string => `${day}T07:00:00Z`;
 const endOf = (one: number): string => `${one}-12-31T21:00:00Z`;
@@ -98,18 +98,15 @@ async function recordOf({ by, enterpriseId }: Member) {
   return { ...paymentRecord.figures, goodRecord, kept: `${commitments.k} of ${commitments.n}` };
 }
 
-// Each test continues where the one before it ended. `owed` has the balances of Ama, Bekele and Chaltu.
-describe('an association keeps its books for a year, takes entries back, and goes on in January', () => {
+// `owed` has the balances of Ama, Bekele and Chaltu.
+test('an association keeps its books for a year, takes entries back, and goes on in January', async () => {
   let [duesId, agreementId, roundId] = ['', '', ''];
+  village = await found(server, 'mill', 3);
+  [ama, bekele, chaltu] = village.members as [Member, Member, Member];
+  [first, second] = [village.by.treasurer, village.by.cashier];
+  await letsSmallDifferencesGo();
 
-  beforeAll(async () => {
-    village = await found(server, 'mill', 3);
-    [ama, bekele, chaltu] = village.members as [Member, Member, Member];
-    [first, second] = [village.by.treasurer, village.by.cashier];
-    await letsSmallDifferencesGo();
-  });
-
-  it('brings in its earlier books, charges dues, and refunds dues that it takes back', async () => {
+  await auditedStep('brings in its earlier books, charges dues, and refunds dues that it takes back', async () => {
     const supplier = { kind: 'SUPPLIER', id: village.supplierId };
     const lines = [
       ...Object.entries({ BANK: 10_000, CASH: 500, CAPITAL: 3000, LOAN: 2000 }).map(([kind, amount]) => ({
@@ -139,7 +136,7 @@ describe('an association keeps its books for a year, takes entries back, and goe
     expect(await recordOf(bekele)).toMatchObject({ billed: '0.00', owed: '0.00' });
   });
 
-  it('pays a bill in dollars at a worse rate, reverses that, and pays it at a better one', async () => {
+  await auditedStep('pays a bill in dollars at a worse rate, reverses that, and pays it at a better one', async () => {
     const [{ supplierId }, dollars] = [village, (amount: string) => ({ amount, currency: 'USD' })];
     const purchaseId = await cheeseDelivered(
       server,
@@ -182,7 +179,7 @@ describe('an association keeps its books for a year, takes entries back, and goe
     return waived?.amount;
   }
 
-  it('spares a member paying ahead after two months in which it paid 500.00 on time', async () => {
+  await auditedStep('spares a member paying ahead after two months in which it paid 500.00 on time', async () => {
     ({ agreementId } = await agreed(village, millPrices, {
       freight: birr(0),
       paidAhead: true,
@@ -195,7 +192,7 @@ describe('an association keeps its books for a year, takes entries back, and goe
     expect(await recordOf(ama)).toMatchObject({ billed: '1750.00', owed: '500.00', goodRecord: true });
   });
 
-  it('lets 0.30 go, and takes that back when the payment bounces', async () => {
+  await auditedStep('lets 0.30 go, and takes that back when the payment bounces', async () => {
     await pays(party(ama), 499.7, '2026-06-01');
     expect(await books()).toMatchObject({ bank: 9952.7, owed: [0, 0, 600], expenses: 0.3 });
     expect(await recordOf(ama)).toMatchObject({ owed: '0.00', goodRecord: true, kept: '4 of 4' });
@@ -209,7 +206,7 @@ describe('an association keeps its books for a year, takes entries back, and goe
     expect(await recordOf(ama)).toMatchObject({ owed: '0.00', daysLate: '4.3', kept: '3 of 4' });
   });
 
-  it('writes off the debts of a member that left, and erases it', async () => {
+  await auditedStep('writes off the debts of a member that left, and erases it', async () => {
     const { coordinator } = village.by;
     const { enterpriseId, personId } = chaltu;
     await coordinator.does('endMembership', { enterpriseId, reason: 'Closed.' });
@@ -224,7 +221,7 @@ describe('an association keeps its books for a year, takes entries back, and goe
 
   const closed = { income: 403.4, expenses: 1800, assets: 9253.4, closing: 1 };
 
-  it('closes the year, and counts late entries in the next one', async () => {
+  await auditedStep('closes the year, and counts late entries in the next one', async () => {
     await on('2027-01-05');
     await closes(2026, 500);
     await spends('BANK_FEES', 25, '2026-12-30');
@@ -236,7 +233,7 @@ describe('an association keeps its books for a year, takes entries back, and goe
     expect(await agreedYear(first, 2027)).toMatchObject({ income: -300, expenses: -175, assets: 9328.4 });
   });
 
-  it('reopens the year, closes it with the late entries, and keeps the first statement', async () => {
+  await auditedStep('reopens the year, closes it with the late entries, and keeps the first statement', async () => {
     await approved('reopenYear', { yearEndsAt: endOf(2026), reason: 'Late entries.' });
     const corrected = { income: 103.4, expenses: 1625, assets: 9328.4, late: 0 };
     expect(await books()).toMatchObject(corrected);
@@ -248,10 +245,8 @@ describe('an association keeps its books for a year, takes entries back, and goe
     expect(await books()).toMatchObject({ bank: 8828.4, owed: [50, 250, 0], income: 500, expenses: 0, assets: 9628.4 });
     expect(await recordOf(ama)).toMatchObject({ billed: '1800.00', owed: '50.00', kept: '3 of 4' });
   });
-});
 
-describe('a consortium keeps a book of its own', () => {
-  beforeAll(async () => {
+  await step('a consortium keeps a book of its own', async () => {
     village = await found(server, 'company', 3, ['coordinator', 'treasurer', 'cashier']);
     [ama, bekele, chaltu] = village.members as [Member, Member, Member];
     const terms = {
@@ -276,21 +271,21 @@ describe('a consortium keeps a book of its own', () => {
     await pays({ kind: 'MEMBER', id: enterprise.id }, -60_000, '2027-02-01');
     [book, first, second, year] = [consortiumId, ama.by, bekele.by, 2027];
     await pays({ kind: 'BOOK', id: 'association' }, 60_000, '2027-02-01');
-  });
 
-  it('charges dues, lets a small difference go, pays rent, and closes its year', async () => {
-    expect(await books()).toMatchObject({ bank: 60_000, owed: [0, 0, 0], income: 0 });
-    await chargesDues(300, '2027-03-01');
-    await pays(party(chaltu), 299.5, '2027-02-01');
-    await spends('RENT', 1000, '2027-02-01');
-    const closed = { income: 900, expenses: 1000.5, assets: 59_899.5 };
-    expect(await books()).toMatchObject({ ...closed, bank: 59_299.5, owed: [300, 300, 0] });
-    await on('2028-01-04');
-    await closes(2027, 0);
-    await spends('BANK_FEES', 20, '2027-12-31');
-    expect(await books()).toMatchObject({ ...closed, bank: 59_279.5, closing: 1 });
-    expect(await agreedYear(first, 2028, book)).toMatchObject({ income: 0, expenses: 20, late: 1 });
-    const own = await agreedYear(village.by.treasurer, 2027);
-    expect(own).toEqual({ income: 0, expenses: 0, assets: 0, closing: undefined, late: 0 });
+    await auditedStep('charges dues, lets a small difference go, pays rent, and closes its year', async () => {
+      expect(await books()).toMatchObject({ bank: 60_000, owed: [0, 0, 0], income: 0 });
+      await chargesDues(300, '2027-03-01');
+      await pays(party(chaltu), 299.5, '2027-02-01');
+      await spends('RENT', 1000, '2027-02-01');
+      const closed = { income: 900, expenses: 1000.5, assets: 59_899.5 };
+      expect(await books()).toMatchObject({ ...closed, bank: 59_299.5, owed: [300, 300, 0] });
+      await on('2028-01-04');
+      await closes(2027, 0);
+      await spends('BANK_FEES', 20, '2027-12-31');
+      expect(await books()).toMatchObject({ ...closed, bank: 59_279.5, closing: 1 });
+      expect(await agreedYear(first, 2028, book)).toMatchObject({ income: 0, expenses: 20, late: 1 });
+      const own = await agreedYear(village.by.treasurer, 2027);
+      expect(own).toEqual({ income: 0, expenses: 0, assets: 0, closing: undefined, late: 0 });
+    });
   });
 });

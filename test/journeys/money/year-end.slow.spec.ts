@@ -2,9 +2,10 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { caughtUp } from '../../harness/caught-up';
 import { Client, moveClock, proposals, verdict } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
+import { expectSoundLog, jointly } from '../../harness/command-line';
 import { agreed, millPrices } from '../../scenes/mill';
 import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../scenes/village';
 
 type Member = Village['members'][number];
@@ -85,18 +86,16 @@ async function books() {
   };
 }
 
-async function verify(): Promise<void> {
-  const file = join(server.directory, 'mill.ndjson');
-  rmSync(file, { force: true });
-  await jointly(server.directory, ['audit', 'export', 'mill', '--to', file]);
-  expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
-}
+/** A step after which an auditor finds no fault in the log. */
+const auditedStep = (title: string, run: () => Promise<void>): Promise<void> =>
+  step(title, async () => {
+    await run();
+    await expectSoundLog(server, village.association);
+  });
 
-afterEach(verify);
-
-// Each test continues where the one before it ended. Amounts are those of Ama, Bekele, Chaltu and Dawit.
-describe('a group orders in December, corrects what went wrong, and goes on in January', () => {
-  it('bills a shortage and a replacement, also to a member that left after the deadline', async () => {
+// Amounts are those of Ama, Bekele, Chaltu and Dawit.
+test('a group orders in December, corrects what went wrong, and goes on in January', async () => {
+  await auditedStep('bills a shortage and a replacement, also to a member that left after the deadline', async () => {
     await openRound(1, '2026-12-05T00:00:00Z');
     await fills(ama, line('F1', 4));
     await fills(bekele, line('F1', 2), line('S1', 10));
@@ -122,7 +121,7 @@ describe('a group orders in December, corrects what went wrong, and goes on in J
     });
   });
 
-  it('refunds what is left of the advances, and opens a bill again whose payment bounced', async () => {
+  await auditedStep('refunds what is left of the advances, and opens a bill again whose payment bounced', async () => {
     await pays(ama, -267.63, '2026-12-06');
     await pays(chaltu, -440, '2026-12-06');
     await pays(dawit, 116.19, '2026-12-06');
@@ -136,7 +135,7 @@ describe('a group orders in December, corrects what went wrong, and goes on in J
     expect(await books()).toMatchObject({ owed: [0, 206.44, 0, 116.19], kept: '1 of 1' });
   });
 
-  it('keeps what a dispute decided through a credit note, and after that note is voided', async () => {
+  await auditedStep('keeps what a dispute decided through a credit note, and after that note is voided', async () => {
     const mediators = [];
     for (const name of ['university', 'chamber'])
       mediators.push(await giveRole(server, village, name, { role: 'MEDIATOR' }));
@@ -154,7 +153,7 @@ describe('a group orders in December, corrects what went wrong, and goes on in J
     expect(await books()).toMatchObject({ owed: [0, 150, 0, 116.19], unshared: 0, lastNumber: '000009' });
   });
 
-  it('bills the difference after the invoice is voided and recorded without freight', async () => {
+  await auditedStep('bills the difference after the invoice is voided and recorded without freight', async () => {
     await voids(invoiceId);
     await records('A-2', 525, { freight: birr(0) });
     await bill();
@@ -164,7 +163,7 @@ describe('a group orders in December, corrects what went wrong, and goes on in J
     expect(seen).toEqual({ memberInvoices: { nodes: [own, own, own, own] }, openItems: null });
   });
 
-  it('frees the advance for a cancelled round, and erases a member that has paid', async () => {
+  await auditedStep('frees the advance for a cancelled round, and erases a member that has paid', async () => {
     await openRound(2, '2026-12-10T00:00:00Z');
     await fills(bekele, line('F1', 4));
     await pays(bekele, 100, '2026-12-06', { advanceFor: { kind: 'orderRound', id: roundId } });
@@ -178,7 +177,7 @@ describe('a group orders in December, corrects what went wrong, and goes on in J
     ]);
   });
 
-  it('corrects the hand-out of a bulk purchase twice', async () => {
+  await auditedStep('corrects the hand-out of a bulk purchase twice', async () => {
     const { coordinator, inspector, treasurer } = by;
     const dates = { demandClosesAt: '2026-12-10T00:00:00Z', commitmentsCloseAt: '2026-12-15T00:00:00Z' };
     const item = { name: 'Cheese', unit: 'kg', unitDecimals: 3 };
@@ -219,7 +218,7 @@ describe('a group orders in December, corrects what went wrong, and goes on in J
     expect(await books()).toMatchObject({ owed: [34.63, 103, 0, 0], unshared: 0, saved: 100, lastNumber: '000018' });
   });
 
-  it('counts a payment of 31 December in the old year, although it is entered on 3 January', async () => {
+  await auditedStep('counts a payment of 31 December, entered on 3 January, in the old year', async () => {
     await on('2027-01-03');
     await pays(bekele, 103, '2026-12-31');
     await pays(ama, 34.63, '2027-01-02');
@@ -233,7 +232,7 @@ describe('a group orders in December, corrects what went wrong, and goes on in J
     expect(await books()).toMatchObject({ owed: [0, 0, 0, 0] });
   });
 
-  it('begins a new series of numbers after a restore that lost an invoice', async () => {
+  await auditedStep('begins a new series of numbers after a restore that lost an invoice', async () => {
     await openRound(3, '2027-01-10T00:00:00Z');
     await fills(ama, line('F1', 4));
     await by.coordinator.does('changeRoundDeadline', { roundId });

@@ -3,24 +3,20 @@ import { join } from 'node:path';
 import { Client } from '../../harness/client';
 import { jointly as run, type Ran } from '../../harness/command-line';
 import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
 
-describe('An installation that is restored from a backup', () => {
-  let server: SpawnedServer;
-  let coordinator: Client;
+test('An installation that is restored from a backup', async () => {
   /** Consistency tokens of what is in the backup, and of what is not. */
   let [kept, lost] = ['', ''];
   const backups = freshDirectory();
   const backup = join(backups, 'monday');
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    coordinator = (await found(server, 'village', 0)).by.coordinator;
-  });
-  afterAll(async () => {
+  let server = await SpawnedServer.here();
+  afterTest(async () => {
     await server.discard();
     rmSync(backups, { recursive: true });
   });
+  let coordinator = (await found(server, 'village', 0)).by.coordinator;
 
   const jointly = (args: readonly string[], settings: object = {}): Promise<Ran> =>
     run(server.directory, args, settings);
@@ -35,7 +31,7 @@ describe('An installation that is restored from a backup', () => {
   const names = async (): Promise<string[]> =>
     (await coordinator.ask(suppliers)).suppliers.nodes.map(({ name }: { name: string }) => name);
 
-  it('is backed up while it runs', async () => {
+  await step('is backed up while it runs', async () => {
     kept = await register('Monday Seeds');
     const { code, out } = await jointly(['store', 'backup', backup]);
     expect(code).toBe(0);
@@ -43,20 +39,21 @@ describe('An installation that is restored from a backup', () => {
     lost = await register('Tuesday Seeds');
   });
 
-  it.each([
+  for (const [how, args, settings, why] of [
     ['over a backup that is there', ['backup', backup], {}, /holds a log already\. Name a directory/],
     ['where there is no log', ['backup', '/tmp/none', '--data-dir', '/tmp/nowhere'], {}, /There is no log in/],
     ['of a server elsewhere', ['backup', '/tmp/none'], { JOINTLY_EVENT_STORE_URL: 'esdb://h' }, /is on EventStoreDB/],
     ['under a running server', ['restore', backup, '--replace'], {}, /Another process has the log .* open\. Stop it/],
     ['from nothing', ['restore', '/tmp/nowhere'], {}, /There is no log in \/tmp\/nowhere\./],
-  ])('is not backed up or restored %s', async (_, args, settings, why) => {
-    const { code, out, err } = await jointly(['store', ...args], settings);
-    expect({ code, out }).toEqual({ code: 1, out: '' });
-    expect(err).toMatch(why);
-    expect(err).toMatch(/^jointly: .*\n$/);
-  });
+  ] as const)
+    await step(`is not backed up or restored ${how}`, async () => {
+      const { code, out, err } = await jointly(['store', ...args], settings);
+      expect({ code, out }).toEqual({ code: 1, out: '' });
+      expect(err).toMatch(why);
+      expect(err).toMatch(/^jointly: .*\n$/);
+    });
 
-  it('is restored when it is stopped, and keeps what it replaces', async () => {
+  await step('is restored when it is stopped, and keeps what it replaces', async () => {
     await server.stop();
     expect((await jointly(['store', 'restore', backup])).err).toMatch(/Restore with --replace to set it aside/);
     const { code, out } = await jointly(['store', 'restore', backup, '--replace']);
@@ -65,18 +62,18 @@ describe('An installation that is restored from a backup', () => {
     expect(out).not.toContain('has no keys/');
   });
 
-  it('is restored into a new directory, which still needs the copies of the keys', async () => {
+  await step('is restored into a new directory, which still needs the copies of the keys', async () => {
     const { code, out } = await run(join(backups, 'new'), ['store', 'restore', backup]);
     expect([code, out]).toEqual([0, expect.stringContaining('has no keys/. Put your copies of keys/, auth/')]);
   });
 
-  it('does not start with read models of before, and starts when they are rebuilt', async () => {
+  await step('does not start with read models of before, and starts when they are rebuilt', async () => {
     await expect(SpawnedServer.start(server.directory)).rejects.toThrow('The server ended with 1.');
     expect((await jointly(['projections', 'rebuild'])).code).toBe(0);
     server = await SpawnedServer.here(server.directory);
   });
 
-  it('refuses consistency tokens of before, says so, and answers without them', async () => {
+  await step('refuses consistency tokens of before, says so, and answers without them', async () => {
     const by = await Client.of(server, 'coordinator@village', 'village');
     for (const atLeast of [kept, lost]) {
       const { body } = await by.send(suppliers, {}, { atLeast });
@@ -89,7 +86,7 @@ describe('An installation that is restored from a backup', () => {
     expect(await names()).toEqual(['Seed Union', 'Monday Seeds']);
   });
 
-  it('takes again what it lost, and recognises what it kept', async () => {
+  await step('accepts lost commands again, and recognises the keys of those that it kept', async () => {
     await register('Tuesday Seeds');
     await register('Monday Seeds');
     expect(await names()).toEqual(['Seed Union', 'Monday Seeds', 'Tuesday Seeds']);

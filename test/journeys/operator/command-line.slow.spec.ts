@@ -11,17 +11,12 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { caughtUp } from '../../harness/caught-up';
 import { Client, eventually } from '../../harness/client';
 import { enterWith } from '../../harness/sign-in';
+import { afterTest, step } from '../../harness/story';
 
-describe('An operator at the command line', () => {
-  let server: SpawnedServer;
-  let directory: string;
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    directory = server.directory;
-  });
-
-  afterAll(() => server.discard());
+test('An operator at the command line', async () => {
+  let server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const directory = server.directory;
 
   const jointly = (...args: string[]): Promise<Ran> => run(directory, args, { JOINTLY_URL: server.url });
 
@@ -38,7 +33,7 @@ describe('An operator at the command line', () => {
     return ((await response.json()) as { data: { me: { roles: string[] } | null } }).data.me?.roles;
   }
 
-  it('founds an association, and its coordinator’s token works', async () => {
+  await step('founds an association, and its coordinator’s token works', async () => {
     const { code, out, err } = await jointly(
       'association',
       'create',
@@ -52,17 +47,17 @@ describe('An operator at the command line', () => {
     expect(roles).toEqual(['COORDINATOR']);
   });
 
-  it('prints another token for the same person', async () => {
+  await step('prints another token for the same person', async () => {
     expect(await rolesOf((await jointly('token', 'almaz', '--days', '30')).out)).toEqual(['COORDINATOR']);
   });
 
-  it('gets the reason why an association can’t be founded, without a stack trace', async () => {
+  await step('gets the reason why an association can’t be founded, without a stack trace', async () => {
     const { code, err } = await jointly('association', 'create', 'reop', ...founding, ...coordinator, ...treasurer);
     expect(code).toBe(1);
     expect(err).toMatch(/^jointly: createAssociation was refused\. .*\(ASSOCIATION_EXISTS\)\n$/);
   });
 
-  it('founds one at the second try, where the first named a currency that there is not', async () => {
+  await step('founds one at the second try, where the first named a currency that there is not', async () => {
     const create = (currency: string): Promise<Ran> =>
       jointly(
         'association',
@@ -81,7 +76,7 @@ describe('An operator at the command line', () => {
     expect((await create('ETB')).code).toBe(0);
   });
 
-  it('prints a link for each of the first two, which signs them in', async () => {
+  await step('prints a link for each of the first two, which signs them in', async () => {
     const hawi = ['--subject', 'hawi'];
     const { err } = await jointly('association', 'create', 'ambo', ...founding, ...coordinator, ...treasurer, ...hawi);
     const links = [...err.matchAll(/^(.+): (http\S+)\/enter\/(\w{10})$/gm)].map(([, who, url, code]) => ({
@@ -99,7 +94,7 @@ describe('An operator at the command line', () => {
     }
   });
 
-  it('prints another link for each association that somebody is in', async () => {
+  await step('prints another link for each association that somebody is in', async () => {
     const { code, out, err } = await jointly('sign-in', 'hawi');
     expect([code, err]).toEqual([0, 'ambo:\njimma:\n']);
     const entered = await Promise.all(
@@ -114,7 +109,7 @@ describe('An operator at the command line', () => {
     );
   });
 
-  it('can’t found one under the name of the installation itself, and nobody is entered there', async () => {
+  await step('can’t found one under the name of the installation itself, and nobody is entered there', async () => {
     const people = async (): Promise<number> => {
       const feed = openSqliteFeed(join(directory, 'log'));
       const { events } = await deliveredAfter(feed);
@@ -128,7 +123,7 @@ describe('An operator at the command line', () => {
     expect(await people()).toBe(before);
   });
 
-  it('rebuilds a read model with a wrong row while the server runs, and the server takes it over', async () => {
+  await step('rebuilds a read model with a wrong row while the server runs, and the server takes it over', async () => {
     const client = await Client.of(server, 'operator', 'platform');
     const path = projectionPath(join(directory, 'read'), readModels[0]!);
     const count = (change = ''): unknown => {
@@ -149,7 +144,7 @@ describe('An operator at the command line', () => {
     expect(projections).toEqual(readModels.map(() => ({ error: null })));
   });
 
-  it('rebuilds read models while the server is stopped', async () => {
+  await step('rebuilds read models while the server is stopped', async () => {
     await server.stop();
     expect(await jointly('projections', 'rebuild')).toMatchObject({
       code: 0,
@@ -160,7 +155,7 @@ describe('An operator at the command line', () => {
     for (const line of out.trim().split('\n')) expect(line).toMatch(/^[a-z-]+ +(\d+) of \1, 0 behind$/);
   });
 
-  it('changes the master key while the server is stopped, and everybody still signs in', async () => {
+  await step('changes the master key while the server is stopped, and everybody still signs in', async () => {
     const key = (): string => readFileSync(join(directory, 'keys/master.key'), 'utf8');
     const before = key();
     expect(await jointly('keys', 'rotate')).toMatchObject({ code: 0, err: '' });
@@ -170,17 +165,18 @@ describe('An operator at the command line', () => {
     expect((await jointly('keys', 'rotate')).err).toMatch(/^jointly: .*keys\.db is in use\. Stop the server/);
   });
 
-  it('is told where it looked when there is nothing', async () => {
+  await step('is told where it looked when there is nothing', async () => {
     const { code, err } = await jointly('projections', 'status', '--data-dir', join(directory, 'nowhere'));
     expect(code).toBe(1);
     expect(err).toContain(`There is no log in ${join(directory, 'nowhere')}.`);
   });
 
-  it.each([
+  for (const [args, says] of [
     [['audit', 'verify', 'log', '--evidence', 'nowhere'], 'There is no folder nowhere.'],
     [['audit', 'export', 'platform', '--to', 'nowhere/export'], 'no such file or directory'],
-  ])('gets a one-sentence error for a missing folder: jointly %j', async (args, says) => {
-    const { code, err } = await jointly(...args.map((arg) => (arg === 'log' ? join(directory, 'log') : arg)));
-    expect([code, err]).toEqual([1, expect.stringMatching(new RegExp(`^jointly: .*${says}.*\n$`))]);
-  });
+  ] as const)
+    await step(`gets a one-sentence error for a missing folder: jointly ${args}`, async () => {
+      const { code, err } = await jointly(...args.map((arg) => (arg === 'log' ? join(directory, 'log') : arg)));
+      expect([code, err]).toEqual([1, expect.stringMatching(new RegExp(`^jointly: .*${says}.*\n$`))]);
+    });
 });

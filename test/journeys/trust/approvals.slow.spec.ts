@@ -1,6 +1,7 @@
 import { eventually, proposals, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found } from '../../scenes/village';
 
 const value = 'type text money { amount }';
 const changes = `changes { field before { ${value} } after { ${value} } }`;
@@ -19,21 +20,17 @@ async function seenBy(person: Client, id: string): Promise<Record<string, string
   return node.changes && Object.fromEntries(node.changes.map(line));
 }
 
-describe('What is approved is what was shown', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 2);
-  });
-  afterAll(() => server.discard());
+test('What is approved is what was shown', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
 
   const proposes = async (verb: string, input: object) => {
     const payload = await village.by.coordinator.does(verb, input, 'proposals { id person { id } }');
     return { payload, id: payload['proposals'][0].id as string };
   };
 
-  it('A treasurer sees both contacts of a new officer, and others who may confirm the role see neither', async () => {
+  await step('A treasurer sees both contacts of a new officer, and other approvers see neither', async () => {
     const person = { name: 'Saba', phone: '+251911000001', email: 'almaz@example.org' };
     const { id } = await proposes('grantRole', { person, role: 'TREASURER' });
     const role = { personId: 'Saba', role: 'TREASURER' };
@@ -41,7 +38,7 @@ describe('What is approved is what was shown', () => {
     for (const other of [village.by.inspector, village.members[0]!.by]) expect(await seenBy(other, id)).toEqual(role);
   });
 
-  it('A supplier keeps its telephone number until another person confirms the new one', async () => {
+  await step('A supplier keeps its telephone number until another person confirms the new one', async () => {
     const { by, supplierId } = village;
     const phone = async () =>
       (await by.treasurer.ask(`{ node(id: "${supplierId}") { ... on Supplier { phone } } }`)).node.phone;
@@ -60,7 +57,7 @@ describe('What is approved is what was shown', () => {
     expect(await phone()).toBe('+251911000003');
   });
 
-  it('A list with a known telephone number and another name renames nobody until another person confirms it', async () => {
+  await step('A list with a known phone number and a new name renames nobody before approval', async () => {
     const { coordinator, treasurer } = village.by;
     const list = (person: string) => ({ members: [{ name: 'Fana Oil', person, phones: ['0911223344'] }], evidence });
     const mandate = await proposes('registerEnterprises', list('Hawi'));
@@ -74,7 +71,7 @@ describe('What is approved is what was shown', () => {
     expect(await name()).toBe('Tola');
   });
 
-  it('A proposed name is erased with its person', async () => {
+  await step('A proposed name is erased with its person', async () => {
     const { coordinator, treasurer } = village.by;
     const { personId } = await coordinator.does('registerPerson', { person: { name: 'Sara' } }, 'personId');
     const { id } = await proposes('correctEntry', { id: personId, name: 'Sara Alemu' });
@@ -86,7 +83,7 @@ describe('What is approved is what was shown', () => {
     expect(erased).toEqual({ name: 'erased', personId: 'erased' });
   });
 
-  it('A higher limit waits with its old and new value, and the history keeps both', async () => {
+  await step('A higher limit waits with its old and new value, and the history keeps both', async () => {
     const { coordinator, treasurer, inspector } = village.by;
     const { payload, id } = await proposes('changeRules', { costLimit: birr(5_000), invoiceTolerance: '0.01' });
     expect([await seenBy(treasurer, id), await seenBy(inspector, id)]).toEqual([
@@ -102,7 +99,7 @@ describe('What is approved is what was shown', () => {
     ]);
   });
 
-  it('The only officer’s looser rules wait for a member’s delegate', async () => {
+  await step('The only officer’s looser rules wait for a member’s delegate', async () => {
     const { by, members } = await found(server, 'alone', 1, ['coordinator', 'treasurer']);
     const { me } = await by.treasurer.ask('{ me { person { id } } }');
     await by.coordinator.does('revokeRole', { personId: me.person.id, role: 'TREASURER' });

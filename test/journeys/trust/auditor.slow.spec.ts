@@ -1,15 +1,9 @@
 import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found, giveRole, kg, opening } from '../../scenes/village';
 
-describe('an auditor', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let auditor: Client;
-  let auditorId: string;
-  let purchaseId: string;
-  let otherId: string;
-
+test('an auditor', async () => {
   const open = async (): Promise<string> => {
     const { coordinator } = village.by;
     const { purchaseId: id } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
@@ -17,23 +11,20 @@ describe('an auditor', () => {
     await coordinator.does('inviteEnterprises', { purchaseId: id, enterpriseIds });
     return id;
   };
-
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-    [purchaseId, otherId] = [await open(), await open()];
-    const { enterpriseId, by } = village.members[0]!;
-    await by.does('registerDemand', { purchaseId, enterpriseId, quantity: kg(360), termsVersion: 1 });
-    const { coordinator } = village.by;
-    const person = { name: 'Selam', login: { subject: 'selam@bank' } };
-    ({ personId: auditorId } = await coordinator.does('registerPerson', { person }, 'personId'));
-    const scope = { purpose: 'The loan for seed', actions: [purchaseId] };
-    const permit = { personId: auditorId, role: 'AUDITOR', scope, end: '2026-03-01T00:00:00Z' };
-    const given = await coordinator.does('grantRole', permit, proposals);
-    await village.by.treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: 'selam@bank' }));
-    auditor = await Client.of(server, 'selam@bank', 'village');
-  });
-  afterAll(() => server.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const [purchaseId, otherId] = [await open(), await open()];
+  const { enterpriseId, by } = village.members[0]!;
+  await by.does('registerDemand', { purchaseId, enterpriseId, quantity: kg(360), termsVersion: 1 });
+  const { coordinator } = village.by;
+  const person = { name: 'Selam', login: { subject: 'selam@bank' } };
+  const { personId: auditorId } = await coordinator.does('registerPerson', { person }, 'personId');
+  const scope = { purpose: 'The loan for seed', actions: [purchaseId] };
+  const permit = { personId: auditorId, role: 'AUDITOR', scope, end: '2026-03-01T00:00:00Z' };
+  const given = await coordinator.does('grantRole', permit, proposals);
+  await village.by.treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: 'selam@bank' }));
+  const auditor = await Client.of(server, 'selam@bank', 'village');
 
   const history = (who: Client, id: string) =>
     who.send(
@@ -47,7 +38,7 @@ describe('an auditor', () => {
 
   const nothing = { data: { history: null }, extensions: { withheld: [{ path: ['history'] }] } };
 
-  it('reads what happened in what the permit names, as sentences', async () => {
+  await step('reads what happened in what the permit names, as sentences', async () => {
     const { body } = await eventually(
       () => history(auditor, purchaseId),
       ({ body }) => body.data?.history?.nodes.some(({ type }: { type: string }) => type === 'DemandRegistered'),
@@ -61,7 +52,7 @@ describe('an auditor', () => {
     });
   });
 
-  it('sees nothing of what it does not name, and neither does a member', async () => {
+  await step('sees nothing of what it does not name, and neither does a member', async () => {
     for (const [who, id] of [
       [auditor, otherId],
       [village.members[1]!.by, purchaseId],
@@ -71,7 +62,7 @@ describe('an auditor', () => {
     }
   });
 
-  it('reads the participation rate only of the period that the permit covers', async () => {
+  await step('reads the participation rate only of the period that the permit covers', async () => {
     const { coordinator, treasurer } = village.by;
     const person = { name: 'Hirut', login: { subject: 'hirut@bank' } };
     const { personId } = await coordinator.does('registerPerson', { person }, 'personId');
@@ -93,7 +84,7 @@ describe('an auditor', () => {
     expect(await rate(other, '2025-06-01T00:00:00Z')).not.toEqual(await rate(coordinator, '2025-06-01T00:00:00Z'));
   });
 
-  it('leaves a trace that the association reads', async () => {
+  await step('has each look recorded, which the association can read', async () => {
     const { coordinator } = village.by;
     const { body } = await eventually(
       () => history(coordinator, auditorId),
@@ -111,7 +102,7 @@ describe('an auditor', () => {
       (all: string[]) => all.some((says) => says.includes('looked at records')),
     );
 
-  it('reads all of the purchase that the permit names, and the look is recorded', async () => {
+  await step('reads all of the purchase that the permit names, and the look is recorded', async () => {
     const query = `query ($id: ID!) { bulkPurchase(id: $id) { ${purchase} } }`;
     const schedule = [{ from: '0', unitPrice: birr('700') }];
     const baseline = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence, schedule };
@@ -123,7 +114,7 @@ describe('an auditor', () => {
     expect(await looksOf(auditorId)).toContain(`Selam looked at records of ${purchaseId}; by Selam.`);
   });
 
-  it('reads nothing of another purchase, by any way to it', async () => {
+  await step('reads nothing of another purchase, by any way to it', async () => {
     const schedule = [{ from: '0', unitPrice: birr('731') }];
     const baseline = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence, schedule };
     const declared = await village.by.coordinator.does(
@@ -147,7 +138,7 @@ describe('an auditor', () => {
     });
   });
 
-  it('reads the books under a permit without limits, and only the history of a purchase from before its period', async () => {
+  await step('reads the books under a full permit, and only the history of an earlier purchase', async () => {
     const permit = (scope: object) => ({
       role: 'AUDITOR',
       scope: { purpose: 'Grant', ...scope },
@@ -164,13 +155,13 @@ describe('an auditor', () => {
     });
   });
 
-  it('has no permit any more when it is over', async () => {
+  await step('has no permit any more when it is over', async () => {
     await moveClock(server, '2026-03-01T00:00:00.000Z');
     const { body } = await history(auditor, purchaseId);
     expect(body).toMatchObject({ data: { history: null }, errors: [{ extensions: { code: 'ASSOCIATION_UNKNOWN' } }] });
   });
 
-  it('or a coordinator gets a signed checkpoint to keep', async () => {
+  await step('or a coordinator gets a signed checkpoint to keep', async () => {
     const { checkpoint } = await village.by.coordinator.ask('{ checkpoint { size note onPaper key } }');
     expect(checkpoint.note).toContain(`\n${checkpoint.size}\n`);
     expect(checkpoint.onPaper).toMatch(new RegExp(`^${checkpoint.size} [A-Za-z0-9+/]{32}$`));

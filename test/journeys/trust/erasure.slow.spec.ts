@@ -4,7 +4,8 @@ import { associationId } from '@jointly/kernel';
 import { openKeys, SubjectErased } from '@jointly/privacy';
 import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
 
 const name = 'Zewditu Menelik Unmistakable';
 
@@ -17,20 +18,15 @@ function everythingKept(directory: string): string {
     .join('\n');
 }
 
-describe('a person who asks to be forgotten', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let personId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 0);
-    const person = { name, phone: '+251911223344', login: { subject: 'zewditu' } };
-    personId = (await village.by.coordinator.does('registerPerson', { person }, 'personId')).personId;
-    const role = { personId, role: 'COMMISSION', end: '2026-02-01T00:00:00Z' };
-    const given = await village.by.coordinator.does('grantRole', role, proposals);
-    await village.by.treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: 'zewditu' }));
-  });
-  afterAll(() => server.discard());
+test('a person who asks to be forgotten', async () => {
+  let server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  let village = await found(server, 'village', 0);
+  const person = { name, phone: '+251911223344', login: { subject: 'zewditu' } };
+  const personId: string = (await village.by.coordinator.does('registerPerson', { person }, 'personId')).personId;
+  const role = { personId, role: 'COMMISSION', end: '2026-02-01T00:00:00Z' };
+  const given = await village.by.coordinator.does('grantRole', role, proposals);
+  await village.by.treasurer.does('decide', verdict(given, 'FOR', undefined, { subject: 'zewditu' }));
 
   const keyIsGone = (): Promise<boolean> => {
     const { store } = openKeys(join(server.directory, 'keys'));
@@ -67,25 +63,25 @@ describe('a person who asks to be forgotten', () => {
     return person.name;
   };
 
-  it('is known by name before, and stands in no file in plain text', async () => {
+  await step('is known by name before, and stands in no file in plain text', async () => {
     expect(await nameShown()).toBe(name);
     expect(everythingKept(server.directory)).not.toContain(name);
   });
 
-  it('first gives back the roles they hold', async () => {
+  await step('first gives back the roles they hold', async () => {
     const erasure = { id: personId, reason: 'CONSENT_WITHDRAWN' };
     expect(await village.by.coordinator.isRefused('eraseEntry', erasure)).toBe('HOLDS_ROLES');
     expect(await nameShown()).toBe(name);
   });
 
-  it('is nameless afterwards, and what they did stays under their id', async () => {
+  await step('is nameless afterwards, and what they did stays under their id', async () => {
     cpSync(join(server.directory, 'keys'), keysBefore(server.directory), { recursive: true });
     await moveClock(server, '2026-02-01T00:00:00Z');
     await village.by.coordinator.does('eraseEntry', { id: personId, reason: 'CONSENT_WITHDRAWN' });
     expect(await nameShown()).toBeNull();
   });
 
-  it('is nameless like an enterprise and a supplier that were erased', async () => {
+  await step('is nameless like an enterprise and a supplier that were erased', async () => {
     const { coordinator } = village.by;
     const { clusterId, supplierId } = village;
     const firm = { name, registrationNumber: 'ET-1', kind: 'ARTISAN', size: 'MICRO', clusterId, sector: 'Oil' };
@@ -106,22 +102,22 @@ describe('a person who asks to be forgotten', () => {
     expect(names).toEqual({ enterprise: { name: null }, suppliers: { edges: [{ node: { name: null } }] } });
   });
 
-  it('has no key any more', async () => {
+  await step('has no key any more', async () => {
     expect(await keyIsGone()).toBe(true);
   });
 
-  it('can not act any more', async () => {
+  await step('can not act any more', async () => {
     const them = await Client.of(server, 'zewditu', 'village');
     const { body } = await them.send('{ me { roles } }');
     expect(body.errors[0].extensions.code).toBe('ASSOCIATION_UNKNOWN');
   });
 
-  it('stays forgotten after a restart', async () => {
+  await step('stays forgotten after a restart', async () => {
     await restarted();
     expect(await nameShown()).toBeNull();
   });
 
-  it('stays forgotten where an older copy of the keys is put back and the processes start over', async () => {
+  await step('stays forgotten where an older copy of the keys is put back and the processes start over', async () => {
     await restarted((directory) => {
       cpSync(keysBefore(directory), join(directory, 'keys'), { recursive: true });
       for (const file of readdirSync(directory)) if (file.startsWith('processes.db')) rmSync(join(directory, file));

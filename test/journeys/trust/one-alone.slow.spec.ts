@@ -1,25 +1,22 @@
 import { Client, moveClock, proposals, verdict } from '../../harness/client';
 import { codesFor, enterWith, type Halves } from '../../harness/sign-in';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, kg, opening, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found, kg, opening } from '../../scenes/village';
 
 /** Sixty-four zeros prove that nobody looked. */
 const made = { uri: 'file:nothing.pdf', sha256: '0'.repeat(64) };
 
-describe('a coordinator who acts alone, with made-up people, firms and papers', () => {
-  let server: SpawnedServer;
-  let village: Village;
+test('a coordinator who acts alone, with made-up people, firms and papers', async () => {
   let purchaseId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-  });
-  afterAll(() => server.discard());
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
 
   const ghost = (who: string): Promise<Client> => Client.of(server, who, 'village');
   const person = (who: string) => ({ name: who, login: { subject: who } });
 
-  it('can’t create a person who approves their proposals', async () => {
+  await step('can’t create a person who approves their proposals', async () => {
     const { coordinator } = village.by;
     const { personId } = await coordinator.does('registerPerson', { person: person('ghost') }, 'personId');
     const given = await coordinator.does('grantRole', { personId, role: 'AWARD_COMMITTEE' }, proposals);
@@ -29,7 +26,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     expect((await (await ghost('ghost')).ask('{ me { roles } }')).me.roles).toEqual([]);
   });
 
-  it('can’t create a member that they act for', async () => {
+  await step('can’t create a member that they act for', async () => {
     const { coordinator } = village.by;
     const { clusterId } = village;
     const firm = { name: 'Ghosts', registrationNumber: '0', kind: 'FIRM', size: 'MICRO', clusterId, sector: 'Oil' };
@@ -45,7 +42,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     expect(await coordinator.isRefused('decide', approves)).toBe('SAME_PERSON');
   });
 
-  it('can’t sign in as another person, since they have only half of each code', async () => {
+  await step('can’t sign in as another person, since they have only half of each code', async () => {
     const people = village.members.slice(0, 2).map(({ personId }) => personId);
     const [[asked, approved], [another, its]] = (await codesFor(village, people)) as [Halves, Halves];
     const statusOf = async (code: string) => (await enterWith(server, code)).status;
@@ -56,7 +53,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     expect(await statusOf(`${another}${its}`)).toBe(422);
   });
 
-  it('can’t sign in as a delegate whom somebody else confirmed', async () => {
+  await step('can’t sign in as a delegate whom somebody else confirmed', async () => {
     const { coordinator, treasurer } = village.by;
     const [member] = village.members;
     const { personId } = await coordinator.does(
@@ -71,7 +68,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     await treasurer.does('decide', verdict(signed, 'AGAINST', 'Hawi signs in otherwise.'));
   });
 
-  it('takes nobody’s place by correcting how they sign in, which ends the old login once another person confirms it', async () => {
+  await step('can’t change another person’s login alone, and an approval ends the old login', async () => {
     const { coordinator, treasurer } = village.by;
     const { personId } = await coordinator.does('registerPerson', { person: person('hawii') }, 'personId');
     const isSomebody = async (who: string) => (await (await ghost(who)).ask('{ me { person { id } } }')).me.person.id;
@@ -86,7 +83,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     await expect(isSomebody('hawii')).rejects.toThrow('ASSOCIATION_UNKNOWN');
   });
 
-  it('has codes sent to no other phone until another person confirms it', async () => {
+  await step('has codes sent to no other phone until another person confirms it', async () => {
     const { coordinator, treasurer } = village.by;
     const entered = { person: { ...person('almaz'), phone: '+251911000001' } };
     const { personId } = await coordinator.does('registerPerson', entered, 'personId');
@@ -103,7 +100,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     expect(now).toEqual({ phone: '+251911000002', newPhone: null });
   });
 
-  it('can’t bind a member', async () => {
+  await step('can’t bind a member', async () => {
     const { coordinator, approver, verifier } = village.by;
     const [member, ...others] = village.members;
     const enterpriseIds = village.members.map((one) => one.enterpriseId);
@@ -146,7 +143,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     return bulkPurchase.participants.nodes[0]?.commitment ?? null;
   };
 
-  it('learns why another person rejected a paper. So does the member, but no other', async () => {
+  await step('learns why another person rejected a paper. So does the member, but no other', async () => {
     const { coordinator, treasurer } = village.by;
     const waiting = (await treasurer.ask('{ proposals { id kind } }')).proposals;
     const recorded = waiting.filter(({ kind }: { kind: string }) => kind === 'WORD');
@@ -161,7 +158,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     await recordsCommitment();
   });
 
-  it('binds a member only after another person has seen the paper and confirmed it', async () => {
+  await step('binds a member only after another person has seen the paper and confirmed it', async () => {
     const { treasurer } = village.by;
     const [member] = village.members;
     const query = '{ proposals { id kind enterprise { name } terms { field value } evidence { uri sha256 } } }';
@@ -178,7 +175,7 @@ describe('a coordinator who acts alone, with made-up people, firms and papers', 
     });
   });
 
-  it('is asked for new codes for members whose codes ran out before they signed in', async () => {
+  await step('is asked for new codes for members whose codes ran out before they signed in', async () => {
     const { coordinator, treasurer, verifier } = village.by;
     const question = '{ expiredSignInCodes { persons { id } } }';
     const { now } = await (

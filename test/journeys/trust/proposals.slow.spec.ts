@@ -2,21 +2,17 @@ import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
 import { verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { birr, evidence, found, type Village } from '../../scenes/village';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found } from '../../scenes/village';
 import { hireRate, pressInService, slot } from '../../scenes/workshop';
 
 const nothing = { consistencyToken: null, userErrors: [] };
 
-describe('a proposal', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let assetId: string;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 1);
-    assetId = await pressInService(village, { approval: 'REQUIRED' });
-  });
-  afterAll(() => server.discard());
+test('a proposal', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 1);
+  const assetId = await pressInService(village, { approval: 'REQUIRED' });
 
   const waiting = async (who: Client, after: Client): Promise<{ id: string; kind: string }[]> =>
     (
@@ -27,7 +23,7 @@ describe('a proposal', () => {
       )
     ).proposals;
 
-  it('waits for those who may decide, and for nobody else', async () => {
+  await step('waits for those who may decide, and for nobody else', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { inspector, verifier, treasurer, coordinator } = village.by;
     await coordinator.does('declareHireBaseline', { assetId, ...hireRate });
@@ -50,7 +46,7 @@ describe('a proposal', () => {
     expect(await waiting(by, by)).toEqual([]);
   });
 
-  it('is also shown to another member’s delegate, who may confirm a role', async () => {
+  await step('is also shown to another member’s delegate, who may confirm a role', async () => {
     const { by } = village.members[0]!;
     const { coordinator } = village.by;
     const person = { person: { name: 'Saba', login: { subject: 'saba' } } };
@@ -64,7 +60,7 @@ describe('a proposal', () => {
     expect(await waiting(by, by)).toEqual([]);
   });
 
-  it('waits for members’ delegates where no other officer can decide', async () => {
+  await step('waits for members’ delegates where no other officer can decide', async () => {
     const small = await found(server, 'small', 2, ['coordinator', 'treasurer']);
     const { coordinator, treasurer } = small.by;
     const { personId } = await coordinator.does('registerPerson', { person: { name: 'Saba' } }, 'personId');
@@ -75,7 +71,7 @@ describe('a proposal', () => {
     expect(proposals[0].waitsFor).toContainEqual({ name: 'Delegate of Presser 0' });
   });
 
-  it('is decided by its id alone, under the rules of its kind', async () => {
+  await step('is decided by its id alone, under the rules of its kind', async () => {
     const { by } = village.members[0]!;
     const { inspector, treasurer } = village.by;
     const [booking] = await waiting(inspector, by);
@@ -93,7 +89,7 @@ describe('a proposal', () => {
     expect(await inspector.isRefused('decide', approval)).toBe('NOT_AWAITING_APPROVAL');
   });
 
-  it('says who could decide, and is decided together with others, each by itself', async () => {
+  await step('says who could decide, and is decided together with others, each by itself', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { inspector } = village.by;
     const wish = { assetId, enterpriseId };
@@ -112,7 +108,7 @@ describe('a proposal', () => {
     expect(answer.proposals).toEqual([{ status: 'ACCEPTED' }]);
   });
 
-  it('of a payment waits for a treasurer who did not enter it', async () => {
+  await step('of a payment waits for a treasurer who did not enter it', async () => {
     const { treasurer, cashier } = village.by;
     const party = { kind: 'MEMBER', id: village.members[0]!.enterpriseId };
     const payment = {
@@ -131,7 +127,7 @@ describe('a proposal', () => {
     expect(await waiting(cashier, cashier)).toEqual([]);
   });
 
-  it('has its paper on this server, for whoever may see what it backs', async () => {
+  await step('has its paper on this server, for whoever may see what it backs', async () => {
     const { treasurer, cashier } = village.by;
     const photo = Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), Buffer.alloc(100_000, 7)]);
     const authorization = `Bearer ${await server.token('treasurer@village')}`;

@@ -7,6 +7,7 @@ import { Client, eventually, moveClock, proposals, verdict } from '../../harness
 import { jointly } from '../../harness/command-line';
 import { signedIn } from '../../harness/sign-in';
 import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
 import { demanded } from '../../scenes/tender';
 import { found, type Village } from '../../scenes/village';
 
@@ -68,33 +69,23 @@ async function invited({ by }: Village, purchaseId: string, supplierIds: readonl
 }
 
 /** Two installations with the same history. A supplier bids in one of them, and in the other it only looks. */
-describe('Before the bids are opened', () => {
+test('Before the bids are opened', async () => {
   const servers: SpawnedServer[] = [];
-  let purchaseId: string;
-  let links: string[];
-  let questions: string[];
-
-  beforeAll(async () => {
-    const first = await SpawnedServer.here();
-    const village = await found(first, 'village', 3);
-    const { supplierId: rival } = await village.by.coordinator.does(
-      'registerSupplier',
-      { name: 'Rival' },
-      'supplierId',
-    );
-    purchaseId = await demanded(village);
-    links = await invited(village, purchaseId, [village.supplierId, rival]);
-    await first.stop();
-    questions = everyQuestion({
-      ...{ id: purchaseId, purchaseId, actionId: purchaseId, book: 'none' },
-      ...{ enterpriseId: village.members[0]!.enterpriseId, partyId: village.supplierId },
-    });
-    const copy = freshDirectory();
-    cpSync(first.directory, copy, { recursive: true });
-    const settings = { JOINTLY_WORK_PER_PERSON: '1000000' };
-    for (const directory of [first.directory, copy]) servers.push(await SpawnedServer.here(directory, settings));
+  const first = await SpawnedServer.here();
+  const village = await found(first, 'village', 3);
+  const { supplierId: rival } = await village.by.coordinator.does('registerSupplier', { name: 'Rival' }, 'supplierId');
+  const purchaseId = await demanded(village);
+  const links = await invited(village, purchaseId, [village.supplierId, rival]);
+  await first.stop();
+  const questions = everyQuestion({
+    ...{ id: purchaseId, purchaseId, actionId: purchaseId, book: 'none' },
+    ...{ enterpriseId: village.members[0]!.enterpriseId, partyId: village.supplierId },
   });
-  afterAll(() => Promise.all(servers.map((server) => server.discard())));
+  const copy = freshDirectory();
+  cpSync(first.directory, copy, { recursive: true });
+  const settings = { JOINTLY_WORK_PER_PERSON: '1000000' };
+  for (const directory of [first.directory, copy]) servers.push(await SpawnedServer.here(directory, settings));
+  afterTest(() => Promise.all(servers.map((server) => server.discard())));
 
   /** All that people and programs can find out. */
   async function known(server: SpawnedServer, people: readonly string[]): Promise<Record<string, unknown>> {
@@ -122,7 +113,7 @@ describe('Before the bids are opened', () => {
     return Object.keys(one).filter((name) => JSON.stringify(one[name]) !== JSON.stringify(other[name]));
   }
 
-  it('nobody can tell by anything whether, when or what a supplier bid', async () => {
+  await step('nobody can tell by anything whether, when or what a supplier bid', async () => {
     const [here, there] = servers as [SpawnedServer, SpawnedServer];
     expect(await visits(here, links, '590')).toMatch(/Your bid is sealed/);
     await visits(there, links);
@@ -130,7 +121,7 @@ describe('Before the bids are opened', () => {
     expect(await differing(everyRole)).toEqual([]);
   });
 
-  it('and afterwards everybody can', async () => {
+  await step('after the opening, the log shows the bids', async () => {
     for (const server of servers) {
       await moveClock(server, '2026-01-12T16:00:00Z');
       for (const who of ['coordinator', 'approver'])
