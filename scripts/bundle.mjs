@@ -8,8 +8,8 @@ import { build } from 'esbuild';
 
 const [{ module }] = JSON.parse(readFileSync('.swcrc', 'utf8'));
 
-/** Packages that are loaded when they are first used. `kysely` is one of them, but every start uses it. */
-const loadedLater = module.lazy.filter((name) => name !== 'kysely');
+/** Packages that are loaded when they are first used. `es-toolkit` and `kysely` are too, but every start uses them. */
+const loadedLater = module.lazy.filter((name) => name !== 'es-toolkit' && name !== 'kysely');
 
 /** Packages that Nest and Mercurius load only if an application uses them. */
 const unused = [

@@ -1,5 +1,6 @@
 import { Type } from '@sinclair/typebox';
 import currencyCodes from 'currency-codes';
+import { sumBy } from 'es-toolkit';
 import { NamedError } from '../named-error';
 import { Decimal } from './decimal';
 
@@ -96,6 +97,9 @@ export const subtractMoney = (a: Money, b: Money): Money => money(a.minor - same
 
 export const sumMoney = (amounts: readonly Money[], currency: Currency): Money =>
   amounts.reduce(addMoney, money(0, currency));
+
+/** The sum in minor units of amounts, items or lines that have the same currency. */
+export const sumMinor = (all: readonly { readonly minor: number }[]): number => sumBy(all, ({ minor }) => minor);
 
 function sameCurrency(a: Money, b: Money): Money {
   if (a.currency !== b.currency) throw new InvalidMoney(`${a.currency} and ${b.currency} can't be added.`);

@@ -1,0 +1,23 @@
+// Maps of items by a key. Unlike es-toolkit's objects, they keep the order of keys that look like numbers.
+
+/** The items with each key, in their order. `Map.groupBy` does the same from Node 21 on. */
+export function groupBy<Item>(
+  items: Iterable<Item>,
+  keyOf: (item: Item) => string,
+): ReadonlyMap<string, readonly Item[]> {
+  const groups = new Map<string, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}
+
+/** Finds each item by one of its fields. Of several items with the same value, the last one counts. */
+export function indexBy<Item, Field extends keyof Item>(items: Iterable<Item>, field: Field): Map<Item[Field], Item> {
+  const index = new Map<Item[Field], Item>();
+  for (const item of items) index.set(item[field], item);
+  return index;
+}
