@@ -1,6 +1,7 @@
 // What the demonstration prints when it is ready.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mapValues } from 'es-toolkit';
 import { days, instant, later, type Instant } from '@jointly/kernel';
 import type { Actor } from './actor';
 import type { Cast, Member, OilCast } from './founding';
@@ -188,6 +189,6 @@ const idsOf = ({ members }: Cast): string[] => members.map(({ enterpriseId }) =>
 type Tokens = Record<string, Record<string, string>>;
 
 const tokensOf = ({ plan, by, members }: Cast): Tokens => ({
-  [plan.association.id]: Object.fromEntries(Object.entries(by).map(([office, { token }]) => [office, token])),
+  [plan.association.id]: mapValues(by, ({ token }) => token),
   ...Object.fromEntries(members.map(({ enterpriseId, by: { token } }) => [enterpriseId, { delegate: token }])),
 });

@@ -4,6 +4,7 @@ import {
   EventRegistry,
   LogRestored,
   NamedError,
+  indexBy,
   type AnyAggregate,
   type RecordedEvent,
   type StreamState,
@@ -12,7 +13,7 @@ import {
   type StreamId,
 } from '@jointly/kernel';
 
-const aggregates = new Map(allAggregates.map((aggregate) => [aggregate.category, aggregate]));
+const aggregates = indexBy(allAggregates, 'category');
 const aggregateOf = (stream: StreamId): AnyAggregate | undefined =>
   aggregates.get(stream.slice(0, stream.indexOf('-')));
 

@@ -1,5 +1,5 @@
 // Compares a bank's list with the cash book, and finds the rows and lines that explain a difference.
-import { groupBy } from '@jointly/kernel';
+import { groupBy, sumMinor } from '@jointly/kernel';
 import { wordsIn } from './matching/parties-named';
 
 /** A row of the list, or a line of the cash book. */
@@ -48,8 +48,6 @@ export function withoutPairs<Row extends Movement, Line extends Movement>(
   return { rows: [...onlyRows], lines: [...onlyLines] };
 }
 
-const sumOf = (all: readonly Movement[]): number => all.reduce((sum, { minor }) => sum + minor, 0);
-
 /**
  * Explains a difference between the closing balances. It equals the rows that are only in the list, less the lines that
  * are only in the book, plus what differed before the list began.
@@ -66,7 +64,7 @@ export function compare<Row extends Movement, Line extends Movement>(
     rows,
     lines.filter(({ day }) => day >= firstDay),
   );
-  const earlierOf = (unpaired: readonly Row[]) => (difference ?? 0) - sumOf(unpaired) + sumOf(within.lines);
+  const earlierOf = (unpaired: readonly Row[]) => (difference ?? 0) - sumMinor(unpaired) + sumMinor(within.lines);
   // A payment from just before the list, such as a cheque, may have reached the bank only now. An equal amount alone
   // does not show this, so it counts only if it explains more of the difference.
   const late = withoutPairs(

@@ -1,4 +1,5 @@
-import { parseMoney } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
+import { ifSet, parseMoney } from '@jointly/kernel';
 import { corrected, readTable, sectionsOf, UnreadableTable, writtenDay, type ListColumn } from '@jointly/tables';
 import { camtList } from './formats/camt';
 import { bankHeadings } from './table/headings';
@@ -70,9 +71,9 @@ function inBooks({ rows, unread, isOfMessages, closing }: UncheckedList, { curre
   }
   return {
     ...(closing && isUsable(closing, own) && { closing: { day: closing.day, amount: closing.amount } }),
-    ...(isOfMessages && { isOfMessages }),
+    ...ifSet({ isOfMessages }),
     rows: right.map(({ currency, row: _, ...row }) => (currency && currency !== own ? { ...row, currency } : row)),
-    unread: [...unread, ...wrong].sort((one, other) => one.row - other.row),
+    unread: sortBy([...unread, ...wrong], ['row']),
   };
 }
 

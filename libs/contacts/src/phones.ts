@@ -1,4 +1,5 @@
 import { findPhoneNumbersInText, validatePhoneNumberLength, type CountryCode } from 'libphonenumber-js/max';
+import { uniq } from 'es-toolkit';
 
 /** Why a text is no valid telephone number. */
 export type PhoneFault =
@@ -47,7 +48,7 @@ export function phonesIn(text: string, country?: CountryCode): PhonesRead {
 function read(text: string, country: CountryCode | undefined) {
   const found = findPhoneNumbersInText(text, country);
   const rest = found.reduceRight((left, { startsAt, endsAt }) => left.slice(0, startsAt) + left.slice(endsAt), text);
-  return { phones: [...new Set(found.map(({ number }) => number.number))], rest };
+  return { phones: uniq(found.map(({ number }) => number.number)), rest };
 }
 
 function faultOf(text: string, country: CountryCode | undefined): PhoneFault {

@@ -1,6 +1,7 @@
 // The results of a period: what was saved, who took part, and which commitments members kept.
 import { Type, type Static } from '@sinclair/typebox';
-import { described, earliest, groupBy, instantSchema, named, nullable } from '@jointly/kernel';
+import { orderBy } from 'es-toolkit';
+import { described, earliest, groupBy, indexBy, instantSchema, named, nullable } from '@jointly/kernel';
 import type { Currency, EnterpriseId, Fact, Instant } from '@jointly/kernel';
 import { count, decimal, ratio, ratioShape } from './figure';
 import { noteInvolvement, type ParticipationState } from './participation/involvement';
@@ -107,7 +108,7 @@ export class PeriodFold {
     const changes = this.savings.all.filter(({ recordedAt }) => recordedAt >= from);
     const involvements = mergeStates([...this.active].map((part) => this.involvements.get(part)!));
     const { funnel, declined, members: steps } = participation.view(involvements, asOf);
-    const stepsOf = new Map(steps.map((one) => [one.enterpriseId, one]));
+    const stepsOf = indexBy(steps, 'enterpriseId');
     const participants = participantsIn(involvements, this.period);
     // What was met ahead of a day that has not come yet counts now.
     const countsAt = ({ dueAt }: Obligation): Instant => earliest(dueAt, asked.asOf);
@@ -128,7 +129,7 @@ export class PeriodFold {
         .filter((id) => !participants.has(id))
         .map((enterpriseId) => stepsOf.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 }),
       funnel,
-      declined: [...declined].sort((one, other) => other.count - one.count),
+      declined: orderBy(declined, ['count'], ['desc']),
       kept: keptOf(commitments, asOf),
       keptByKind: keptByKind(commitments, asOf),
     };

@@ -1,3 +1,5 @@
+import { sumBy } from 'es-toolkit';
+
 /** The bytes that an object takes, and each of its fields. */
 const [perObject, perField] = [24, 8];
 
@@ -6,7 +8,7 @@ export function weightOf(value: unknown): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 0;
   const parts: readonly unknown[] = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
-  return parts.reduce<number>((sum, part) => sum + perField + weightOf(part), perObject);
+  return perObject + sumBy(parts, (part) => perField + weightOf(part));
 }
 
 /** The weight of a stream's state at a revision. */

@@ -1,4 +1,5 @@
 // The length of a text message in paid segments, and the characters that keep it short (3GPP TS 23.038).
+import { sum } from 'es-toolkit';
 
 const basic = new Set(
   '@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞÆæßÉ !"#¤%&\'()*+,-./0123456789:;<=>?¡ABCDEFGHIJKLMNOPQRSTUVWXYZÄÖÑÜ§¿abcdefghijklmnopqrstuvwxyzäöñüà',
@@ -38,7 +39,7 @@ export function inGsm(text: string): string {
 export function segmentsOf(text: string): number {
   const [alone, joined] = isGsm(text) ? [160, 153] : [70, 67];
   const sizes = Array.from(text, (one) => (alone === 160 && extended.has(one) ? 2 : one.length));
-  if (sizes.reduce((sum, size) => sum + size, 0) <= alone) return 1;
+  if (sum(sizes) <= alone) return 1;
   // A character that takes the room of two is never split between segments.
   let [segments, used] = [1, 0];
   for (const size of sizes) [segments, used] = used + size > joined ? [segments + 1, size] : [segments, used + size];

@@ -1,5 +1,6 @@
 import {
   NamedError,
+  indexBy,
   parseStreamId,
   type AnyAggregate,
   type Clock,
@@ -55,7 +56,7 @@ export class Timers implements Process {
 
   constructor(private readonly options: TimersOptions) {
     const aggregatesWithDeadlines = options.aggregates.filter(({ deadlines }) => deadlines);
-    this.aggregates = new Map(aggregatesWithDeadlines.map((aggregate) => [aggregate.category, aggregate]));
+    this.aggregates = indexBy(aggregatesWithDeadlines, 'category');
   }
 
   ignores({ stream }: RecordedEvent): boolean {

@@ -1,4 +1,5 @@
 // What a person says about a list that was not understood, and what they are shown to decide by.
+import { uniq } from 'es-toolkit';
 import type { Cell, Line } from './cell';
 
 type Rows = readonly (readonly Cell[])[];
@@ -57,7 +58,7 @@ export function describeColumns(
   return Array.from({ length: mostColumns }, (_, index) => ({
     column: columnName(index),
     heading: textIn(heading, index),
-    examples: [...new Set(first.map((line) => textIn(line, index)).filter(Boolean))].slice(0, 3),
+    examples: uniq(first.map((line) => textIn(line, index)).filter(Boolean)).slice(0, 3),
     meaning: meaningOf(index) ?? 'none',
   })).filter(({ heading: text, examples }) => text !== '' || examples.length > 0);
 }

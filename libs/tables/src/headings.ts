@@ -1,3 +1,4 @@
+import { orderBy } from 'es-toolkit';
 import type { Cell, Line } from './cell';
 import { columnIndex, type ColumnChoice } from './choices';
 import { writtenDay } from './day';
@@ -146,9 +147,8 @@ function columnOf<Column>(cell: Cell, known: readonly Name<Column>[]): Match<Col
   const joined = heading.replaceAll(' ', '');
   const exact = known.find(({ words }) => words.replaceAll(' ', '') === joined);
   if (exact) return { column: exact.column, isExact: true };
-  const [longest] = known
-    .filter(({ words }) => ` ${heading} `.includes(` ${words} `))
-    .sort((one, other) => other.words.length - one.words.length);
+  const contained = known.filter(({ words }) => ` ${heading} `.includes(` ${words} `));
+  const [longest] = orderBy(contained, [(one) => one.words.length], ['desc']);
   return longest && { column: longest.column, isExact: false };
 }
 

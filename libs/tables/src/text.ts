@@ -1,4 +1,5 @@
 import { parse } from 'papaparse';
+import { orderBy } from 'es-toolkit';
 import { visibleText, type Cell } from './cell';
 import { rowsOfHtml } from './html';
 import { maxCells } from './sheet-size';
@@ -58,8 +59,8 @@ function separatorOf(text: string): string | undefined {
   const clearSeparator = found.find(({ separator, share }) => share >= (separator === ',' ? 0.7 : enough));
   const isSure = clearSeparator && (clearSeparator.separator !== ',' || mostHave(/,["\p{L}]/u));
   if (!isSure && mostHave(isSpaced)) return undefined;
-  return (clearSeparator ?? found.filter(({ share }) => share >= 0.2).sort((one, other) => other.share - one.share)[0])
-    ?.separator;
+  const frequent = found.filter(({ share }) => share >= 0.2);
+  return (clearSeparator ?? orderBy(frequent, ['share'], ['desc'])[0])?.separator;
 }
 
 /** The share of non-empty rows that have the most frequent number of cells; 0 if that number is 1. */

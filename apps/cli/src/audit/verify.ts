@@ -18,7 +18,7 @@ import {
   type Verdict,
   type Verified,
 } from '@jointly/audit';
-import { platform } from '@jointly/kernel';
+import { ifSet, platform } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
 import { Papers } from './papers';
 import { openSource } from './source';
@@ -59,8 +59,7 @@ export async function verify(path: string, options: Options): Promise<void> {
   const papersInFolder = folder === undefined ? undefined : await papers.in(folder);
   const isWrong = verdict.faultsInAll > 0 || verdict.unmet.length > 0 || (papersInFolder?.unknown.length ?? 0) > 0;
   if (!isWrong && isExport && verdict.associations.every(isUnconfirmedPlatform)) throw new Failure(cutOff(path));
-  if (json)
-    console.log(JSON.stringify({ holds: !isWrong, ...verdict, ...(papersInFolder && { papers: papersInFolder }) }));
+  if (json) console.log(JSON.stringify({ holds: !isWrong, ...verdict, ...ifSet({ papers: papersInFolder }) }));
   else
     for (const line of [...verdictInWords(verdict, isExport, key), ...papersInWords(papersInFolder)]) console.log(line);
   if (isWrong) process.exitCode = foundWrong;

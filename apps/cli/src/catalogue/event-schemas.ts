@@ -1,4 +1,5 @@
 // Writes docs/event-schemas.json.
+import { mapValues } from 'es-toolkit';
 import { eventPlaceSchema, eventContentSchema, sealedFieldSchema, type EventDefinition } from '@jointly/kernel';
 import { choicesIn } from './schema-in-words';
 
@@ -68,11 +69,8 @@ function stored(schema: unknown): unknown {
   const own = Object.entries(rest).filter(([keyword]) => keywords.has(keyword));
   const plain = {
     ...Object.fromEntries(own.map(([keyword, value]) => [keyword, stored(value)])),
-    ...(properties !== undefined && { properties: each(properties) }),
-    ...(patternProperties !== undefined && { patternProperties: each(patternProperties) }),
+    ...(properties !== undefined && { properties: mapValues(properties, stored) }),
+    ...(patternProperties !== undefined && { patternProperties: mapValues(patternProperties, stored) }),
   };
   return sealed === undefined ? plain : { $ref: '#/$defs/SealedField', of: subject, opens: plain };
 }
-
-const each = (schemas: object): object =>
-  Object.fromEntries(Object.entries(schemas).map(([name, schema]) => [name, stored(schema)]));

@@ -1,3 +1,4 @@
+import { sortBy } from 'es-toolkit';
 import { sentencesOf, type RefusalTable } from '@jointly/kernel';
 import type { Texts } from '@jointly/languages';
 
@@ -11,6 +12,6 @@ export const refusalTexts = (tables: Readonly<Record<string, RefusalTable>>): Te
 
 /** A language's file with further texts, sorted by key and with one message a line, so that git can merge changes. */
 export function sortedTexts(file: string, more: Texts): string {
-  const texts = Object.entries({ ...(JSON.parse(file) as Texts), ...more }).sort(([a], [b]) => (a < b ? -1 : 1));
+  const texts = sortBy(Object.entries({ ...(JSON.parse(file) as Texts), ...more }), [([key]) => key]);
   return `${JSON.stringify(Object.fromEntries(texts), null, 2)}\n`;
 }

@@ -1,4 +1,5 @@
 // The oil pressers order packaging, round after round.
+import { mapValues } from 'es-toolkit';
 import { morningOf, type ServerClock } from '../clock';
 import type { OilCast } from '../founding';
 import { bystanders, defaulter, leaver } from '../story/habits';
@@ -10,7 +11,7 @@ import { agree, placeOrder, receiveAndBill } from './rounds';
 
 /** Agrees on the prices now. The rounds are played as the clock moves on. */
 export async function orderPackaging(cast: OilCast, clock: ServerClock): Promise<void> {
-  const terms = Object.fromEntries(Object.entries(packagingTerms).map(([name, amount]) => [name, birr(amount)]));
+  const terms = mapValues(packagingTerms, birr);
   const offered = { supplier: packagingSupplier, code: 'PACK', priceList: packagingList, terms };
   const agreementId = await agree(cast, clock, offered);
   for (const [index, { opensOn }] of packagingRounds.entries())

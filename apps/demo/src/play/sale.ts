@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import type { Progress } from '@jointly/terminal';
 import { inParallel } from '../actor';
@@ -99,7 +100,7 @@ async function collect(play: SaleInPlay): Promise<Credits> {
         .map(({ id: deliveryId }) => ({ deliveryId }));
       const lot = { saleId, reference: `${name}, ${grade}`, deliveries };
       const lotId = await inspector.create('sendSaleLot', lot, 'lotId');
-      const sent = families.reduce((sum, { promised }) => sum + promised[grade] * deliveredShare, 0);
+      const sent = sumBy(families, ({ promised }) => promised[grade] * deliveredShare);
       const accepted = kilograms(grade === rejected ? 0 : sent);
       await coordinator.do('recordSaleLotResult', { lotId, accepted, evidence: paper(`Report on ${name}`) });
     }

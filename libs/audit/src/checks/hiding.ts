@@ -1,5 +1,6 @@
 // Checks that an export hides only what its permit does not cover. An export does not name its permit, but the log has
 // all permits. A permit is mostly given after the events that it covers, so this is decided after the last event.
+import { sortBy } from 'es-toolkit';
 import { associationStream, isInForce, isWithin, type AssociationState, type Permit } from '@jointly/domain';
 import { parseStreamId, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
 import type { Entry } from '../entry';
@@ -50,9 +51,11 @@ class Exported {
   /** The hidden events that the permit covers. Of several permits, the one that explains most counts. */
   wronglyHidden(auditor: string | undefined): Finding[] {
     const permits = this.permits().filter((one) => (auditor ? one.personId === auditor : this.coversShown(one)));
-    const [best] = permits
-      .map((permit) => ({ permit, covered: this.hidden.filter((event) => covers(permit, event)) }))
-      .sort((one, other) => one.covered.length - other.covered.length);
+    const coverage = permits.map((permit) => ({
+      permit,
+      covered: this.hidden.filter((event) => covers(permit, event)),
+    }));
+    const [best] = sortBy(coverage, [(one) => one.covered.length]);
     const says = best
       ? `it is hidden, but the permit of ${best.permit.personId} covers it`
       : `it is hidden, but ${auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export'}`;

@@ -1,8 +1,8 @@
 // Checks order rounds against their price lists and baskets.
+import { sumBy } from 'es-toolkit';
 import {
   listPriceOf,
   minorAt,
-  sumOfMinor,
   takenBy,
   type Articles,
   type SupplierPriceList,
@@ -42,7 +42,7 @@ function billFaults(
   });
   return [
     ...wrong.map(({ code }) => `${enterpriseId} is not billed for what it took of ${code}, at the list price or less`),
-    ...(sumOfMinor(goods, ({ minor }) => minor) === sums.goods
+    ...(sumBy(goods, ({ minor }) => minor) === sums.goods
       ? []
       : [`the lines of ${enterpriseId} differ from their sum`]),
   ];
@@ -51,7 +51,7 @@ function billFaults(
 /** What members pay and the association bears is what the supplier gets, with the fee and the tax that is owed. */
 function balanceFaults({ billing, invoices, salesTax }: Round, billed: number): string[] {
   const { sums, borne } = billing!;
-  const supplier = sumOfMinor(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor);
+  const supplier = sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor);
   const difference = billed + borne.minor - supplier - sums.fee - (salesTax === undefined ? 0 : sums.tax);
   return difference === 0 ? [] : [`the members’ invoices are off by ${difference}`];
 }

@@ -2,6 +2,7 @@
 import { allCommands, associationStream, factsIn, type ActiveAssociation } from '@jointly/domain';
 import {
   foreseenRefusal,
+  indexBy,
   platform,
   systemActor,
   type AssociationId,
@@ -20,7 +21,7 @@ import { wasAllowedFormerly } from './former-rules';
 import { invariants } from './invariants';
 import { lenderRecordRemarks } from './lender-records';
 
-const commands = new Map(allCommands.map((command) => [command.type, command]));
+const commands = indexBy(allCommands, 'type');
 
 /** The refusals that people get who lack the right to do something. */
 const refusalsForLackOfRights = new Set(

@@ -1,5 +1,6 @@
 // Computes the figures of an association again, to compare them with those that a server showed.
 import { createHash } from 'node:crypto';
+import { sortBy } from 'es-toolkit';
 import {
   figuresOf,
   folds,
@@ -78,18 +79,16 @@ export class Figures {
 
   /** All figures as they are shown, by name. */
   all(rules: AssociationRules) {
-    const parts = [...this.parts].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, part]) => part);
+    const parts = sortBy([...this.parts], [([key]) => key]).map(([, part]) => part);
     const states = {
       participation: folds.participation.merge(parts.map(({ participation }) => participation)),
       savings: folds.savings.merge(parts.map(({ savings }) => savings)),
       reliability: folds.reliability.merge(parts.map(({ reliability }) => reliability)),
     };
-    const balances = [...this.entries]
-      .sort(([one], [other]) => (one < other ? -1 : 1))
-      .map(([key, minor]) => {
-        const [account, currency] = key.split(' ');
-        return { account: account!, balance: money(minor, currency!) };
-      });
+    const balances = sortBy([...this.entries], [([key]) => key]).map(([key, minor]) => {
+      const [account, currency] = key.split(' ');
+      return { account: account!, balance: money(minor, currency!) };
+    });
     return { ...figuresOf(states, this.asOf!, reliabilityRules(rules)), balances, closedYears: this.years.closed };
   }
 

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit';
 import { latestOf, type StatedBalance } from '../table/closing-balance';
 import type { BankRow, UncheckedList } from '../list';
 import { elementsAt, elementsNamed, parsedXml, textAt, type Element } from './xml';
@@ -35,7 +36,7 @@ const details = 'NtryDtls/TxDtls';
 
 function rowsOf(entry: Element): BankRow[] {
   const payments = elementsAt(entry, details);
-  const sum = payments.reduce<number>((total, one) => total + Number(amountOf(one)), 0);
+  const sum = sumBy(payments, (one) => Number(amountOf(one)));
   // Payments booked together become a row each, but only if they add up to the booking.
   const isWhole = payments.length > 1 && Math.abs(sum - Number(textAt(entry, 'Amt'))) < 0.0005;
   return isWhole ? payments.map((one) => rowOf(entry, [one], one)) : [rowOf(entry, payments, entry)];

@@ -1,11 +1,12 @@
 // Finds out which rows of a bank's list were entered before.
+import { uniq } from 'es-toolkit';
 import type { BankRow } from '../list';
 import type { Payment } from './known-data';
 import { wordsIn } from './parties-named';
 
 /** The reference with which a row is entered: the bank's text with its own number, which distinguishes equal payments. */
 export const referenceOf = ({ text, reference }: Pick<BankRow, 'text' | 'reference'>): string =>
-  [...new Set([text, reference])].filter(Boolean).join(' ').slice(0, 200);
+  uniq([text, reference]).filter(Boolean).join(' ').slice(0, 200);
 
 /** Returns a function that says for each row in turn whether it was entered before. Two equal rows are two payments. */
 export function enteredAmong(payments: readonly Payment[]): (row: BankRow) => boolean {

@@ -1,4 +1,5 @@
 // Suggests what each payment on a bank's list is for.
+import { uniq } from 'es-toolkit';
 import { paymentReferencesIn } from '@jointly/domain';
 import { groupBy } from '@jointly/kernel';
 import { enteredAmong } from './entered';
@@ -51,7 +52,7 @@ function billMatcher(bills: readonly Bill[], open: OpenItems): (row: BankRow) =>
     const namedBills = row.direction === 'IN' ? referencesIn(row).flatMap((one) => byReference.get(one) ?? []) : [];
     const [bill, another] = namedBills;
     if (!bill) return undefined;
-    const partyIds = [...new Set(namedBills.map(({ partyId }) => partyId))];
+    const partyIds = uniq(namedBills.map(({ partyId }) => partyId));
     const isSure = !another && Number(row.amount) <= open.leftOf(bill.id);
     // If the named bills are paid already, the row may be for another open item of these parties.
     const theirs = open.of(partyIds, 'IN');

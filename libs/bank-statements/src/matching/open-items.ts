@@ -1,4 +1,5 @@
 // Finds open items for the rows of a bank's list.
+import { sumBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { OpenItem } from './known-data';
 import type { BankRow, Direction } from '../list';
@@ -41,7 +42,7 @@ export class OpenItems {
    */
   addingUpTo({ amount }: Paid, items: readonly OpenItem[]): readonly OpenItem[] | undefined {
     const fits = (some: readonly OpenItem[]): boolean =>
-      Math.abs(some.reduce((sum, { id }) => sum + this.leftOf(id), 0) - Number(amount)) < 0.0005;
+      Math.abs(sumBy(some, ({ id }) => this.leftOf(id)) - Number(amount)) < 0.0005;
     if (items.length < 2 || items.length > mostInPayment) return undefined;
     if (fits(items)) return items;
     if (items.length > mostTried) return undefined;

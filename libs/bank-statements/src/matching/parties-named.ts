@@ -1,4 +1,5 @@
 // Finds the parties that the text of a payment names.
+import { uniq } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { wordsOf } from '@jointly/tables';
 import type { KnownParty, Payment } from './known-data';
@@ -10,7 +11,7 @@ import type { KnownParty, Payment } from './known-data';
 export function partyFinder(parties: readonly KnownParty[]): (text: string) => string[] {
   const all = parties.map(({ id, name }) => ({
     id,
-    words: [...new Set(wordsIn(name))].filter((word) => word.length > 2 || /\d/.test(word)),
+    words: uniq(wordsIn(name)).filter((word) => word.length > 2 || /\d/.test(word)),
   }));
   const partiesByWord = new Map<string, Set<string>>();
   for (const { id, words } of all)
@@ -33,7 +34,7 @@ export function partyFinder(parties: readonly KnownParty[]): (text: string) => s
     );
     // A party that is named in full takes precedence over others that share a word with it.
     const inFull = named.filter(isInFull);
-    return [...new Set((inFull.length > 0 ? inFull : named).map(({ id }) => id))];
+    return uniq((inFull.length > 0 ? inFull : named).map(({ id }) => id));
   };
 }
 

@@ -1,4 +1,5 @@
 // Finds out from running balances whether money came in or went out.
+import { sumBy } from 'es-toolkit';
 import { type Cell, writtenFigure } from '@jointly/tables';
 
 /**
@@ -67,7 +68,7 @@ function sidesFor(amounts: readonly number[], change: number): Side[] | undefine
   const ways = Array.from({ length: 2 ** amounts.length }, (_, way) =>
     amounts.map((_amount, at) => (way & (2 ** at)) === 0),
   ).filter((way) => {
-    const sum = amounts.reduce((total, amount, at) => total + (way[at] ? amount : -amount), 0);
+    const sum = sumBy(amounts, (amount, at) => (way[at] ? amount : -amount));
     return Math.abs(sum - change) < allowed;
   });
   if (ways.length === 0) return undefined;

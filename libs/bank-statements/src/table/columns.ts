@@ -1,4 +1,5 @@
 // Finds out what each column of a bank's list contains.
+import { uniq } from 'es-toolkit';
 import { namesMeasure, type Cell, withPlainDigits, writtenDay, writtenFigure } from '@jointly/tables';
 import type { Role } from './headings';
 import { AmbiguousList } from '../list';
@@ -61,7 +62,7 @@ export function columnsOf(headed: Headed, lines: readonly Line[], currency: stri
   return {
     day,
     ...money,
-    text: [...new Set([...text, ...unnamed])].filter(isFree),
+    text: uniq([...text, ...unnamed]).filter(isFree),
     side: side.find((column) => !sums.includes(column)) ?? unknownSide,
     currency: currencies[0],
     status: state,

@@ -1,3 +1,4 @@
+import { mapValues, orderBy } from 'es-toolkit';
 import type { Language } from '@jointly/tables';
 
 /** What a column of a bank's list contains. */
@@ -120,9 +121,7 @@ const names: Readonly<Record<Role, Names>> = {
 };
 
 /** The names of each column in all languages. */
-export const bankHeadings = Object.fromEntries(
-  Object.entries(names).map(([role, words]) => [role, Object.values(words).flatMap((all: string) => all.split('|'))]),
-) as Record<Role, string[]>;
+export const bankHeadings = mapValues(names, (words) => Object.values(words).flatMap((all: string) => all.split('|')));
 
 /** What a person can say that a column contains. */
 export const bankMeanings = [
@@ -144,7 +143,7 @@ export function languageOfHeadings(headings: readonly string[]): Language {
     const all = new Set(Object.values(names).flatMap((one) => one[language]?.split('|') ?? []));
     return { language, count: headings.filter((heading) => all.has(heading)).length };
   });
-  const [most, next] = counts.sort((one, other) => other.count - one.count);
+  const [most, next] = orderBy(counts, ['count'], ['desc']);
   if (!most || most.count === next?.count) return undefined;
   return most.language === 'de' ? 'fr' : most.language;
 }

@@ -1,4 +1,5 @@
 // Finds out from words whether money came in or went out.
+import { sortBy } from 'es-toolkit';
 import { wordsOf } from '@jointly/tables';
 import type { Direction } from '../list';
 
@@ -24,9 +25,9 @@ const verbs: Readonly<Record<Direction, RegExp>> = {
 
 /** The direction that a sentence names first: "received from", "sent to". */
 export function directionInSentence(text: string): Direction | undefined {
-  const [first] = (['IN', 'OUT'] as const)
+  const found = (['IN', 'OUT'] as const)
     .map((direction) => ({ direction, at: text.search(verbs[direction]) }))
-    .filter(({ at }) => at >= 0)
-    .sort((one, other) => one.at - other.at);
+    .filter(({ at }) => at >= 0);
+  const [first] = sortBy(found, ['at']);
   return first?.direction;
 }

@@ -1,5 +1,6 @@
 // Reads the bookings of a bank's list that is a table.
 import { type Cell, namesMeasure, wordsOf } from '@jointly/tables';
+import { ifSet } from '@jointly/kernel';
 import { dayReader, figureReader, type Figure } from './cells';
 import { isBalance, isCompleted, isTotal, isNotCompleted, isIgnorable } from './beside-bookings';
 import { closingOfTable } from './closing-balance';
@@ -84,7 +85,7 @@ function collected(lines: readonly Line[], reader: Reader): UncheckedList {
   }
   const rows = withDirections(found);
   const closing = closingOfTable(found, rows);
-  return { rows, unread: unreadLines, ...(closing && { closing }) };
+  return { rows, unread: unreadLines, ...ifSet({ closing }) };
 }
 
 function balanceIn(cell: Cell, { figure }: Reader): number | undefined {

@@ -5,6 +5,7 @@ import {
   canonicalJson,
   days,
   defineCommand,
+  ifSet,
   later,
   money,
   optional,
@@ -183,7 +184,7 @@ export const AddDisputeStatement = disputeCommand({
   allowed: [speaksInIt],
   rules: [isSameDispute, hasRoom],
   decide: ({ data: { statement, evidence } }, { of: disputeIds }) =>
-    accept({ type: 'DisputeStatementAdded', data: { ...disputeIds, statement, ...(evidence && { evidence }) } }),
+    accept({ type: 'DisputeStatementAdded', data: { ...disputeIds, statement, ...ifSet({ evidence }) } }),
 });
 
 export const WithdrawDispute = disputeCommand({
@@ -193,5 +194,5 @@ export const WithdrawDispute = disputeCommand({
   lookups: withEnterprise,
   rules: [isSameDispute, (dispute, command, known: MemberLookups) => speaksFor(dispute.side)(command, dispute, known)],
   decide: ({ data: { evidence } }, { of: disputeIds }) =>
-    accept({ type: 'DisputeWithdrawn', data: { ...disputeIds, ...(evidence && { evidence }) } }),
+    accept({ type: 'DisputeWithdrawn', data: { ...disputeIds, ...ifSet({ evidence }) } }),
 });

@@ -1,6 +1,6 @@
 // The state of a dispute, made from its events.
 import { Set } from 'immutable';
-import type { Instant, Money, PersonId } from '@jointly/kernel';
+import { ifSet, type Instant, type Money, type PersonId } from '@jointly/kernel';
 import { evolveByType } from '../framework/fold-table';
 import type { DisputeEvent, RecordedDisputeEvent } from './events';
 
@@ -40,7 +40,7 @@ export const evolveDispute = evolveByType<DisputeState, DisputeEvent>({
         side,
         endsAt,
         statements: 1,
-        ...(amount && { amount }),
+        ...ifSet({ amount }),
         parties: earlierParties.union(handledBy).add(metadata.actor),
       };
     },
@@ -53,7 +53,7 @@ export const evolveDispute = evolveByType<DisputeState, DisputeEvent>({
   DisputeWithdrawn: (dispute) => ({ ...dispute, status: 'WITHDRAWN', proposed: undefined }),
   DisputeOutcomeProposed: (dispute, { data: { outcomeId, amount, excused }, metadata: { actor: by } }) => ({
     ...dispute,
-    proposed: { outcomeId, by, ...(amount && { amount }), ...(excused && { excused }) },
+    proposed: { outcomeId, by, ...ifSet({ amount }), ...(excused && { excused }) },
   }),
   DisputeOutcomeTurnedDown: (dispute) => ({ ...dispute, proposed: undefined }),
   DisputeDecided: (dispute, { data: { outcomeId, excused } }) => ({

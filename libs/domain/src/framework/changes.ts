@@ -1,6 +1,7 @@
 // What a proposal changes. Every field of the event that opens a proposal is listed, so a new field can't be forgotten.
 // A kind declares only the rest: what takes no effect, the old values, and what follows from its state.
 import type { TSchema } from '@sinclair/typebox';
+import { uniq } from 'es-toolkit';
 import { enumSchema, isSealed, type DomainEvent, type Instant } from '@jointly/kernel';
 import { shareSchema } from './schemas';
 
@@ -72,7 +73,7 @@ export type Schemas = Readonly<Record<string, TSchema | undefined>>;
 /** Pairs old and new values by field, and the rows of a list by their place. */
 export function listChanges(before: Values, after: Values, schemas: Schemas): FieldChange[] {
   const [old, proposed] = [new Map(rowsByField(before, schemas)), new Map(rowsByField(after, schemas))];
-  return [...new Set([...proposed.keys(), ...old.keys()])].flatMap((field) => {
+  return uniq([...proposed.keys(), ...old.keys()]).flatMap((field) => {
     const [oldRows, rows] = [old.get(field) ?? [], proposed.get(field) ?? []];
     return Array.from({ length: Math.max(oldRows.length, rows.length) }, (_, place) => {
       return { field, before: oldRows[place] ?? [], after: rows[place] ?? [] };

@@ -1,6 +1,7 @@
 // A map that keeps rarely used entries compressed. It answers like a map that has them all at hand.
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { hash, type Map as PlainMap } from 'immutable';
+import { uniq } from 'es-toolkit';
 
 /** A map is a plain one until some of its entries are packed. */
 export type PackableMap<Value> = PlainMap<string, Value> | PackedMap<Value>;
@@ -19,7 +20,7 @@ class Pack<Value> {
 
   constructor(entries: readonly (readonly [string, Value])[], indexes: readonly Index<Value>[]) {
     const texts = entries.flatMap(([key, value]) => [key, ...indexes.flatMap((index) => index(value) ?? [])]);
-    this.hashes = [...new Set(texts.map(hash))];
+    this.hashes = uniq(texts.map(hash));
     this.compressed = strFromU8(deflateSync(strToU8(JSON.stringify(entries)), { level: 1 }), true);
   }
 
@@ -75,7 +76,7 @@ export function withPacked<Value>(
   indexes: readonly Index<Value>[] = [],
 ): PackableMap<Value> {
   const unpacked = unpackedOf(map);
-  const entries = [...new Set(keys)]
+  const entries = uniq(keys)
     .filter((key) => unpacked.has(key))
     .map((key) => [key, unpacked.get(key)!] as const);
   if (entries.length === 0) return map;

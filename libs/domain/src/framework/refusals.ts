@@ -1,4 +1,4 @@
-import { commandRefusals, refusals, type Refusal, type RefusalTable } from '@jointly/kernel';
+import { commandRefusals, ifSet, refusals, type Refusal, type RefusalTable } from '@jointly/kernel';
 
 /**
  * Refusals about parties and accounts, and those that several kinds of joint action share. Each has a sentence and,
@@ -227,5 +227,4 @@ export const commonRefusals = {
 export const refusal = refusals({ ...commandRefusals, ...commonRefusals });
 
 /** The same refusal is used for things of another association, so that it does not reveal whether they exist. */
-export const noSuch = (thing: string, field?: string): Refusal =>
-  refusal('NOT_FOUND', { thing, ...(field !== undefined && { field }) });
+export const noSuch = (thing: string, field?: string): Refusal => refusal('NOT_FOUND', { thing, ...ifSet({ field }) });

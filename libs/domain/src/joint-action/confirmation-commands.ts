@@ -3,6 +3,7 @@ import {
   accept,
   firstRefusal,
   described,
+  indexBy,
   type AnyCommandDefinition,
   type Command,
   type Decision,
@@ -44,7 +45,7 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
     command: Command<OfRecord & Readonly<Record<Id, string>>>,
   ) => ReturnType<typeof withEnterprise> = withEnterprise,
 ): readonly AnyCommandDefinition[] {
-  const byType = new Map(definitions.map((definition) => [definition.type, definition]));
+  const byType = indexBy(definitions, 'type');
   const recordedCommand = (
     { words: unconfirmed }: Action,
     command: Command<OfRecord>,

@@ -1,5 +1,5 @@
 // To whom a cost is owed: a supplier, or the book's own account if no supplier is named.
-import { days, later, optional, type Command, type Instant, type StreamState } from '@jointly/kernel';
+import { days, ifSet, later, optional, type Command, type Instant, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups, PolicyOn } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { withAssociation } from '../framework/lookups';
@@ -43,5 +43,5 @@ export const supplierDebt = (
 ) => {
   const { supplierId, dueAt } = data;
   const usual = later(now, days(requireExisting(association.state).rules.paymentDueDays));
-  return { ...(supplierId !== undefined && { supplierId }), dueAt: dueAt ?? usual };
+  return { ...ifSet({ supplierId }), dueAt: dueAt ?? usual };
 };

@@ -1,5 +1,6 @@
 import {
   decide,
+  ifSet,
   type AnyCommandDefinition,
   type Clock,
   type Command,
@@ -75,5 +76,5 @@ const answer = ({ revision, state }: PendingState, refusal: Refusal | undefined)
   repeated: false,
   events: [],
   state,
-  ...(refusal && { refusal }),
+  ...ifSet({ refusal }),
 });

@@ -1,6 +1,7 @@
 import {
   eventId,
   deadlineEventId,
+  ifSet,
   latest,
   nextDue,
   parseStreamId,
@@ -113,13 +114,11 @@ export class PendingState {
     const fingerprint = this.eventParts.sealer.fingerprint(input, recordedData)!;
     const metadata = {
       actor: command.actor,
-      ...(command.signInBy !== undefined && { signInBy: command.signInBy }),
-      ...(command.onBehalfOf !== undefined && { onBehalfOf: command.onBehalfOf }),
-      ...(lookups && { lookups }),
+      ...ifSet({ signInBy: command.signInBy, onBehalfOf: command.onBehalfOf, lookups }),
       command: command.type,
       commandId: command.id,
       commandFingerprint: fingerprint,
-      ...(refusal && { refusal }),
+      ...ifSet({ refusal }),
       correlationId: command.correlationId,
       causationId: command.causationId,
     };
@@ -127,7 +126,7 @@ export class PendingState {
       const authority = this.authorityOf(reliesOn.map((name) => known[name]!));
       this.add(sealedEvents[index]!, command.now, command.occurredAt, { ...metadata, authority });
     }
-    this.commands.set(command.id, { fingerprint, revision: this.revision, ...(refusal && { refusal }) });
+    this.commands.set(command.id, { fingerprint, revision: this.revision, ...ifSet({ refusal }) });
   }
 
   /**

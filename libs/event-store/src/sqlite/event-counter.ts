@@ -1,5 +1,6 @@
 import type { Database, Statement } from 'better-sqlite3';
 import { LRUCache } from 'lru-cache';
+import { sumBy } from 'es-toolkit';
 import type { Position } from '../port';
 
 /** The usual distance between two positions on EventStoreDB. It is used until the copy has an event to go by. */
@@ -33,7 +34,7 @@ export class EventCounter {
   private upTo(position: number): number {
     const count =
       this.counted.get(position) ??
-      this.sizes.all().reduce((sum, [association, size]) => sum + this.sequenceAt(position, association, size), 0);
+      sumBy(this.sizes.all(), ([association, size]) => this.sequenceAt(position, association, size));
     this.counted.set(position, count);
     return count;
   }

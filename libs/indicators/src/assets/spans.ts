@@ -1,4 +1,5 @@
 // Adds and subtracts periods of time.
+import { sortBy, sumBy } from 'es-toolkit';
 import { Decimal, earliest, latest, type Instant } from '@jointly/kernel';
 import type { Period } from '../participation/membership';
 
@@ -8,7 +9,8 @@ export type Spans = readonly Period[];
 /** Sorts periods and merges those that overlap or touch. Periods without length are dropped. */
 export function mergePeriods(periods: readonly Period[]): Spans {
   const spans: Period[] = [];
-  for (const next of periods.filter(({ from, until }) => from < until).sort((a, b) => (a.from < b.from ? -1 : 1))) {
+  const lasting = periods.filter(({ from, until }) => from < until);
+  for (const next of sortBy(lasting, ['from'])) {
     const last = spans.at(-1);
     if (!last || last.until < next.from) spans.push(next);
     else spans[spans.length - 1] = { from: last.from, until: latest(last.until, next.until) };
@@ -43,4 +45,4 @@ const lastInstant = '9999-12-31T23:59:59.999Z' as Instant;
 
 /** The exact number of hours. */
 export const hoursOf = (spans: Spans): Decimal =>
-  new Decimal(spans.reduce((sum, { from, until }) => sum + Date.parse(until) - Date.parse(from), 0)).div(3_600_000);
+  new Decimal(sumBy(spans, ({ from, until }) => Date.parse(until) - Date.parse(from))).div(3_600_000);

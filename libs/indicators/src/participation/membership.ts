@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit';
 import { Decimal, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 
 /** A membership from `from` until before `until`, which is null while it lasts. */
@@ -34,7 +35,7 @@ export function noteMembership(state: MembershipState, fact: Fact): MembershipSt
 export const eligibleIn = (state: MembershipState, period: Period, minimumShare: string): ReadonlySet<EnterpriseId> =>
   new Set(
     (Object.keys(state) as EnterpriseId[]).filter((enterprise) => {
-      const memberTime = state[enterprise]!.reduce((sum, span) => sum + overlap(span, period), 0);
+      const memberTime = sumBy(state[enterprise]!, (span) => overlap(span, period));
       return memberTime > 0 && new Decimal(memberTime).gte(new Decimal(minimumShare).times(length(period)));
     }),
   );

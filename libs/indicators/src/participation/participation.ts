@@ -1,4 +1,5 @@
 import { Type, type Static } from '@sinclair/typebox';
+import { sortBy, sumBy } from 'es-toolkit';
 import { groupBy, named, described, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { computed, count, ratio, ratioShape, type FigureOf } from '../figure';
 import type { Indicator } from '../indicator';
@@ -116,9 +117,9 @@ export interface ParticipationTotals extends Pick<Participation, 'actions' | 'de
 }
 
 export function participationFigure({ members, ...totals }: ParticipationTotals, asOf: Instant): Participation {
-  const byEnterprise = [...members].sort(([a], [b]) => (a < b ? -1 : 1)).map(([id, counts]) => member(id, counts));
+  const byEnterprise = sortBy([...members], [([key]) => key]).map(([id, counts]) => member(id, counts));
   const { formulaVersion } = participation;
-  const sum = (part: 'k' | 'n') => byEnterprise.reduce((total, { obligations }) => total + obligations[part], 0);
+  const sum = (part: 'k' | 'n') => sumBy(byEnterprise, ({ obligations }) => obligations[part]);
   const obligations = ratio(sum('k'), sum('n'));
   return { ...totals, funnel: funnel(byEnterprise), obligations, members: byEnterprise, asOf, formulaVersion };
 }

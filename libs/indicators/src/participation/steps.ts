@@ -1,4 +1,5 @@
 // Counts how far an enterprise got in a joint action: responded, committed, fulfilled its obligations.
+import { uniq } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { addCounts, timelineOf, momentsOf, type Counts, type CountTimeline } from './count-timeline';
 import { isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
@@ -71,5 +72,7 @@ function changesAfter({ obligations }: Involvement, asOf: Instant): Instant[] {
     ...(metAt === null ? [] : [metAt]),
     ...discharges.map(({ observedAt }) => observedAt),
   ]);
-  return [...new Set(moments)].filter((moment) => moment > asOf).sort();
+  return uniq(moments)
+    .filter((moment) => moment > asOf)
+    .sort();
 }

@@ -1,5 +1,6 @@
 // Compares the reliability that members had at the start of each month with how they then kept that month's obligations.
 import { Type } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import { described, instant, named, nullable, type Instant } from '@jointly/kernel';
 import { computed, count, decimal, ratio, ratioShape, sixDigits, type FigureOf } from '../figure';
 import { hasWeight, type Obligation } from './obligations';
@@ -81,7 +82,7 @@ export function forecastsOf(facts: readonly DatedObligationFact[], asOf: Instant
 }
 
 const mean = (forecasts: readonly Forecast[], of: (forecast: Forecast) => number): number =>
-  forecasts.reduce((sum, one) => sum + of(one), 0) / forecasts.length;
+  sumBy(forecasts, of) / forecasts.length;
 
 const membersIn = (byMember: readonly (readonly Forecast[])[]): number =>
   byMember.filter(({ length }) => length > 0).length;

@@ -1,6 +1,8 @@
 // What the reliability figure knows about obligations.
+import { mapValues } from 'es-toolkit';
 import {
   Decimal,
+  ifSet,
   neutral,
   shareDecimals,
   type ActionRef,
@@ -52,11 +54,8 @@ export const setAside = <Its extends Marks>(
   obligations: Readonly<Record<string, Its>>,
   { obligation, aside, disputed }: Extract<ObligationFact, { fact: 'obligationSetAside' }>,
 ): Readonly<Record<string, Its>> =>
-  Object.fromEntries(
-    Object.entries(obligations).map(([id, its]) => [
-      id,
-      `${id}_`.startsWith(`${obligation}_`) ? { ...its, aside, disputed: disputed === true } : its,
-    ]),
+  mapValues(obligations, (its, id) =>
+    `${id}_`.startsWith(`${obligation}_`) ? { ...its, aside, disputed: disputed === true } : its,
   );
 
 /**
@@ -83,7 +82,7 @@ export function addDischarge(
   fact: Extract<ObligationFact, { fact: 'obligationDischarged' }>,
 ): readonly Discharge[] {
   const { id: factId = '', supersedes, outcome, share, observedAt, paidAt, unpaid } = fact;
-  const added = { factId, outcome, share, observedAt, ...(paidAt && { paidAt }), ...(unpaid && { unpaid }) };
+  const added = { factId, outcome, share, observedAt, ...ifSet({ paidAt, unpaid }) };
   return [...discharges.filter((earlier) => earlier.factId !== supersedes), added];
 }
 

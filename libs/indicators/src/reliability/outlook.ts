@@ -1,5 +1,6 @@
 // What would raise an enterprise's reliability: paying what is overdue, and keeping its commitments from now on.
 import { Type, type Static } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import { Decimal, money, moneySchema, named, nullable, paymentOutcome, type Instant } from '@jointly/kernel';
 import { count, decimal, sixDigits } from '../figure';
 import { isOverdue, type Obligation } from './obligations';
@@ -60,7 +61,7 @@ export function outlookOf(obligations: readonly Obligation[], asOf: Instant, rul
   const settled = obligations.map((one) => (isOverdue(one, asOf) ? paidAt(asOf, one) : one));
   const figures = figuresAhead(monthsOf(settled, asOf), asOf, rules);
   const needed = figures.findIndex(isHighEnough);
-  const minor = overdue.reduce((sum, { unpaid }) => sum + unpaid, 0);
+  const minor = sumBy(overdue, ({ unpaid }) => unpaid);
   return {
     overdueAmount: overdue[0] ? money(minor, overdue[0].value!.currency) : null,
     ifPaidNow: overdue[0] ? figures[0]! : null,

@@ -1,5 +1,6 @@
 // A member's record as people read it: what it kept, what was late or broken, and what would raise its reliability.
 import { Type, type Static } from '@sinclair/typebox';
+import { orderBy } from 'es-toolkit';
 import { days, described, enumSchema, groupBy, instantSchema, money, moneySchema, named } from '@jointly/kernel';
 import { nullable, type Instant } from '@jointly/kernel';
 import { count, ratioShape } from '../figure';
@@ -103,7 +104,7 @@ export function keptByKind(obligations: readonly Obligation[], asOf: Instant): M
 }
 
 export function recordOf(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
-  const latestFirst = Object.entries(obligations).sort(([, a], [, b]) => Date.parse(b.dueAt) - Date.parse(a.dueAt));
+  const latestFirst = orderBy(Object.entries(obligations), [([, one]) => Date.parse(one.dueAt)], ['desc']);
   const all = latestFirst.map(([, obligation]) => obligation);
   const entries = latestFirst.flatMap(([lineId, obligation]) => {
     const result = resultOf(obligation, asOf);

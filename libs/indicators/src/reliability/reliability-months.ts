@@ -1,4 +1,5 @@
 // The formula of reliability. It counts months, since nobody can multiply them as they can bills and purchases.
+import { sortBy, sum } from 'es-toolkit';
 import { days, groupBy, later, type Instant } from '@jointly/kernel';
 import { hasWeight, observedParts, type Discharge, type Obligation } from './obligations';
 
@@ -40,8 +41,6 @@ export const monthNumber = (at: Instant): number => Number(at.slice(0, 4)) * 12 
 /** In milliseconds since 1970. */
 export const startOfMonth = (month: number): number => Date.UTC(Math.floor(month / 12), month % 12);
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-
 /** The second-largest withstands many tiny amounts and one huge one. Undefined for fewer than two. */
 export const secondLargest = (amounts: readonly number[]): number | undefined => amounts.toSorted((a, b) => b - a)[1];
 
@@ -68,7 +67,7 @@ export function monthsOf(obligations: readonly Obligation[], asOf: Instant): Mon
     const { month } = ofMonth[0]!;
     return { month, value: total('value'), kept: total('kept'), missed: total('missed'), unpaid: total('unpaid') };
   });
-  return months.sort((one, other) => one.month - other.month);
+  return sortBy(months, ['month']);
 }
 
 /** R: what the enterprise usually owed before this month. Undefined if it owed nothing for two years. */

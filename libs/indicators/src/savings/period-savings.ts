@@ -1,5 +1,6 @@
 // What was saved within a period: by month, by joint action and by member.
 import { Type, type Static } from '@sinclair/typebox';
+import { orderBy } from 'es-toolkit';
 import {
   campaignSales,
   Decimal,
@@ -103,11 +104,12 @@ function amountsOf(lines: readonly SavingLine[]) {
 }
 
 /** The amounts of each group, the largest saving first. Groups that were taken back completely are left out. */
-const grouped = (lines: readonly SavingChange[], keyOf: (line: SavingLine) => string) =>
-  [...groupBy(lines, keyOf)]
+const grouped = (lines: readonly SavingChange[], keyOf: (line: SavingLine) => string) => {
+  const groups = [...groupBy(lines, keyOf)]
     .map(([key, own]) => ({ key, own, sums: amountsOf(own) }))
-    .filter(({ sums }) => sums.baselineCost.minor !== 0 || sums.jointCost.minor !== 0)
-    .sort((one, other) => other.sums.saving.minor - one.sums.saving.minor);
+    .filter(({ sums }) => sums.baselineCost.minor !== 0 || sums.jointCost.minor !== 0);
+  return orderBy(groups, [(one) => one.sums.saving.minor], ['desc']);
+};
 
 /** @param monthEnds the first moment after each month of the period, which all changes lie within */
 export const periodSavings = (changes: readonly SavingChange[], monthEnds: readonly Instant[]): PeriodSavings[] =>

@@ -1,4 +1,4 @@
-import { quantityToDecimal, type Fact } from '@jointly/kernel';
+import { ifSet, quantityToDecimal, type Fact } from '@jointly/kernel';
 import type { Indicator } from '../indicator';
 import type { SavingLine } from './saving-line';
 import { savingsFigures, type SavingsFigure } from './savings-figures';
@@ -26,7 +26,7 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
     const others = without(state, (other, otherKey) => otherKey === key || other.factId === fact.supersedes);
     return isTakenBack(fact)
       ? others
-      : { ...others, [key]: { ...line, baselineCost, jointCost, ...(subsidy && { subsidy }) } };
+      : { ...others, [key]: { ...line, baselineCost, jointCost, ...ifSet({ subsidy }) } };
   },
 
   view: (state) => savingsFigures(sumsOf(Object.values(state))),

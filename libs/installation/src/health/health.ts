@@ -3,6 +3,7 @@ import type { EventStore, Status } from '@jointly/event-store';
 import type { RunningProcesses } from '@jointly/processes';
 import type { CountEvents, ProjectionStatus } from '@jointly/projections';
 import type { KeyStore } from '@jointly/privacy';
+import { ifSet } from '@jointly/kernel';
 import type { TokenVerifier } from '../sign-in/tokens';
 import { Health, healthy, type HealthReport, type NamedHealth, type PartHealth } from './health-report';
 import { LogProbe } from './log-health';
@@ -40,8 +41,7 @@ export class EmbeddedHealth extends Health {
         name,
         state,
         lag,
-        ...(percent !== undefined && { percent }),
-        ...(error !== undefined && { error }),
+        ...ifSet({ percent, error }),
       }));
     const processes: NamedHealth[] = this.watched.processes.status().map(({ position, ...status }) => ({
       ...status,

@@ -1,4 +1,5 @@
 import type { EventStore, LogStatus, Position } from '@jointly/event-store';
+import { ifSet } from '@jointly/kernel';
 import type { PartHealth } from './health-report';
 
 /** The milliseconds that the log has to return its end. */
@@ -24,7 +25,7 @@ export class LogProbe {
     if (silence !== undefined && state !== 'stopped')
       return { ready: false, state: 'retrying', lag, error: [silence, error].filter(Boolean).join(' ') };
     const ready = state !== 'stopped' && failedAttempts < roundsTolerated;
-    return { ready, state, lag, ...(error !== undefined && { error }) };
+    return { ready, state, lag, ...ifSet({ error }) };
   }
 
   /** Only one question is pending at a time, however often health is checked while the log does not answer. */

@@ -1,7 +1,7 @@
 import { errors, jwtVerify, type JWTPayload, type JWTVerifyGetKey, type JWTVerifyOptions } from 'jose';
 import { LRUCache } from 'lru-cache';
 import { localIssuerName, type GrantTokens, type LocalIssuer, type SessionGrant } from '@jointly/privacy';
-import { NamedError } from '@jointly/kernel';
+import { NamedError, ifSet } from '@jointly/kernel';
 import type { TokenSettings } from '../settings';
 import { ProviderKeys } from './provider-keys';
 
@@ -76,7 +76,7 @@ export class TokenVerifier {
     });
     if (!iss || !sub || !exp) throw new BadToken('The bearer token lacks iss, sub or exp. Get one that has them.');
     const issuedAt = typeof exactly === 'number' ? exactly : iat && iat * 1_000;
-    const holder = { issuer: iss, subject: sub, ...(issuedAt !== undefined && { issuedAt }) };
+    const holder = { issuer: iss, subject: sub, ...ifSet({ issuedAt }) };
     const ttl = exp * 1_000 - Date.now();
     if (ttl > 0) this.verified.set(token, holder, { ttl });
     return holder;

@@ -1,6 +1,7 @@
 // Refusals are declared in tables: each code with the sentence for the person who is refused.
 import type { Refusal } from '../events/event';
 import { formatMoney } from '../values/money';
+import { ifSet } from '../values/if-set';
 import { remedySchema, type Figure, type Remedy } from './remedy';
 
 /**
@@ -41,7 +42,7 @@ export const refusals =
       code,
       message,
       remedy,
-      ...(field !== undefined && { field }),
+      ...ifSet({ field }),
       ...(Object.keys(values).length > 0 && { values: values as Record<string, Figure> }),
     };
   };

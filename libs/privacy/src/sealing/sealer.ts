@@ -1,4 +1,5 @@
 import type { KeyObject } from 'node:crypto';
+import { uniq } from 'es-toolkit';
 import type { EventDefinition, JsonObject, JsonValue, SealedField, Sealer, SealPlace } from '@jointly/kernel';
 import { isSealed, parseStreamId } from '@jointly/kernel';
 import { fieldKey, openField, sealValue } from './envelope';
@@ -57,7 +58,7 @@ export function createSealer(
     hash: secrets.hash,
     // Depends on the keys of the recorded data, so that nobody can find the input by guessing once one is destroyed.
     fingerprint(input, recordedData) {
-      const keys = [...new Set(recordedData.flatMap(keysIn))].sort().map(findKey);
+      const keys = uniq(recordedData.flatMap(keysIn)).sort().map(findKey);
       let print = secrets.fingerprint(input);
       for (const key of keys) {
         if (key === 'destroyed') return undefined;

@@ -1,4 +1,5 @@
 import type { Database } from 'better-sqlite3';
+import { mapValues, sumBy } from 'es-toolkit';
 import { isDamage, isTransient } from '@jointly/event-store';
 import type { AssociationId } from '@jointly/kernel';
 import { FoldFailed } from '../errors';
@@ -22,9 +23,7 @@ export class Folding {
     database: Database,
     private readonly projection: AnyProjection,
   ) {
-    this.tables = Object.fromEntries(
-      Object.entries(projection.tables).map(([name, table]) => [name, writerOf(database, name, table, this.place)]),
-    );
+    this.tables = mapValues(projection.tables, (table, name) => writerOf(database, name, table, this.place));
     this.follows = new Set(projection.categories);
     this.wantsStatesOf = new Set(projection.aggregates?.map(({ category }) => category));
   }
@@ -52,7 +51,7 @@ export class Folding {
 
   /** The number of documents that wait to be written. */
   get waiting(): number {
-    return this.writers.reduce((sum, writer) => sum + writer.waiting, 0);
+    return sumBy(this.writers, (writer) => writer.waiting);
   }
 
   /** Writes the waiting documents. Must be called inside a transaction. */

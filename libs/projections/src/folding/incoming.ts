@@ -1,6 +1,7 @@
 // Prepares events for all projections at once.
 import {
   compactedIfDue,
+  indexBy,
   updatedWeight,
   type AnyAggregate,
   type EventRegistry,
@@ -51,7 +52,7 @@ export class Preparation {
     aggregates: readonly AnyAggregate[],
     private readonly snapshots?: SnapshotReader,
   ) {
-    this.aggregates = new Map(aggregates.map((aggregate) => [aggregate.category, aggregate]));
+    this.aggregates = indexBy(aggregates, 'category');
   }
 
   async prepare(batch: FeedBatch): Promise<PreparedEvent[]> {

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { isDamage, type EventFeed, type Position } from '@jointly/event-store';
+import { ifSet } from '@jointly/kernel';
 import { LogShortened } from '../errors';
 import type { AnyProjection } from '../projection';
 import { projectionPath } from '../folding/projection-file';
@@ -27,7 +28,7 @@ export function fileStatusOf(directory: string, projection: AnyProjection): File
     const row = database.prepare('SELECT * FROM checkpoint').get() as CheckpointRow;
     const { position, log_id, restore_epoch, error } = row;
     const foldedFrom = `${log_id} ${restore_epoch}`;
-    return { ...nothing, position: BigInt(position), foldedFrom, ...(error !== null && { error }) };
+    return { ...nothing, position: BigInt(position), foldedFrom, ...ifSet({ error }) };
   } catch (error) {
     if (!isDamage(error)) throw error;
     return { ...nothing, error: `${path} is damaged, and is made anew at the next start` };

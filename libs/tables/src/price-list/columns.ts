@@ -1,4 +1,5 @@
 // Finds the columns of a supplier's price list.
+import { mapValues, uniq } from 'es-toolkit';
 import { wordsOf, type Headings, type Table } from '../headings';
 
 const names = (text: string): string[] => text.split(', ');
@@ -71,7 +72,7 @@ export function layoutOf({
   const all = [...(columns.unitPrice ?? []), ...(columns.price ?? [])].sort((one, other) => one - other);
   const prices = all.filter((index) => !withTax.test(wordsOf(text(index))));
   const froms = columns.from ?? [];
-  const tiers = [...new Set([...froms, ...prices.slice(1)])]
+  const tiers = uniq([...froms, ...prices.slice(1)])
     .sort((one, other) => one - other)
     .flatMap((index): TierColumns[] => {
       if (froms.includes(index) && prices.slice(1).includes(index + 1) && !quantityIn(index + 1))
@@ -85,7 +86,7 @@ export function layoutOf({
   if (price === undefined) return columns.grossPrice || all.length > 0 ? 'PRICES_WITH_TAX' : 'NO_PRICES';
   if (others.length > 0) return 'SEVERAL_PRICES';
   if (withTax.test(wordsOf(text(price)))) return 'PRICES_WITH_TAX';
-  const first = Object.fromEntries(Object.entries(columns).map(([column, [index]]) => [column, index])) as Layout['at'];
+  const first = mapValues(columns, (places) => places![0]) as Layout['at'];
   const at = {
     ...(first.number !== undefined && { code: first.number }),
     ...(first.article !== undefined && { [first.name === undefined ? 'name' : 'code']: first.article }),

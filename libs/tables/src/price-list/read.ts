@@ -1,4 +1,5 @@
 // Reads a supplier's price list from a workbook or from text. What is wrong or unclear is named, and never guessed.
+import { sortBy } from 'es-toolkit';
 import type { Cell, Line } from '../cell';
 import { corrected, describeColumns, type ListChoices, type ListColumn } from '../choices';
 import { writtenFigure } from '../figure';
@@ -120,9 +121,7 @@ function isOtherPrice(heading: string, currency: string): boolean {
 
 /** A row that begins with "Total" is an article if it says more, such as "Total 15W-40". */
 const linesIn = ({ lines, totals }: Table<Column>, { at }: Layout): Line[] =>
-  [...lines, ...totals.filter(({ cells }) => /\d/.test(textIn(cells[at.name!])))].sort(
-    (one, other) => one.row - other.row,
-  );
+  sortBy([...lines, ...totals.filter(({ cells }) => /\d/.test(textIn(cells[at.name!])))], ['row']);
 
 /** A row with one text is the heading of the rows below it, or a note. Merged cells may repeat the text. */
 function titleIn(cells: readonly Cell[], { price }: Layout): string | undefined {

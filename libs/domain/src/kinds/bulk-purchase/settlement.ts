@@ -1,4 +1,4 @@
-import { addMoney, money, subtractMoney, type Money } from '@jointly/kernel';
+import { addMoney, ifSet, money, subtractMoney, type Money } from '@jointly/kernel';
 import { associationBook } from '../../framework/streams';
 import type { AccountEvent, Action } from '../../accounts/events';
 import { postOwnShare } from '../../parts/own-share';
@@ -72,8 +72,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
         dueAt,
         undoes,
         ...invoice,
-        ...(data.formerDocuments && { formerDocuments: data.formerDocuments }),
-        ...(data.replacedBy && { replacedBy: data.replacedBy }),
+        ...ifSet({ formerDocuments: data.formerDocuments, replacedBy: data.replacedBy }),
         corrects: true as const,
       };
       const party = memberParty(enterpriseId);

@@ -1,5 +1,6 @@
 // Ends a campaign: what was spent, who saved what, and which money goes back.
 import { Type } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import { accept, Decimal, inputRefusal, money, optional, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
@@ -92,7 +93,7 @@ export const EndCampaign = campaignCommand<MoneyLookups, typeof fields>({
   rules: [nothingWaits, repeatsTheReason, haveContributed],
   decide: ({ data }, campaign, { funding, pool: { state: pool } }) => {
     // The accounts know more, such as lost advances, but learn of a cost later than the campaign does.
-    const recorded = campaign.lines.reduce((sum, { name }) => sum + spentOn(campaign, name), 0);
+    const recorded = sumBy(campaign.lines, ({ name }) => spentOn(campaign, name));
     // In the accounts, the cost is a negative surplus. The 0 means that the funders' money does not reduce it.
     const posted = pool.status === 'ABSENT' ? 0 : -surplusOf(pool, 0);
     const spent = money(Math.max(recorded, posted), campaign.currency);

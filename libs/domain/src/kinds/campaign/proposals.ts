@@ -1,6 +1,6 @@
 import type { CampaignEvent } from './events';
 import type { Campaign } from './state';
-import { partId } from '@jointly/kernel';
+import { ifSet, partId } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
 
 type Sales = Pick<
@@ -32,7 +32,7 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
         kind: 'INVOICE',
         campaignId,
         amount,
-        ...(supplierId !== undefined && { supplierId }),
+        ...ifSet({ supplierId }),
         approve: 'ApproveCampaignCost',
         reject: 'VoidCampaignCost',
         data: { campaignId, costId: id },

@@ -1,5 +1,6 @@
 // The phase of a sale follows from what was delivered, judged and paid.
 import type { Static } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import { enumSchema } from '@jointly/kernel';
 import { ofMembers, type Sale } from './state';
 
@@ -24,7 +25,7 @@ export const isOpen = ({ open }: Sale, purpose: string): boolean => open.get(pur
 
 /** Whether members will deliver nothing more, and the buyer has judged everything. */
 function isJudged({ ended, deliveries, lots }: Sale): boolean {
-  const sent = lots.reduce((sum, lot) => sum + lot.deliveries.length, 0);
+  const sent = sumBy([...lots.values()], (lot) => lot.deliveries.length);
   return ended && sent === deliveries.size && lots.every(({ result }) => result !== undefined);
 }
 

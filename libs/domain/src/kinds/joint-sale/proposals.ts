@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit';
 import { money } from '@jointly/kernel';
 import { advanceFor } from './commands/delivery';
 import type { JointSaleEvent } from './events';
@@ -8,7 +9,7 @@ import type { ProposalsOf } from '../../framework/proposals';
 function gainIn({ credits, currency }: Sale) {
   const total = (part: 'proceeds' | 'costs' | 'due' | 'alone') =>
     money(
-      credits.reduce((sum, { share }) => sum + (share?.[part].minor ?? 0), 0),
+      sumBy([...credits.values()], ({ share }) => share?.[part].minor ?? 0),
       currency,
     );
   const [earned, atTheGate] = [total('due'), total('alone')];

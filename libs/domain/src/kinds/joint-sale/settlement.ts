@@ -1,4 +1,4 @@
-import type { Instant } from '@jointly/kernel';
+import { ifSet, type Instant } from '@jointly/kernel';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
@@ -59,7 +59,7 @@ export const saleSettlementProcess = defineProcessManager<JointSaleEvent | Accou
 );
 
 const kind = 'jointSale';
-const sale = (id: string, part?: string): Action => ({ kind, id, ...(part !== undefined && { part }) });
+const sale = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });
 
 /** The rest of a party's advances or deposits becomes a debt or free credit. */
 const freeAdvances = (party: Party, saleId: string, dueAt: Instant): Reaction => ({

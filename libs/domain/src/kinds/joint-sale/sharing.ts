@@ -1,4 +1,5 @@
 // Shares what a buyer paid, and the costs, among the members of a sale.
+import { sumBy } from 'es-toolkit';
 import { allocate, Decimal, money, quantityToDecimal, type EnterpriseId, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PriceList } from './events';
@@ -43,7 +44,7 @@ function proceedsOf(sale: Sale): Parts {
   const groups = lots.groupBy(({ grade }, lotId) => (terms.rejectsBorneBy === 'GRADE' ? grade : lotId));
   const parts = [...groups].flatMap(([group, groupLots]) => {
     const paid = [...groupLots].filter(([lotId]) => !isOpen(sale, lotId));
-    const minor = paid.reduce((sum, [, { result }]) => sum + (result?.amount.minor ?? 0), 0);
+    const minor = sumBy(paid, ([, { result }]) => result?.amount.minor ?? 0);
     const weights = [...groupLots.values()].flatMap((lot) =>
       lot.deliveries.map(({ deliveryId, quantity: latestQuantity }): Part => {
         const { enterpriseId, quantity } = getOrThrow(deliveries, deliveryId);
@@ -60,7 +61,7 @@ const promisedAt = (sale: Sale, prices: PriceList): Part[] =>
   [...sale.promises.keys()].map((id): Part => [id, totalOf(bindingPromisesOf(sale, prices, id))]);
 
 const totalCost = ({ costs }: Sale, bearer: Cost['borneBy']): number =>
-  costs.reduce((sum, { borneBy, amount }) => sum + (borneBy === bearer ? amount.minor : 0), 0);
+  sumBy([...costs.values()], ({ borneBy, amount }) => (borneBy === bearer ? amount.minor : 0));
 
 /** What each member would bear of the costs so far if all handed over what they have to at these prices. */
 export const expectedCosts = (sale: Sale, prices: PriceList): Parts =>
@@ -117,6 +118,6 @@ export function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
 
 /** Advances that members keep although less came in, in minor units. */
 export const keptAdvancesIn = ({ costs, lots }: Sale, parts: ReadonlyMap<EnterpriseId, MemberPart>): number =>
-  [...parts.values()].reduce((sum, { due }) => sum + due.minor, 0) +
-  costs.reduce((sum, { amount }) => sum + amount.minor, 0) -
-  lots.reduce((sum, { result }) => sum + (result?.amount.minor ?? 0), 0);
+  sumBy([...parts.values()], ({ due }) => due.minor) +
+  sumBy([...costs.values()], ({ amount }) => amount.minor) -
+  sumBy([...lots.values()], ({ result }) => result?.amount.minor ?? 0);

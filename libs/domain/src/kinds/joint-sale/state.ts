@@ -1,7 +1,9 @@
 // The state of a joint sale, made from its events.
 import { Map, Set } from 'immutable';
+import { sortBy } from 'es-toolkit';
 import {
   addMoney,
+  ifSet,
   money,
   type Currency,
   type EnterpriseId,
@@ -167,7 +169,7 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
   },
   GatePricesNoted: ({ gatePrices, ...sale }, { data: { prices, notedAt } }) => {
     const others = gatePrices.filter((other) => other.notedAt !== notedAt);
-    const all = [...others, { prices, notedAt }].sort((a, b) => (a.notedAt < b.notedAt ? -1 : 1));
+    const all = sortBy([...others, { prices, notedAt }], ['notedAt']);
     return { ...sale, gatePrices: all };
   },
   SaleContractProposed: (sale, { data, metadata }) => ({
@@ -200,7 +202,7 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
   // `exchange` is the rate if the buyer pays in another currency.
   SaleLotJudged: (sale, { data: { lotId, accepted, deduction, exchange, amount, difference, chargeId } }) => {
     const { result: _, contract = sale.contract!, ...lot } = getOrThrow(sale.lots, lotId);
-    const optionalFields = { ...(deduction && { deduction }), ...(exchange && { exchange }) };
+    const optionalFields = ifSet({ deduction, exchange });
     const result = accepted && { accepted, amount, ...optionalFields };
     const lots = sale.lots.set(lotId, { ...lot, ...(result && { result, contract }) });
     return posted({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
@@ -239,7 +241,7 @@ function delivered(sale: Sale, { data }: RecordedSaleEvent<'SaleDelivered'>): Sa
   const earlier = sale.deliveries.get(corrects ?? '');
   // For a corrected delivery, `amount` is only the change of its advance.
   const advance = earlier ? addMoney(earlier.advance, amount) : amount;
-  const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...(plots && { plots }) };
+  const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...ifSet({ plots }) };
   const others = sale.deliveries.delete(corrects ?? '');
   const deliveries = quantity.value === '0' ? others : others.set(deliveryId, delivery);
   const { advances, inAll, ...credit } = creditedTo(sale, enterpriseId);

@@ -1,4 +1,5 @@
 // Joins the state, the commands and the deadlines of an order round.
+import { sumBy } from 'es-toolkit';
 import { days, Decimal, later, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { plainSnapshot } from '../../framework/snapshot';
@@ -13,7 +14,6 @@ import { ContinueRound, PlaceRoundOrder } from './commands/order';
 import { roundApproval } from './commands/round-command';
 import type { RoundEvent } from './events';
 import { evolveRound } from './evolve';
-import { sumOfMinor } from './rules/order';
 import { basketsIn, type Round, type RoundState } from './state';
 
 /** Members are not bound without end. */
@@ -33,7 +33,7 @@ function passDeadline(state: RoundState, { name }: Deadline): RoundEvent[] {
   const { roundId, terms, openedIn } = round;
   if (name !== progressDeadline)
     return [{ type: name === 'order' ? 'OrderRoundFailed' : 'BasketsClosed', data: { roundId } }];
-  const goods = new Decimal(sumOfMinor(basketsIn(round), (basket) => basket.goods));
+  const goods = new Decimal(sumBy(basketsIn(round), (basket) => basket.goods));
   return [
     { type: 'PoolProgressTold', data: { progress: stepOf(goods, new Decimal(terms.minimumOrder!.minor), openedIn) } },
   ];

@@ -1,5 +1,6 @@
 // Plays rounds with random prices, baskets, shortages and corrections, and checks what holds for all of them.
 import fc from 'fast-check';
+import { sumBy } from 'es-toolkit';
 import { Decimal, money } from '@jointly/kernel';
 import * as rounds from '.';
 import { billIn } from '../../invoices/content';
@@ -80,10 +81,10 @@ function expectBalancedBooks(story: RoundStory): void {
   const documents = story.events.flatMap((event) => billIn(event) ?? []);
   for (const [member, { sums }] of bills) {
     const own = documents.filter(({ enterpriseId }) => enterpriseId === member);
-    expect([story.owes(member), rounds.sumOfMinor(own, ({ total }) => total.minor)]).toEqual([sums.total, sums.total]);
+    expect([story.owes(member), sumBy(own, ({ total }) => total.minor)]).toEqual([sums.total, sums.total]);
   }
   const { sums, borne } = billing!;
-  const members = rounds.sumOfMinor(story.members, (member) => story.owes(member));
+  const members = sumBy(story.members, (member) => story.owes(member));
   expect(members + borne.minor).toBe(0 - story.owes(supplierId) + sums.fee - story.balance('tax'));
   expect(story.balance(/^action/)).toBe(0);
   expect(sums.freight).toBeLessThanOrEqual(terms.freight.minor);

@@ -1,4 +1,4 @@
-import { money, partId, type Instant } from '@jointly/kernel';
+import { ifSet, money, partId, type Instant } from '@jointly/kernel';
 import type { Action } from '../../accounts/events';
 import {
   memberParty,
@@ -82,5 +82,5 @@ function invoicePosted(owed: Owed): Reaction[] {
 const taxRecovered = (owed: Owed, itemId: string, minor: number, datedAt?: Instant): Reaction[] =>
   postTransfer({
     ...{ itemId, action: actionOf(owed), amount: money(minor, owed.total.currency) },
-    ...{ against: 'action', to: 'tax', ...(datedAt && { datedAt }) },
+    ...{ against: 'action', to: 'tax', ...ifSet({ datedAt }) },
   });

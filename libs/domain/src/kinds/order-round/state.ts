@@ -1,4 +1,5 @@
 // The state of an order round. Quantities are decimal text, and amounts without a currency are in minor units.
+import { sortBy } from 'es-toolkit';
 import { withWaiver, type Waivers } from '../../accounts/rules/waiver';
 import type { Map } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
@@ -97,7 +98,7 @@ export type RoundState = Round | { readonly status: 'ABSENT' };
 
 /** The baskets that count, in the order of their numbers. */
 export const basketsIn = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
-  [...baskets.values()].filter(isInOrder).sort((one, other) => one.number - other.number);
+  sortBy([...baskets.values()].filter(isInOrder), ['number']);
 
 export const isInOrder = (basket: Basket | undefined): basket is Basket =>
   basket !== undefined && basket.lines.length > 0 && !basket.leftOut;

@@ -1,3 +1,4 @@
+import { ifSet } from '@jointly/kernel';
 import type { SharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
 import { useToCorrect } from './commands/use/use-correction';
@@ -52,7 +53,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
         kind: 'INVOICE',
         assetId,
         amount,
-        ...(supplierId !== undefined && { supplierId }),
+        ...ifSet({ supplierId }),
         approve: 'ApproveAssetCost',
         reject: 'VoidAssetCost',
         data: { assetId, costId: id },
@@ -63,7 +64,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       assetId,
       amount: priceOf(bill),
       approve: 'ApproveAssetPrice',
-      ...(supplierId !== undefined && { supplierId }),
+      ...ifSet({ supplierId }),
       data: { assetId },
     }),
     RunCostStated: ({ assetId, runId: id, cost: amount, supplierId, awaitsApproval }) =>
@@ -74,7 +75,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
         amount,
         approve: 'ApproveRunCost',
         data: { assetId, runId: id },
-        ...(supplierId !== undefined && { supplierId }),
+        ...ifSet({ supplierId }),
       },
   },
   changes: {

@@ -1,4 +1,4 @@
-import { partId, subtractMoney } from '@jointly/kernel';
+import { ifSet, partId, subtractMoney } from '@jointly/kernel';
 import type { Action } from '../../accounts/events';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
@@ -53,7 +53,7 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
 });
 
 const kind = 'sharedAsset';
-const actionOf = (id: string, part?: string): Action => ({ kind, id, ...(part !== undefined && { part }) });
+const actionOf = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });
 
 /**
  * A corrected bill posts the difference: an increase is due anew, and a reduction was never owed. If another enterprise

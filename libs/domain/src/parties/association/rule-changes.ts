@@ -1,7 +1,7 @@
 // Changes of an association's rules. Somebody who could loosen a rule alone could act under it and tighten it again, so
 // a change needs a second person unless it is stricter or declared harmless here.
 import type { Static } from '@sinclair/typebox';
-import { accept, canonicalJson, Decimal, defineCommand, newIdOf, optional, type Policy } from '@jointly/kernel';
+import { accept, canonicalJson, Decimal, defineCommand, ifSet, newIdOf, optional, type Policy } from '@jointly/kernel';
 import { holdsOffice, roleRefusal, type EnterpriseLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
@@ -50,7 +50,7 @@ const only = (names: readonly RuleName[], rules: SomeRules): SomeRules =>
 
 function rulesChangedEvent({ rules: before }: ActiveAssociation, data: SomeRules, confirmed?: true): AssociationEvent {
   const rules = { ...withRules(before, data), version: before.version + 1 };
-  return { type: 'RulesChanged', data: { rules, ...(confirmed && { confirmed }) } };
+  return { type: 'RulesChanged', data: { rules, ...ifSet({ confirmed }) } };
 }
 
 const inItsCurrency: Policy<SomeRules, AssociationState, Record<never, never>> = ({ data }, association) =>

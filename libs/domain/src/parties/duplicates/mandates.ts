@@ -1,6 +1,6 @@
 // Moves the mandates of a duplicate to the original, and ends them if the two are separated again.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
+import { accept, defineCommand, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { enterpriseIdSchema, idSchema, instantSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
@@ -49,7 +49,7 @@ export const MoveMandate = defineCommand<Static<typeof input>, EnterpriseState, 
     const passing = held.find((one) => mayPass(one, joinedAt));
     if (!passing || everMandated(enterprise, personId)) return accept(...ended);
     const { scopes, most, start, end } = passing;
-    const terms = { scopes: [...scopes], start, ...(most && { most }), ...(end && { end }) };
+    const terms = { scopes: [...scopes], start, ...ifSet({ most, end }) };
     const mandateId = mandateIdOf(joinId, enterpriseId, personId);
     const moved = { enterpriseId, mandateId, personId, ...terms, joinId, recordedBy: join.by };
     return accept<EnterpriseEvent>({ type: 'MandateMoved', data: moved }, ...ended);

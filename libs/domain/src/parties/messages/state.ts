@@ -1,6 +1,6 @@
 // The messages that a person got, and how the person wants to get them.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
-import { days, defineEvent, later, optional, described, type EventOf, type Instant } from '@jointly/kernel';
+import { days, defineEvent, ifSet, later, optional, described, type EventOf, type Instant } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 import { contactSchema, type Contact } from '../contact/state';
@@ -123,7 +123,7 @@ export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
     return {
       ...state,
       last: { messageId, about, since, triedAt, isDone: isOld, isOld },
-      ...(lastDone && { lastDone }),
+      ...ifSet({ lastDone }),
       ...(link && { links: [link, ...links].slice(0, linksKept) }),
     };
   },

@@ -1,5 +1,6 @@
 // The leader of a larger network acts for the enterprises of the networks in it, as far as their own leaders can.
-import { accept, defineCommand, earliest, partId, type StreamState } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
+import { accept, defineCommand, earliest, ifSet, partId, type StreamState } from '@jointly/kernel';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { networkStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
@@ -18,13 +19,14 @@ function sharedLeadership(upper: Leadership | undefined, own: Leadership | undef
   const scopes = upper?.scopes.filter((scope) => own?.scopes.includes(scope)) ?? [];
   if (!upper || !own || scopes.length === 0) return undefined;
   // The largest amount that a leader can commit an enterprise to. The lower one of the two applies.
-  const [lowerLimit] = [upper.most, own.most].flatMap((one) => one ?? []).sort((a, b) => a.minor - b.minor);
+  const limits = [upper.most, own.most].flatMap((one) => one ?? []);
+  const [lowerLimit] = sortBy(limits, ['minor']);
   return {
     electionId: partId('election', upper.electionId, own.electionId),
     personId: upper.personId,
     start: upper.start,
     scopes,
-    ...(lowerLimit && { most: lowerLimit }),
+    ...ifSet({ most: lowerLimit }),
     end: earliest(upper.end, own.end),
   };
 }
@@ -47,8 +49,8 @@ export function branchFollowedEvent(
     electionId: before.leadership.electionId,
     enterpriseIds: before.enterpriseIds.filter((id) => !isSame || !enterpriseIds.includes(id)),
   };
-  const leaders = { ...(own && { own }), ...(leadership && { leadership }), ...(ended && { ended }) };
-  const ids = { networkId, branchId, ...(parentId !== undefined && { parentId }) };
+  const leaders = ifSet({ own, leadership, ended });
+  const ids = { networkId, branchId, ...ifSet({ parentId }) };
   return { type: 'BranchFollowed', data: { ...ids, enterpriseIds: [...enterpriseIds], ...leaders } };
 }
 
@@ -76,7 +78,7 @@ export const FollowBranch = defineCommand<
     const enterpriseIds = [...state.enterprises.filter((id) => !state.awaits.has(id))].sort();
     const before = network.branches.get(branchId);
     const isSame = before?.own?.electionId === own?.electionId && before?.enterpriseIds.join() === enterpriseIds.join();
-    const current = { enterpriseIds, ...(own && { own }) };
+    const current = { enterpriseIds, ...ifSet({ own }) };
     return isSame ? accept() : accept(branchFollowedEvent(network, branchId, current, confirmedLeader(network)));
   },
 });

@@ -3,6 +3,7 @@ import type { Static, TObject } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
+  ifSet,
   newId,
   newIdOf,
   optional,
@@ -102,7 +103,7 @@ export const JoinNetwork = memberNetworkCommand({
     const leadership = data.consent.how === 'DELEGATE' ? confirmedLeader(network) : undefined;
     return accept({
       type: 'NetworkJoined',
-      data: { ...data, ...inParent(network), ...(leadership && { leadership }) },
+      data: { ...data, ...inParent(network), ...ifSet({ leadership }) },
     });
   },
 });
@@ -124,7 +125,7 @@ export const LeaveNetwork = memberNetworkCommand({
       data: {
         ...data,
         ...inParent(network),
-        ...(leadership && { electionId: leadership.electionId }),
+        ...ifSet({ electionId: leadership?.electionId }),
         ...(isLastToConfirm(network, data.enterpriseId) && { nothingToConfirm: true }),
       },
     });

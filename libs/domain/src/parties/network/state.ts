@@ -2,6 +2,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { Map, Set } from 'immutable';
 import {
   defineEvent,
+  ifSet,
   optional,
   described,
   type EnterpriseId,
@@ -189,7 +190,7 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
   }),
   LeaderElected: ({ leadership: previous, afterElection: _, ...network }, { data: { leadership }, metadata }) => ({
     ...network,
-    ...(previous && { previous }),
+    ...ifSet({ previous }),
     leadership,
     awaits: network.awaits.set(leadership.electionId, metadata.actor),
   }),
@@ -199,10 +200,10 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
   }),
   LeaderDismissed: ({ leadership, previous, ...network }, { data: { electionId } }) => {
     const remaining = [leadership, previous].find((one) => one && one.electionId !== electionId);
-    return { ...network, ...(remaining && { leadership: remaining }), awaits: network.awaits.delete(electionId) };
+    return { ...network, ...ifSet({ leadership: remaining }), awaits: network.awaits.delete(electionId) };
   },
   BranchFollowed: ({ branches, ...network }, { data: { branchId, enterpriseIds, own, leadership } }) => ({
     ...network,
-    branches: branches.set(branchId, { enterpriseIds, ...(own && { own }), ...(leadership && { leadership }) }),
+    branches: branches.set(branchId, { enterpriseIds, ...ifSet({ own, leadership }) }),
   }),
 });

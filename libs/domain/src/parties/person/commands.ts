@@ -3,6 +3,7 @@ import type { Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
+  ifSet,
   newId,
   optional,
   described,
@@ -135,7 +136,7 @@ export const ConfirmLogin = defineCommand<Static<typeof confirmation>, PersonSta
   input: confirmation,
   policies: [requiresOffice, isProposedByAnother, isTheirs],
   decide: ({ data }, { login }) =>
-    accept({ type: 'LoginConfirmed', data: { ...data, ...(login && { formerly: login.identity }) } }),
+    accept({ type: 'LoginConfirmed', data: { ...data, ...ifSet({ formerly: login?.identity }) } }),
 });
 
 const signOutInput = objectSchema({ personId: personIdSchema });

@@ -2,6 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import {
   defineEvent,
+  ifSet,
   optional,
   personal,
   type EventOf,
@@ -159,7 +160,7 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
   EntryErased: () => ({ status: 'ERASED' }),
   SignedOutEverywhere: ({ endedSessions: _, ...person }, { data, metadata, occurredAt: signedOutAt }) => {
     const tokensEndedAt = metadata.clock === 'wall' ? signedOutAt : data.realTime;
-    return { ...person, signedOutAt, ...(tokensEndedAt && { tokensEndedAt }) };
+    return { ...person, signedOutAt, ...ifSet({ tokensEndedAt }) };
   },
   SessionEnded: (person, { data }) => ({ ...person, endedSessions: [...(person.endedSessions ?? []), data.sessionId] }),
   LostPhoneReported: (person, { data: { reportId }, metadata, occurredAt: reportedAt }) => ({

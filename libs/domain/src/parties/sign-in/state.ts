@@ -1,6 +1,6 @@
 // The one-time codes with which people sign in. The log has the sheets that they are on, and never a code itself.
 import { Type } from '@sinclair/typebox';
-import { defineEvent, optional, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
+import { defineEvent, ifSet, optional, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { idSchema, instantSchema, personIdSchema } from '../../framework/schemas';
 import { contactSchema, type Contact } from '../contact/state';
@@ -117,7 +117,7 @@ export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
       handedOut: { by, at: occurredAt, expiresAt },
       isOwn: true as const,
     };
-    return { sheets: [...withoutRenewed(state, occurredAt, [personId]), { ...ownSheet, ...(sentTo && { sentTo }) }] };
+    return { sheets: [...withoutRenewed(state, occurredAt, [personId]), { ...ownSheet, ...ifSet({ sentTo }) }] };
   },
   SignInSheetApproved: (state, { data: { sheetId, expiresAt }, metadata: { actor: by }, occurredAt }) => {
     const { personIds = [] } = state.sheets.find((sheet) => sheet.sheetId === sheetId) ?? {};

@@ -1,5 +1,6 @@
 // An association's programme over many clusters: which of them it supports, and what they are to reach together.
 import { Type, type Static } from '@sinclair/typebox';
+import { sortBy, sumBy } from 'es-toolkit';
 import {
   Decimal,
   defineEvent,
@@ -141,17 +142,16 @@ export function evolveProgramme(programme: Programme, event: RecordedEvent<Progr
 
 /** The candidates by the weighted average of their marks, the best first. A missing mark counts as 0. */
 export function rankingOf({ criteria, candidates }: Programme) {
-  const weights = criteria.reduce((sum, { weight }) => sum + weight, 0);
+  const weights = sumBy(criteria, ({ weight }) => weight);
   const scored = candidates.map(({ clusterId, marks: all }) => {
     const marks = criteria.flatMap(({ name }) => all.find(({ criterion }) => criterion === name) ?? []);
-    const points = criteria.reduce(
-      (sum, { name, weight }) => sum + weight * (marks.find(({ criterion }) => criterion === name)?.mark ?? 0),
-      0,
+    const points = sumBy(
+      criteria,
+      ({ name, weight }) => weight * (marks.find(({ criterion }) => criterion === name)?.mark ?? 0),
     );
     const missing = criteria.flatMap(({ name }) => (marks.some(({ criterion }) => criterion === name) ? [] : name));
     return { clusterId, marks, missing, points, score: new Decimal(points).div(weights || 1).toFixed(2) };
   });
-  return scored
-    .map((one) => ({ ...one, rank: 1 + scored.filter(({ points }) => points > one.points).length }))
-    .sort((one, other) => one.rank - other.rank);
+  const ranked = scored.map((one) => ({ ...one, rank: 1 + scored.filter(({ points }) => points > one.points).length }));
+  return sortBy(ranked, ['rank']);
 }

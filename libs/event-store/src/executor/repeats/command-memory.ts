@@ -1,4 +1,4 @@
-import { days, type CommandId, type RecordedEvent } from '@jointly/kernel';
+import { days, ifSet, type CommandId, type RecordedEvent } from '@jointly/kernel';
 import { PackedCommands, type DatedCommand, type RememberedCommand } from './packed-commands';
 
 const keepAtLeast = 10_000;
@@ -37,7 +37,7 @@ export class CommandMemory {
       fingerprint: commandFingerprint,
       revision: event.revision,
       at: Date.parse(event.recordedAt),
-      ...(refusal && { refusal }),
+      ...ifSet({ refusal }),
     });
     if (this.remembered.size >= packAfter) this.pack();
   }

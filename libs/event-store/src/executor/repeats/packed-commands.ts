@@ -1,4 +1,4 @@
-import type { CommandId, Refusal } from '@jointly/kernel';
+import { ifSet, type CommandId, type Refusal } from '@jointly/kernel';
 
 /** What a stream remembers of a command that left events. */
 export interface RememberedCommand {
@@ -41,7 +41,7 @@ export class PackedCommands {
     const revision = this.records.readUIntBE(at + revisionAt, 6);
     const fingerprint = this.records.toString('base64url', at + fingerprintAt, at + revisionAt);
     const refusal = this.refusals[revision];
-    return { fingerprint, revision, ...(refusal && { refusal }) };
+    return { fingerprint, revision, ...ifSet({ refusal }) };
   }
 
   /** Adds later commands. @throws RangeError for an invalid fingerprint */

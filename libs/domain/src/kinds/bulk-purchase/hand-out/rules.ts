@@ -1,5 +1,6 @@
 // What a hand-out changes for members, and how the costs follow it.
 import { Map } from 'immutable';
+import { uniq } from 'es-toolkit';
 import { Decimal, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -60,7 +61,7 @@ export function sharingAgainEvents(
 }
 
 const shownMembers = (purchase: Purchase, members: Taken): EnterpriseId[] =>
-  [...new Set([...members.map((one) => one.enterpriseId), ...membersChangedBy(purchase, byMember(members))])].sort();
+  uniq([...members.map((one) => one.enterpriseId), ...membersChangedBy(purchase, byMember(members))]).sort();
 
 /** For whoever approves: the new quantities, how each bill changes without tax, and what the association bears. */
 export function handOutEffects({ members }: { readonly members: Taken }, purchase: Purchase): Values {

@@ -1,4 +1,5 @@
 // The content of the numbered invoice for a member's part of an allocation.
+import { sumBy } from 'es-toolkit';
 import { currencyDigits, Decimal, type Instant, latest } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { totalOf, type BilledLine, type MemberInvoice } from '../../../invoices/content';
@@ -47,7 +48,7 @@ function correctedBilling({ invoices }: Purchase, invoiceIds: readonly string[],
 /** One line for each kind of cost, and one for the part above the member's maximum price. */
 function linesOf(purchase: Purchase, { lines, relief }: MemberAllocation, quantity: Decimal): BilledLine[] {
   const all = (Object.keys(costKindSchema.words) as (keyof typeof costKindSchema.words)[]).map((kind): BilledLine => {
-    const minor = lines.reduce((sum, line) => sum + (line.kind === kind ? line.amount.minor : 0), 0);
+    const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
     return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
   });
   const invoiceLines = [...all, { kind: 'RELIEF' as const, minor: 0 - relief.minor }].filter(

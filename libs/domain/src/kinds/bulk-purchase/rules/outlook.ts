@@ -1,5 +1,5 @@
 // Calculates which members would stay committed at the price that the commitments reach.
-import { quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
+import { ifSet, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
 import { amountRoundedDown } from '../../../framework/price';
 import { canBeOrdered, highestShare, landedTotal, poolCost, sumQuantities, type Pool } from './pricing';
 import { awardedOffer } from './pool';
@@ -39,7 +39,7 @@ export function outlookOf(purchase: Purchase): Outlook {
     }
   const pool = poolOf(bound);
   const failure = failureOf(purchase, offer, pool);
-  return { bound, released, pool, ...(failure && { failure }) };
+  return { bound, released, pool, ...ifSet({ failure }) };
 }
 
 /** The members whose maximum is below the price that the commitments `bound` reach together. */

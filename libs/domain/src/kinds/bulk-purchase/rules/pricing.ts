@@ -1,3 +1,4 @@
+import { sortBy } from 'es-toolkit';
 import { Decimal, moneyToDecimal, quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
 import { roundedPart } from '../../../parts/tax';
@@ -86,4 +87,4 @@ export const sumQuantities = (quantities: Iterable<Quantity>): Decimal => {
  */
 export const sortedById = <Value>(
   entries: Iterable<readonly [EnterpriseId, Value]>,
-): (readonly [EnterpriseId, Value])[] => [...entries].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+): (readonly [EnterpriseId, Value])[] => sortBy([...entries], [([key]) => key]);

@@ -1,4 +1,5 @@
 // A decision about all members leaves one event for each of them, which may take several appends.
+import { sumBy } from 'es-toolkit';
 import {
   addMoney,
   allocate,
@@ -126,10 +127,10 @@ function prepaidOf({ prepayments, currency }: Purchase, { enterpriseId, amount, 
 }
 
 /** The number of lines of these invoices. Lines that are shared again count twice. */
-export const countLines = ({ invoices }: Purchase, ids: readonly string[]): number =>
-  ids
-    .map((id) => getOrThrow(invoices, id))
-    .reduce((sum, one) => sum + one.lines.length * (isSharedAgain(one) ? 2 : 1), 0);
+export const countLines = ({ invoices }: Purchase, ids: readonly string[]): number => {
+  const shared = ids.map((id) => getOrThrow(invoices, id));
+  return sumBy(shared, (one) => one.lines.length * (isSharedAgain(one) ? 2 : 1));
+};
 
 /**
  * One event for each member, with its part of these invoices. The ids of charges follow from the allocation and the

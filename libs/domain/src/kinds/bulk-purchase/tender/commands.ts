@@ -3,6 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   days,
+  ifSet,
   later,
   newIdOf,
   optional,
@@ -239,7 +240,7 @@ export const RecordBids = purchaseCommand({
       ...purchase.tender!.supplierIds.map((invitedId): BulkPurchaseEvent => {
         const { bid, evidence, receivedAt, lateAt } = bids.find((sent) => sent.supplierId === invitedId) ?? {};
         // `lateAt` is when the supplier tried to change its bid after the deadline, which had no effect.
-        const about = { purchaseId, supplierId: invitedId, ...(lateAt && { lateAt }) };
+        const about = { purchaseId, supplierId: invitedId, ...ifSet({ lateAt }) };
         if (!bid || !evidence || !receivedAt)
           return { type: 'NoBidReceived', data: { ...about, ...tenderIdOf(purchase) } };
         const offer = { offerId: partId('offer', id, invitedId), ...bid, evidence, receivedAt };

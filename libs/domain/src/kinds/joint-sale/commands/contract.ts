@@ -1,5 +1,5 @@
 // Buyers' offers, the prices that traders pay, and the contract with one buyer.
-import { accept, Decimal, newId, described, recordAs, type Instant } from '@jointly/kernel';
+import { accept, Decimal, ifSet, newId, described, recordAs, type Instant } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -115,7 +115,7 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
       const { buyerId, prices, exchange, deliveryDueAt } = proposed!;
       // The amount from which a payment counts fully in its payer's reliability.
       const { paymentReference: reference } = requireExisting(association.state).rules;
-      const contract = { buyerId, prices, ...(exchange && { exchange }), deliveryDueAt };
+      const contract = { buyerId, prices, ...ifSet({ exchange }), deliveryDueAt };
       return accept({ type: 'SaleContracted', data: { ...data, ...contract, reference } });
     },
   },

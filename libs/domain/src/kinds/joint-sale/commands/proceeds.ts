@@ -1,5 +1,6 @@
 // Costs of a sale, and how its proceeds are shared among the members.
 import { Type } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import {
   accept,
   days,
@@ -101,7 +102,7 @@ const somethingIsNew: SaleRule<unknown> = (sale) =>
 
 /** Costs above the association's limit for one person need a second person before members bear them. */
 const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = ({ costs }, { actor }, { association }) => {
-  const ownCosts = costs.reduce((sum, { by, amount }) => (by === actor ? sum + amount.minor : sum), 0);
+  const ownCosts = sumBy([...costs.values()], ({ by, amount }) => (by === actor ? amount.minor : 0));
   return ownCosts > requireExisting(association.state).rules.costLimit.minor ? refusal('SAME_PERSON') : undefined;
 };
 

@@ -1,4 +1,5 @@
 // Opens a sale, and records what members promise to sell.
+import { sumBy } from 'es-toolkit';
 import { accept, Decimal, defineCommand, money, newIdOf, described, type EnterpriseId } from '@jointly/kernel';
 import { withCluster } from '../../../framework/lookups';
 import {
@@ -115,7 +116,7 @@ export const CancelJointSale = saleCommand({
   allowed: [requiresRole('COORDINATOR')],
   rules: [nothingIsHandedOver],
   decide: ({ data }, { costs, currency }) => {
-    const lost = costs.reduce((sum, { amount }) => sum + amount.minor, 0);
+    const lost = sumBy([...costs.values()], ({ amount }) => amount.minor);
     return accept({ type: 'JointSaleCancelled', data: { ...data, lost: money(lost, currency) } });
   },
 });

@@ -1,6 +1,7 @@
 // What arrived, and what members took. Both are recorded only where they differ from what was expected.
 import { Type, type Static } from '@sinclair/typebox';
 import { Map } from 'immutable';
+import { sumBy } from 'es-toolkit';
 import { accept, Decimal, described, named, optional, type Refusal } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
@@ -14,7 +15,6 @@ import { listPriceOf, minorAt, partRefusal, type Article } from '../price-list/a
 import { articleLimits, articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { allotmentEvents, orderedOf, receivedOf, takenBy } from '../rules/allotment';
-import { sumOfMinor } from '../rules/order';
 import type { Round } from '../state';
 import {
   decimalsRefusal,
@@ -52,7 +52,7 @@ const hasCountedLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }>
   return (
     linesRefusal(articles, lines, 'lines', ({ quantity }, article, field) =>
       decimalsRefusal(quantity, article, field),
-    ) ?? amountRefusal(new Decimal(sumOfMinor(lines, valueOf)), 'lines')
+    ) ?? amountRefusal(new Decimal(sumBy(lines, valueOf)), 'lines')
   );
 };
 

@@ -1,5 +1,6 @@
 // Bills all members of a round: shares the freight, and finds what the association bears.
-import { allocate, Decimal, money, type EnterpriseId } from '@jointly/kernel';
+import { mapValues, sumBy } from 'es-toolkit';
+import { allocate, Decimal, ifSet, money, type EnterpriseId } from '@jointly/kernel';
 import { totalOf, type BilledLine } from '../../../invoices/content';
 import { firstThatFit } from '../../../parts/appends';
 import type { RoundData, RoundEvent } from '../events';
@@ -9,7 +10,6 @@ import { basketsIn, type Round } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
 import { grossAmountOf, netAmountOf, standingInvoice, type Invoiced } from './invoice';
 import { billOf, goodsIn, minorIn, noSums } from './member-bill';
-import { sumOfMinor } from './order';
 
 type Billed = RoundData<'RoundBilled'>;
 type Goods = ReadonlyMap<EnterpriseId, BilledLine[]>;
@@ -37,7 +37,7 @@ function freightShares(round: Round, weights: Billed['weights'], invoiced: numbe
 }
 
 const added = (one: Sums, other: Sums): Sums =>
-  Object.fromEntries(Object.entries(one).map(([name, minor]) => [name, minor + other[name as keyof Sums]])) as Sums;
+  mapValues(one, (minor, name) => minor + other[name as keyof Sums]) as Sums;
 
 /** Every member's whole bill as things stand. Until the invoice is recorded, it is taken to be as agreed. */
 export function billsIn(round: Round, articles: Articles) {
@@ -59,7 +59,7 @@ export function billsIn(round: Round, articles: Articles) {
 export function borneIn(round: Round, { goods, freight, tax }: Sums, expected: Invoiced = { lines: [], freight: 0 }) {
   const { invoices, salesTax } = round;
   const supplierTotal =
-    invoices.length > 0 ? sumOfMinor(invoices, ({ owed }) => owed.total.minor) : grossAmountOf(round, expected);
+    invoices.length > 0 ? sumBy(invoices, ({ owed }) => owed.total.minor) : grossAmountOf(round, expected);
   const cost = salesTax === undefined ? supplierTotal - tax : netAmountOf(invoices.at(-1) ?? expected);
   return { supplierTotal, borne: cost - goods - freight };
 }
@@ -112,7 +112,7 @@ export function memberBillEvents(round: Round, articles: Articles, taken = 0): R
     const memberInvoice = {
       ...{ billingId, deliveredAt: round.receipt!.receivedAt, dueAt, lines, taxes },
       total: totalOf(lines, taxes, currency),
-      ...(earlier && { corrects: earlier.billingId }),
+      ...ifSet({ corrects: earlier?.billingId }),
       ...(isLast && isFinished && { lastOf: members.length }),
     };
     const goesOn = isLast && !isFinished && { goesOn: true as const };

@@ -1,4 +1,6 @@
 // A member's correction takes back each line that changed, and states it again as it is now.
+import { uniq } from 'es-toolkit';
+import { indexBy } from '@jointly/kernel';
 import { taxesOf, type BilledLine, type BilledTax } from '../../../invoices/content';
 
 const keyOf = ({ kind, code = '' }: BilledLine): string => `${kind} ${code}`;
@@ -24,7 +26,7 @@ const isTakenBack = ({ minor, quantity }: BilledLine): boolean => minor < 0 || q
 export function correctingLines(billed: readonly BilledLine[], right: readonly BilledLine[]): readonly BilledLine[] {
   if (billed.length === 0) return right;
   const [before, after] = [byKey(billed), byKey(right)];
-  return [...new Set([...before.keys(), ...after.keys()])].flatMap((key) => {
+  return uniq([...before.keys(), ...after.keys()]).flatMap((key) => {
     const [was, is] = [before.get(key), after.get(key)];
     return was && isSame(was, is) ? [] : [...(was ? [takenBack(was)] : []), ...(is ? [is] : [])];
   });
@@ -32,7 +34,7 @@ export function correctingLines(billed: readonly BilledLine[], right: readonly B
 
 /** The change of the tax at each rate. So the documents of a member always add up to one right invoice. */
 export function correctingTaxes(billed: readonly BilledLine[], right: readonly BilledLine[]): BilledTax[] {
-  const changes = new Map(taxesOf(right).map((tax) => [tax.rate, tax]));
+  const changes = indexBy(taxesOf(right), 'rate');
   for (const { rate, net, tax } of taxesOf(billed)) {
     const now = changes.get(rate) ?? { net: 0, tax: 0 };
     changes.set(rate, { rate, net: now.net - net, tax: now.tax - tax });

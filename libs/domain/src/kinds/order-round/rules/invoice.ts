@@ -1,12 +1,13 @@
 // The supplier's invoice beside what was received and agreed.
-import { Decimal, type PersonId } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { Decimal, indexBy, type PersonId } from '@jointly/kernel';
 import type { UnitPrice } from '../../../framework/price';
 import type { ApprovalGround, InvoicedLine } from '../events/billing';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Round, SupplierInvoice } from '../state';
 import { deliveredArticles, receivedOf } from './allotment';
-import { sumOfMinor, taxOnAll } from './order';
+import { taxOnAll } from './order';
 
 /** The lines and the freight of an invoice. */
 export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight'>;
@@ -39,7 +40,7 @@ export const standingInvoice = (round: Round, articles: Articles): Invoiced =>
 /** The invoice as it stands after these lines and this freight. */
 export function restated(round: Round, articles: Articles, stated: readonly Restated[], freight?: number): Invoiced {
   const before = standingInvoice(round, articles);
-  const lines = new Map(before.lines.map((line) => [line.article, line]));
+  const lines = indexBy(before.lines, 'article');
   for (const line of stated)
     lines.set(line.article, {
       ...(lines.get(line.article) ?? agreedLine(round, articles.get(line.article)!)),
@@ -54,7 +55,7 @@ const amountsOf = ({ terms }: Round, { lines, freight }: Invoiced) => [
 ];
 
 export const netAmountOf = ({ lines, freight }: Invoiced): number =>
-  sumOfMinor(lines, ({ unitPrice, quantity }) => minorAt(unitPrice, quantity)) + freight;
+  sumBy(lines, ({ unitPrice, quantity }) => minorAt(unitPrice, quantity)) + freight;
 
 export const grossAmountOf = (round: Round, invoice: Invoiced): number =>
   netAmountOf(invoice) + taxOnAll(amountsOf(round, invoice));

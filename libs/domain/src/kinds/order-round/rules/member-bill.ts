@@ -1,5 +1,6 @@
 // What one member pays in a round, and what it saves.
-import { Decimal } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { Decimal, ifSet } from '@jointly/kernel';
 import { taxesOf, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
@@ -8,11 +9,10 @@ import type { Articles } from '../price-list/price-list';
 import type { Basket, MemberBill, Round } from '../state';
 import { takenBy } from './allotment';
 import { membersPrices } from './invoice';
-import { sumOfMinor } from './order';
 
 export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, covered: 0, alone: 0, saving: 0 };
 
-export const minorIn = (lines: readonly BilledLine[]): number => sumOfMinor(lines, ({ minor }) => minor);
+export const minorIn = (lines: readonly BilledLine[]): number => sumBy(lines, ({ minor }) => minor);
 
 /** Makes the function that prices what a member takes. */
 export function goodsIn(round: Round, articles: Articles): (basket: Basket) => BilledLine[] {
@@ -40,10 +40,10 @@ export function billOf(
   const fee = roundedPart(goods + freight, round.fee).toNumber();
   const charges: BilledLine[] = [
     { kind: 'FREIGHT', minor: freight, taxRate: terms.freightTaxRate },
-    { kind: 'FEE', minor: fee, ...(salesTax !== undefined && { taxRate: salesTax }) },
+    { kind: 'FEE', minor: fee, ...ifSet({ taxRate: salesTax }) },
   ];
   const lines = [...goodsLines, ...charges.filter(({ minor }) => minor > 0)];
-  const tax = sumOfMinor(taxesOf(lines), (each) => each.tax);
+  const tax = sumBy(taxesOf(lines), (each) => each.tax);
   const sums = {
     goods,
     freight,
@@ -67,7 +67,7 @@ function savingOn(lines: readonly BilledLine[], articles: Articles, charges: num
   const compared = lines.filter(priceAloneOf);
   const covered = minorIn(compared);
   if (covered === 0) return { covered, alone: 0, saving: 0 };
-  const alone = sumOfMinor(compared, (line) => minorAt(priceAloneOf(line)!, line.quantity!));
+  const alone = sumBy(compared, (line) => minorAt(priceAloneOf(line)!, line.quantity!));
   const theirCharges = new Decimal(charges).times(covered).div(minorIn(lines)).round().toNumber();
   return { covered, alone, saving: alone - covered - theirCharges };
 }

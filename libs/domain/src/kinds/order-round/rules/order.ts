@@ -1,4 +1,5 @@
 // How baskets become an order: which cases are ordered, and what they cost.
+import { sumBy } from 'es-toolkit';
 import { Decimal, money, type Money } from '@jointly/kernel';
 import { taxesOf } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
@@ -8,9 +9,6 @@ import type { BasketLine, OrderLine } from '../events/ordering';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { basketsIn, type Round } from '../state';
-
-export const sumOfMinor = <Item>(items: readonly Item[], minorOf: (item: Item) => number): number =>
-  items.reduce((sum, item) => sum + minorOf(item), 0);
 
 /** What all baskets want of an article, and the most that they accept. */
 export interface ArticleDemand {
@@ -41,7 +39,7 @@ export const freightFor = ({ freight, freeFrom }: SupplyTerms, goods: number): n
 
 /** The tax on amounts, rounded once for each rate. */
 export const taxOnAll = (amounts: readonly { readonly minor: number; readonly taxRate: string }[]): number =>
-  sumOfMinor(taxesOf(amounts.map((amount) => ({ kind: 'OTHER', ...amount }))), ({ tax }) => tax);
+  sumBy(taxesOf(amounts.map((amount) => ({ kind: 'OTHER', ...amount }))), ({ tax }) => tax);
 
 export interface OrderFigures {
   readonly lines: OrderLine[];
@@ -69,7 +67,7 @@ export function orderOf(round: Round, articles: Articles, demands = demandsIn(ro
     minor: minorAt(unitPrice, quantity),
     taxRate: articles.get(article)!.taxRate,
   }));
-  const goods = sumOfMinor(amounts, ({ minor }) => minor);
+  const goods = sumBy(amounts, ({ minor }) => minor);
   const freight = freightFor(terms, goods);
   const total = goods + freight + taxOnAll([...amounts, { minor: freight, taxRate: terms.freightTaxRate }]);
   return { lines, goods: money(goods, currency), freight: money(freight, currency), total: money(total, currency) };
@@ -78,7 +76,7 @@ export function orderOf(round: Round, articles: Articles, demands = demandsIn(ro
 /** A basket's quantities at list prices, and the most that it can cost with all the freight and the fee. */
 export function basketValue({ terms, fee }: Round, articles: Articles, lines: readonly BasketLine[]) {
   const at = (quantityOf: (line: BasketLine) => string): number =>
-    sumOfMinor(lines, (line) => minorAt(listPriceOf(articles.get(line.article)!), quantityOf(line)));
+    sumBy(lines, (line) => minorAt(listPriceOf(articles.get(line.article)!), quantityOf(line)));
   const highest = lines.length === 0 ? 0 : at(({ quantity, most = quantity }) => most) + terms.freight.minor;
   return { goods: at(({ quantity }) => quantity), limit: highest + roundedPart(highest, fee).toNumber() };
 }
@@ -92,7 +90,7 @@ export function limitWithTax(round: Round, articles: Articles, lines: readonly B
   });
   const freight = { minor: lines.length > 0 ? round.terms.freight.minor : 0, taxRate: round.terms.freightTaxRate };
   const fee = {
-    minor: limit - sumOfMinor([...amounts, freight], ({ minor }) => minor),
+    minor: limit - sumBy([...amounts, freight], ({ minor }) => minor),
     taxRate: round.salesTax ?? '0',
   };
   return money(limit + taxOnAll([...amounts, freight, fee]), round.currency);
@@ -100,3 +98,5 @@ export function limitWithTax(round: Round, articles: Articles, lines: readonly B
 
 /** Whether members pay ahead, and their allowances count as paid. */
 export const isWaivedByRecord = ({ terms }: Round): boolean => terms.paidAhead && terms.waivedForGoodRecord === true;
+
+export const sumOfMinor = sumBy;

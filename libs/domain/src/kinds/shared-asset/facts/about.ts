@@ -1,5 +1,13 @@
 // Functions that all facts about shared assets are made with.
-import { money, type EnterpriseId, type EventId, type Money, type NewFact, type Quantity } from '@jointly/kernel';
+import {
+  ifSet,
+  money,
+  type EnterpriseId,
+  type EventId,
+  type Money,
+  type NewFact,
+  type Quantity,
+} from '@jointly/kernel';
 import type { FactWithoutAction } from '../../../framework/fact-table';
 import type { Asset } from '../state/asset';
 
@@ -10,7 +18,7 @@ interface OfAsset {
 /** A fact about the whole asset or, with `part`, about one booking or run. */
 export const assetFact = ({ assetId }: OfAsset, fact: FactWithoutAction, part?: string): NewFact => ({
   ...fact,
-  action: { kind: 'sharedAsset', id: assetId, ...(part !== undefined && { part }) },
+  action: { kind: 'sharedAsset', id: assetId, ...ifSet({ part }) },
 });
 
 /** States that an enterprise takes part, unless a delegate acted for it before or it has shares, a booking or a run. */

@@ -3,6 +3,7 @@ import {
   days,
   Decimal,
   earliest,
+  ifSet,
   later,
   money,
   partId,
@@ -38,7 +39,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant): SharedA
   // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
   const chargeId = partId('charge', before?.billedBy ?? booking.bookingId, 'use');
   const replaces = before && { chargeId: before.chargeId, amount: before.amount, ownersAmount: before.ownersAmount };
-  const charge = { chargeId, dueAt: dueAt(booking, at), member: isMember, ...(replaces && { replaces }) };
+  const charge = { chargeId, dueAt: dueAt(booking, at), member: isMember, ...ifSet({ replaces }) };
   return [
     {
       type: 'UsageBilled',
@@ -90,7 +91,7 @@ function bill(asset: Asset, booking: Booking): Bill {
   const tariff = tariffAt(asset, booking.usage!.handedOverAt);
   const interval = intervalOf(asset, booking);
   const baselines = baselineCosts(asset, booking);
-  const otherFields = { ...(interval && { interval }), baselines };
+  const otherFields = { ...ifSet({ interval }), baselines };
   if (!tariff) {
     const amount = { minor: 0, currency: asset.currency };
     return { quantity: hours(timeBilled(asset, booking)), minimumApplied: false, amount, ...otherFields };

@@ -1,5 +1,5 @@
 // What is fixed for a booking when it is requested: prices, deadlines and quotas.
-import { earliest, later, type Command, type EnterpriseId, type Instant, type Refusal } from '@jointly/kernel';
+import { earliest, ifSet, later, type Command, type EnterpriseId, type Instant, type Refusal } from '@jointly/kernel';
 import { enterpriseRefusal, type MemberLookups } from '../../../authority';
 import { isMember } from '../../../parties/enterprise/state';
 import type { Consent } from '../../../parts/evidence';
@@ -38,7 +38,7 @@ export function bookingTerms(
     ...slot,
     member,
     rulesVersion,
-    ...(parts[0] && { quotaPeriod: parts[0].period }),
+    ...ifSet({ quotaPeriod: parts[0]?.period }),
     // With a single period, its minutes follow from the booked time.
     ...(parts.length > 1 && { quotaParts: parts }),
     cutOffAt: later(slot.start, -minutes(rules.cutOffHours * 60)),
@@ -48,7 +48,7 @@ export function bookingTerms(
     expectedCharge: expectedCharge(asset, slot, member),
     paymentDueDays,
     reference: fullWeightAmount,
-    ...(request.purpose !== undefined && { purpose: request.purpose }),
+    ...ifSet({ purpose: request.purpose }),
     consent: request.consent,
   };
 }

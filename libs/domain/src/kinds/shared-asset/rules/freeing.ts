@@ -1,7 +1,9 @@
 // What follows when time of an asset is no longer available, or becomes free again.
+import { sortBy } from 'es-toolkit';
 import {
   days,
   deadlineEventId,
+  ifSet,
   later,
   systemActor,
   type AssociationId,
@@ -48,7 +50,7 @@ export function displaceBookings(
   ];
 }
 
-const byStart = <One extends Slot>(all: Iterable<One>): One[] => [...all].sort((a, b) => (a.start < b.start ? -1 : 1));
+const byStart = <One extends Slot>(all: Iterable<One>): One[] => sortBy([...all], ['start']);
 
 export function bookingDisplacedEvent(
   asset: Asset,
@@ -57,7 +59,7 @@ export function bookingDisplacedEvent(
   causeId: string | undefined,
   offered: readonly Slot[],
 ): SharedAssetEvent {
-  const why = { cause, ...(causeId !== undefined && { causeId }), alternatives: [...offered] };
+  const why = { cause, ...ifSet({ causeId }), alternatives: [...offered] };
   return { type: 'BookingDisplaced', data: { ...bookingIds(asset, booking), ...why } };
 }
 

@@ -1,5 +1,6 @@
 // When an asset is open, by its opening hours and its time zone.
 import { Temporal } from 'temporal-polyfill';
+import { sortBy } from 'es-toolkit';
 import { earliest, latest } from '@jointly/kernel';
 import { localTime } from '../../../parts/time-zone';
 import { instantOf, weekdayOf } from './local-time';
@@ -39,7 +40,8 @@ function* dailyOpenings(hours: readonly Opening[], timeZone: string, { start, en
   let date = localTime(start, timeZone).toPlainDate();
   for (; Temporal.PlainDate.compare(date, last) <= 0; date = date.add({ days: 1 })) {
     const weekday = weekdayOf(date);
-    const today = hours.filter((opening) => opening.weekday === weekday).sort((a, b) => (a.start < b.start ? -1 : 1));
+    const ofWeekday = hours.filter((opening) => opening.weekday === weekday);
+    const today = sortBy(ofWeekday, ['start']);
     for (const opening of today) {
       const window = windowOn(date, opening, timeZone);
       const inside = { start: latest(start, window.start), end: earliest(end, window.end) };

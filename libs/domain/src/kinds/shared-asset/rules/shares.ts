@@ -1,11 +1,11 @@
 // How many ownership shares of an asset an enterprise may hold.
+import { sum } from 'es-toolkit';
 import type { EnterpriseId, Refusal } from '@jointly/kernel';
 import { refusal } from '../refusals';
 import type { ShareCapital } from '../events/schemas';
 import type { Asset } from '../state/asset';
 
-export const sharesIssued = ({ shares }: Pick<Asset, 'shares'>): number =>
-  shares.reduce((sum, count) => sum + count, 0);
+export const sharesIssued = ({ shares }: Pick<Asset, 'shares'>): number => sum([...shares.values()]);
 
 /** The most whole shares that one holder may have. */
 export const shareCap = ({ shares, capPercent }: ShareCapital): number => Math.floor((shares * capPercent) / 100);

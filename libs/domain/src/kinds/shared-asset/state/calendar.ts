@@ -1,5 +1,6 @@
 // The times at which an asset is occupied.
 import { List, Map } from 'immutable';
+import { sortBy } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import type { Slot } from '../events/schemas';
 
@@ -51,8 +52,8 @@ export function blocksWithin(calendar: Calendar, slot: Slot): readonly Block[] {
   const first = dayOf(slot.start);
   // A block of several days is returned on the first of these days within the period, and skipped on the others.
   const isFoundOn = (block: Block, day: number): boolean => day === Math.max(first, dayOf(block.start));
-  return daysOf(slot)
+  const blocks = daysOf(slot)
     .flatMap((day) => [...(calendar.byDay.get(day) ?? [])].filter((block) => isFoundOn(block, day)))
-    .filter((block) => overlap(block, slot))
-    .sort((a, b) => (a.start < b.start ? -1 : 1));
+    .filter((block) => overlap(block, slot));
+  return sortBy(blocks, ['start']);
 }

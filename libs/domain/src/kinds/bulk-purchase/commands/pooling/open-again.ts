@@ -4,6 +4,7 @@ import {
   accept,
   defineCommand,
   described,
+  ifSet,
   inputRefusal,
   isInstant,
   later,
@@ -84,7 +85,7 @@ export const OpenBulkPurchaseAgain = defineCommand<Again, BulkPurchaseState, Loo
       terms: termsAgain(previous, data, now),
     };
     const event = openedEvent(id, { ...opening, ...(book !== associationBook && { book }) }, known);
-    const repeated = { previousPurchaseId, ...(supplierId !== undefined && { previousSupplierId: supplierId }) };
+    const repeated = { previousPurchaseId, ...ifSet({ previousSupplierId: supplierId }) };
     return accept({ ...event, data: { ...event.data, ...repeated } });
   },
 });

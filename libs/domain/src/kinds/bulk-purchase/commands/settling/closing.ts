@@ -1,6 +1,6 @@
 // How a purchase ends: when everything is paid, or because a coordinator cancels it.
 import { Type } from '@sinclair/typebox';
-import { accept, described } from '@jointly/kernel';
+import { accept, described, ifSet } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -32,7 +32,7 @@ export const RecordSettlement = purchaseCommand({
     // The account that caused this command may have changed since. Another command then reports its new status.
     const isUpToDate = isStillTrue(known, data.itemId, { settled: data.settled });
     if (!item || item.settled === data.settled || !isUpToDate) return accept();
-    const settlement = { ...data, ...(charge && { enterpriseId: charge.enterpriseId }) };
+    const settlement = { ...data, ...ifSet({ enterpriseId: charge?.enterpriseId }) };
     return accept<BulkPurchaseEvent>(
       { type: 'SettlementRecorded', data: settlement },
       ...closingEvents(withSettlement(purchase, settlement)),

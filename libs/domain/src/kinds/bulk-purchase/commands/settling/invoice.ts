@@ -1,9 +1,11 @@
 // Invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import {
   accept,
   days,
   Decimal,
+  ifSet,
   later,
   money,
   newIdOf,
@@ -99,7 +101,7 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   const original = invoices.get(data.credits);
   if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
     return noSuch('invoice', 'credits');
-  const left = creditsOf(invoices, data.credits).reduce((sum, { total }) => sum + total.minor, original.total.minor);
+  const left = original.total.minor + sumBy(creditsOf(invoices, data.credits), ({ total }) => total.minor);
   const total = data.total ?? grossOfAll(data.lines, original.total.currency);
   return total.minor <= left ? undefined : refusal('ABOVE_INVOICE');
 };
@@ -250,9 +252,7 @@ export const ApproveInvoice = purchaseCommand({
       supplierId,
       number,
       total,
-      ...(foreignAmount && { foreignAmount }),
-      ...(recovered && { recovered }),
-      ...(invoicedAt && { invoicedAt }),
+      ...ifSet({ foreignAmount, recovered, invoicedAt }),
       dueAt,
     };
     return accept({ type: 'InvoiceApproved', data: { ...data, ...owed } });
@@ -279,7 +279,7 @@ export const VoidInvoice = purchaseCommand({
   allowedWhenClosed: true,
   decide: ({ data }, { invoices }) => {
     const { supplierId, total, recovered, invoicedAt, approval } = getOrThrow(invoices, data.invoiceId);
-    const owed = { supplierId, total, ...(recovered && { recovered }), ...(approval === 'AWAITED' && neverOwed) };
-    return accept({ type: 'InvoiceVoided', data: { ...data, ...owed, ...(invoicedAt && { invoicedAt }) } });
+    const owed = { supplierId, total, ...ifSet({ recovered }), ...(approval === 'AWAITED' && neverOwed) };
+    return accept({ type: 'InvoiceVoided', data: { ...data, ...owed, ...ifSet({ invoicedAt }) } });
   },
 });

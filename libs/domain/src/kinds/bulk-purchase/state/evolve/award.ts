@@ -1,5 +1,5 @@
 // How baselines, offers and awards change the state of a purchase.
-import type { EventOf } from '@jointly/kernel';
+import { ifSet, type EventOf } from '@jointly/kernel';
 import { updateOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { awardEvents } from '../../events';
@@ -47,7 +47,7 @@ export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents
   AwardProposed: (purchase, { data, metadata }) => {
     const { offerId, approvalsNeeded: approvalsOutstanding, limit } = data;
     const award = { offerId, proposedBy: metadata.actor, approvedBy: [], approvalsOutstanding };
-    return { ...purchase, award: { ...award, ...(limit && { limit }) } };
+    return { ...purchase, award: { ...award, ...ifSet({ limit }) } };
   },
   AwardApproved: (purchase, { data: { approvalsOutstanding }, metadata }) => {
     if (!purchase.award) return purchase;

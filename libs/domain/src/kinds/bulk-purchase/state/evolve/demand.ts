@@ -1,5 +1,5 @@
 // How invitations and demands change the state of a purchase.
-import type { EnterpriseId, EventOf } from '@jointly/kernel';
+import { ifSet, type EnterpriseId, type EventOf } from '@jointly/kernel';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent, demandEvents } from '../../events';
 import type { BulkPurchaseState, Invitation, Purchase } from '../purchase';
@@ -27,12 +27,6 @@ function withDemand(
   { data, eventId }: RecordedBulkPurchaseEvent<'DemandRegistered' | 'DemandRevised'>,
 ): Purchase {
   const { enterpriseId, quantity, flexibleMaximum, maximumUnitPrice, termsVersion } = data;
-  const demand = {
-    quantity,
-    ...(flexibleMaximum && { flexibleMaximum }),
-    ...(maximumUnitPrice && { maximumUnitPrice }),
-    termsVersion,
-    statedBy: eventId,
-  };
+  const demand = { quantity, ...ifSet({ flexibleMaximum, maximumUnitPrice }), termsVersion, statedBy: eventId };
   return { ...withResponse(purchase, enterpriseId, 'JOINED'), demands: purchase.demands.set(enterpriseId, demand) };
 }

@@ -1,7 +1,7 @@
 // How a purchase changes from the delivery to the last payment. `withPendingEvents` notes how many events about single
 // members will follow, and `withoutOnePending` that one of them was recorded.
 import { Map } from 'immutable';
-import { addMoney, Decimal, money, type EventOf } from '@jointly/kernel';
+import { addMoney, Decimal, ifSet, money, type EventOf } from '@jointly/kernel';
 import { associationBook } from '../../../../framework/streams';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -40,10 +40,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
       recordedBy: metadata.actor,
       // An amount for the association's own reserve counts as paid when it is recorded.
       settled: supplierId === associationBook,
-      ...(recovered && { recovered }),
-      ...(data.foreignAmount && { foreignAmount: data.foreignAmount }),
-      ...(data.invoicedAt && { invoicedAt: data.invoicedAt }),
-      ...(credits !== undefined && { credits }),
+      ...ifSet({ recovered, foreignAmount: data.foreignAmount, invoicedAt: data.invoicedAt, credits }),
       ...(awaitsApproval && { approval: 'AWAITED' }),
     };
     return { ...purchase, invoices: purchase.invoices.set(invoiceId, invoice) };
@@ -64,7 +61,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: added } = data;
     const { accepted, surplus } = purchase;
     // The quantities by which the invoices are shared. A later reversal uses the same ones.
-    const sharedBy = { ...(accepted && { accepted }), ...(surplus && { surplus }) };
+    const sharedBy = ifSet({ accepted, surplus });
     const invoices = purchase.invoices.withMutations((all) => {
       for (const id of invoiceIds) {
         // A voided invoice is reversed by this event, so members no longer pay for it.
@@ -76,9 +73,9 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     const allocation = {
       invoiceIds,
       dueAt,
-      ...(undoes !== undefined && { undoes }),
+      ...ifSet({ undoes }),
       ...taxed,
-      ...(invoiced && { invoiced }),
+      ...ifSet({ invoiced }),
     };
     const fromReserve = purchase.fromReserve + (added?.minor ?? 0);
     const allocations = purchase.allocations.set(allocationId, allocation);

@@ -1,6 +1,6 @@
 // Enterprises book an asset, hold a time, or wait for one that is taken.
 import { Type } from '@sinclair/typebox';
-import { accept, newId, optional, type Command, type CommandId, type EnterpriseId } from '@jointly/kernel';
+import { accept, ifSet, newId, optional, type Command, type CommandId, type EnterpriseId } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { idSchema, nameSchema } from '../../../../framework/schemas';
 import {
@@ -56,11 +56,7 @@ export function newBooking(
   known: MemberLookups,
 ): SharedAssetEvent[] {
   const { enterpriseId, insteadOf } = command.data;
-  const terms = {
-    ...bookingTerms(asset, command.data, slot, bookingId, known),
-    ...(seriesId !== undefined && { seriesId }),
-    ...(insteadOf !== undefined && { insteadOf }),
-  };
+  const terms = { ...bookingTerms(asset, command.data, slot, bookingId, known), ...ifSet({ seriesId, insteadOf }) };
   if (asset.rules.approval === 'REQUIRED')
     return [{ type: 'BookingRequested', data: { ...terms, decideBy: decideBy(asset, slot, command) } }];
   const { assetId } = asset;

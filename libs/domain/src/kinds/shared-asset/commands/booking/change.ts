@@ -1,5 +1,5 @@
 // An enterprise shortens a booking.
-import { accept, type Command } from '@jointly/kernel';
+import { accept, ifSet, type Command } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { SharedAssetEvent } from '../../events';
@@ -54,7 +54,7 @@ function replacement(
   const { seriesId, status, expiresAt } = before;
   const terms = {
     ...bookingTerms(asset, data, slotOf(data), bookingId, known),
-    ...(seriesId !== undefined && { seriesId }),
+    ...ifSet({ seriesId }),
     insteadOf: before.bookingId,
   };
   const ids = bookingIds(asset, { ...before, bookingId });

@@ -1,6 +1,6 @@
 // An enterprise books the same time every day, week or month.
 import type { Static, TObject } from '@sinclair/typebox';
-import { accept, newIdOf, type Command } from '@jointly/kernel';
+import { accept, ifSet, newIdOf, type Command } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { mayBook, quotaRefusal, type BookingRequest } from '../../rules/booking-terms';
 import type { SharedAssetEvent } from '../../events';
@@ -105,7 +105,7 @@ function seriesRequested(
   { booked, skipped }: Series,
 ): SharedAssetEvent {
   const { enterpriseId, every, interval, lastAt } = data;
-  const recurrence = { every, ...(interval && { interval }), ...(lastAt && { lastAt }) };
+  const recurrence = { every, ...(interval && { interval }), ...ifSet({ lastAt }) };
   const series = { seriesId: newSeriesId(id), ...recurrence, timeZone, first: slotOf(data) };
   return {
     type: 'RecurringBookingRequested',

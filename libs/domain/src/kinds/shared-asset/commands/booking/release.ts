@@ -1,6 +1,6 @@
 // An enterprise gives back a time that it booked.
 import { Type } from '@sinclair/typebox';
-import { accept, optional, type Instant } from '@jointly/kernel';
+import { accept, ifSet, optional, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { Consent } from '../../../../parts/evidence';
 import { reasonSchema } from '../../../../framework/schemas';
@@ -72,7 +72,7 @@ export function released(
   kept?: Slot,
 ): SharedAssetEvent[] {
   const isLate = booking.cutOffPassed && !isUnavailable(asset, booking, now);
-  const data = { ...bookingIds(asset, booking), late: isLate, ...(kept && { kept }), ...terms };
+  const data = { ...bookingIds(asset, booking), late: isLate, ...ifSet({ kept }), ...terms };
   const fee = isLate ? feeFor(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return [{ type: 'BookingReleased', data }, ...fee];
 }

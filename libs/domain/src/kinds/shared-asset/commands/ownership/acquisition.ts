@@ -1,5 +1,5 @@
 // How an asset is acquired, put into service and, in the end, retired.
-import { accept, instant, optional, described, recordAs, type Instant, type Money } from '@jointly/kernel';
+import { accept, ifSet, instant, optional, described, recordAs, type Instant, type Money } from '@jointly/kernel';
 import { isNotClusterAgent, bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { requireExisting } from '../../../../framework/existing';
@@ -88,7 +88,7 @@ function acquisitionEvents(
 ): readonly SharedAssetEvent[] {
   const { itemId, supplierId } = asset.acquisition ?? {};
   const replaces = itemId !== undefined && {
-    replaces: { itemId, amount: priceOf(asset.acquisition!), ...(supplierId !== undefined && { supplierId }) },
+    replaces: { itemId, amount: priceOf(asset.acquisition!), ...ifSet({ supplierId }) },
   };
   return [{ type: 'AssetAcquired', data: { ...data, ...replaces } }, ...depreciationCorrectionEvents(asset, data, now)];
 }

@@ -1,6 +1,6 @@
 // Plans and records maintenance. Nothing can be booked while it is due.
 import type { Static, TObject } from '@sinclair/typebox';
-import { accept, newIdOf, optional, described, type Instant } from '@jointly/kernel';
+import { accept, ifSet, newIdOf, optional, described, type Instant } from '@jointly/kernel';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { noSuch } from '../../../../framework/refusals';
 import { requiresRole } from '../../../../authority';
@@ -56,7 +56,7 @@ export const SetMaintenancePlan = assetCommand({
   decide: ({ now, data }, asset) => {
     const lastDoneAt = data.lastDoneAt ?? asset.plan?.lastDoneAt ?? now;
     const lastReading = data.lastReading ?? asset.plan?.lastReading ?? readingAt(asset, now);
-    const lastDone = { lastDoneAt, ...(lastReading !== undefined && { lastReading }) };
+    const lastDone = { lastDoneAt, ...ifSet({ lastReading }) };
     return accept(...withDueMaintenance(asset, [{ type: 'MaintenancePlanSet', data: { ...data, ...lastDone } }], now));
   },
 });
@@ -152,7 +152,7 @@ export const CompleteMaintenance = assetCommand({
     const { assetId } = asset;
     const reading = data.reading ?? readingAt(asset, at);
     const read = data.reading !== undefined && { assetId, readingId: newReadingId(id), at, reading: data.reading };
-    const done = { ...data, at, doneBy: actor, ...(reading !== undefined && { reading }) };
+    const done = { ...data, at, doneBy: actor, ...ifSet({ reading }) };
     const events: SharedAssetEvent[] = [
       ...(read ? [{ type: 'MeterRead', data: read } as const] : []),
       { type: 'MaintenanceCompleted', data: done },

@@ -1,4 +1,5 @@
 // A custodian hands the asset over to the enterprise that booked it.
+import { uniq } from 'es-toolkit';
 import { accept, newIdOf, optional, type Instant, type PersonId } from '@jointly/kernel';
 import { enterpriseRefusal, type MemberLookups } from '../../../../authority';
 import { requireExisting } from '../../../../framework/existing';
@@ -75,7 +76,9 @@ function otherDelegates(
   now: Instant,
 ): PersonId[] {
   const acting = [...mandates.values()].filter((one) => isMandateInForce(one, now)).map(({ personId }) => personId);
-  return [...new Set(acting)].filter((person) => !delegates.get(enterpriseId)?.has(person)).sort();
+  return uniq(acting)
+    .filter((person) => !delegates.get(enterpriseId)?.has(person))
+    .sort();
 }
 
 /** If the hand-over was only recorded late, the supposed no-show costs nothing. */

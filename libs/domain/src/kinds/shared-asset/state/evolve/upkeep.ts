@@ -1,5 +1,6 @@
 // How downtimes and maintenance change the state of an asset.
-import type { EventOf } from '@jointly/kernel';
+import { uniq } from 'es-toolkit';
+import { ifSet, type EventOf } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import { withoutBlock, withBlock, type Block } from '../calendar';
@@ -9,7 +10,7 @@ import type { Asset, Downtime, Maintenance, MaintenancePlan, SharedAssetState } 
 export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvents>> = {
   // A new report replaces the present downtime, for example with a later expected end.
   DowntimeReported: (asset, { data: { downtimeId, start, expectedEndAt, reportedBy } }) => {
-    const reporters = [...new Set([...(asset.downtime?.reporters ?? []), reportedBy])];
+    const reporters = uniq([...(asset.downtime?.reporters ?? []), reportedBy]);
     return outOfService(backInService(asset), { downtimeId, start, expectedEndAt, reporters });
   },
   DowntimeEnded: (asset, { data: { end } }) => ({
@@ -34,7 +35,7 @@ export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvent
   MaintenanceCancelled: (asset, { data }) => unscheduled(asset, data.maintenanceId),
   MaintenanceCompleted: (asset, { data: { maintenanceId, at, reading } }) => {
     const assetAfter = maintenanceId === undefined ? asset : unscheduled(asset, maintenanceId);
-    return withPlan(assetAfter, { lastDoneAt: at, due: null, ...(reading !== undefined && { lastReading: reading }) });
+    return withPlan(assetAfter, { lastDoneAt: at, due: null, ...ifSet({ lastReading: reading }) });
   },
 };
 

@@ -1,6 +1,6 @@
 // How hand-overs, returns and bills change the state of an asset.
 import { Set } from 'immutable';
-import { money, type EventOf, type Instant } from '@jointly/kernel';
+import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking } from '../bookings';
@@ -12,7 +12,7 @@ import { readingCorrected, withReading } from '../readings';
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {
     const { bookingId, enterpriseId, at, readingId, otherDelegateIds: others } = data;
-    const usage = { handedOverAt: at, ...(readingId !== undefined && { outReadingId: readingId }) };
+    const usage = { handedOverAt: at, ...ifSet({ outReadingId: readingId }) };
     // A booking that had counted as a no-show is in use after all.
     const { closedAt: _, blamedBy: __, excused: ___, ...booking } = getOrThrow(asset.bookings, bookingId);
     const delegates = others
@@ -72,5 +72,5 @@ interface ReadingInEvent {
 
 function withReadingIn(asset: Asset, { at, readingId, reading: value, bookingId }: ReadingInEvent): Asset {
   if (readingId === undefined || value === undefined) return asset;
-  return withReading(asset, { readingId, at, value, ...(bookingId !== undefined && { bookingId }) });
+  return withReading(asset, { readingId, at, value, ...ifSet({ bookingId }) });
 }
