@@ -32,6 +32,10 @@ export default {
       'MemberExpression[object.name=/^(it|test|describe)$/][property.name=/^(only|skip|todo|failing)$/]',
       'CallExpression[callee.name=/^(fit|xit|xtest|fdescribe|xdescribe)$/]',
     ]),
+    'no-visit-as-prop': refuse('A component gets the visit, its texts and its formatter from useVisit().', [
+      'JSXAttribute[name.name=/^(visit|t|format)$/]',
+      ':matches(FunctionDeclaration, VariableDeclarator)[id.name=/^[A-Z]/] ObjectPattern > Property[key.name="visit"]',
+    ]),
     'reasoned-disable': reasonedDisable,
   },
 };

@@ -90,6 +90,18 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
     'apps/api/mute.ts',
     '// oxlint-disable-next-line no-console\nconsole.log(1);',
   ],
+  [
+    'the visit given as a prop',
+    'jointly(no-visit-as-prop)',
+    'apps/console/src/gives.tsx',
+    'export const a = <A t={1} />;',
+  ],
+  [
+    'the visit taken as a prop',
+    'jointly(no-visit-as-prop)',
+    'apps/console/src/takes.tsx',
+    'export const A = ({ visit }: { visit: string }) => visit;',
+  ],
   ...[
     'it.only',
     'it.skip',

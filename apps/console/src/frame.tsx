@@ -7,7 +7,7 @@ import { Download } from './components/table/controls';
 import type { Table } from './download';
 import { assets } from './look/assets';
 import { style, styleHash } from './look/style';
-import { isOnlyAuditor, VisitContext, withParameter, type MemberVisit, type Visit } from './visit';
+import { isOnlyAuditor, VisitContext, withParameter, useVisit, type MemberVisit, type Visit } from './visit';
 
 /** The content of a page inside the frame. */
 export interface PageContent {
@@ -35,7 +35,8 @@ const needsPermitNotice = (visit: MemberVisit): boolean =>
   visit.address.pathname.split('/')[2] !== 'audit';
 
 /** What became of the form that was sent: why it was refused, or what happened. */
-function Outcome({ visit: { t, format, refused, done } }: { readonly visit: Visit }) {
+function Outcome() {
+  const { t, format, refused, done } = useVisit();
   if (!refused)
     return done ? (
       <Notice tone="good" role="status" id="done">
@@ -54,7 +55,8 @@ function Outcome({ visit: { t, format, refused, done } }: { readonly visit: Visi
   );
 }
 
-function Page({ visit, title, body, table, isForWall, isNarrow }: PageContent & { readonly visit: Visit }) {
+function Page({ title, body, table, isForWall, isNarrow }: PageContent) {
+  const visit = useVisit();
   const { t, format } = visit;
   return (
     <html lang={t.language} dir={t.direction} class={isForWall ? 'wall' : undefined}>
@@ -70,14 +72,14 @@ function Page({ visit, title, body, table, isForWall, isNarrow }: PageContent & 
         <a class="skip" href="#main">
           {t('frame.skipToContent')}
         </a>
-        {isSignedIn(visit) && !isForWall && <Shell visit={visit} />}
+        {isSignedIn(visit) && !isForWall && <Shell />}
         <main id="main" class={(isNarrow ?? !isSignedIn(visit)) ? 'narrow' : undefined}>
           <p class="notice wait stale-note" role="status">
             {t('frame.offline', { day: format.day(format.now), time: format.time(format.now) })}
           </p>
-          {isSignedIn(visit) && !isForWall && <RoleSwitch visit={visit} />}
+          {isSignedIn(visit) && !isForWall && <RoleSwitch />}
           {isSignedIn(visit) && needsPermitNotice(visit) && <Notice>{t('frame.underPermit')}</Notice>}
-          <Outcome visit={visit} />
+          <Outcome />
           {body}
           {table && (
             <div class="toolbar">
@@ -86,7 +88,7 @@ function Page({ visit, title, body, table, isForWall, isNarrow }: PageContent & 
           )}
           {!isSignedIn(visit) && (
             <p class="languages">
-              <Languages visit={visit} />
+              <Languages />
             </p>
           )}
         </main>
@@ -122,7 +124,7 @@ const headers = {
 export function renderPage(visit: Visit, content: PageContent): Response {
   const page = renderToString(
     <VisitContext.Provider value={visit}>
-      <Page visit={visit} {...content} />
+      <Page {...content} />
     </VisitContext.Provider>,
   );
   const { status = 200, reloadAfter } = content;

@@ -105,4 +105,9 @@ export function withParameter({ address }: Visit, name: string, value: string): 
 }
 
 export const VisitContext = createContext<Visit>(undefined as unknown as Visit);
+
+/** How a component gets the visit. It is never a prop. */
 export const useVisit = (): Visit => useContext(VisitContext);
+
+/** The same visit, for a component that is shown only to people who are signed in. */
+export const useMemberVisit = (): MemberVisit => useVisit() as MemberVisit;

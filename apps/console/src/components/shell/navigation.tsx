@@ -1,16 +1,13 @@
-import type { MemberVisit } from '../../visit';
 import { Icon } from '../icon';
 import type { Section } from './section';
+import { useMemberVisit } from '../../visit';
 
 /** The most entries in the bar at the bottom of a phone, beside "More". */
 const mostInBar = 4;
 
 /** The sidebar of a laptop, which is also the bar at the bottom of a phone. */
-export function Navigation({
-  visit: { t, address, linkTo, sections = [], taskCount = 0 },
-}: {
-  readonly visit: MemberVisit;
-}) {
+export function Navigation() {
+  const { t, address, linkTo, sections = [], taskCount = 0 } = useMemberVisit();
   // The path of a page is `/<association>/<page>/…`.
   const currentPage = address.pathname.split('/')[2] || 'home';
   const isCurrent = ({ page, also = [] }: Section) => page === currentPage || also.includes(currentPage);

@@ -1,58 +1,62 @@
 // What surrounds the pages of an association: its name, the navigation, and the person's own menu.
 import { languageTags, translatorFor } from '@jointly/languages';
-import { takesPart, withParameter, type MemberVisit, type Visit } from '../../visit';
+import { takesPart, withParameter, useMemberVisit, useVisit } from '../../visit';
 import { Avatar } from '../approval';
 import { MutationForm } from '../form';
 import { Icon } from '../icon';
 import { Navigation } from './navigation';
 
-interface OfMember {
-  readonly visit: MemberVisit;
+export function Shell() {
+  const visit = useMemberVisit();
+  return (
+    <div class="shell">
+      <header>
+        <p class="brand">
+          <svg class="logo" viewBox="0 0 24 24" aria-hidden="true">
+            <path
+              d="M4 3v15a3 3 0 003 3h10a3 3 0 003-3V3"
+              fill="none"
+              stroke="#fff"
+              stroke-width="2"
+              stroke-linecap="round"
+            />
+            <rect x="6.5" y="10.5" width="11" height="8" rx="1" fill="#f7b733" />
+          </svg>
+          <b>{visit.who.association?.name}</b>
+        </p>
+        <Account />
+      </header>
+      {takesPart(visit) && <Navigation />}
+    </div>
+  );
 }
 
-export const Shell = ({ visit }: OfMember) => (
-  <div class="shell">
-    <header>
-      <p class="brand">
-        <svg class="logo" viewBox="0 0 24 24" aria-hidden="true">
-          <path
-            d="M4 3v15a3 3 0 003 3h10a3 3 0 003-3V3"
-            fill="none"
-            stroke="#fff"
-            stroke-width="2"
-            stroke-linecap="round"
-          />
-          <rect x="6.5" y="10.5" width="11" height="8" rx="1" fill="#f7b733" />
-        </svg>
-        <b>{visit.who.association?.name}</b>
-      </p>
-      <Account visit={visit} />
-    </header>
-    {takesPart(visit) && <Navigation visit={visit} />}
-  </div>
-);
-
 /** Links to this page in the other languages. */
-export const Languages = ({ visit }: { readonly visit: Visit }) =>
-  languageTags()
+export function Languages() {
+  const visit = useVisit();
+  return languageTags()
     .filter((tag) => tag !== visit.t.language)
     .map((tag) => (
       <a href={withParameter(visit, 'language', tag)} lang={tag} hreflang={tag}>
         {translatorFor(tag).languageName}
       </a>
     ));
+}
 
 /** For people who are signed in. A button also sets the language of their messages. */
-export const LanguageButtons = ({ visit, without }: OfMember & { readonly without?: string }) =>
-  languageTags()
+export function LanguageButtons({ without }: { readonly without?: string }) {
+  const visit = useMemberVisit();
+  return languageTags()
     .filter((tag) => tag !== without)
     .map((tag) => (
       <form method="post" action={withParameter(visit, 'language', tag)}>
         <button lang={tag}>{translatorFor(tag).languageName}</button>
       </form>
     ));
+}
 
-function Account({ visit }: OfMember) {
+function Account() {
+  const visit = useMemberVisit();
   const { t, who, firm, linkTo } = visit;
   const { person, roles = [] } = who.me ?? {};
   return (
@@ -69,7 +73,7 @@ function Account({ visit }: OfMember) {
       <div class="sheet">
         {roles.length > 0 && <a href="/my-day">{t('myDay.title')}</a>}
         {takesPart(visit) && <a href={visit.linkAs(undefined, 'people', 'me')}>{t('myDetails.title')}</a>}
-        <LanguageButtons visit={visit} without={t.language} />
+        <LanguageButtons without={t.language} />
         <hr />
         {takesPart(visit) && <a href={linkTo('devices')}>{t('devices.title')}</a>}
         <form method="post" action={linkTo('leave')}>
@@ -84,7 +88,8 @@ function Account({ visit }: OfMember) {
 }
 
 /** Lets a person with several roles or firms choose one. The choice is part of the address. */
-export function RoleSwitch({ visit: { who, firm, t, linkAs, address } }: OfMember) {
+export function RoleSwitch() {
+  const { who, firm, t, linkAs, address } = useMemberVisit();
   const { enterprises = [], roles = [] } = who.me ?? {};
   const path = address.pathname.split('/').slice(2);
   // `for` in the address names the chosen firm. The choice without an id stands for all roles of the person, which

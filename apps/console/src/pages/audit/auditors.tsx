@@ -2,9 +2,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, EmptyState, Form, LinkButton, Table } from '../../components';
-import { keepsBooks, isCoordinator } from '../../visit';
+import { keepsBooks, isCoordinator, useMemberVisit, type Visit } from '../../visit';
 import { momentOf, nameOf, sentenceOf } from './entry-parts';
-import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
+import { inAuditFrame, linkWith, type AuditPage } from './frame';
 import { entriesDocument } from './history';
 import { invite } from './invite';
 
@@ -42,7 +42,7 @@ export const auditors: AuditPage = async (visit, part) => {
   );
   const body = (
     <>
-      <Permits visit={visit} permits={permits ?? []} />
+      <Permits permits={permits ?? []} />
       {looks && looks.nodes.length > 0 && (
         <Table
           name={t('audit.auditors.looks')}
@@ -64,7 +64,7 @@ export const auditors: AuditPage = async (visit, part) => {
   return inAuditFrame(visit, { title: t('audit.tabs.auditors'), body, actions });
 };
 
-function scopeInWords({ t, format }: AuditVisit, { start, end, actions }: Permit): string {
+function scopeInWords({ t, format }: Visit, { start, end, actions }: Permit): string {
   const limits = [
     actions.length > 0 && format.list(actions.map(({ title }) => title)),
     start && t('audit.auditors.from', { day: format.day(start) }),
@@ -73,7 +73,8 @@ function scopeInWords({ t, format }: AuditVisit, { start, end, actions }: Permit
   return limits.filter(Boolean).join(' · ') || t('audit.auditors.everything');
 }
 
-function Permits({ visit, permits }: { readonly visit: AuditVisit; readonly permits: readonly Permit[] }) {
+function Permits({ permits }: { readonly permits: readonly Permit[] }) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   if (permits.length === 0)
     return (

@@ -2,7 +2,8 @@ import { graphql } from '../../api/graphql';
 import { Card, Facts, LinkButton, Row } from '../../components';
 import { entryFields, linkToEntry, momentOf, nameOf, otherDayOf, Papers, sentenceOf, type Entry } from './entry-parts';
 import { Fields, recordedFields } from './fields';
-import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
+import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
+import { useMemberVisit } from '../../visit';
 
 const document = graphql(
   `
@@ -30,14 +31,14 @@ export const entryPage: AuditPage = async (visit, number = '') => {
   const title = t('audit.entry.number', { sequence });
   const body = (
     <>
-      <Card title={sentenceOf(visit, entry)} note={title} footer={<Links visit={visit} entry={entry} />}>
+      <Card title={sentenceOf(visit, entry)} note={title} footer={<Links access={visit.access} entry={entry} />}>
         <Facts
           of={[
             [t('audit.history.action'), entry.within?.name],
             [t('audit.entry.recorded'), momentOf(visit, entry.recordedAt)],
             [t('audit.entry.dated'), otherDayOf(visit, entry)],
             [t('audit.entry.recordedBy'), nameOf(visit, entry.recordedBy)],
-            causedBy !== null && [t('audit.entry.cause'), <EntryLink visit={visit} sequence={causedBy} />],
+            causedBy !== null && [t('audit.entry.cause'), <EntryLink sequence={causedBy} />],
             ...decisionsOf(visit, entry),
           ]}
         />
@@ -55,9 +56,10 @@ export const entryPage: AuditPage = async (visit, number = '') => {
   return inAuditFrame(visit, { title, body, tab: 'history' });
 };
 
-const EntryLink = ({ visit, sequence }: { readonly visit: AuditVisit; readonly sequence: number }) => (
-  <a href={linkToEntry(visit, sequence)}>{visit.t('audit.entry.number', { sequence })}</a>
-);
+function EntryLink({ sequence }: { readonly sequence: number }) {
+  const visit = useMemberVisit();
+  return <a href={linkToEntry(visit, sequence)}>{visit.t('audit.entry.number', { sequence })}</a>;
+}
 
 const decisionsOf = (visit: AuditVisit, { decisions }: Entry) =>
   decisions.map(({ step, person, sequence, recordedAt }) => {
@@ -65,8 +67,9 @@ const decisionsOf = (visit: AuditVisit, { decisions }: Entry) =>
     return [label, <a href={linkToEntry(visit, sequence)}>{momentOf(visit, recordedAt)}</a>] as const;
   });
 
-function Links({ visit, entry }: { readonly visit: AuditVisit; readonly entry: Entry }) {
-  const { t, access } = visit;
+function Links({ entry, access }: { readonly entry: Entry; readonly access: Access }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
   const { within, sequence, type, topic } = entry;
   const action = ['PLAN', 'PEOPLE', 'RULES'].includes(topic) ? undefined : within?.id;
   const replayed = topic === 'MONEY' && access.isFull ? 'books' : action;

@@ -5,8 +5,8 @@ import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
 import { Card, Checks, Columns, Icon, Notice, Row, Stack, type WithChildren } from '../../components';
 import { assets, verifierPath } from '../../look/assets';
-import { keepsBooks } from '../../visit';
-import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
+import { keepsBooks, useMemberVisit } from '../../visit';
+import { inAuditFrame, type AuditPage, type Access } from './frame';
 
 export const logCheckFields = graphql(`
   fragment LogCheckFields on LogCheck {
@@ -65,7 +65,7 @@ export const logExport: AuditPage = async (visit) => {
             {t('logExport.onPaper')} <code>{onPaper}</code>
           </small>
         </Card>
-        {keepsBooks(visit) ? <Notice>{t('logExport.onlyAuditors')}</Notice> : <DownloadLog visit={visit} />}
+        {keepsBooks(visit) ? <Notice>{t('logExport.onlyAuditors')}</Notice> : <DownloadLog access={visit.access} />}
         <Card title={t('logExport.check')}>
           <p>{t('logExport.checkHelp')}</p>
           <Row>
@@ -79,7 +79,7 @@ export const logExport: AuditPage = async (visit) => {
       </Stack>
       <Stack>
         <Card title={t('logCheck.title')}>
-          <ServerCheck visit={visit} of={logCheck!} />
+          <ServerCheck of={logCheck!} />
         </Card>
       </Stack>
     </Columns>
@@ -88,26 +88,29 @@ export const logExport: AuditPage = async (visit) => {
 };
 
 /** Without its script, the browser itself downloads the file and shows how much has arrived. */
-const DownloadLog = ({ visit: { t, linkAs, access } }: { readonly visit: AuditVisit }) => (
-  <Card title={t('logExport.download')}>
-    <p>
-      {t('logExport.downloadHelp')} {!access.isFull && t('logExport.limited')}
-    </p>
-    <Row>
-      <a class="btn primary" id="log" download href={linkAs(undefined, ...logExportPath)}>
-        <Icon name="download" />
-        {t('logExport.saveLog')}
-      </a>
-      <progress id="log-progress" aria-label={t('logExport.saveLog')} hidden />
-      <span id="log-status" role="status" data-done={t('logExport.done')} data-failed={t('logExport.failed')} />
-    </Row>
-    <script src={assets.download} defer />
-  </Card>
-);
+function DownloadLog({ access }: { readonly access: Access }) {
+  const { t, linkAs } = useMemberVisit();
+  return (
+    <Card title={t('logExport.download')}>
+      <p>
+        {t('logExport.downloadHelp')} {!access.isFull && t('logExport.limited')}
+      </p>
+      <Row>
+        <a class="btn primary" id="log" download href={linkAs(undefined, ...logExportPath)}>
+          <Icon name="download" />
+          {t('logExport.saveLog')}
+        </a>
+        <progress id="log-progress" aria-label={t('logExport.saveLog')} hidden />
+        <span id="log-status" role="status" data-done={t('logExport.done')} data-failed={t('logExport.failed')} />
+      </Row>
+      <script src={assets.download} defer />
+    </Card>
+  );
+}
 
 /** What the server found when it checked its own log. */
-export function ServerCheck({ visit, of }: { readonly visit: AuditVisit; readonly of: LogCheck }) {
-  const { t, format, address, linkTo } = visit;
+export function ServerCheck({ of }: { readonly of: LogCheck }) {
+  const { t, format, address, linkTo } = useMemberVisit();
   const { size, checked, faultAt, startedAt } = of;
   const since = { day: format.day(startedAt), time: format.time(startedAt) };
   const goOn = (

@@ -1,7 +1,7 @@
 // One finding, with its events and its notes.
 import { graphql } from '../../api/graphql';
 import { Card, Columns, Form, LongTextField, Notice, PageHeader, Stack, Task, Tasks, Timeline } from '../../components';
-import { keepsBooks } from '../../visit';
+import { keepsBooks, useMemberVisit } from '../../visit';
 import { entryFields, linkToEntry, Papers, peopleOf, sentenceOf, type Entry } from './entry-parts';
 import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
 import { Notes, SplitBars, Status } from './finding-parts';
@@ -68,7 +68,7 @@ export async function oneFinding(visit: AuditVisit, id: string) {
             <Notice title={t('findings.mayBeFine')}>{t(`findings.innocent.${rule}`)}</Notice>
             <small>{t(`findings.rule.${rule}`)}</small>
           </Card>
-          <Answers visit={visit} of={finding} />
+          <Answers of={finding} />
         </Stack>
         <Stack>
           <Card title={t('findings.events')}>
@@ -93,7 +93,8 @@ export async function oneFinding(visit: AuditVisit, id: string) {
   return { title, body };
 }
 
-function Answers({ visit, of }: { readonly visit: AuditVisit; readonly of: Finding }) {
+function Answers({ of }: { readonly of: Finding }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   return (
     <Card title={t('findings.notes')}>

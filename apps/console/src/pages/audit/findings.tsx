@@ -6,6 +6,7 @@ import { oneFinding } from './finding';
 import { findingFields, findingInWords } from '../../parts/approvals/findings';
 import { Status } from './finding-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
+import { useVisit, useMemberVisit } from '../../visit';
 
 const allDocument = graphql(
   `
@@ -41,11 +42,11 @@ export const findings: AuditPage = async (visit, id) => {
         {t('findings.help')} {!isAcrossActions && t('findings.limited')}
       </Notice>
       {groups.map((group) => (
-        <Group visit={visit} group={group} />
+        <Group group={group} />
       ))}
       {groups.length === 0 && (
         <Card isFlush>
-          <NothingFound visit={visit} />
+          <NothingFound />
         </Card>
       )}
     </>
@@ -53,13 +54,17 @@ export const findings: AuditPage = async (visit, id) => {
   return inAuditFrame(visit, { title: t('audit.tabs.findings'), body });
 };
 
-const NothingFound = ({ visit: { t } }: { readonly visit: AuditVisit }) => (
-  <EmptyState icon="check" title={t('findings.none')}>
-    {t('findings.noneHelp')}
-  </EmptyState>
-);
+function NothingFound() {
+  const { t } = useVisit();
+  return (
+    <EmptyState icon="check" title={t('findings.none')}>
+      {t('findings.noneHelp')}
+    </EmptyState>
+  );
+}
 
-function Group({ visit, group }: { readonly visit: AuditVisit; readonly group: Findings['groups'][number] }) {
+function Group({ group }: { readonly group: Findings['groups'][number] }) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const { rule, count, findings: rows } = group;
   const title = t(`findings.title.${rule}`);
@@ -91,11 +96,12 @@ function Group({ visit, group }: { readonly visit: AuditVisit; readonly group: F
 }
 
 /** For the overview: the latest finding of each rule. */
-export function FindingsCard({ visit, of: { count, groups } }: { readonly visit: AuditVisit; readonly of: Findings }) {
+export function FindingsCard({ of: { count, groups } }: { readonly of: Findings }) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   return (
     <Card title={t('audit.tabs.findings')} count={count} note={t('findings.help')} isFlush>
-      {count === 0 && <NothingFound visit={visit} />}
+      {count === 0 && <NothingFound />}
       <Tasks>
         {groups.map(({ rule, count: inGroup, findings: [latest] }) => (
           <Task

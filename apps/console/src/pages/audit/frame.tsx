@@ -5,7 +5,7 @@ import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
 import { EmptyState, Card, PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
-import { keepsBooks, type MemberVisit } from '../../visit';
+import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
 
 export const accessDocument = graphql(`
   query AuditAccess {
@@ -20,9 +20,12 @@ export const accessDocument = graphql(`
   }
 `);
 
+/** The part of the log that the viewer may read. */
+export type Access = NonNullable<ResultOf<typeof accessDocument>['auditAccess']>;
+
 /** A request by somebody who may read the log, or a part of it. */
 export interface AuditVisit extends MemberVisit {
-  readonly access: NonNullable<ResultOf<typeof accessDocument>['auditAccess']>;
+  readonly access: Access;
 }
 
 export type AuditPage = (visit: AuditVisit, ...path: string[]) => Promise<PageContent | undefined>;
@@ -76,10 +79,13 @@ function accessInWords({ t, format, access: { expiresAt } }: AuditVisit): string
 export const lastMomentBefore = (end: string): string => new Date(Date.parse(end) - 1).toISOString();
 
 /** Stands in place of what follows from all joint actions at all times. */
-export const NeedsFullPermit = ({ visit: { t } }: { readonly visit: AuditVisit }) => (
-  <Card isFlush>
-    <EmptyState icon="audit" title={t('audit.needsFull.title')}>
-      {t('audit.needsFull.help')}
-    </EmptyState>
-  </Card>
-);
+export function NeedsFullPermit() {
+  const { t } = useVisit();
+  return (
+    <Card isFlush>
+      <EmptyState icon="audit" title={t('audit.needsFull.title')}>
+        {t('audit.needsFull.help')}
+      </EmptyState>
+    </Card>
+  );
+}

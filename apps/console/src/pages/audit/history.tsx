@@ -15,8 +15,9 @@ import {
   sentenceOf,
   type Entry,
 } from './entry-parts';
-import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
+import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
 import { dayIn, idIn, NameSearch, optionsOf, subjectsFor, type Subjects } from './subjects';
+import { useMemberVisit } from '../../visit';
 
 export const entriesDocument = graphql(
   `
@@ -105,8 +106,8 @@ export const history: AuditPage = async (visit) => {
           {error}
         </Notice>
       )}
-      <Filters visit={visit} subjects={subjects} filter={filter} />
-      {rows && <Entries visit={visit} rows={rows} />}
+      <Filters access={access} subjects={subjects} filter={filter} />
+      {rows && <Entries rows={rows} />}
       {total > mostInFile && <Notice>{t('audit.history.tooLong', { total, most: mostInFile })}</Notice>}
     </>
   );
@@ -115,13 +116,14 @@ export const history: AuditPage = async (visit) => {
 };
 
 interface FiltersProps {
-  readonly visit: AuditVisit;
+  readonly access: Access;
   readonly subjects: Subjects;
   readonly filter: Filter;
 }
 
-function Filters({ visit, subjects, filter }: FiltersProps) {
-  const { t, address, access, linkTo } = visit;
+function Filters({ access, subjects, filter }: FiltersProps) {
+  const visit = useMemberVisit();
+  const { t, address, linkTo } = visit;
   const chosen = (name: string) => address.searchParams.get(name) ?? '';
   const about = {
     ...(!access.actionCount && { '': t('audit.history.association') }),
@@ -133,7 +135,7 @@ function Filters({ visit, subjects, filter }: FiltersProps) {
     <Card>
       <form class="inline" role="search" aria-label={t('table.filter')}>
         <Hidden values={{ type: filter.type ?? undefined }} />
-        <NameSearch visit={visit} of={subjects} />
+        <NameSearch of={subjects} />
         <SelectField name="about" label={t('audit.history.about')} options={about} value={filter.aboutId ?? ''} />
         <SelectField name="person" label={t('audit.history.person')} options={people} value={chosen('person')} />
         <SelectField name="kind" label={t('audit.history.kind')} options={kinds} value={chosen('kind')} />
@@ -151,13 +153,8 @@ function Filters({ visit, subjects, filter }: FiltersProps) {
   );
 }
 
-function Entries({
-  visit,
-  rows,
-}: {
-  readonly visit: AuditVisit;
-  readonly rows: Parameters<typeof Table<Entry>>[0]['rows'];
-}) {
+function Entries({ rows }: { readonly rows: Parameters<typeof Table<Entry>>[0]['rows'] }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const dated = (entry: Entry) => {
     const day = otherDayOf(visit, entry);

@@ -16,6 +16,7 @@ import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { linkWith, type AuditVisit } from './frame';
 import { optionsOf, subjectsFor, type Subjects } from './subjects';
+import { useVisit } from '../../visit';
 
 const document = graphql(`
   query PossibleAuditors($search: String) {
@@ -62,7 +63,7 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
       <PageHeader back={[back, t('audit.tabs.auditors')]} title={title} note={t('audit.invite.about')} />
       <Tabs label={title} tabs={tabs} />
       <Card>
-        {people && <Search visit={visit} found={Object.keys(people).length} label={t('people.officers.search')} />}
+        {people && <Search found={Object.keys(people).length} label={t('people.officers.search')} />}
         <Form
           mutation="grantRole"
           values={{ role: 'AUDITOR' }}
@@ -84,7 +85,7 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
               <Field name="person.phone" type="tel" label={t('people.phone')} size={20} />
             </>
           )}
-          <Scope visit={visit} actions={actions} />
+          <Scope actions={actions} />
         </Form>
       </Card>
     </>
@@ -102,13 +103,8 @@ async function knownPeople(visit: AuditVisit): Promise<Record<string, string>> {
   );
 }
 
-function Scope({
-  visit: { t, refused },
-  actions,
-}: {
-  readonly visit: AuditVisit;
-  readonly actions: Subjects['actions'];
-}) {
+function Scope({ actions }: { readonly actions: Subjects['actions'] }) {
+  const { t, refused } = useVisit();
   return (
     <>
       <Field

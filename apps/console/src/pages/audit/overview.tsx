@@ -3,11 +3,12 @@ import { graphql } from '../../api/graphql';
 import { Card, Columns, Facts, Figure, LinkButton, Stack, Task, Tasks, Timeline } from '../../components';
 import { linkToEntry, peopleOf, sentenceOf } from './entry-parts';
 import { FindingsCard, findingsOf } from './findings';
-import { inAuditFrame, lastMomentBefore, type AuditPage, type AuditVisit } from './frame';
+import { inAuditFrame, lastMomentBefore, type AuditPage, type AuditVisit, type Access } from './frame';
 import { entriesDocument, usualTopics } from './history';
 import { ReplayForm } from './replay';
 import { comparisonOf } from './savings';
 import { subjectsFor, type Subjects } from './subjects';
+import { useMemberVisit } from '../../visit';
 
 const totalsDocument = graphql(`
   query AuditedSavings {
@@ -30,12 +31,12 @@ export const overview: AuditPage = async (visit) => {
   const body = (
     <>
       <Columns>
-        <Permit visit={visit} />
+        <Permit access={visit.access} />
         <Card title={t('audit.replay.title')} note={t('audit.replay.about')}>
-          <ReplayForm visit={visit} subjects={subjects} />
+          <ReplayForm access={visit.access} subjects={subjects} />
         </Card>
       </Columns>
-      <FindingsCard visit={visit} of={await findingsOf(visit)} />
+      <FindingsCard of={await findingsOf(visit)} />
       <Columns>
         <Stack>{await savings(visit, subjects)}</Stack>
         {await latest(visit, subjects)}
@@ -50,7 +51,8 @@ export const overview: AuditPage = async (visit) => {
   return inAuditFrame(visit, { title: t('audit.title'), body, actions });
 };
 
-function Permit({ visit: { t, format, access } }: { readonly visit: AuditVisit }) {
+function Permit({ access }: { readonly access: Access }) {
+  const { t, format } = useMemberVisit();
   const { start, end, actionCount } = access;
   return (
     <Card title={t('audit.permit.title')}>

@@ -3,10 +3,10 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Field, LinkButton, Notice, Row, SelectField } from '../../components';
-import { QueryFailed } from '../../visit';
+import { QueryFailed, useMemberVisit, type MemberVisit } from '../../visit';
 import { entryFields, linkToEntry, momentOf, Papers, peopleOf, sentenceOf } from './entry-parts';
 import { Differences, Fields, recordedFields } from './fields';
-import { inAuditFrame, lastMomentBefore, linkWith, type AuditPage, type AuditVisit } from './frame';
+import { inAuditFrame, lastMomentBefore, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
 import { dayIn, idIn, NameSearch, optionsOf, subjectsFor, type Subjects } from './subjects';
 
 const replayFields = graphql(
@@ -69,16 +69,16 @@ const ofIndicators = graphql(
 type Replay = ResultOf<typeof replayFields>;
 
 /** The books and the indicators follow from all joint actions, so they need a full permit. */
-const choicesOf = (visit: AuditVisit, { actions, members }: Subjects): Record<string, string> => ({
-  ...(visit.access.isFull && visit.t.labels('audit.replay.of', ['books', 'indicators'])),
+const choicesOf = (visit: MemberVisit, { isFull }: Access, { actions, members }: Subjects): Record<string, string> => ({
+  ...(isFull && visit.t.labels('audit.replay.of', ['books', 'indicators'])),
   ...optionsOf(visit, actions),
-  ...(visit.access.isFull && optionsOf(visit, members)),
+  ...(isFull && optionsOf(visit, members)),
 });
 
 export const replay: AuditPage = async (visit) => {
   const { t } = visit;
   const subjects = await subjectsFor(visit, idIn(visit, 'of'));
-  const choices = choicesOf(visit, subjects);
+  const choices = choicesOf(visit, visit.access, subjects);
   const of = idIn(visit, 'of') ?? Object.keys(choices)[0];
   if (of !== undefined && !Object.hasOwn(choices, of)) return undefined;
   const day = dayIn(visit, 'day', 'end');
@@ -87,12 +87,12 @@ export const replay: AuditPage = async (visit) => {
   const body = (
     <>
       <Card>
-        <ReplayForm visit={visit} subjects={subjects} of={of} day={shownDay} />
+        <ReplayForm access={visit.access} subjects={subjects} of={of} day={shownDay} />
       </Card>
       {typeof found === 'string' ? (
         <Notice tone="wait">{found}</Notice>
       ) : (
-        <Past visit={visit} of={of!} name={choices[of!]!} replay={found} />
+        <Past of={of!} name={choices[of!]!} replay={found} />
       )}
     </>
   );
@@ -122,18 +122,19 @@ async function load(visit: AuditVisit, of: string, end: string | null): Promise<
 }
 
 interface FormProps {
-  readonly visit: AuditVisit;
+  readonly access: Access;
   readonly subjects: Subjects;
   readonly of?: string | undefined;
   readonly day?: string;
 }
 
-export function ReplayForm({ visit, subjects, of, day }: FormProps) {
+export function ReplayForm({ access, subjects, of, day }: FormProps) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   return (
     <form class="inline" action={linkTo('audit', 'replay')}>
-      <NameSearch visit={visit} of={subjects} />
-      <SelectField name="of" label={t('audit.replay.what')} options={choicesOf(visit, subjects)} value={of} />
+      <NameSearch of={subjects} />
+      <SelectField name="of" label={t('audit.replay.what')} options={choicesOf(visit, access, subjects)} value={of} />
       <Field type="date" name="day" label={t('audit.replay.asOf')} value={day} max={format.field(format.now)} />
       <button>{t('audit.replay.show')}</button>
     </form>
@@ -141,13 +142,13 @@ export function ReplayForm({ visit, subjects, of, day }: FormProps) {
 }
 
 interface PastProps {
-  readonly visit: AuditVisit;
   readonly of: string;
   readonly name: string;
   readonly replay: Replay;
 }
 
-function Past({ visit, of, name, replay: { asOf, lastEntry, previous, next, changes, state, cut } }: PastProps) {
+function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, state, cut } }: PastProps) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const step = (sequence: number | null, label: string) =>
     sequence && <LinkButton href={linkWith(visit, ['replay'], { of, entry: `${sequence}` })}>{label}</LinkButton>;

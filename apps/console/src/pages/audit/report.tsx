@@ -7,8 +7,9 @@ import { logCheckFields, ServerCheck } from './export';
 import { findingInWords } from '../../parts/approvals/findings';
 import { Notes } from './finding-parts';
 import { findingsOf, type Findings } from './findings';
-import { inAuditFrame, lastMomentBefore, type AuditPage, type AuditVisit } from './frame';
+import { inAuditFrame, lastMomentBefore, type AuditPage, type AuditVisit, type Access } from './frame';
 import { comparisonOf } from './savings';
+import { useMemberVisit } from '../../visit';
 
 const document = graphql(
   `
@@ -142,9 +143,9 @@ export const report: AuditPage = async (visit) => {
       }
     >
       <h3>{t('report.scope')}</h3>
-      <Scope visit={visit} />
+      <Scope access={visit.access} />
       <h3>{t('report.verified')}</h3>
-      <ServerCheck visit={visit} of={logCheck!} />
+      <ServerCheck of={logCheck!} />
       <Checks of={[{ text: t('report.notVerified') }]} />
       <h3>{t('report.totals')}</h3>
       {!access.isFull && <p>{t('report.limitedTotals')}</p>}
@@ -152,13 +153,14 @@ export const report: AuditPage = async (visit) => {
       <h3>
         {t('audit.tabs.findings')} ({format.number(found.count)})
       </h3>
-      <AllFindings visit={visit} of={found} />
+      <AllFindings of={found} />
     </PrintSheet>
   );
   return inAuditFrame(visit, { title, body });
 };
 
-function Scope({ visit: { t, format, who, access } }: { readonly visit: AuditVisit }) {
+function Scope({ access }: { readonly access: Access }) {
+  const { t, format, who } = useMemberVisit();
   const { start, end, actionCount } = access;
   return (
     <Facts
@@ -172,13 +174,8 @@ function Scope({ visit: { t, format, who, access } }: { readonly visit: AuditVis
   );
 }
 
-function AllFindings({
-  visit,
-  of: { groups, isAcrossActions },
-}: {
-  readonly visit: AuditVisit;
-  readonly of: Findings;
-}) {
+function AllFindings({ of: { groups, isAcrossActions } }: { readonly of: Findings }) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   return (
     <>

@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Figure, LinkButton, Notice, Row, Table, Task, Tasks } from '../../components';
-import type { Visit } from '../../visit';
+import { useMemberVisit, type Visit } from '../../visit';
 import { entryFields, linkToEntry, momentOf, Papers, peopleOf, sentenceOf, type Entry } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
 import { subjectsFor } from './subjects';
@@ -70,7 +70,7 @@ export const savings: AuditPage = async (visit, ...path) => {
   if (trace === null) return undefined;
   const body = trace ? (
     <>
-      {trace.within && <Heading visit={visit} trace={trace} isOfMember={enterpriseId !== null} />}
+      {trace.within && <Heading trace={trace} isOfMember={enterpriseId !== null} />}
       {trace.totals.length === 0 && (
         <Card isFlush>
           <EmptyState icon="chart" title={t('audit.savings.none')}>
@@ -79,10 +79,10 @@ export const savings: AuditPage = async (visit, ...path) => {
         </Card>
       )}
       {trace.totals.map((total, place) => (
-        <Parts visit={visit} total={total} id={`parts${place}`} path={path} />
+        <Parts total={total} id={`parts${place}`} path={path} />
       ))}
       {trace.sources.map((source) => (
-        <Source visit={visit} source={source} actionId={actionId!} />
+        <Source source={source} actionId={actionId!} />
       ))}
     </>
   ) : (
@@ -106,8 +106,8 @@ async function permittedActions(visit: AuditVisit) {
   );
 }
 
-function Heading({ visit, trace, isOfMember }: { visit: AuditVisit; trace: Trace; isOfMember: boolean }) {
-  const { t, linkTo } = visit;
+function Heading({ trace, isOfMember }: { trace: Trace; isOfMember: boolean }) {
+  const { t, linkTo } = useMemberVisit();
   const { id, name } = trace.within!;
   const member = isOfMember && (trace.totals[0]?.parts[0]?.of.name ?? t('common.erasedName'));
   return (
@@ -126,14 +126,14 @@ export const comparisonOf = ({ t }: Visit, { basis }: { readonly basis: string }
   t.optional(`results.bases.${basis}`) ?? t.optional(`audit.savings.bases.${basis}`) ?? basis;
 
 interface PartsProps {
-  readonly visit: AuditVisit;
   readonly total: Total;
   readonly id: string;
   readonly path: readonly string[];
 }
 
 /** The joint actions or the members that add up to one total. */
-function Parts({ visit, total, id, path }: PartsProps) {
+function Parts({ total, id, path }: PartsProps) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const title = comparisonOf(visit, total);
   return (
@@ -161,15 +161,8 @@ function Parts({ visit, total, id, path }: PartsProps) {
   );
 }
 
-function Source({
-  visit,
-  source,
-  actionId,
-}: {
-  visit: AuditVisit;
-  source: Trace['sources'][number];
-  actionId: string;
-}) {
+function Source({ source, actionId }: { source: Trace['sources'][number]; actionId: string }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const earlier = source.hasMore && (
     <LinkButton href={linkWith(visit, ['history'], { about: actionId })} look="quiet">
@@ -180,20 +173,23 @@ function Source({
     <Card title={t(`audit.savings.steps.${source.step}`)} action={earlier} isFlush>
       <ol class="trace">
         {source.entries.map((entry) => (
-          <Step visit={visit} entry={entry} />
+          <Step entry={entry} />
         ))}
       </ol>
     </Card>
   );
 }
 
-const Step = ({ visit, entry }: { readonly visit: AuditVisit; readonly entry: Entry }) => (
-  <li>
-    <a href={linkToEntry(visit, entry.sequence)}>{sentenceOf(visit, entry)}</a>
-    <b class="num">{entry.amount && visit.format.exact(entry.amount)}</b>
-    <small>
-      {momentOf(visit, entry.recordedAt)} · {peopleOf(visit, entry)}
-    </small>
-    <Papers of={entry} />
-  </li>
-);
+function Step({ entry }: { readonly entry: Entry }) {
+  const visit = useMemberVisit();
+  return (
+    <li>
+      <a href={linkToEntry(visit, entry.sequence)}>{sentenceOf(visit, entry)}</a>
+      <b class="num">{entry.amount && visit.format.exact(entry.amount)}</b>
+      <small>
+        {momentOf(visit, entry.recordedAt)} · {peopleOf(visit, entry)}
+      </small>
+      <Papers of={entry} />
+    </li>
+  );
+}

@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Field } from '../../components';
-import type { Visit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import type { AuditVisit } from './frame';
 
 const document = graphql(`
@@ -40,7 +40,8 @@ export const optionsOf = ({ t }: Visit, all: Subjects['actions']): Record<string
   Object.fromEntries(all.map(({ id, name }) => [id, name ?? t('common.erasedName')]));
 
 /** Narrows the lists of a form where they are too long to show whole. */
-export function NameSearch({ visit: { t, address }, of }: { readonly visit: Visit; readonly of: Subjects }) {
+export function NameSearch({ of }: { readonly of: Subjects }) {
+  const { t, address } = useVisit();
   const value = address.searchParams.get('name') ?? '';
   return of.isComplete && !value ? null : <Field name="name" label={t('audit.history.findName')} value={value} />;
 }

@@ -1,10 +1,11 @@
 import { Row } from '../../components';
-import type { MemberVisit } from '../../visit';
 import type { MemberInvoice } from './outcome.query';
+import { useMemberVisit } from '../../visit';
 
 /** Links to the invoices and credit notes of one member. */
-export const InvoiceLinks = ({ visit: { t, linkTo }, of }: { visit: MemberVisit; of: readonly MemberInvoice[] }) =>
-  of.length > 0 ? (
+export function InvoiceLinks({ of }: { of: readonly MemberInvoice[] }) {
+  const { t, linkTo } = useMemberVisit();
+  return of.length > 0 ? (
     <Row>
       {of.map(({ id, kind, number }) => (
         <a href={linkTo('invoices', id)}>
@@ -13,3 +14,4 @@ export const InvoiceLinks = ({ visit: { t, linkTo }, of }: { visit: MemberVisit;
       ))}
     </Row>
   ) : null;
+}

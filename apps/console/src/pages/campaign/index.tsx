@@ -1,6 +1,6 @@
 import { Badge, Columns, MoreActions, PageHeader, Stack, Stat, Stats, Steps } from '../../components';
 import type { Page } from '../../page';
-import { isStaff, useVisit, isCoordinator, type Firm, type MemberVisit } from '../../visit';
+import { isStaff, useVisit, isCoordinator, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, Raised } from '../../parts/funding/raised';
@@ -31,14 +31,15 @@ export const campaign: Page = async (visit, id) => {
   if (!data.campaign) return undefined;
   const body = (
     <>
-      <Header visit={visit} campaign={data.campaign} />
-      {firm ? <ForMember visit={visit} data={data} firm={firm} /> : await forOfficers(visit, data)}
+      <Header campaign={data.campaign} />
+      {firm ? <ForMember data={data} firm={firm} /> : await forOfficers(visit, data)}
     </>
   );
   return { title: data.campaign.title, body, isNarrow: firm !== undefined };
 };
 
-function Header({ visit, campaign: found }: { readonly visit: MemberVisit; readonly campaign: Campaign }) {
+function Header({ campaign: found }: { readonly campaign: Campaign }) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const phase = needsMoney(found) ? 'FUNDING' : found.phase;
   const { stages, current, timeLeft } = campaignProgress(
@@ -63,23 +64,15 @@ function Header({ visit, campaign: found }: { readonly visit: MemberVisit; reado
   );
 }
 
-function ForMember({
-  visit,
-  data,
-  firm,
-}: {
-  readonly visit: MemberVisit;
-  readonly data: CampaignData;
-  readonly firm: Firm;
-}) {
+function ForMember({ data, firm }: { readonly data: CampaignData; readonly firm: Firm }) {
   const found = data.campaign!;
   const funding = found.fundings.at(-1);
   return (
     <>
-      <ProposalsToDecide visit={visit} all={proposalsAbout(found.id, data.proposals)} />
+      <ProposalsToDecide all={proposalsAbout(found.id, data.proposals)} />
       <Saved campaign={found} />
       <Contribution firm={firm} action={found} />
-      <RejectedPapers visit={visit} of={found} />
+      <RejectedPapers of={found} />
       <SalesReport firm={firm} campaign={found} />
       {funding && <Raised funding={funding} />}
       <Budget campaign={found} />
@@ -94,15 +87,13 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
   const members = await membersToPledgeFor(visit, found);
   const target = found.budget ? sumIn(found, found.budget.lines).amount : undefined;
   const isAboutMoney = needsMoney(found) || isOpen(found);
-  const fundingSteps = (
-    <FundingSteps visit={visit} action={found} members={members} needsMoney={needsMoney(found)} target={target} />
-  );
+  const fundingSteps = <FundingSteps action={found} members={members} needsMoney={needsMoney(found)} target={target} />;
   return (
     <>
       {isOver(found) && <Saved campaign={found} />}
       <Figures campaign={found} />
-      <ProposalsToDecide visit={visit} all={proposalsAbout(found.id, data.proposals)} />
-      <RejectedPapers visit={visit} of={found} />
+      <ProposalsToDecide all={proposalsAbout(found.id, data.proposals)} />
+      <RejectedPapers of={found} />
       <Columns hasAside>
         <Stack>
           {funding && isOpen(found) && <Raised funding={funding} />}
@@ -115,7 +106,7 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
         </Stack>
         <Stack>
           {funding && !isOpen(found) && <Raised funding={funding} />}
-          <FindSupplier visit={visit} of={data.suppliers} />
+          <FindSupplier of={data.suppliers} />
           <CampaignSteps data={data} show="others" />
           {!isAboutMoney && fundingSteps}
         </Stack>

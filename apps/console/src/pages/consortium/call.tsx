@@ -1,7 +1,7 @@
 import { maySend } from '../../api/mutations';
 import { Card, DateTimeField, Field, FoldedForm, Form, PageHeader, RadioField, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Agenda } from './agenda';
 import { callDocument } from './call.query';
@@ -24,7 +24,7 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
         note={notice && t('meeting.call.notice', { days: notice.value, clause: notice.clause })}
       />
       {/* A loan or a guarantee on the agenda names its lender, who is listed as a supplier. */}
-      <FindSupplier visit={visit} of={data.suppliers} />
+      <FindSupplier of={data.suppliers} />
       <Form
         mutation="callMeeting"
         values={{ consortiumId: id }}
@@ -33,7 +33,7 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
         submit={t('meeting.call.submit')}
       >
         <Card>
-          <MeetingTimes visit={visit} />
+          <MeetingTimes />
         </Card>
         <Agenda of={data} />
       </Form>
@@ -43,21 +43,24 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
 }
 
 /** The fields of a meeting without its agenda. */
-export const MeetingTimes = ({ visit: { t } }: { readonly visit: MemberVisit }) => (
-  <>
-    <Field name="title" label={t('meeting.call.name')} required />
-    <Row>
-      <DateTimeField name="startsAt" label={t('meeting.call.begins')} required />
-      <DateTimeField name="endsAt" label={t('meeting.call.ends')} required />
-    </Row>
-    <RadioField
-      name="byTellers"
-      label={t('meeting.call.votingMethod')}
-      value=""
-      options={{ '': t('meeting.call.votingMethods.byPhone'), true: t('meeting.call.votingMethods.byTellers') }}
-    />
-  </>
-);
+export function MeetingTimes() {
+  const { t } = useVisit();
+  return (
+    <>
+      <Field name="title" label={t('meeting.call.name')} required />
+      <Row>
+        <DateTimeField name="startsAt" label={t('meeting.call.begins')} required />
+        <DateTimeField name="endsAt" label={t('meeting.call.ends')} required />
+      </Row>
+      <RadioField
+        name="byTellers"
+        label={t('meeting.call.votingMethod')}
+        value=""
+        options={{ '': t('meeting.call.votingMethods.byPhone'), true: t('meeting.call.votingMethods.byTellers') }}
+      />
+    </>
+  );
+}
 
 /** The statutes can leave these to officers. */
 const forOfficers = ['ADMIT', 'TRANSFER', 'SPEND', 'CALL_CAPITAL', 'INVEST', 'AWARD', 'BORROW', 'GUARANTEE'];
@@ -77,7 +80,7 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
   const body = (
     <>
       <PageHeader back={[back, data.consortium.title]} title={title} note={t('consortium.decide.help')} />
-      <FindSupplier visit={visit} of={data.suppliers} />
+      <FindSupplier of={data.suppliers} />
       <Stack isTight>
         {motions.map(({ label, values, fields }) => (
           <FoldedForm

@@ -18,7 +18,7 @@ import {
   Tasks,
 } from '../../components';
 import type { Page } from '../../page';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { Balance } from '../../parts/money/balance';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
@@ -43,35 +43,31 @@ export const consortium: Page = async (visit, id, part) => {
   const { consortium: found, proposals } = data;
   const balanceSheet = unlessWithheld(() => data.balanceSheet);
   if (!found) return undefined;
-  const parts = { visit, of: found };
   const body = (
     <>
-      <Header {...parts} seesBooks={Boolean(balanceSheet)} />
+      <Header of={found} seesBooks={Boolean(balanceSheet)} />
       <FoundingStages of={found} />
-      <Figures {...parts} />
+      <Figures of={found} />
       {/* The count of a vote is confirmed on the page of its meeting. */}
-      <ProposalsToDecide
-        visit={visit}
-        all={proposalsAbout(id, proposals).filter(({ kind }) => kind !== 'VOTE_COUNT')}
-      />
-      <RejectedPapers visit={visit} of={found} />
+      <ProposalsToDecide all={proposalsAbout(id, proposals).filter(({ kind }) => kind !== 'VOTE_COUNT')} />
+      <RejectedPapers of={found} />
       <Columns>
         <Stack>
           <FoundingSteps
             of={found}
             members={await signersFor(visit, found)}
-            holdsShares={ownShares(parts) !== undefined}
+            holdsShares={ownShares(visit, found) !== undefined}
           />
           {firm && isOpen(found) && <Contribution firm={firm} action={found} />}
           {isOpen(found) && <Raised funding={found.fundings.at(-1)!} />}
-          <Meetings {...parts} />
-          <Officers {...parts} />
-          <Shares {...parts} />
+          <Meetings of={found} />
+          <Officers of={found} />
+          <Shares of={found} />
         </Stack>
         <Stack>
           {balanceSheet && found.capTable.length > 0 && <Balance of={balanceSheet} />}
           <Statutes of={found} />
-          <Leave {...parts} />
+          <Leave of={found} />
         </Stack>
       </Columns>
     </>
@@ -80,14 +76,14 @@ export const consortium: Page = async (visit, id, part) => {
 };
 
 interface Parts {
-  readonly visit: MemberVisit;
   readonly of: Consortium;
 }
 
-const ownShares = ({ visit: { firm }, of }: Parts) =>
+const ownShares = ({ firm }: MemberVisit, of: Consortium) =>
   firm && of.capTable.find(({ enterprise }) => enterprise?.id === firm.id)?.shares;
 
-function Header({ visit: { t, linkTo, who }, of, seesBooks }: Parts & { readonly seesBooks: boolean }) {
+function Header({ of, seesBooks }: Parts & { readonly seesBooks: boolean }) {
+  const { t, linkTo, who } = useMemberVisit();
   const { id, title, phase, officers, rules } = of;
   const isOfficer = officers.some(({ person }) => person?.id === who.me?.person?.id);
   const mayDecide = isOfficer && rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
@@ -114,12 +110,11 @@ function Header({ visit: { t, linkTo, who }, of, seesBooks }: Parts & { readonly
   );
 }
 
-function Figures(parts: Parts) {
-  const {
-    visit: { t, format, firm },
-    of: { capTable, shares, accounts },
-  } = parts;
-  const own = ownShares(parts);
+function Figures({ of }: Parts) {
+  const visit = useMemberVisit();
+  const { t, format, firm } = visit;
+  const { capTable, shares, accounts } = of;
+  const own = ownShares(visit, of);
   if (capTable.length === 0) return null;
   return (
     <Stats>
@@ -138,7 +133,8 @@ function Figures(parts: Parts) {
   );
 }
 
-function Meetings({ visit: { t, format, linkTo }, of }: Parts) {
+function Meetings({ of }: Parts) {
+  const { t, format, linkTo } = useMemberVisit();
   const meetings = of.meetings.nodes;
   if (meetings.length === 0 && !maySend(of, 'callMeeting')) return null;
   return (
@@ -156,8 +152,9 @@ function Meetings({ visit: { t, format, linkTo }, of }: Parts) {
   );
 }
 
-const Officers = ({ visit: { t }, of: { officers } }: Parts) =>
-  officers.length === 0 ? null : (
+function Officers({ of: { officers } }: Parts) {
+  const { t } = useVisit();
+  return officers.length === 0 ? null : (
     <Card title={t('consortium.officers')}>
       <Facts
         of={officers.map(({ office, person }) => [
@@ -167,9 +164,11 @@ const Officers = ({ visit: { t }, of: { officers } }: Parts) =>
       />
     </Card>
   );
+}
 
-const Shares = ({ visit: { t }, of: { capTable } }: Parts) =>
-  capTable.length === 0 ? null : (
+function Shares({ of: { capTable } }: Parts) {
+  const { t } = useVisit();
+  return capTable.length === 0 ? null : (
     <Table
       name={t('consortium.shares.title')}
       title={t('consortium.shares.title')}
@@ -183,13 +182,12 @@ const Shares = ({ visit: { t }, of: { capTable } }: Parts) =>
       }}
     />
   );
+}
 
-function Leave(parts: Parts) {
-  const {
-    visit: { t, firm },
-    of,
-  } = parts;
-  if (!firm || !ownShares(parts) || !maySend(of, 'leaveConsortium')) return null;
+function Leave({ of }: Parts) {
+  const visit = useMemberVisit();
+  const { t, firm } = visit;
+  if (!firm || !ownShares(visit, of) || !maySend(of, 'leaveConsortium')) return null;
   return (
     <FoldedForm
       title={t('consortium.leave.title')}

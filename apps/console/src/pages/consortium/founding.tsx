@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Card, EvidenceField, Facts, Field, Form, NumberField, SelectByName, Steps } from '../../components';
-import { keepsBooks, useVisit, isCoordinator, type MemberVisit } from '../../visit';
+import { keepsBooks, useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 
 export const foundingFields = graphql(`
@@ -70,7 +70,7 @@ export function FoundingStages({ of: { phase } }: Pick<FoundingProps, 'of'>) {
 
 /** The forms to sign the statutes, to found the consortium and to register it. */
 export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { readonly holdsShares: boolean }) {
-  const { t, who, firm } = useVisit() as MemberVisit;
+  const { t, who, firm } = useMemberVisit();
   // Later, an enterprise signs in order to be admitted.
   const mayJoin = firm && !holdsShares && maySend(of, 'signStatutes');
   return (
@@ -91,7 +91,7 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
 }
 
 function Sign({ of, members }: FoundingProps) {
-  const visit = useVisit() as MemberVisit;
+  const visit = useMemberVisit();
   const { t, firm } = visit;
   const { id: consortiumId, statutesVersion, signatures } = of;
   const signerIds = new Set(signatures.map(({ enterprise }) => enterprise?.id));

@@ -1,6 +1,6 @@
 import { Badge, Card, LinkButton, Notice, PageHeader, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
-import { useVisit, type Firm, type MemberVisit } from '../../visit';
+import { useMemberVisit, type Firm } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { questionOf } from './motion';
 import { SignedList, Why } from './outcome';
@@ -52,8 +52,8 @@ export const meeting: Page = async (visit, id, place) => {
           </>
         }
       />
-      <Steps visit={visit} meeting={found} />
-      <FreeSeats visit={visit} meeting={found} />
+      <Steps meeting={found} />
+      <FreeSeats meeting={found} />
       {items.map((item, index) => (
         <AgendaItem meeting={found} item={item} firm={firm} place={index + 1} proposals={proposals} />
       ))}
@@ -73,7 +73,7 @@ interface OnAgendaProps {
 }
 
 function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
-  const visit = useVisit() as MemberVisit;
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   // `standing` is the presence while voting is open; before and after that, it is null.
   const { standing, result, ballots } = item;
@@ -119,7 +119,6 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
         <>
           <Notice tone="wait">{t('meeting.countAwaitingApproval')}</Notice>
           <ProposalsToDecide
-            visit={visit}
             all={proposalsAbout(meeting.consortium!.id, proposals).filter(
               ({ id }) => id === `proposal_${item.reportId!}`,
             )}

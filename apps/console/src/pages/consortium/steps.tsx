@@ -1,18 +1,18 @@
 import { maySend } from '../../api/mutations';
 import { EvidenceField, Hidden, Notice, NumberField, Row } from '../../components';
-import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { MeetingTimes } from './call';
 import { questionOf } from './motion';
 import type { Meeting } from './query';
+import { useMemberVisit } from '../../visit';
 
 interface StepsProps {
-  readonly visit: MemberVisit;
   readonly meeting: Meeting;
 }
 
 /** The next steps for people who run a meeting: the count of each item, the signed minutes, or a second call. */
-export function Steps({ visit, meeting }: StepsProps) {
+export function Steps({ meeting }: StepsProps) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const { id, consortium, items, byTellers, minutes, isCancelled, isCalledAgain } = meeting;
   // An item has a `standing` while voting is open, and a `reportId` while the tellers' count waits for a second person.
@@ -40,7 +40,7 @@ export function Steps({ visit, meeting }: StepsProps) {
           return (
             <>
               <Hidden values={{ then: visit.linkTo('consortia', consortium!.id) }} />
-              <MeetingTimes visit={visit} />
+              <MeetingTimes />
             </>
           );
         if (step === 'recordMinutes') return <EvidenceField label={t('meeting.signedMinutes')} required />;
@@ -65,7 +65,8 @@ export function Steps({ visit, meeting }: StepsProps) {
  * Says that the board has free seats although this meeting elected it, and offers to call the next meeting. For example,
  * somebody was elected to the board, and became chair when the votes for the chair were counted later.
  */
-export function FreeSeats({ visit: { t, linkTo }, meeting: { items, consortium } }: StepsProps) {
+export function FreeSeats({ meeting: { items, consortium } }: StepsProps) {
+  const { t, linkTo } = useMemberVisit();
   const { id, rules, law, officers } = consortium!;
   const hasElectedBoard = items.some(({ motion }) => motion.office === 'BOARD') && items.every(({ result }) => result);
   const seats = [...rules, ...law].find(({ rule }) => rule === 'BOARD_SEATS');

@@ -2,7 +2,7 @@
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Stat, Stats } from '../../components';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { KeptChart, TookPartChart, basisText, SavingsChart, wordsFor } from '../../parts/results/charts';
 import { lastTwelveMonths, monthNames } from '../../parts/results/months';
 
@@ -48,16 +48,15 @@ export async function achievementsOf(visit: MemberVisit) {
 }
 
 interface Props {
-  readonly visit: MemberVisit;
   readonly of: NonNullable<Awaited<ReturnType<typeof achievementsOf>>>;
 }
 
-export function Achievements({ visit, of }: Props) {
-  const { t, linkTo } = visit;
+export function Achievements({ of }: Props) {
+  const { t, linkTo } = useMemberVisit();
   const { months, tookPart, kept } = of;
   return (
     <Stats isLarge>
-      <Saved visit={visit} of={of} />
+      <Saved of={of} />
       <Stat
         label={t('home.participation')}
         href={`${linkTo('results')}#participation`}
@@ -83,7 +82,8 @@ export function Achievements({ visit, of }: Props) {
 }
 
 /** The largest hard saving has the chart. Those on other bases have a line each, and are never added to it. */
-function Saved({ visit, of: { savings, months } }: Props) {
+function Saved({ of: { savings, months } }: Props) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const [largest, ...others] = savings.filter((one) => one.class === 'HARD');
   if (!largest) return null;

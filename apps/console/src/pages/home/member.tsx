@@ -4,7 +4,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure, LinkButton, Meter, PageHeader, Row } from '../../components';
 import type { PageContent } from '../../frame';
-import type { Firm, MemberVisit } from '../../visit';
+import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
 import { isOtherGain, provenSaving, savingsIn, stageFields } from '../../parts/money/gain';
 import { RecordCard, recordOf } from '../../parts/members/record';
@@ -64,7 +64,6 @@ const document = graphql(
 );
 
 interface Props {
-  readonly visit: MemberVisit;
   readonly firm: Firm;
   readonly data: ResultOf<typeof document>;
 }
@@ -77,16 +76,16 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     firstSteps(visit),
     recordOf(visit, firm.id, { hasTrend: false }),
   ]);
-  const props = { visit, firm, data };
+  const props = { firm, data };
   const body = (
     <>
       <PageHeader title={firm.name} note={format.weekday(format.now)} />
       <FirstSteps steps={steps} />
-      <OwnTasks visit={visit} all={[...toDos, ...toCollect(props)]} />
+      <OwnTasks all={[...toDos, ...toCollect(visit, props)]} />
       <Owed {...props} waiting={waiting} />
       <Saved {...props} />
       {record && record.entries.length > 0 && (
-        <RecordCard visit={visit} of={record} isOwn>
+        <RecordCard of={record} isOwn>
           <a href={visit.linkAs(firm.id, 'records', firm.id)}>{visit.t('record.lender.title')}</a>
         </RecordCard>
       )}
@@ -101,7 +100,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
 }
 
 /** Where and when to collect what the member ordered. */
-const toCollect = ({ visit: { t, linkAs }, firm, data }: Props): ToDo[] =>
+const toCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
   (data.bulkPurchases?.nodes ?? [])
     .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING')
     .map(({ id, title, collection }) => ({
@@ -112,8 +111,8 @@ const toCollect = ({ visit: { t, linkAs }, firm, data }: Props): ToDo[] =>
     }));
 
 /** An officer's tasks about payments have a command. A consortium's bill is paid to its own account. */
-function Owed({ visit, firm, data, waiting }: Props & { readonly waiting: readonly Waiting[] }) {
-  const { t, linkAs } = visit;
+function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Waiting[] }) {
+  const { t, linkAs } = useMemberVisit();
   const bills = waiting.flatMap(({ command, subject, enterprise }) =>
     !command && subject?.__typename === 'AccountItem' && !subject.book && enterprise?.id === firm.id ? [subject] : [],
   );
@@ -128,7 +127,7 @@ function Owed({ visit, firm, data, waiting }: Props & { readonly waiting: readon
           <LinkButton href={linkAs(firm.id, 'money')}>{t('home.seeBills', { count: bills.length })}</LinkButton>
         </Row>
       </Card>
-      <PayTo visit={visit} bills={bills} association={data.association} />
+      <PayTo bills={bills} association={data.association} />
     </>
   );
 }
@@ -137,7 +136,8 @@ function Owed({ visit, firm, data, waiting }: Props & { readonly waiting: readon
 const pagesWithSaving: Readonly<Record<string, string>> = { Campaign: 'campaigns', OrderRound: 'rounds' };
 
 /** What was saved by buying together. Other gains have a line each and are never added to it. */
-function Saved({ visit: { t, format, linkAs }, firm, data }: Props) {
+function Saved({ firm, data }: Props) {
+  const { t, format, linkAs } = useMemberVisit();
   const proven = <Figure extends { basis: string; class: string }>(all: readonly Figure[] | null | undefined) =>
     provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)));
   const total = proven(data.enterprise?.savings)?.realised;

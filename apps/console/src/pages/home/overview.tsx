@@ -17,7 +17,7 @@ import {
   Tasks,
 } from '../../components';
 import type { PageContent } from '../../frame';
-import { keepsBooks, type MemberVisit } from '../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { balanceFields } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
 import { ownTasks } from '../../parts/tasks/own';
@@ -67,19 +67,20 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
       <PageHeader title={title} note={format.weekday(format.now)} actions={start} />
       <FirstSteps steps={steps} />
       <Stack>
-        {achievements && <Achievements visit={visit} of={achievements} />}
+        {achievements && <Achievements of={achievements} />}
         <Columns leadsOnPhone>
-          <OwnTasks visit={visit} all={toDos} />
-          <RunningNow visit={visit} all={unlessWithheld(() => data.running?.nodes) ?? []} />
+          <OwnTasks all={toDos} />
+          <RunningNow all={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
       </Stack>
-      {data.balanceSheet && <Money visit={visit} of={data.balanceSheet} />}
+      {data.balanceSheet && <Money of={data.balanceSheet} />}
     </>
   );
   return { title, body };
 }
 
-function RunningNow({ visit: { t, format, linkTo }, all }: { readonly visit: MemberVisit; readonly all: Running }) {
+function RunningNow({ all }: { readonly all: Running }) {
+  const { t, format, linkTo } = useMemberVisit();
   const row = ({ __typename: kind, id, title, stage, dueAt }: Running[number]) => {
     const page = folders[kind];
     const deadline = dueAt && dueAt > format.now && t('home.nextDeadline', { day: format.lastDay(dueAt) });
@@ -102,13 +103,8 @@ function RunningNow({ visit: { t, format, linkTo }, all }: { readonly visit: Mem
   );
 }
 
-function Money({
-  visit: { t, linkTo },
-  of,
-}: {
-  readonly visit: MemberVisit;
-  readonly of: ResultOf<typeof balanceFields>;
-}) {
+function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
+  const { t, linkTo } = useMemberVisit();
   return (
     <>
       <Stats>

@@ -1,24 +1,21 @@
 import { Card, EmptyState } from '../../components';
-import type { MemberVisit } from '../../visit';
 import { ToDos } from '../../parts/tasks/rows';
 import type { ToDo } from '../../parts/tasks/to-do';
+import { useMemberVisit } from '../../visit';
 
 const mostShown = 8;
 
 /** The most urgent tasks, and a link to all. */
-export const OwnTasks = ({
-  visit: { t, linkTo },
-  all,
-}: {
-  readonly visit: MemberVisit;
-  readonly all: readonly ToDo[];
-}) => (
-  <Card
-    title={t('home.yourTasks')}
-    count={all.length || undefined}
-    action={all.length > 0 && <a href={linkTo('tasks')}>{t('home.allTasks')}</a>}
-    isFlush
-  >
-    {all.length > 0 ? <ToDos all={all.slice(0, mostShown)} /> : <EmptyState icon="check" title={t('tasks.none')} />}
-  </Card>
-);
+export function OwnTasks({ all }: { readonly all: readonly ToDo[] }) {
+  const { t, linkTo } = useMemberVisit();
+  return (
+    <Card
+      title={t('home.yourTasks')}
+      count={all.length || undefined}
+      action={all.length > 0 && <a href={linkTo('tasks')}>{t('home.allTasks')}</a>}
+      isFlush
+    >
+      {all.length > 0 ? <ToDos all={all.slice(0, mostShown)} /> : <EmptyState icon="check" title={t('tasks.none')} />}
+    </Card>
+  );
+}

@@ -5,8 +5,9 @@ import { useVisit } from '../../visit';
 import { totalOf } from './members';
 import type { OfSale, StaffSale } from './staff.query';
 
-export const Lots = ({ visit: { t }, sale: { lots, item } }: OfSale) =>
-  lots.length === 0 ? null : (
+export function Lots({ sale: { lots, item } }: OfSale) {
+  const { t } = useVisit();
+  return lots.length === 0 ? null : (
     <Table
       id="lots"
       name={t('sale.lots')}
@@ -20,8 +21,10 @@ export const Lots = ({ visit: { t }, sale: { lots, item } }: OfSale) =>
       }}
     />
   );
+}
 
-export function Costs({ visit: { t }, sale }: OfSale) {
+export function Costs({ sale }: OfSale) {
+  const { t } = useVisit();
   if (!sale.costs?.length) return null;
   return (
     <Table

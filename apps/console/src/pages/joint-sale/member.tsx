@@ -2,7 +2,7 @@ import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Card, Figure, Meter, MoreActions, PageHeader, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Gain, provenSaving } from '../../parts/money/gain';
 import { MyPromise } from './promise';
@@ -26,8 +26,8 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
         actions={<MoreActions of={sale} />}
       />
       <SaleStages of={sale} />
-      <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
-      <Credited visit={visit} sale={sale} />
+      <ProposalsToDecide all={proposalsAbout(id, proposals)} />
+      <Credited sale={sale} />
       <Gain
         of={realised ?? contracted}
         title={t(realised ? 'sale.gain' : 'sale.expectedGain')}
@@ -39,20 +39,20 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
           <Meter value={progress} of={100} tone="gold" isThick />
         </Card>
       )}
-      <Grades visit={visit} sale={sale} />
-      <Deliveries visit={visit} sale={sale} />
+      <Grades sale={sale} />
+      <Deliveries sale={sale} />
     </>
   );
   return { title, body, isNarrow: true };
 }
 
 interface Parts {
-  readonly visit: MemberVisit;
   readonly sale: Sale;
 }
 
 /** What the member was credited for its deliveries. */
-function Credited({ visit: { t, format, linkAs, firm }, sale: { id, part } }: Parts) {
+function Credited({ sale: { id, part } }: Parts) {
+  const { t, format, linkAs, firm } = useMemberVisit();
   if (!part || part.deliveries.length === 0) return null;
   const { credited, share } = part;
   const hasCosts = share && Number(share.costs.amount) > 0;
@@ -68,8 +68,9 @@ function Credited({ visit: { t, format, linkAs, firm }, sale: { id, part } }: Pa
   );
 }
 
-const Deliveries = ({ visit: { t }, sale: { part } }: Parts) =>
-  part && part.deliveries.length > 0 ? (
+function Deliveries({ sale: { part } }: Parts) {
+  const { t } = useVisit();
+  return part && part.deliveries.length > 0 ? (
     <Table
       name={t('sale.myDeliveries')}
       title={t('sale.myDeliveries')}
@@ -89,12 +90,14 @@ const Deliveries = ({ visit: { t }, sale: { part } }: Parts) =>
       }}
     />
   ) : null;
+}
 
 const inGrade = <One extends { readonly grade: string }>(all: readonly One[] | undefined, grade: string) =>
   all?.find((one) => one.grade === grade);
 
 /** For each grade: the promised quantity, and its price alone and together. */
-function Grades({ visit: { t, format }, sale: { contract, gatePrices, part, terms, currency, item } }: Parts) {
+function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }: Parts) {
+  const { t, format } = useVisit();
   const alone = gatePrices.at(-1)?.prices;
   if (!alone) return null;
   // The buyer may pay in another currency. `rate` converts its prices.

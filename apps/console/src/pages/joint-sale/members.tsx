@@ -2,6 +2,7 @@ import Decimal from 'decimal.js';
 import { Badge, Table } from '../../components';
 import type { Quantity } from '../../texts/formatter';
 import type { OfSale, StaffSale } from './staff.query';
+import { useMemberVisit } from '../../visit';
 
 export const totalOf = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
   value: all.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
@@ -30,7 +31,8 @@ function rowsOf({ parts, contract, item }: StaffSale) {
 }
 
 /** What each member promised and delivered. Those who still have to deliver come first. */
-export function Members({ visit: { t, linkTo }, sale }: OfSale) {
+export function Members({ sale }: OfSale) {
+  const { t, linkTo } = useMemberVisit();
   const rows = rowsOf(sale).sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
   if (rows.length === 0) return null;
   const hasContract = sale.contract !== null;

@@ -2,6 +2,7 @@ import { Badge, present, Table, type Column } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { rateOf } from '../../parts/money/exchange';
 import type { GradePrice, OfSale, StaffSale } from './staff.query';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 
 interface Row {
   readonly name: string;
@@ -12,7 +13,7 @@ interface Row {
 }
 
 /** The contract, then the offers with the highest value first, and at the end the price that members would get alone. */
-function rowsOf({ visit, sale: { offers, contract, gatePrices, currency } }: OfSale): Row[] {
+function rowsOf(visit: MemberVisit, { offers, contract, gatePrices, currency }: StaffSale): Row[] {
   const { t, format } = visit;
   const rowOf = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, until?: string): Row => ({
     name: buyer?.name ?? t('common.erasedName'),
@@ -34,9 +35,10 @@ function rowsOf({ visit, sale: { offers, contract, gatePrices, currency } }: OfS
 }
 
 /** Buyers' prices, with a column for each grade. */
-export function Offers({ visit, sale }: OfSale) {
+export function Offers({ sale }: OfSale) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
-  const rows = rowsOf({ visit, sale });
+  const rows = rowsOf(visit, sale);
   if (rows.length === 0) return null;
   const grades = sale.terms.grades.map((grade, place): [string, Column<Row>] => {
     const cell = ({ prices }: Row) => {

@@ -214,6 +214,5 @@ export type GradePrice = ResultOf<typeof priceFields>;
 
 /** What the parts of the officers' page get. */
 export interface OfSale {
-  readonly visit: MemberVisit;
   readonly sale: StaffSale;
 }

@@ -2,7 +2,7 @@ import { Meter, MoreActions, PageHeader, Stat, Stats } from '../../components';
 import { sumOf } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
-import type { MemberVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { provenSaving } from '../../parts/money/gain';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
@@ -20,7 +20,6 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
   const data = await staffDataOf(visit, id);
   if (!data) return undefined;
   const { sale } = data;
-  const parts = { visit, sale };
   const body = (
     <>
       <PageHeader
@@ -30,23 +29,24 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
         actions={<MoreActions of={sale} />}
       />
       <SaleStages of={sale} />
-      <Figures {...parts} />
-      {!sale.contract && <Offers {...parts} />}
-      <ProposalsToDecide visit={visit} all={proposalsAbout(id, data.proposals)} />
-      <RejectedPapers visit={visit} of={sale} />
-      <FindSupplier visit={visit} of={data.suppliers} />
+      <Figures sale={sale} />
+      {!sale.contract && <Offers sale={sale} />}
+      <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
+      <RejectedPapers of={sale} />
+      <FindSupplier of={data.suppliers} />
       <Steps sale={sale} data={data} />
-      <Lots {...parts} />
-      <Costs {...parts} />
-      <Members {...parts} />
-      {sale.contract && <Offers {...parts} />}
+      <Lots sale={sale} />
+      <Costs sale={sale} />
+      <Members sale={sale} />
+      {sale.contract && <Offers sale={sale} />}
     </>
   );
   return { title: sale.title, body };
 }
 
 /** What members gained, and what was sold, delivered and promised. */
-function Figures({ visit: { t, format }, sale: { terms, promised, handedOver, contract, lots, savings } }: OfSale) {
+function Figures({ sale: { terms, promised, handedOver, contract, lots, savings } }: OfSale) {
+  const { t, format } = useVisit();
   if (!promised) return null;
   const sold = sumOf(lots.map(({ result }) => result?.amount)) as Money | undefined;
   const gained = provenSaving(savings)?.realised?.saving;

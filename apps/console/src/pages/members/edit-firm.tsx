@@ -1,6 +1,6 @@
 // What a coordinator can change about a member and its contact persons.
 import { Card, Field, FoldedForm, Form, Notice, Row, SelectField, Stack } from '../../components';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit, useMemberVisit } from '../../visit';
 import { DelegateFields } from './add';
 import { currentMandates } from '../../parts/members/current-mandates';
 import type { Enterprise } from './firm.query';
@@ -9,12 +9,12 @@ import { OfficerSpeaks } from './officer-speaks';
 type Person = Enterprise['mandates'][number]['person'];
 
 interface FirmProps {
-  readonly visit: MemberVisit;
   readonly enterprise: Enterprise;
   readonly officers: Parameters<typeof OfficerSpeaks>[0]['officers'];
 }
 
-export function EditFirm({ visit, enterprise, officers }: FirmProps) {
+export function EditFirm({ enterprise, officers }: FirmProps) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const { id, name, village, membership } = enterprise;
   const speaking = currentMandates(visit, enterprise).map(({ person }) => person?.id);

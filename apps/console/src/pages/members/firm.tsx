@@ -18,7 +18,7 @@ import {
 } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join-with-commas';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { isCoordinator, useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import { savingsIn } from '../../parts/money/gain';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm, EditPerson } from './edit-firm';
@@ -27,7 +27,6 @@ import { RecordCard, recordOf } from '../../parts/members/record';
 import { Phone } from '../../parts/members/phone';
 
 interface Parts {
-  readonly visit: MemberVisit;
   readonly enterprise: Enterprise;
 }
 
@@ -38,7 +37,6 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const { memberNumber, village, sector, membership } = enterprise;
   const title = enterprise.name ?? t('common.erasedName');
   const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
-  const parts = { visit, enterprise };
   // Whoever may see the savings may also see the account.
   const seesAccount = unlessWithheld(() => enterprise.savings);
   const record = seesAccount ? await recordOf(visit, id, { hasTrend: true }) : undefined;
@@ -62,22 +60,22 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           <a href={linkTo('members', enterprise.original.id)}>{t('people.join.isDuplicate')}</a>
         </Notice>
       )}
-      <Figures {...parts} kept={record?.kept} />
+      <Figures enterprise={enterprise} kept={record?.kept} />
       <Columns hasAside={Boolean(record)}>
         {record && (
           <Stack>
-            <RecordCard visit={visit} of={record}>
+            <RecordCard of={record}>
               <a href={linkTo('records', id)}>{t('record.lender.title')}</a>
             </RecordCard>
           </Stack>
         )}
         <Stack>
           {currentMandates(visit, enterprise).map((mandate) => (
-            <Contact {...parts} mandate={mandate} />
+            <Contact enterprise={enterprise} mandate={mandate} />
           ))}
-          <Plots {...parts} />
+          <Plots enterprise={enterprise} />
           {isCoordinator(visit) && !enterprise.original && (
-            <EditFirm {...parts} officers={(association?.roles ?? []).map(({ person }) => person)} />
+            <EditFirm enterprise={enterprise} officers={(association?.roles ?? []).map(({ person }) => person)} />
           )}
         </Stack>
       </Columns>
@@ -88,10 +86,10 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
 
 /** Figures that the viewer may not see are left out. */
 function Figures({
-  visit: { t, format },
   enterprise,
   kept,
 }: Parts & { readonly kept: { readonly k: number; readonly n: number } | undefined }) {
+  const { t, format } = useVisit();
   const [owed, part] = [unlessWithheld(() => enterprise.owed), unlessWithheld(() => enterprise.participation)];
   const { total, others } = savingsIn(
     t,
@@ -122,10 +120,10 @@ function Figures({
 }
 
 function Contact({
-  visit,
   enterprise,
   mandate: { id, person, given },
 }: Parts & { readonly mandate: Enterprise['mandates'][number] }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const phones = [person?.phone, ...(person?.otherPhones?.split(' ') ?? [])];
   return (
@@ -150,7 +148,8 @@ function Contact({
 }
 
 /** Where the member's harvest grows. The mutation removes a plot if it gets no coordinates. */
-function Plots({ visit: { t, who }, enterprise: { id: enterpriseId, plots } }: Parts) {
+function Plots({ enterprise: { id: enterpriseId, plots } }: Parts) {
+  const { t, who } = useMemberVisit();
   const mayLocate = who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'INSPECTOR');
   if (!mayLocate && plots.length === 0) return null;
   const place = ({ plot, latitude, longitude }: Enterprise['plots'][number]) => (

@@ -1,13 +1,11 @@
 import type { ComponentProps } from 'preact';
 import { PageHeader, Tabs } from '../../components';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit } from '../../visit';
 
 const seesSuppliers = (role: string): boolean => !['MEDIATOR', 'PROGRAMME', 'AUDITOR'].includes(role);
 
-export function MembersHeader({
-  visit: { t, linkTo, who },
-  ...header
-}: ComponentProps<typeof PageHeader> & { readonly visit: MemberVisit }) {
+export function MembersHeader({ ...header }: ComponentProps<typeof PageHeader>) {
+  const { t, linkTo, who } = useMemberVisit();
   const tabs = [
     { href: linkTo('members'), label: t('people.members.title') },
     who.me?.roles.some(seesSuppliers) && { href: linkTo('members', 'suppliers'), label: t('people.suppliers.title') },

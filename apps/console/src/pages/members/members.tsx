@@ -132,7 +132,6 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <MembersHeader
-        visit={visit}
         title={title}
         note={t('people.members.count', { count: rows.totalCount ?? 0 })}
         actions={actions}

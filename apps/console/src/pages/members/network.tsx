@@ -16,7 +16,7 @@ import {
   Table,
 } from '../../components';
 import type { PageContent } from '../../frame';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { allNetworks, hasLeader, leadershipOf, type Network } from './networks';
@@ -73,7 +73,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
         empty={<EmptyState icon="people" title={t('people.members.empty')} />}
       />
       {isCoordinator(visit) && members.length + branches.length > 0 && (
-        <Changes visit={visit} of={found} members={members} branches={branches} />
+        <Changes of={found} members={members} branches={branches} />
       )}
       {others.length > 0 && (
         <Table
@@ -99,14 +99,14 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
 }
 
 interface ChangesProps {
-  readonly visit: MemberVisit;
   readonly of: Network;
   readonly members: Members;
   readonly branches: readonly Network[];
 }
 
 /** The leader is a contact person of one of its members, or leads one of its smaller networks. */
-function Changes({ visit, of, members, branches }: ChangesProps) {
+function Changes({ of, members, branches }: ChangesProps) {
+  const visit = useMemberVisit();
   const { t, who } = visit;
   const { currency } = who.association!;
   const values = { networkId: of.id };

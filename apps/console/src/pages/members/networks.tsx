@@ -53,7 +53,7 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
   const title = t('people.networks.title');
   const body = (
     <>
-      <MembersHeader visit={visit} title={title} note={t('people.networks.help')} />
+      <MembersHeader title={title} note={t('people.networks.help')} />
       <Table
         name={title}
         rows={all}

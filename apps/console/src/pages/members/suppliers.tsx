@@ -54,7 +54,7 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
   const title = t('people.suppliers.title');
   const body = (
     <>
-      <MembersHeader visit={visit} title={title} note={t('people.suppliers.help')} />
+      <MembersHeader title={title} note={t('people.suppliers.help')} />
       <Table
         name={title}
         rows={page}

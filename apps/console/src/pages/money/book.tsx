@@ -1,7 +1,7 @@
 // What the pages of one book share: whose it is, the header and the tabs.
 import { graphql } from '../../api/graphql';
 import { LinkButton, Menu, Notice, PageHeader, Tabs } from '../../components';
-import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query Book($book: ID!, $isConsortium: Boolean!) {
@@ -50,7 +50,7 @@ type Tab = keyof typeof paths;
 
 /** The top of each tab of a book. */
 export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
-  const { t, linkTo } = useVisit() as MemberVisit;
+  const { t, linkTo } = useMemberVisit();
   const { consortium, name, currency, toApproveCount } = book;
   const tabs = (Object.keys(paths) as Tab[]).map((one) => ({
     href: book.linkTo(...paths[one]),
@@ -76,7 +76,7 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
 }
 
 function Actions({ book }: InBook) {
-  const { t, linkTo } = useVisit() as MemberVisit;
+  const { t, linkTo } = useMemberVisit();
   const { consortium } = book;
   return (
     <>

@@ -2,9 +2,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Notice } from '../../components';
-import type { MemberVisit } from '../../visit';
 import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { nameOf } from './words';
+import { useMemberVisit } from '../../visit';
 
 export const waitingFields = graphql(
   `
@@ -21,7 +21,8 @@ export const waitingFields = graphql(
 type Proposal = ResultOf<typeof waitingFields>;
 
 /** What the viewer can decide on, and whom the rest waits for. */
-export function RoundDecisions({ visit, all }: { readonly visit: MemberVisit; readonly all: readonly Proposal[] }) {
+export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
+  const visit = useMemberVisit();
   const { t, format, who } = visit;
   const isOwn = ({ waitsFor }: Proposal) => waitsFor.some(({ id }) => id === who.me?.person?.id);
   const others = all.filter((one) => !isOwn(one));
@@ -30,7 +31,7 @@ export function RoundDecisions({ visit, all }: { readonly visit: MemberVisit; re
     others[0]?.kind === 'WORD' ? t('round.paper.waiting', { count: others.length }) : t('round.invoice.waiting');
   return (
     <>
-      <ProposalsToDecide visit={visit} all={all.filter(isOwn)} />
+      <ProposalsToDecide all={all.filter(isOwn)} />
       {others.length > 0 && (
         <Notice tone="wait" title={`${what}.`}>
           {names ? t('round.waitingFor', { names }) : t('round.waitingForNobody')}

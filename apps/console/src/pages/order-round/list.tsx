@@ -3,7 +3,7 @@ import { graphql } from '../../api/graphql';
 import { Card, EmptyState, LinkButton, PageHeader, pageOf, Table, Tabs, Task, Tasks } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
-import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
+import { isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { allAgreements } from './prices/agreement.query';
 import { OpenAsUsual } from './prices/open';
 import { PhaseBadge } from './progress';
@@ -79,7 +79,8 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
 }
 
 /** The header that the list of rounds and the list of prices share. */
-export function RoundsHeader({ visit, isFirst }: { readonly visit: MemberVisit; readonly isFirst?: boolean }) {
+export function RoundsHeader({ isFirst }: { readonly isFirst?: boolean }) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const title = t('navigation.to.rounds');
   const actions = (
@@ -114,7 +115,7 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
   const next = ready.filter(({ code }) => !open?.some(({ reference }) => reference.startsWith(`${code}-`)));
   const body = (
     <>
-      <RoundsHeader visit={visit} isFirst={agreements.length === 0} />
+      <RoundsHeader isFirst={agreements.length === 0} />
       {next.length > 0 && (
         <Card title={t('round.list.next')} isFlush>
           <Tasks>
@@ -134,7 +135,7 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
                   </>
                 }
               >
-                <OpenAsUsual visit={visit} agreement={agreement} />
+                <OpenAsUsual agreement={agreement} />
               </Task>
             ))}
           </Tasks>

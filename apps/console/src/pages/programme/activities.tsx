@@ -1,13 +1,12 @@
 import { Badge, Card, Checks, Task, Tasks } from '../../components';
-import type { MemberVisit } from '../../visit';
 import { folders } from '../../parts/joint-actions/folders';
 import type { Action, Cluster, Plan, Training } from './query';
 import { Ready } from './ready';
 import { TrainingRow } from './training';
 import { dotted } from '../../texts/join-with-commas';
+import { useMemberVisit } from '../../visit';
 
 interface ActivitiesProps {
-  readonly visit: MemberVisit;
   readonly clusterId: string;
   /** Shows which members would take part in an activity. Absent in reports. */
   readonly cluster?: Cluster;
@@ -18,8 +17,8 @@ interface ActivitiesProps {
 }
 
 /** The planned activities, each with its joint actions and trainings. What belongs to no activity follows below. */
-export function Activities({ visit, clusterId, cluster, plan, actions, trainings }: ActivitiesProps) {
-  const { t, format, linkTo } = visit;
+export function Activities({ clusterId, cluster, plan, actions, trainings }: ActivitiesProps) {
+  const { t, format, linkTo } = useMemberVisit();
   const activities = plan?.activities ?? [];
   const plannedActionIds = new Set(activities.flatMap((one) => one.actions.map(({ id }) => id)));
   const row = ({ __typename, id, title, stage, result }: ActivitiesProps['actions'][number]) => (
@@ -30,7 +29,7 @@ export function Activities({ visit, clusterId, cluster, plan, actions, trainings
   const trainingRows = (belongs: (activity: string | null) => boolean) =>
     trainings
       .filter(({ activity }) => belongs(activity))
-      .map((training) => <TrainingRow visit={visit} clusterId={clusterId} training={training} />);
+      .map((training) => <TrainingRow clusterId={clusterId} training={training} />);
   const others = [
     ...actions.filter(({ id }) => !plannedActionIds.has(id)).map(row),
     ...trainingRows((name) => !activities.some((one) => one.name === name)),
@@ -50,10 +49,7 @@ export function Activities({ visit, clusterId, cluster, plan, actions, trainings
             t('programme.deadline', { day: format.lastDay(activity.dueAt ?? plan!.endsAt) }),
           )}
           // Members say whether they would take part only in the current plan, which is the last one.
-          action={
-            cluster &&
-            plan === cluster.plans.at(-1) && <Ready visit={visit} cluster={cluster} activity={activity.name} />
-          }
+          action={cluster && plan === cluster.plans.at(-1) && <Ready cluster={cluster} activity={activity.name} />}
           isFlush
         >
           <Tasks>

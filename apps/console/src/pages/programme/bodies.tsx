@@ -11,21 +11,21 @@ import {
   SelectField,
   showsNextRow,
 } from '../../components';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
 import { withEmptyRows } from './text-rows';
 import { stakeholdersIn } from '../../parts/members/stakeholders';
 
 interface BodiesProps {
-  readonly visit: MemberVisit;
   readonly cluster: Cluster;
   /** Whether the viewer may plan for the cluster, and so change what is shown here. */
   readonly isPlanner: boolean;
 }
 
 /** The commission and the steering committee: who has a seat, what they decided, and the forms for both. */
-export function Bodies({ visit: { t, format }, cluster: { id: clusterId, bodies, minutes }, isPlanner }: BodiesProps) {
+export function Bodies({ cluster: { id: clusterId, bodies, minutes }, isPlanner }: BodiesProps) {
+  const { t, format } = useVisit();
   return Object.entries(t.labels('programme.bodies.names', ['COMMISSION', 'STEERING_COMMITTEE'])).map(
     ([body, name]) => {
       const seats = bodies.find((one) => one.body === body)?.seats ?? [];

@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Checks, Columns, LineChart } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { PeriodForm, periodIn } from '../../parts/pickers/period';
 import { Network, tieFields } from '../../parts/results/network';
 import { ClusterHeader, type Chosen } from './header';
@@ -52,7 +52,8 @@ const parts = {
 
 type Cluster = NonNullable<ResultOf<typeof document>['cluster']>;
 
-function Months({ visit, months }: { readonly visit: MemberVisit; readonly months: NonNullable<Cluster['months']> }) {
+function Months({ months }: { readonly months: NonNullable<Cluster['months']> }) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const labels = months.map(({ asOf }) => monthEndingAt(visit, asOf));
   const chart = (figure: (typeof parts)[keyof typeof parts][number]) => {
@@ -79,11 +80,11 @@ function Months({ visit, months }: { readonly visit: MemberVisit; readonly month
   );
 }
 
-function Ties({ visit, ties }: { readonly visit: MemberVisit; readonly ties: NonNullable<Cluster['ties']> }) {
-  const { t, format } = visit;
+function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
+  const { t, format } = useVisit();
   const members = format.number(ties.members);
   return (
-    <Network visit={visit} of={ties}>
+    <Network of={ties}>
       <Checks
         of={[
           {
@@ -109,10 +110,10 @@ export async function cycle(visit: MemberVisit, cluster: Chosen): Promise<PageCo
   if (!months || !ties) return undefined;
   const body = (
     <>
-      <ClusterHeader visit={visit} cluster={cluster} seesTotals />
-      <Ties visit={visit} ties={ties} />
-      <PeriodForm visit={visit} />
-      <Months visit={visit} months={months} />
+      <ClusterHeader cluster={cluster} seesTotals />
+      <Ties ties={ties} />
+      <PeriodForm />
+      <Months months={months} />
     </>
   );
   return { title: visit.t('programme.cycle.title'), body };

@@ -10,20 +10,20 @@ import {
   Task,
   Tasks,
 } from '../../components';
-import type { MemberVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Programme } from './query';
+import { useVisit } from '../../visit';
 
 const tones = { OPEN: 'wait', KEPT: 'good', MISSED: 'bad', WITHDRAWN: undefined } as const;
 
 interface DutiesProps {
-  readonly visit: MemberVisit;
   readonly data: Programme;
   readonly isPlanner: boolean;
 }
 
 /** What partners of a cluster have to do, whether they did it, and the forms for both. */
-export function Duties({ visit: { t, format }, data: { cluster, suppliers }, isPlanner }: DutiesProps) {
+export function Duties({ data: { cluster, suppliers }, isPlanner }: DutiesProps) {
+  const { t, format } = useVisit();
   const { id: clusterId, duties } = cluster!;
   // Only suppliers that support clusters, such as banks and universities, have an `institution`.
   const partners = (suppliers?.nodes ?? []).filter(({ status, institution }) => institution && status === 'ACTIVE');

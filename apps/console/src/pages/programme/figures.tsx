@@ -8,12 +8,11 @@ import {
   NumberField,
   SelectField,
 } from '../../components';
-import type { MemberVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster, Plan } from './query';
+import { useMemberVisit } from '../../visit';
 
 interface FiguresProps {
-  readonly visit: MemberVisit;
   readonly clusterId: string;
   readonly plan: Plan | undefined;
   /** Null for somebody who does not plan. They report only the targets that name them. */
@@ -21,7 +20,8 @@ interface FiguresProps {
 }
 
 /** What people reported because the log can't know it, each with its source, and the form for the next figure. */
-export function Figures({ visit: { t, format, who }, clusterId, plan, figures }: FiguresProps) {
+export function Figures({ clusterId, plan, figures }: FiguresProps) {
+  const { t, format, who } = useMemberVisit();
   // The system computes the targets with an indicator. People count the others.
   const own = (plan?.targets ?? []).filter(
     ({ indicator, reporter }) => !indicator && (figures ?? (reporter && reporter.id === who.me?.person?.id)),

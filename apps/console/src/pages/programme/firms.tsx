@@ -15,7 +15,7 @@ import {
   Tabs,
 } from '../../components';
 import type { PageContent } from '../../frame';
-import { useVisit, withParameter, isCoordinator, type MemberVisit } from '../../visit';
+import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
 import { ClusterHeader, isPlannerIn, type Chosen } from './header';
@@ -37,7 +37,7 @@ const practices = [
 ] as const;
 
 function ReportFields({ report }: { readonly report?: FirmReport | undefined }) {
-  const { t, format, who } = useVisit() as MemberVisit;
+  const { t, format, who } = useMemberVisit();
   const { currency } = who.association!;
   return (
     <>
@@ -156,7 +156,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
   }));
   const body = (
     <>
-      <ClusterHeader visit={visit} cluster={cluster} seesTotals={seesTotals} />
+      <ClusterHeader cluster={cluster} seesTotals={seesTotals} />
       <Tabs label={t('programme.firms.year')} tabs={tabs} />
       <Columns>
         {totals && <Totals of={totals} />}

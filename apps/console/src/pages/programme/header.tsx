@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { LinkButton, Menu, PageHeader, Tabs } from '../../components';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 
 export interface Named {
   readonly id: string;
@@ -21,7 +21,6 @@ export const isPlannerIn = ({ who }: MemberVisit): boolean =>
   (who.me?.roles ?? []).some((role) => planners.includes(role));
 
 interface HeaderProps {
-  readonly visit: MemberVisit;
   readonly cluster: Chosen;
   /** Whether the viewer may see totals of all members. */
   readonly seesTotals: boolean;
@@ -30,13 +29,8 @@ interface HeaderProps {
 }
 
 /** The title and the tabs of a cluster's pages. */
-export function ClusterHeader({
-  visit: { t, linkTo, address },
-  cluster: { id, name, others, seesAll },
-  seesTotals,
-  badge,
-  actions,
-}: HeaderProps) {
+export function ClusterHeader({ cluster: { id, name, others, seesAll }, seesTotals, badge, actions }: HeaderProps) {
+  const { t, linkTo, address } = useMemberVisit();
   const tabs = [
     {
       href: linkTo('clusters', id),

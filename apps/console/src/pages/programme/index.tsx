@@ -1,6 +1,6 @@
 import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
-import { withParameter, type MemberVisit } from '../../visit';
+import { withParameter, useMemberVisit } from '../../visit';
 import { parties, type Named } from '../../parts/pickers/parties';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Activities } from './activities';
@@ -22,7 +22,6 @@ import { trainingPage } from './training';
 import { Twins } from './twins';
 
 interface Props {
-  readonly visit: MemberVisit;
   readonly data: Programme;
   readonly isPlanner: boolean;
 }
@@ -32,12 +31,12 @@ interface Props {
  * `people`, a link leads to the form.
  */
 function PlanTab({
-  visit,
   data,
   isPlanner,
   version,
   people,
 }: Props & { readonly version: number | null; readonly people: readonly Named[] | undefined }) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const cluster = data.cluster!;
   const { id, plans, targets, figures, trainings } = cluster;
@@ -57,7 +56,7 @@ function PlanTab({
             {t('programme.about')}
           </EmptyState>
         )}
-        {people && <Revise visit={visit} title={title} clusterId={id} plan={plan} actions={actions} people={people} />}
+        {people && <Revise title={title} clusterId={id} plan={plan} actions={actions} people={people} />}
         {isPlanner && !people && (
           <Row>
             <LinkButton href={withParameter(visit, 'revise', 'true')}>{title}</LinkButton>
@@ -66,20 +65,11 @@ function PlanTab({
       </Card>
       <Columns>
         <Stack>
-          <Activities
-            visit={visit}
-            clusterId={id}
-            cluster={cluster}
-            plan={plan}
-            actions={actions}
-            trainings={trainings}
-          />
+          <Activities clusterId={id} cluster={cluster} plan={plan} actions={actions} trainings={trainings} />
         </Stack>
         <Stack>
-          {plan && <Targets visit={visit} targets={plan.targets} results={targets} />}
-          {version === null && (
-            <Figures visit={visit} clusterId={id} plan={plan} figures={isPlanner ? figures : null} />
-          )}
+          {plan && <Targets targets={plan.targets} results={targets} />}
+          {version === null && <Figures clusterId={id} plan={plan} figures={isPlanner ? figures : null} />}
           {others.length > 0 && (
             <Card title={t('programme.versions')} isFlush>
               <Tasks>
@@ -98,18 +88,18 @@ function PlanTab({
   );
 }
 
-function OrganisationTab({ visit, data, isPlanner }: Props) {
+function OrganisationTab({ data, isPlanner }: Props) {
   const cluster = data.cluster!;
   return (
     <Columns>
       <Stack>
-        <Stage visit={visit} cluster={cluster} />
-        <Study visit={visit} cluster={cluster} isPlanner={isPlanner} />
+        <Stage cluster={cluster} />
+        <Study cluster={cluster} isPlanner={isPlanner} />
       </Stack>
       <Stack>
-        <Bodies visit={visit} cluster={cluster} isPlanner={isPlanner} />
-        {isPlanner && <FindSupplier visit={visit} of={data.suppliers} />}
-        <Duties visit={visit} data={data} isPlanner={isPlanner} />
+        <Bodies cluster={cluster} isPlanner={isPlanner} />
+        {isPlanner && <FindSupplier of={data.suppliers} />}
+        <Duties data={data} isPlanner={isPlanner} />
         <Twins twins={cluster.twins} clusterId={cluster.id} isPlanner={isPlanner} />
       </Stack>
     </Columns>
@@ -136,7 +126,7 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
   // `targets` are the figures reached so far. They are null for viewers who may not see totals of all members.
   const seesTotals = data.cluster!.targets !== null;
-  const props = { visit, data, isPlanner: seesTotals && isPlannerIn(visit) };
+  const props = { data, isPlanner: seesTotals && isPlannerIn(visit) };
   const actions = (
     <>
       {Boolean(data.networks?.nodes.length) && (
@@ -156,7 +146,7 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   const badge = <Badge>{t(`programme.clusterStages.${data.cluster!.stage}`)}</Badge>;
   const body = (
     <>
-      <ClusterHeader visit={visit} cluster={cluster} seesTotals={seesTotals} badge={badge} actions={actions} />
+      <ClusterHeader cluster={cluster} seesTotals={seesTotals} badge={badge} actions={actions} />
       {part === 'organisation' ? (
         <OrganisationTab {...props} />
       ) : (

@@ -1,9 +1,8 @@
 import { Badge, MutationForm } from '../../components';
-import type { MemberVisit } from '../../visit';
 import type { Cluster } from './query';
+import { useMemberVisit } from '../../visit';
 
 interface ReadyProps {
-  readonly visit: MemberVisit;
   readonly cluster: Cluster;
   readonly activity: string;
 }
@@ -12,7 +11,8 @@ interface ReadyProps {
  * How many members would take part in an activity. If the visitor acts for a member (`firm`), the button to say that it
  * would, or to take this back.
  */
-export function Ready({ visit: { t, firm }, cluster: { id: clusterId, readiness }, activity }: ReadyProps) {
+export function Ready({ cluster: { id: clusterId, readiness }, activity }: ReadyProps) {
+  const { t, firm } = useMemberVisit();
   const found = readiness.find((one) => one.activity === activity);
   if (!firm)
     return found?.members ? (

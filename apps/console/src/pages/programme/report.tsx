@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { PeriodForm, periodIn } from '../../parts/pickers/period';
 import { Seal, sealFields } from '../../parts/print/seal';
 import { Activities } from './activities';
@@ -75,21 +75,20 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
     title: t('programme.report.title'),
     body: (
       <>
-        <ClusterHeader visit={visit} cluster={chosen} seesTotals />
+        <ClusterHeader cluster={chosen} seesTotals />
         <Card
           title={plan?.vision ?? t('programme.report.title')}
           note={[start && format.day(start), end ? format.lastDay(end) : format.day(format.now)]
             .filter(Boolean)
             .join(' – ')}
         >
-          <PeriodForm visit={visit} />
+          <PeriodForm />
         </Card>
-        {targets.length > 0 && <TargetsTable visit={visit} targets={targets} />}
+        {targets.length > 0 && <TargetsTable targets={targets} />}
         <Card title={t('programme.report.trainings')}>
           <p>{attendanceIn(visit, attendance)}</p>
         </Card>
         <Activities
-          visit={visit}
           clusterId={id}
           plan={plan}
           actions={results.flatMap(({ action, members, saved }) => {
@@ -135,7 +134,8 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
 }
 
 /** Each target with its figure at the start of the period, at its end, and the one to reach. */
-function TargetsTable({ visit, targets }: { readonly visit: MemberVisit; readonly targets: readonly Target[] }) {
+function TargetsTable({ targets }: { readonly targets: readonly Target[] }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const column = (label: string, name: 'first' | 'reached' | 'value') => ({
     label,

@@ -1,12 +1,11 @@
 import { DateField, Field, FieldGroup, FoldedForm, LongTextField, SelectField, showsNextRow } from '../../components';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { Action, Plan } from './query';
 import { TargetFields } from './target-fields';
 import { TextRows, withEmptyRows } from './text-rows';
 
 interface ReviseProps {
-  readonly visit: MemberVisit;
   readonly title: string;
   readonly clusterId: string;
   readonly plan: Plan | undefined;
@@ -20,7 +19,8 @@ export const lastDay = ({ format }: MemberVisit, end: string | null | undefined)
   end ? format.field(new Date(Date.parse(end) - 1).toISOString()) : undefined;
 
 /** The form for the next version of a plan. It begins with the present one. */
-export function Revise({ visit, title, clusterId, plan, actions, people }: ReviseProps) {
+export function Revise({ title, clusterId, plan, actions, people }: ReviseProps) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   return (
     <FoldedForm
@@ -49,14 +49,15 @@ export function Revise({ visit, title, clusterId, plan, actions, people }: Revis
         />
       </div>
       <TextRows name="objectives" title={t('programme.plan.objectives')} texts={plan?.objectives} />
-      <ActivityFields visit={visit} plan={plan} actions={actions} />
-      <TargetFields visit={visit} present={plan?.targets ?? []} people={people} />
+      <ActivityFields plan={plan} actions={actions} />
+      <TargetFields present={plan?.targets ?? []} people={people} />
     </FoldedForm>
   );
 }
 
 /** The planned activities, with empty rows for more. */
-function ActivityFields({ visit, plan, actions }: Pick<ReviseProps, 'visit' | 'plan' | 'actions'>) {
+function ActivityFields({ plan, actions }: Pick<ReviseProps, 'plan' | 'actions'>) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const planned = plan?.activities.flatMap((activity) => activity.actions) ?? [];
   const titles = { '': '–', ...Object.fromEntries([...actions, ...planned].map(({ id, title }) => [id, title])) };

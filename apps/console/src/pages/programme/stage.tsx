@@ -1,20 +1,17 @@
 import { Card, EvidenceField, FoldedForm, Notice, SelectField } from '../../components';
-import type { MemberVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
+import { useMemberVisit } from '../../visit';
 
 const stages = ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'] as const;
 
 interface StageProps {
-  readonly visit: MemberVisit;
   readonly cluster: Cluster;
 }
 
 /** The stage of a cluster, and the form by which a coordinator proposes another with its evidence. */
-export function Stage({
-  visit: { t, who },
-  cluster: { id: clusterId, stage, stageEvidence, proposedStage },
-}: StageProps) {
+export function Stage({ cluster: { id: clusterId, stage, stageEvidence, proposedStage } }: StageProps) {
+  const { t, who } = useMemberVisit();
   const options = t.labels(
     'programme.clusterStages',
     stages.filter((one) => one !== stage),

@@ -1,6 +1,6 @@
 // Where a cluster stands: the section of its page, and the form for a study.
 import { Card, Checkbox, EvidenceField, FoldedForm } from '../../components';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit } from '../../visit';
 import { declineReasonsIn } from '../../parts/joint-actions/decline-reasons';
 import { AssessmentFields, Assessments } from './assessments';
 import { PaperLink } from './paper-link';
@@ -22,14 +22,13 @@ const Findings = ({ title, all }: { readonly title: string; readonly all: readon
   );
 
 interface StudyProps {
-  readonly visit: MemberVisit;
   readonly cluster: Cluster;
   readonly isPlanner: boolean;
 }
 
 /** Where a cluster stands: what hinders it, by the latest study and by how often members declined, and what was found. */
-export function Study({ visit, cluster, isPlanner }: StudyProps) {
-  const { t, format } = visit;
+export function Study({ cluster, isPlanner }: StudyProps) {
+  const { t, format } = useVisit();
   const { id, study, declined } = cluster;
   // Members that decline a purchase choose from the same reasons as the people who make a study.
   const reasons = Object.entries(declineReasonsIn(t)).flatMap(([reason, word]) => {

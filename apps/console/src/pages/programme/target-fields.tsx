@@ -1,6 +1,6 @@
 // The fields of a plan's targets.
 import { Field, FieldGroup, Hidden, NumberField, SelectField, showsNextRow } from '../../components';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit, useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { Plan, Target } from './query';
 import { levels, unitOf } from './targets';
@@ -56,14 +56,14 @@ function Measuring({ row, target, people }: MeasuringProps) {
 }
 
 interface TargetFieldsProps {
-  readonly visit: MemberVisit;
   /** The targets of the current plan. */
   readonly present: Plan['targets'];
   readonly people: readonly Named[];
 }
 
 /** A target for each figure that the log knows, and rows for figures that people count themselves. */
-export function TargetFields({ visit, present, people }: TargetFieldsProps) {
+export function TargetFields({ present, people }: TargetFieldsProps) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const indicators = Object.keys(computed) as Indicator[];
   // A second target for a computed figure has a row like those that people count themselves.

@@ -1,10 +1,9 @@
 import { Card, Meter } from '../../components';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { dotted } from '../../texts/join-with-commas';
 import type { Cluster, Target } from './query';
 
 interface TargetsProps {
-  readonly visit: MemberVisit;
   readonly targets: readonly Target[];
   /** In the same order; null for viewers who may not see totals of all members. */
   readonly results: Cluster['targets'];
@@ -40,7 +39,8 @@ export function progressOf(
 }
 
 /** Each target with its figure when the plan started, the one now, and the one to reach. */
-export function Targets({ visit, targets, results }: TargetsProps) {
+export function Targets({ targets, results }: TargetsProps) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const figure = (target: Target, value: string) => figureOf(visit, target, value);
   const rows = targets.map((target, index) => ({ ...target, ...results?.[index] }));

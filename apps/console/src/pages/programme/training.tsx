@@ -15,7 +15,7 @@ import {
   Task,
 } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { GuestFields, trainedPeople } from './guests';
 import type { Attendance, Training } from './query';
 import { membersByName } from '../../parts/pickers/members-by-name';
@@ -31,17 +31,13 @@ export const attendanceIn = ({ t, format }: MemberVisit, came: Attendance): stri
     .join(', ');
 
 interface RowProps {
-  readonly visit: MemberVisit;
   readonly clusterId: string;
   readonly training: Training;
 }
 
 /** Only people who may see who came get a link. */
-export function TrainingRow({
-  visit,
-  clusterId,
-  training: { id, topic, place, heldAt, attendance, trainer },
-}: RowProps) {
+export function TrainingRow({ clusterId, training: { id, topic, place, heldAt, attendance, trainer } }: RowProps) {
+  const visit = useMemberVisit();
   return (
     <Task
       title={topic}
@@ -112,7 +108,7 @@ export async function trainingPage(
           {training?.evidence.path && <a href={training.evidence.path}>{t('programme.training.signedList')}</a>}
         </PageHeader>
         <Card>
-          <TrainingForm visit={visit} clusterId={clusterId} cluster={cluster} training={training} members={members}>
+          <TrainingForm clusterId={clusterId} cluster={cluster} training={training} members={members}>
             <GuestFields known={known} training={training} />
           </TrainingForm>
         </Card>
@@ -132,7 +128,6 @@ export async function trainingPage(
 type RecordedCluster = NonNullable<ResultOf<typeof trainingDocument>['cluster']>;
 
 interface TrainingFormProps {
-  readonly visit: MemberVisit;
   readonly clusterId: string;
   readonly cluster: RecordedCluster;
   /** The training to correct. Absent for a new one. */
@@ -142,8 +137,8 @@ interface TrainingFormProps {
 }
 
 /** What the training was about, and who came. Members that came are first in the list, even if they have left since. */
-function TrainingForm({ visit, clusterId, cluster, training, members, children }: TrainingFormProps) {
-  const { t, format, linkTo } = visit;
+function TrainingForm({ clusterId, cluster, training, members, children }: TrainingFormProps) {
+  const { t, format, linkTo } = useMemberVisit();
   const presentMembers = training?.enterprises ?? [];
   const wasPresent = ({ id }: { readonly id: string }) => presentMembers.some((one) => one.id === id);
   // The training may belong to an activity of an earlier plan.

@@ -9,18 +9,18 @@ import {
   SelectByName,
   showsNextRow,
 } from '../../components';
-import type { MemberVisit } from '../../visit';
 import type { Holder, Mark } from './query';
+import { useMemberVisit, useVisit } from '../../visit';
 
 interface ApplyProps {
-  readonly visit: MemberVisit;
   readonly mark: Mark;
   /** The members for which a coordinator can apply, with their signed paper. */
   readonly members: readonly { readonly id: string; readonly name: string | null }[];
 }
 
 /** The forms by which a member applies for the mark, renews it, answers findings, or gives it up. */
-export function Apply({ visit, mark, members }: ApplyProps) {
+export function Apply({ mark, members }: ApplyProps) {
+  const visit = useMemberVisit();
   // The member that the viewer acts for. Undefined for people with a role, who apply for one of `members`.
   const { t, firm } = visit;
   const own = mark.holders.find(({ enterprise }) => enterprise?.id === firm?.id);
@@ -33,7 +33,7 @@ export function Apply({ visit, mark, members }: ApplyProps) {
   return (
     <>
       {firm && own && maySend(mark, 'answerMarkNotice') && isToAnswer(own, visit.format.now) && (
-        <Answer mark={mark} firm={firm.id} own={own} visit={visit} />
+        <Answer mark={mark} firm={firm.id} own={own} />
       )}
       <FoldedForm
         title={t(isHeld ? 'qualityMark.apply.renew' : firm ? 'qualityMark.apply.title' : 'qualityMark.apply.onPaper')}
@@ -74,14 +74,14 @@ const isAgainst = (decision: string | null): boolean => decision === 'SUSPEND' |
 const isToAnswer = (own: Holder, now: string): boolean => openNotice(own, now) !== undefined;
 
 interface AnswerProps {
-  readonly visit: MemberVisit;
   readonly mark: Mark;
   readonly firm: string;
   readonly own: Holder;
 }
 
 /** What was found wrong with the member's products, and its answer. */
-function Answer({ visit: { t, format }, mark, firm, own }: AnswerProps) {
+function Answer({ mark, firm, own }: AnswerProps) {
+  const { t, format } = useVisit();
   const { findings, decidableAt } = openNotice(own, format.now)!;
   return (
     <Card title={t('qualityMark.answer.title', { day: format.day(decidableAt!) })}>

@@ -38,9 +38,9 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
         note={requirements}
         actions={actions}
       />
-      <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
+      <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Audit mark={found} />
-      <Apply visit={visit} mark={found} members={members} />
+      <Apply mark={found} members={members} />
       <Holders mark={found} />
     </>
   );

@@ -4,7 +4,7 @@ import { Card, Field, Notice, PageHeader } from '../../components';
 import { renderPage } from '../../frame';
 import { languageOfBrowser } from '../../texts/language';
 import { Formatter } from '../../texts/formatter';
-import type { Visit } from '../../visit';
+import { useVisit } from '../../visit';
 
 /**
  * The page for somebody who looks up the code on a product: the holder, the products, and whether the licence is valid.
@@ -16,7 +16,7 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
   const hasLicence = 'mark' in result;
   const visit = { address, t, format: new Formatter(t.locale, 'UTC', new Date().toISOString()) };
   const body = hasLicence ? (
-    <LicenceDetails visit={visit} licence={result} />
+    <LicenceDetails licence={result} />
   ) : (
     <PageHeader title={result.status === 404 ? t('qualityMark.check.notFound') : t.refusal(result)} />
   );
@@ -36,8 +36,8 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
   });
 }
 
-function LicenceDetails({ visit, licence }: { readonly visit: Visit; readonly licence: Licence }) {
-  const { t, format, address } = visit;
+function LicenceDetails({ licence }: { readonly licence: Licence }) {
+  const { t, format, address } = useVisit();
   /** An address with a date shows the licence at that time, which may have changed since. */
   const isToday = !address.searchParams.has('at');
   const { mark, givenBy, requirements, holder, standing, products, decidedAt, endsAt, at } = licence;

@@ -2,7 +2,7 @@ import { campaignSales, groupBy } from '@jointly/kernel';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Notice, PageHeader, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
-import { keepsBooks, withParameter, type MemberVisit } from '../../visit';
+import { keepsBooks, withParameter, useMemberVisit, type MemberVisit } from '../../visit';
 import { openItems } from './open-items.query';
 import { plus, priced } from '../../parts/money/amounts';
 import { AssociationRecord, associationRecord } from './association-record';
@@ -29,7 +29,7 @@ export const results: Page = async (visit) => {
   const body = (
     <>
       <PageHeader title={title} note={[cluster?.name, days].filter(Boolean).join(' · ')} />
-      <Choice visit={visit} foundedAt={foundedAt} clusters={clusters} clusterId={cluster?.id} />
+      <Choice foundedAt={foundedAt} clusters={clusters} clusterId={cluster?.id} />
       {shown.body}
       {period && (await networkIn(visit, period, cluster ? [cluster] : clusters))}
     </>
@@ -48,9 +48,9 @@ async function resultsIn(visit: MemberVisit, period: Period, clusterId: string |
   if (!found) return { body: <Notice>{visit.t('results.chooseCluster')}</Notice> };
   const body = (
     <>
-      <AllSavings visit={visit} of={found} unpaid={unpaid} isUnfinished={period.end === lastTwelveMonths(visit).end} />
-      <Participation visit={visit} of={found} />
-      <Trust visit={visit} of={found} />
+      <AllSavings of={found} unpaid={unpaid} isUnfinished={period.end === lastTwelveMonths(visit).end} />
+      <Participation of={found} />
+      <Trust of={found} />
       {record && <AssociationRecord of={record} />}
     </>
   );
@@ -75,13 +75,13 @@ const actionsIn = (savings: Results['savings']) =>
   );
 
 interface AllSavingsProps {
-  readonly visit: MemberVisit;
   readonly of: Results;
   readonly unpaid: Unpaid;
   readonly isUnfinished: boolean;
 }
 
-function AllSavings({ visit, of, unpaid, isUnfinished }: AllSavingsProps) {
+function AllSavings({ of, unpaid, isUnfinished }: AllSavingsProps) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const groups = hardOnes(of);
   const unproven = actionsIn(of.savings).size - actionsIn(groups).size;
@@ -98,10 +98,10 @@ function AllSavings({ visit, of, unpaid, isUnfinished }: AllSavingsProps) {
       {unproven > 0 && <Notice>{t('results.unproven', { count: unproven })}</Notice>}
       {groups.map((group, place) => (
         <>
-          <Totals visit={visit} of={group} hardShare={place === 0 ? of.hardShare : null} />
+          <Totals of={group} hardShare={place === 0 ? of.hardShare : null} />
           <ByMonth of={group} months={monthNames(visit, of.months)} isUnfinished={isUnfinished} />
-          <ByAction visit={visit} of={group} id={`savings${place}`} unpaid={unpaid} />
-          <ByMember visit={visit} of={group} id={`members${place}`} />
+          <ByAction of={group} id={`savings${place}`} unpaid={unpaid} />
+          <ByMember of={group} id={`members${place}`} />
         </>
       ))}
     </>
@@ -126,7 +126,7 @@ async function networkIn(visit: MemberVisit, period: Period, clusters: Clusters)
   const ties = unlessWithheld(() => data?.cluster?.ties);
   if (!ties?.actions.length) return null;
   return (
-    <Network visit={visit} of={ties}>
+    <Network of={ties}>
       <a href={linkTo('clusters', id!, 'cycle')}>{t('results.networkHelp')}</a>
     </Network>
   );

@@ -1,11 +1,10 @@
 // How many members take part, and how well they keep their commitments.
 import { Card, Columns, Facts, Meter, Stack, Table } from '../../components';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit, useMemberVisit } from '../../visit';
 import type { Results } from './query';
 import { TookPartChart, KeptChart } from '../../parts/results/charts';
 
 interface Props {
-  readonly visit: MemberVisit;
   readonly of: Results;
 }
 
@@ -20,8 +19,8 @@ function Share({ label, k, n }: { readonly label: string; readonly k: number; re
   );
 }
 
-export function Participation({ visit, of }: Props) {
-  const { t, format } = visit;
+export function Participation({ of }: Props) {
+  const { t, format } = useVisit();
   const { funnel, declined, tookPart, months } = of;
   if (funnel.invited === 0) return null;
   const reasonText = (reason: string) => t.optional(`purchase.declineReasons.${reason}`) ?? t('results.noReason');
@@ -31,7 +30,7 @@ export function Participation({ visit, of }: Props) {
         <Card id="participation" title={t('results.tookPart', tookPart)} note={t('results.tookPartHelp')}>
           <TookPartChart months={months} />
         </Card>
-        <Inactive visit={visit} of={of} />
+        <Inactive of={of} />
       </Stack>
       <Stack>
         <Card title={t('results.funnel.title')} note={t('results.invited', { count: funnel.invited })}>
@@ -49,7 +48,8 @@ export function Participation({ visit, of }: Props) {
   );
 }
 
-function Inactive({ visit: { t, linkTo }, of: { inactive: rows } }: Props) {
+function Inactive({ of: { inactive: rows } }: Props) {
+  const { t, linkTo } = useMemberVisit();
   if (rows.length === 0) return null;
   const title = t('results.inactive', { count: rows.length });
   return (
@@ -77,7 +77,8 @@ function Inactive({ visit: { t, linkTo }, of: { inactive: rows } }: Props) {
   );
 }
 
-export function Trust({ visit: { t, linkAs }, of: { kept, keptByKind, months } }: Props) {
+export function Trust({ of: { kept, keptByKind, months } }: Props) {
+  const { t, linkAs } = useMemberVisit();
   if (kept.n === 0) return null;
   const weakestFirst = <a href={`${linkAs(undefined, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
   return (

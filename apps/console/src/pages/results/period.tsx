@@ -1,5 +1,5 @@
 // The period and the cluster whose results are shown. Both are part of the address.
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { periodIn, PeriodForm } from '../../parts/pickers/period';
 import { dayOf, lastTwelveMonths, type Period } from '../../parts/results/months';
 import { SelectField, Tabs } from '../../components';
@@ -15,15 +15,14 @@ export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | un
 }
 
 interface ChoiceProps {
-  readonly visit: MemberVisit;
   readonly foundedAt: string;
   readonly clusters: Clusters;
   readonly clusterId: string | undefined;
 }
 
 /** Tabs for the usual periods, and a form for any other. */
-export function Choice({ visit, foundedAt, clusters, clusterId }: ChoiceProps) {
-  const { t, format, address, linkAs } = visit;
+export function Choice({ foundedAt, clusters, clusterId }: ChoiceProps) {
+  const { t, format, address, linkAs } = useMemberVisit();
   const [founded, year] = [format.field(foundedAt), Number(format.field(format.now).slice(0, 4))];
   const tab = (label: string, from = '', until = '') => {
     const query = new URLSearchParams(
@@ -44,7 +43,7 @@ export function Choice({ visit, foundedAt, clusters, clusterId }: ChoiceProps) {
       <Tabs label={t('results.periods.label')} tabs={tabs} />
       <details open={clusterId !== undefined || !tabs.some((one) => one && one.isCurrent)}>
         <summary>{t(clusters.length > 1 ? 'results.otherDatesOrCluster' : 'results.otherDates')}</summary>
-        <PeriodForm visit={visit}>
+        <PeriodForm>
           {clusters.length > 1 && (
             <SelectField name="cluster" label={t('results.cluster')} options={options} value={clusterId ?? ''} />
           )}

@@ -4,13 +4,12 @@ import { gatePrice } from '@jointly/kernel';
 import { Card, Stat, Stats, Table } from '../../components';
 import type { Table as Sheet } from '../../download';
 import type { Money } from '../../texts/formatter';
-import { useVisit, type MemberVisit, type Visit } from '../../visit';
+import { useVisit, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../../parts/joint-actions/folders';
 import type { Savings } from './query';
 import { basisText, wordsFor, SavingsChart, type MonthsProps } from '../../parts/results/charts';
 
 export interface SavingsProps {
-  readonly visit: MemberVisit;
   readonly of: Savings;
 }
 
@@ -20,7 +19,8 @@ export type Unpaid = (actionId: string | undefined, currency: string) => Money;
 const percent = ({ format }: Visit, rate: string | null): string =>
   rate === null ? '–' : format.number(rate, { style: 'percent', minimumFractionDigits: 1, maximumFractionDigits: 1 });
 
-export function Totals({ visit, of, hardShare }: SavingsProps & { readonly hardShare: string | null }) {
+export function Totals({ of, hardShare }: SavingsProps & { readonly hardShare: string | null }) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const { basis, saving, rate, members } = of;
   const average = { ...saving, amount: new Decimal(saving.amount).div(members).toFixed(2) };
@@ -62,7 +62,7 @@ export function ByMonth(props: MonthsProps) {
 
 type Amounts = Pick<Savings['byMember'][number], 'baselineCost' | 'jointCost' | 'saving' | 'rate'>;
 
-function amountColumns({ visit, of }: SavingsProps) {
+function amountColumns(visit: MemberVisit, of: Savings) {
   const words = wordsFor(visit, of);
   const amount = (label: string, name: 'baselineCost' | 'jointCost' | 'saving') =>
     ({ label, value: (row: Amounts) => row[name], total: true }) as const;
@@ -75,7 +75,8 @@ function amountColumns({ visit, of }: SavingsProps) {
 }
 
 export function ByAction({ id, unpaid, ...props }: SavingsProps & { readonly id: string; readonly unpaid: Unpaid }) {
-  const { visit, of } = props;
+  const visit = useMemberVisit();
+  const { of } = props;
   const { t, linkTo } = visit;
   const title = t('results.byAction', { what: wordsFor(visit, of).saving });
   return (
@@ -95,7 +96,7 @@ export function ByAction({ id, unpaid, ...props }: SavingsProps & { readonly id:
           href: ({ action }) => (action ? linkTo(folders[action.__typename], action.id) : undefined),
         },
         members: { label: t('people.members.title'), value: ({ members }) => members },
-        ...amountColumns(props),
+        ...amountColumns(visit, props.of),
         open: {
           label: t('results.unpaid'),
           value: ({ action, saving }) => unpaid(action?.id, saving.currency),
@@ -107,7 +108,8 @@ export function ByAction({ id, unpaid, ...props }: SavingsProps & { readonly id:
 }
 
 export function ByMember({ id, ...props }: SavingsProps & { readonly id: string }) {
-  const { visit, of } = props;
+  const visit = useMemberVisit();
+  const { of } = props;
   const { t, linkTo } = visit;
   const title = t('results.byMember', { what: wordsFor(visit, of).saving });
   return (
@@ -127,7 +129,7 @@ export function ByMember({ id, ...props }: SavingsProps & { readonly id: string 
           value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
           href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
         },
-        ...amountColumns(props),
+        ...amountColumns(visit, props.of),
       }}
     />
   );

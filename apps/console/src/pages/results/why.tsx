@@ -2,9 +2,9 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure, PageHeader, SavingBar } from '../../components';
 import type { Page } from '../../page';
-import type { MemberVisit } from '../../visit';
 import { provenSaving, stageFields } from '../../parts/money/gain';
 import { plus } from '../../parts/money/amounts';
+import { useVisit } from '../../visit';
 
 const document = graphql(
   `
@@ -81,7 +81,7 @@ export const why: Page = async (visit, id) => {
             total={[t('saving.saved'), format.exact(saving)]}
           />
         </Card>
-        <Sources visit={visit} purchase={purchase} realised={realised} />
+        <Sources purchase={purchase} realised={realised} />
       </>
     ),
   };
@@ -104,13 +104,13 @@ function linesByKind(lines: readonly CostLine[]): CostLine[] {
 }
 
 interface SourcesProps {
-  readonly visit: MemberVisit;
   readonly purchase: NonNullable<ResultOf<typeof document>['bulkPurchase']>;
   readonly realised: ResultOf<typeof stageFields>;
 }
 
 /** Where the price alone comes from, and what the member paid for each kind of cost. */
-function Sources({ visit: { t, format }, purchase, realised }: SourcesProps) {
+function Sources({ purchase, realised }: SourcesProps) {
+  const { t, format } = useVisit();
   const alone = purchase.baselines.find(({ status }) => status === 'VERIFIED');
   const acceptedQuantity = purchase.part?.acceptedQuantity;
   const lines = linesByKind((purchase.part?.allocations ?? []).flatMap((one) => one.lines));

@@ -10,7 +10,7 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
   const title = t('people.clusters.title');
   const body = (
     <>
-      <SettingsHeader visit={visit} title={title} note={t('people.clusters.help')} />
+      <SettingsHeader title={title} note={t('people.clusters.help')} />
       <Table
         name={title}
         rows={await allClusters(visit)}

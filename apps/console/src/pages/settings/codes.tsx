@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Card, DateField, EmptyState, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join-with-commas';
-import { keepsBooks, withParameter, type MemberVisit } from '../../visit';
+import { keepsBooks, withParameter, useMemberVisit, type MemberVisit } from '../../visit';
 import { representedBy, sheetFields, type Sheet } from '../../parts/approvals/approve-codes';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { NextNames, Search } from '../../parts/pickers/search';
@@ -84,7 +84,7 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
     title: t('people.codes.title'),
     body: (
       <>
-        <SettingsHeader visit={visit} title={t('people.codes.title')} />
+        <SettingsHeader title={t('people.codes.title')} />
         {address.searchParams.has('entered') && (
           <Notice tone="good">{t('people.import.done', { entered: entered!, updated: updated! })}</Notice>
         )}
@@ -99,20 +99,21 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
         {ownUnapprovedSheets.map(({ persons }) => (
           <Notice tone="wait">{t('people.codes.awaitingApproval', { count: persons.length })}</Notice>
         ))}
-        {sheets.map((sheet) => sheet.codes && <Halves visit={visit} sheet={sheet} />)}
-        <MarkAsSent visit={visit} sheets={sheets} />
+        {sheets.map((sheet) => sheet.codes && <Halves sheet={sheet} />)}
+        <MarkAsSent sheets={sheets} />
         {sheets.length === 0 && !keepsBooks(visit) && (
           <Card isFlush>
             <EmptyState icon="phone" title={t('people.codes.empty')} />
           </Card>
         )}
-        {keepsBooks(visit) && <Prepare visit={visit} data={data} sheets={sheets} />}
+        {keepsBooks(visit) && <Prepare data={data} sheets={sheets} />}
       </>
     ),
   };
 }
 
-function MarkAsSent({ visit: { t, sentSheets = [] }, sheets }: Pick<PrepareProps, 'visit' | 'sheets'>) {
+function MarkAsSent({ sheets }: Pick<PrepareProps, 'sheets'>) {
+  const { t, sentSheets = [] } = useMemberVisit();
   const ids = sheets.filter(({ codes }) => codes?.some(({ isUsed }) => !isUsed)).map(({ id }) => id);
   if (ids.length === 0) return null;
   if (ids.every((id) => sentSheets.includes(id))) return <Notice tone="good">{t('people.codes.markedSent')}</Notice>;
@@ -127,8 +128,8 @@ function MarkAsSent({ visit: { t, sentSheets = [] }, sheets }: Pick<PrepareProps
 }
 
 /** The viewer's half of each unused code, with buttons to send it, and a sheet to print and cut into strips. */
-function Halves({ visit, sheet }: { readonly visit: MemberVisit; readonly sheet: Sheet }) {
-  const { t, format, address, who } = visit;
+function Halves({ sheet }: { readonly sheet: Sheet }) {
+  const { t, format, address, who } = useMemberVisit();
   const codes = sheet.codes ?? [];
   const unused = codes.filter(({ isUsed }) => !isUsed);
   const signedIn = codes.length - unused.length;
@@ -187,7 +188,6 @@ function Halves({ visit, sheet }: { readonly visit: MemberVisit; readonly sheet:
 }
 
 interface PrepareProps {
-  readonly visit: MemberVisit;
   readonly data: Data;
   readonly sheets: readonly Sheet[];
 }
@@ -196,7 +196,8 @@ interface PrepareProps {
  * The form to ask for codes. The parameter `all` of the address offers and ticks the `people`, or only the `members`, who
  * have not signed in yet.
  */
-function Prepare({ visit, data, sheets }: PrepareProps) {
+function Prepare({ data, sheets }: PrepareProps) {
+  const visit = useMemberVisit();
   const { t, address } = visit;
   const ticked = address.searchParams.get('all');
   const signedIn = new Set(data.signInProgress?.persons.map(({ id }) => id));
@@ -206,7 +207,7 @@ function Prepare({ visit, data, sheets }: PrepareProps) {
   return (
     <>
       <Card title={t('people.codes.choosePeople')} note={t('people.codes.twoPeopleHelp')}>
-        <Search visit={visit} found={all.length} />
+        <Search found={all.length} />
         {!ticked && lacking.length > 0 && (
           <p>
             <a href={withParameter(visit, 'all', 'people')}>
@@ -242,7 +243,7 @@ function Prepare({ visit, data, sheets }: PrepareProps) {
           }}
         />
       )}
-      <NextNames visit={visit} page={data.enterprises?.pageInfo} />
+      <NextNames page={data.enterprises?.pageInfo} />
     </>
   );
 }

@@ -1,11 +1,9 @@
 import type { ComponentProps } from 'preact';
 import { PageHeader, Tabs } from '../../components';
-import { mayAudit, isCoordinator, type MemberVisit } from '../../visit';
+import { mayAudit, isCoordinator, useMemberVisit } from '../../visit';
 
-export function SettingsHeader({
-  visit,
-  ...header
-}: ComponentProps<typeof PageHeader> & { readonly visit: MemberVisit }) {
+export function SettingsHeader({ ...header }: ComponentProps<typeof PageHeader>) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const tabs = [
     { href: linkTo('people'), label: t('people.officers.title') },

@@ -2,7 +2,7 @@
 import { graphql } from '../../api/graphql';
 import { Card, Figure, Form, Notice, SelectField } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { SettingsHeader } from './header';
 import { lostPhoneFields, reportInWords, type Report } from '../../parts/tasks/lost-phones';
 
@@ -38,9 +38,9 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
     title: t('lostPhone.title'),
     body: (
       <>
-        <SettingsHeader visit={visit} title={t('lostPhone.title')} />
+        <SettingsHeader title={t('lostPhone.title')} />
         {lostPhones?.map((report) => (
-          <Reported visit={visit} report={report} />
+          <Reported report={report} />
         ))}
         <Card>
           <p>{t('lostPhone.help')}</p>
@@ -55,7 +55,8 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
   };
 }
 
-function Reported({ visit, report }: { readonly visit: MemberVisit; readonly report: Report }) {
+function Reported({ report }: { readonly report: Report }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const values = { personId: report.person?.id, reportId: report.id };
   return (

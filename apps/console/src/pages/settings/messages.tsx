@@ -3,7 +3,7 @@ import { languageNames } from '../../chosen-language';
 import { graphql } from '../../api/graphql';
 import { Card, Form, Notice, SelectField, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { joinWithCommas } from '../../texts/join-with-commas';
 import { Phone } from '../../parts/members/phone';
 import { SettingsHeader } from './header';
@@ -39,7 +39,7 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
     title: t('people.messages.title'),
     body: (
       <>
-        <SettingsHeader visit={visit} title={t('people.messages.title')} />
+        <SettingsHeader title={t('people.messages.title')} />
         {sendsNone && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
         <Table
           name={t('people.messages.title')}
@@ -60,14 +60,15 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
             phone: { label: t('people.phone'), cell: ({ person }) => <Phone number={person?.phone} /> },
           }}
         />
-        {isCoordinator(visit) && <Language visit={visit} locale={association?.locale ?? 'en'} />}
+        {isCoordinator(visit) && <Language locale={association?.locale ?? 'en'} />}
       </>
     ),
   };
 }
 
 /** The country in the association's tag stays, since telephone numbers are read by it. */
-function Language({ visit: { t }, locale }: { readonly visit: MemberVisit; readonly locale: string }) {
+function Language({ locale }: { readonly locale: string }) {
+  const { t } = useVisit();
   const { region } = new Intl.Locale(locale);
   const tagOf = (language: string): string => new Intl.Locale(language, region ? { region } : {}).toString();
   const options = Object.fromEntries(Object.entries(languageNames()).map(([tag, name]) => [tagOf(tag), name]));

@@ -6,7 +6,7 @@ import { languageNames } from '../../chosen-language';
 import { Card, Checkbox, Field, Form, Notice, PageHeader, Row, SelectField, Stack } from '../../components';
 import { LanguageButtons } from '../../components/shell/shell';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { hours } from '../../messages/hours';
 
 const document = graphql(`
@@ -36,7 +36,6 @@ const document = graphql(`
 type Data = ResultOf<typeof document>;
 
 interface Parts {
-  readonly visit: MemberVisit;
   readonly person: NonNullable<NonNullable<Data['me']>['person']>;
   readonly choice: NonNullable<Data['myMessages']>;
 }
@@ -44,7 +43,7 @@ interface Parts {
 export async function myDetails(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { association, me, myMessages } = await visit.query(document, {});
-  const parts = { visit, person: me!.person!, choice: myMessages! };
+  const parts = { person: me!.person!, choice: myMessages! };
   const names = languageNames();
   const language = findLanguage(parts.choice.language ?? association?.locale) ?? 'en';
   const body = (
@@ -54,7 +53,7 @@ export async function myDetails(visit: MemberVisit): Promise<PageContent> {
       <Contact {...parts} contact="EMAIL" />
       <Card title={t('myDetails.language')} note={t('myDetails.languageHelp', { language: names[language]! })}>
         <Row>
-          <LanguageButtons visit={visit} />
+          <LanguageButtons />
         </Row>
       </Card>
       <DailyMessage {...parts} />
@@ -63,7 +62,8 @@ export async function myDetails(visit: MemberVisit): Promise<PageContent> {
   return { title: t('myDetails.title'), body, isNarrow: true };
 }
 
-function Contact({ visit: { t }, person, choice, contact }: Parts & { readonly contact: 'PHONE' | 'EMAIL' }) {
+function Contact({ person, choice, contact }: Parts & { readonly contact: 'PHONE' | 'EMAIL' }) {
+  const { t } = useVisit();
   const isPhone = contact === 'PHONE';
   const [name, present, waiting] = isPhone
     ? ['phone', person.phone, person.newPhone]
@@ -109,7 +109,8 @@ function Contact({ visit: { t }, person, choice, contact }: Parts & { readonly c
   );
 }
 
-function DailyMessage({ visit: { t }, choice: { offered, stopped, hour } }: Parts) {
+function DailyMessage({ choice: { offered, stopped, hour } }: Parts) {
+  const { t } = useVisit();
   if (offered.length === 0) return null;
   return (
     <Card title={t('message.settings.title')}>

@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, Field, FoldedForm, Form, SelectField, Stack, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { Phone } from '../../parts/members/phone';
@@ -81,7 +81,6 @@ const formerDocument = graphql(`
 
 type Data = ResultOf<typeof document>;
 interface Parts {
-  readonly visit: MemberVisit;
   readonly data: Data;
   /** Whose role was taken back just now, so that it can be given to them again. */
   readonly former: ResultOf<typeof formerDocument>['person'];
@@ -96,9 +95,9 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
   const title = t('people.officers.title');
   const body = (
     <>
-      <SettingsHeader visit={visit} title={title} />
-      <Roles visit={visit} data={data} />
-      {isCoordinator(visit) && <Appoint visit={visit} data={data} former={former} />}
+      <SettingsHeader title={title} />
+      <Roles data={data} />
+      {isCoordinator(visit) && <Appoint data={data} former={former} />}
     </>
   );
   return { title, body };
@@ -116,7 +115,8 @@ const officersIn = ({ t }: MemberVisit, { association }: Data): Readonly<Record<
     ),
   );
 
-function Roles({ visit, data }: Omit<Parts, 'former'>) {
+function Roles({ data }: Omit<Parts, 'former'>) {
+  const visit = useMemberVisit();
   const { t, address } = visit;
   return (
     <Table
@@ -158,7 +158,8 @@ function Roles({ visit, data }: Omit<Parts, 'former'>) {
 }
 
 /** Gives a role to an officer or delegate, who is found by name, or to a new person. */
-function Appoint({ visit, data, former }: Parts) {
+function Appoint({ data, former }: Parts) {
+  const visit = useMemberVisit();
   const { t, address } = visit;
   const isSearched = address.searchParams.has('q');
   const delegates = (data.enterprises?.nodes ?? []).flatMap((one) =>
@@ -183,7 +184,7 @@ function Appoint({ visit, data, former }: Parts) {
       <details open={isSearched || former !== null || visit.refused?.form.has('role')}>
         <summary>{t('people.officers.add')}</summary>
         <Stack>
-          <Search visit={visit} found={Object.keys(people).length} label={t('people.officers.search')} />
+          <Search found={Object.keys(people).length} label={t('people.officers.search')} />
           <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
             <SelectField name="personId" label={t('people.officers.person')} options={offered} required />
             <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />

@@ -19,7 +19,7 @@ import {
 } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join-with-commas';
-import { keepsBooks, type MemberVisit } from '../../visit';
+import { keepsBooks, useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import { SettingsHeader } from './header';
 
 const document = graphql(`
@@ -52,32 +52,36 @@ export async function programKeys(visit: MemberVisit): Promise<PageContent | und
   const title = t('keys.title');
   const body = (
     <>
-      <SettingsHeader visit={visit} title={title} />
-      {secret && <Secret visit={visit} secret={secret} />}
+      <SettingsHeader title={title} />
+      {secret && <Secret secret={secret} />}
       {keys.some(({ status }) => status === 'SUSPENDED') && <Notice tone="bad">{t('keys.suspended')}</Notice>}
       {keys.length > 0 ? (
-        <Keys visit={visit} keys={keys} />
+        <Keys keys={keys} />
       ) : (
         <Card>
           <EmptyState title={t('keys.none')}>{t('keys.purpose')}</EmptyState>
         </Card>
       )}
-      {keepsBooks(visit) && <NewKey visit={visit} isOpen={keys.length === 0} />}
+      {keepsBooks(visit) && <NewKey isOpen={keys.length === 0} />}
     </>
   );
   return { title, body };
 }
 
-const Secret = ({ visit: { t }, secret }: { readonly visit: MemberVisit; readonly secret: string }) => (
-  <Card title={t('keys.secret.title')}>
-    <Stack>
-      <LongTextField name="secret" label={t('keys.secret.label')} hint={t('keys.secret.hint')} value={secret} />
-      <Notice tone="wait">{t('keys.secret.next')}</Notice>
-    </Stack>
-  </Card>
-);
+function Secret({ secret }: { readonly secret: string }) {
+  const { t } = useVisit();
+  return (
+    <Card title={t('keys.secret.title')}>
+      <Stack>
+        <LongTextField name="secret" label={t('keys.secret.label')} hint={t('keys.secret.hint')} value={secret} />
+        <Notice tone="wait">{t('keys.secret.next')}</Notice>
+      </Stack>
+    </Card>
+  );
+}
 
-function Keys({ visit, keys }: { readonly visit: MemberVisit; readonly keys: readonly Key[] }) {
+function Keys({ keys }: { readonly keys: readonly Key[] }) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   return (
     <Table
@@ -104,7 +108,7 @@ function Keys({ visit, keys }: { readonly visit: MemberVisit; readonly keys: rea
         actions: keepsBooks(visit) && {
           label: t('keys.revoke'),
           place: 'end',
-          cell: (key) => tones[key.status] && <Actions visit={visit} of={key} />,
+          cell: (key) => tones[key.status] && <Actions of={key} />,
         },
       }}
     />
@@ -112,7 +116,8 @@ function Keys({ visit, keys }: { readonly visit: MemberVisit; readonly keys: rea
 }
 
 /** Revoking can't be undone, so it takes two clicks. */
-function Actions({ visit: { t }, of: { id, name, status } }: { readonly visit: MemberVisit; readonly of: Key }) {
+function Actions({ of: { id, name, status } }: { readonly of: Key }) {
+  const { t } = useVisit();
   const values = { programKeyId: id };
   return (
     <Row>
@@ -130,20 +135,23 @@ function Actions({ visit: { t }, of: { id, name, status } }: { readonly visit: M
   );
 }
 
-const NewKey = ({ visit: { t }, isOpen }: { readonly visit: MemberVisit; readonly isOpen: boolean }) => (
-  <Card>
-    <FoldedForm title={t('keys.new')} mutation="createProgramKey" submit={t('keys.create')} isOpen={isOpen}>
-      <Field name="name" label={t('keys.program')} hint={t('keys.programHint')} size={24} required />
-      <fieldset>
-        <legend>{t('keys.reads')}</legend>
-        <small>{t('keys.readsHint')}</small>
-        {scopes.map((scope) => (
-          <Checkbox name="scopes" value={scope} checked={scope === 'MONEY'}>
-            {t(`change.code.scopes.${scope}`)}
-          </Checkbox>
-        ))}
-      </fieldset>
-      <DateField name="endsAt" sentMoment="end" label={t('keys.lastDay')} hint={t('keys.endHint')} required />
-    </FoldedForm>
-  </Card>
-);
+function NewKey({ isOpen }: { readonly isOpen: boolean }) {
+  const { t } = useVisit();
+  return (
+    <Card>
+      <FoldedForm title={t('keys.new')} mutation="createProgramKey" submit={t('keys.create')} isOpen={isOpen}>
+        <Field name="name" label={t('keys.program')} hint={t('keys.programHint')} size={24} required />
+        <fieldset>
+          <legend>{t('keys.reads')}</legend>
+          <small>{t('keys.readsHint')}</small>
+          {scopes.map((scope) => (
+            <Checkbox name="scopes" value={scope} checked={scope === 'MONEY'}>
+              {t(`change.code.scopes.${scope}`)}
+            </Checkbox>
+          ))}
+        </fieldset>
+        <DateField name="endsAt" sentMoment="end" label={t('keys.lastDay')} hint={t('keys.endHint')} required />
+      </FoldedForm>
+    </Card>
+  );
+}

@@ -113,7 +113,7 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
   const title = t('people.settings.title');
   const body = (
     <>
-      <SettingsHeader visit={visit} title={title} note={t('people.settings.help')} />
+      <SettingsHeader title={title} note={t('people.settings.help')} />
       {waiting && waiting.__typename === 'Proposal' && (
         <Notice tone="wait" title={t('people.settings.waiting')}>
           <ChangesInBrief of={waiting} />

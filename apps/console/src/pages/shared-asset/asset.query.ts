@@ -1,6 +1,5 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import type { MemberVisit } from '../../visit';
 import { fundingFields } from '../../parts/funding/query';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { stageFields } from '../../parts/money/gain';
@@ -249,8 +248,7 @@ export type Booking = NonNullable<ResultOf<typeof bookingsDocument>['sharedAsset
 export type AssetData = ResultOf<typeof assetDocument>;
 export type Asset = NonNullable<ResultOf<typeof assetDocument>['sharedAsset']>;
 
-/** What most parts of an asset's page get. The visit writes times in the asset's time zone. */
+/** What most parts of an asset's page get. */
 export interface AssetProps {
-  readonly visit: MemberVisit;
   readonly asset: Asset;
 }

@@ -9,6 +9,7 @@ import { Header, isBeingSetUp } from './header';
 import { runsTab } from './runs';
 import { fundingTab, settingsTab, setUpTab } from './set-up';
 import { upkeepTab } from './upkeep';
+import { AssetContext } from './asset-visit';
 
 const week = 7 * 86_400_000;
 
@@ -36,14 +37,14 @@ export async function asset(member: MemberVisit, id: string, tab?: string): Prom
   if (!found) return undefined;
   // From here on, all times are in the time zone of the asset.
   const format = new Formatter(member.format.language, found.timeZone, member.format.now);
-  const props = { visit: { ...member, format, firm }, asset: found };
+  const visit = { ...member, format, firm };
   const show = tab ? tabs[tab as keyof typeof tabs] : isBeingSetUp(found) ? setUpTab : bookingsTab;
   const body = (
-    <>
-      <Header {...props} />
-      <ProposalsToDecide visit={props.visit} all={proposalsAbout(id, data.proposals)} />
-      {await show({ ...props, data, from, later })}
-    </>
+    <AssetContext.Provider value={{ format, firm }}>
+      <Header asset={found} />
+      <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
+      {await show(visit, found, { data, from, later })}
+    </AssetContext.Provider>
   );
   return { title: found.title, body, isNarrow: !isStaff(member) };
 }

@@ -12,12 +12,13 @@ import {
   Task,
   Tasks,
 } from '../../components';
-import { isStaff, isCoordinator, type MemberVisit } from '../../visit';
+import { isStaff, isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { bookingsDocument, type Asset, type AssetProps, type Booking } from './asset.query';
 import { choiceIn } from './hours';
 import { Times } from './times';
+import { useAssetVisit } from './asset-visit';
 
-export const comingBookings = ({ visit, asset: { id } }: AssetProps): Promise<Booking[]> =>
+export const comingBookings = (visit: MemberVisit, { id }: Asset): Promise<Booking[]> =>
   allOf(
     async (after) => (await visit.query(bookingsDocument, { id, from: visit.format.now, after })).sharedAsset?.bookings,
   );
@@ -32,7 +33,8 @@ const needsApproval = ({ rules }: Asset, { status }: Booking): boolean =>
   status === 'REQUESTED' || (status === 'HELD' && rules.approval === 'REQUIRED');
 
 /** Future bookings and places on the waiting list, with what can be done about each. */
-export function Booked({ visit, asset, bookings }: AssetProps & Listed) {
+export function Booked({ asset, bookings }: AssetProps & Listed) {
+  const visit = useAssetVisit();
   const { t, format, firm } = visit;
   const rows = bookings.filter(({ status }) => status !== 'DISPLACED');
   if (rows.length === 0 && !isStaff(visit)) return null;
@@ -75,9 +77,9 @@ export function Booked({ visit, asset, bookings }: AssetProps & Listed) {
           label: t('equipment.booking.actions'),
           cell: (booking) =>
             isOwn(booking) ? (
-              <Actions {...{ visit, asset, booking }} />
+              <Actions asset={asset} booking={booking} />
             ) : (
-              isCoordinator(visit) && <CancelOnPaper {...{ visit, asset, booking }} />
+              isCoordinator(visit) && <CancelOnPaper asset={asset} booking={booking} />
             ),
           place: 'full',
         },
@@ -87,7 +89,8 @@ export function Booked({ visit, asset, bookings }: AssetProps & Listed) {
 }
 
 /** Future bookings that ended because the asset can't be used. Officers see whom they have to tell. */
-export function Displaced({ visit: { t, format, firm }, bookings }: Listed & { readonly visit: MemberVisit }) {
+export function Displaced({ bookings }: Listed) {
+  const { t, format, firm } = useAssetVisit();
   const displaced = bookings.filter(({ status }) => status === 'DISPLACED');
   if (displaced.length === 0) return null;
   return (
@@ -109,11 +112,8 @@ export function Displaced({ visit: { t, format, firm }, bookings }: Listed & { r
  * bookings need approval, until it is approved.
  */
 function Actions(props: BookingProps) {
-  const {
-    visit: { t, format },
-    asset,
-    booking,
-  } = props;
+  const { t, format } = useAssetVisit();
+  const { asset, booking } = props;
   const values = { bookingId: booking.id };
   const { status, cutOffAt } = booking;
   const isWaiting = status === 'WAITLISTED';
@@ -141,21 +141,24 @@ function Actions(props: BookingProps) {
 }
 
 /** Cancels a member's booking for it, with the paper that the member signed. */
-const CancelOnPaper = ({ visit: { t }, booking }: BookingProps) => (
-  <FoldedForm
-    title={t('common.cancel')}
-    mutation="releaseBooking"
-    values={{ bookingId: booking.id }}
-    submit={t('equipment.booking.cancel')}
-    look="danger"
-  >
-    <EvidenceField label={t('equipment.onBehalf.paper')} required />
-  </FoldedForm>
-);
+function CancelOnPaper({ booking }: BookingProps) {
+  const { t } = useVisit();
+  return (
+    <FoldedForm
+      title={t('common.cancel')}
+      mutation="releaseBooking"
+      values={{ bookingId: booking.id }}
+      submit={t('equipment.booking.cancel')}
+      look="danger"
+    >
+      <EvidenceField label={t('equipment.onBehalf.paper')} required />
+    </FoldedForm>
+  );
+}
 
 /** Keeps a shorter part of a booking, if it is long enough to have one. */
-function Shorten({ visit, asset: { rules, timeZone }, booking }: BookingProps) {
-  const { t, format } = visit;
+function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
+  const { t, format } = useAssetVisit();
   // The shorter part has to begin and to end within the booking.
   const choice = choiceIn(booking, booking, rules, timeZone);
   const starts = choice?.starts.filter((start) => start >= format.now) ?? [];
@@ -171,7 +174,7 @@ function Shorten({ visit, asset: { rules, timeZone }, booking }: BookingProps) {
       submit={t('equipment.booking.submitShorter')}
       look="plain"
     >
-      <Times visit={visit} of={{ starts, ends: choice.ends }} end={booking.end} />
+      <Times of={{ starts, ends: choice.ends }} end={booking.end} />
     </FoldedForm>
   );
 }

@@ -1,9 +1,9 @@
 import { Columns, Stack } from '../../components';
-import { isStaff, isCoordinator } from '../../visit';
+import { isStaff, isCoordinator, VisitContext, type MemberVisit } from '../../visit';
 import { Contribution } from '../../parts/funding/contribution';
 import { Gain, provenSaving } from '../../parts/money/gain';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
-import type { AssetData, AssetProps } from './asset.query';
+import type { AssetData, Asset } from './asset.query';
 import { Booked, comingBookings, Displaced } from './booked';
 import { Days } from './days';
 import { Downtime } from './downtime';
@@ -14,7 +14,7 @@ import { ChooseMember, memberIn, membersToBookFor, WaitingOnPaper } from './on-b
 import { AssetSteps } from './steps';
 import { Prices } from './tariff';
 
-interface BookingsTabProps extends AssetProps {
+interface Week {
   readonly data: AssetData;
   /** The time from which days are shown, and how many weeks after now that is. */
   readonly from: string;
@@ -22,27 +22,28 @@ interface BookingsTabProps extends AssetProps {
 }
 
 /** The bookings and free times of an asset. Officers also see its figures, and a member what it saved. */
-export async function bookingsTab({ data, from, later, ...props }: BookingsTabProps) {
-  const { visit, asset } = props;
+export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from, later }: Week) {
   const { t, firm } = visit;
   const [members, bookings, statement] = await Promise.all([
     membersToBookFor(visit),
-    comingBookings(props),
-    isStaff(visit) ? statementOf(props) : undefined,
+    comingBookings(visit, asset),
+    isStaff(visit) ? statementOf(visit, asset) : undefined,
   ]);
-  const chosen = memberIn({ visit, members });
+  const chosen = memberIn(visit, members);
   const main = (
     <>
-      <HandOversAndReturns {...props} toDo={data.me?.toDo ?? []} />
-      <Missed {...props} />
-      <RejectedPapers visit={visit} of={asset} />
-      {isCoordinator(visit) && <WaitingOnPaper {...props} toDecide={data.proposals ?? []} />}
-      <Booked {...props} bookings={bookings} />
-      <Displaced visit={visit} bookings={bookings} />
-      {!asset.retiredAt && isCoordinator(visit) && <ChooseMember visit={visit} members={members} />}
+      <HandOversAndReturns asset={asset} toDo={data.me?.toDo ?? []} />
+      <Missed asset={asset} />
+      <VisitContext.Provider value={visit}>
+        <RejectedPapers of={asset} />
+      </VisitContext.Provider>
+      {isCoordinator(visit) && <WaitingOnPaper asset={asset} toDecide={data.proposals ?? []} />}
+      <Booked asset={asset} bookings={bookings} />
+      <Displaced bookings={bookings} />
+      {!asset.retiredAt && isCoordinator(visit) && <ChooseMember members={members} />}
       {!asset.retiredAt && (
         <Days
-          {...props}
+          asset={asset}
           from={from}
           later={later}
           firm={chosen ?? firm}
@@ -62,8 +63,8 @@ export async function bookingsTab({ data, from, later, ...props }: BookingsTabPr
         />
       )}
       <Prices asset={asset} />
-      <Downtime {...props} />
-      <AssetSteps {...props} also={['correctUse']} />
+      <Downtime asset={asset} />
+      <AssetSteps asset={asset} also={['correctUse']} />
     </>
   );
   if (!isStaff(visit)) return [main, aside];

@@ -1,8 +1,9 @@
 import { Card, EvidenceField, Facts, Form, LinkButton, Stack } from '../../components';
-import { withParameter, type Firm, type MemberVisit } from '../../visit';
+import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { choiceIn, joined, type Choice, type Slot } from './hours';
 import { Times } from './times';
+import { useAssetVisit } from './asset-visit';
 
 type Day = Asset['week']['days'][number];
 
@@ -43,7 +44,8 @@ interface DaysProps extends AssetProps {
 }
 
 /** The free times of each day, to book any part of them. For a full day, a member can join the waiting list. */
-export function Days({ visit, asset, from, later, firm, isOnPaper }: DaysProps) {
+export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
+  const visit = useAssetVisit();
   const { t, format } = visit;
   const days = daysOf(visit, asset, from);
   const refusedStart = visit.refused?.form.get('start');
@@ -74,7 +76,7 @@ export function Days({ visit, asset, from, later, firm, isOnPaper }: DaysProps) 
                     {format.weekday(one.day.span.start)} <small>{timeOf(visit, one, choice)}</small>
                   </span>
                 </summary>
-                <Request {...{ visit, asset, choice, firm, isOnPaper }} isFull={one.isFull} />
+                <Request asset={asset} choice={choice} firm={firm} isOnPaper={isOnPaper} isFull={one.isFull} />
               </details>
             )),
           )}
@@ -115,8 +117,8 @@ interface RequestProps extends AssetProps, Pick<DaysProps, 'isOnPaper'> {
 }
 
 /** Books a free time, or joins the waiting list for one that is taken. */
-function Request({ visit, asset, choice, isFull, firm, isOnPaper }: RequestProps) {
-  const { t } = visit;
+function Request({ asset, choice, isFull, firm, isOnPaper }: RequestProps) {
+  const { t } = useVisit();
   const values = { assetId: asset.id, enterpriseId: firm.id, ...(isFull && { orWait: 'true' }) };
   return (
     <Form
@@ -129,7 +131,7 @@ function Request({ visit, asset, choice, isFull, firm, isOnPaper }: RequestProps
           : 'equipment.booking.booked',
       )}
     >
-      <Times visit={visit} of={choice} />
+      <Times of={choice} />
       {isOnPaper && <EvidenceField label={t('equipment.onBehalf.paper')} required />}
     </Form>
   );

@@ -4,19 +4,19 @@ import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset } from './asset.query';
 import { canSayWhen, WhenField } from './exchanges';
+import { useAssetVisit } from './asset-visit';
 
 interface DowntimeProps {
-  readonly visit: MemberVisit;
   readonly asset: Pick<Asset, 'id' | 'viewerActions' | 'meterUnit' | 'timeZone'>;
 }
 
 interface OutOfServiceProps {
-  readonly visit: MemberVisit;
   readonly asset: Pick<Asset, 'downtime' | 'retiredAt'>;
 }
 
 /** Says to everybody that the asset can't be used, and until when or since when. */
-export function OutOfService({ visit, asset }: OutOfServiceProps) {
+export function OutOfService({ asset }: OutOfServiceProps) {
+  const visit = useAssetVisit();
   const reason = whyUnusable(visit, asset);
   return reason ? <Notice tone={asset.retiredAt ? undefined : 'bad'} title={reason} /> : null;
 }
@@ -32,7 +32,8 @@ function whyUnusable({ t, format }: MemberVisit, { downtime, retiredAt }: OutOfS
 }
 
 /** Records that the asset can't be used and, later, that it works again. For its custodians and coordinators. */
-export function Downtime({ visit, asset }: DowntimeProps) {
+export function Downtime({ asset }: DowntimeProps) {
+  const visit = useAssetVisit();
   const { t } = visit;
   const end = { name: 'expectedEndAt', label: t('equipment.worksAgain'), required: true };
   const fields = {
@@ -43,12 +44,12 @@ export function Downtime({ visit, asset }: DowntimeProps) {
           label={visit.t('common.reason')}
           options={t.labels('equipment.causes', ['BREAKDOWN', 'MAINTENANCE', 'INSPECTION', 'OTHER'])}
         />
-        <WhenField visit={visit} asset={asset} />
+        <WhenField asset={asset} />
         {canSayWhen(visit, asset) ? <DateTimeField {...end} /> : <DateField {...end} sentMoment="end" />}
         <Field name="note" label={t('equipment.damageNote')} />
       </>
     ),
-    endDowntime: () => <WhenField visit={visit} asset={asset} />,
+    endDowntime: () => <WhenField asset={asset} />,
   };
   return (
     <NextSteps

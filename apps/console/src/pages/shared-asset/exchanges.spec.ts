@@ -1,4 +1,4 @@
-import { h } from 'preact';
+import { h, type ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { VisitContext } from '../../visit';
 import { visitBy } from '../../shown-pages.fixture';
@@ -19,7 +19,7 @@ it.each([
 ])('A return can be recorded later with its time, if times are read in the asset’s time zone: %s', (timeZone, can) => {
   const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
   const toDo = [{ command: 'recordReturn', subject }];
-  const children = h(HandOversAndReturns, { visit, asset: { id: 'asset_1', meterUnit: null, timeZone }, toDo });
+  const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone }, toDo });
   const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
   expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
 });
@@ -36,7 +36,7 @@ describe('The bookings that were not used', () => {
     const of = { custodians: [{ id: 'person_1' }], meterUnit: null, timeZone: 'UTC', retiredAt };
     const excused = { ...subject, id: 'booking_2', excused: { at: subject.end } };
     const asset = { ...of, missed: { nodes: [subject, excused] }, released };
-    return renderToString(h(VisitContext.Provider, { value: visit, children: h(Missed, { visit, asset }) }));
+    return renderToString(h(VisitContext.Provider, { value: visit, children: h(Missed, { asset }) }));
   };
 
   it('are for a custodian, who enters a forgotten hand-over with its time', () => {
@@ -68,7 +68,7 @@ it.each([
   const viewerActions = allowed.map((command) => ({ command, refusal: null }));
   const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
   const asset = { id: 'asset_1', viewerActions, meterUnit: null, timeZone: 'UTC' };
-  const html = renderToString(h(VisitContext.Provider, { value: visit, children: h(Downtime, { visit, asset }) }));
+  const html = renderToString(h(VisitContext.Provider, { value: visit, children: h(Downtime, { asset }) }));
   expect([...html.matchAll(/name="do" value="(\w+)"/g)].map(([, step]) => step)).toEqual(shown);
 });
 
@@ -76,10 +76,11 @@ it('A member sees until when the asset can’t be used, and which of its booking
   const firm = { id: 'mill', name: 'Mill' };
   const visit = visitBy([], undefined, { firm });
   const bookings = ['DISPLACED', 'CONFIRMED'].map((status) => ({ ...subject, status }));
+  const show = (children: ComponentChildren) => renderToString(h(VisitContext.Provider, { value: visit, children }));
   const until = (expectedEndAt: string, retiredAt: string | null = null): string =>
-    renderToString(h(OutOfService, { visit, asset: { downtime: { expectedEndAt }, retiredAt } }));
+    show(h(OutOfService, { asset: { downtime: { expectedEndAt }, retiredAt } }));
   expect(until('2026-03-02T12:00:00Z')).toContain('Out of service until Monday, March 2, 12:00 PM.');
   expect(until('2026-03-01T07:00:00Z')).toContain('Out of service<');
   expect(until('2026-03-02T12:00:00Z', '2026-02-09T07:00:00Z')).toContain('Retired on February 9.');
-  expect(renderToString(h(Displaced, { visit, bookings: bookings as never })).match(/>Sunday/g)).toHaveLength(1);
+  expect(show(h(Displaced, { bookings: bookings as never })).match(/>Sunday/g)).toHaveLength(1);
 });

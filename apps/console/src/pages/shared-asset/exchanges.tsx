@@ -1,8 +1,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { DateTimeField, SelectField, Field, NumberField } from '../../components';
-import type { MemberVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
+import { useAssetVisit } from './asset-visit';
 
 /** What is shown of a booking when the asset is handed over or comes back. Both are exchanges. */
 export const exchangeFields = graphql(`
@@ -22,7 +23,6 @@ export const exchangeFields = graphql(`
 `);
 
 interface InputsProps {
-  readonly visit: MemberVisit;
   readonly asset: { readonly meterUnit: string | null; readonly timeZone: string };
   /** Whether the time has to be given. */
   readonly isLate?: boolean;
@@ -33,7 +33,8 @@ export const canSayWhen = ({ who }: MemberVisit, { timeZone }: InputsProps['asse
   timeZone === who.association?.timeZone;
 
 /** Asks when something happened that is recorded later. */
-export const WhenField = ({ visit, asset, isLate }: InputsProps) => {
+export const WhenField = ({ asset, isLate }: InputsProps) => {
+  const visit = useAssetVisit();
   const { t } = visit;
   return (
     canSayWhen(visit, asset) && (
@@ -48,8 +49,8 @@ export const WhenField = ({ visit, asset, isLate }: InputsProps) => {
 
 /** The fields of a hand-over or a return. Members pay by the hour, so whoever records it later can say when it was. */
 export function ExchangeInputs(props: InputsProps) {
-  const { visit, asset } = props;
-  const { t } = visit;
+  const { t } = useVisit();
+  const { asset } = props;
   return (
     <>
       {asset.meterUnit && (
@@ -76,8 +77,8 @@ interface ExchangesProps extends Omit<InputsProps, 'isLate'> {
 }
 
 /** What the viewer hands over to members now, and what comes back from them. */
-export function HandOversAndReturns({ visit, asset, toDo }: ExchangesProps) {
-  const { t, format } = visit;
+export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
+  const { t, format } = useAssetVisit();
   return (
     <>
       {toDo.map(({ command, subject }) => {
@@ -95,7 +96,7 @@ export function HandOversAndReturns({ visit, asset, toDo }: ExchangesProps) {
                   <b>{subject.enterprise?.name ?? t('common.erasedName')}</b>, {format.weekday(subject.start)},{' '}
                   {format.span(subject)}
                 </p>
-                <ExchangeInputs visit={visit} asset={asset} />
+                <ExchangeInputs asset={asset} />
               </>
             )}
           />

@@ -18,11 +18,11 @@ import {
   Stats,
   Table,
 } from '../../components';
-import { useVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { PartLink } from '../../parts/funding/part-link';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
-import type { AssetProps } from './asset.query';
+import type { AssetProps, Asset } from './asset.query';
 import { costsDocument, statementDocument, type Cost, type Statement } from './finances.query';
 import { suppliersFor } from './set-up';
 import { rateInWords } from './tariff';
@@ -30,7 +30,7 @@ import { rateInWords } from './tariff';
 const year = 365 * 86_400_000;
 
 /** The last twelve months, including this moment. */
-export async function statementOf({ visit, asset: { id } }: AssetProps) {
+export async function statementOf(visit: MemberVisit, { id }: Asset) {
   const now = Date.parse(visit.format.now) + 1;
   const [start, end] = [new Date(now - year).toISOString(), new Date(now).toISOString()];
   return (await visit.query(statementDocument, { id, start, end })).sharedAsset?.statement;
@@ -65,14 +65,13 @@ export function Figures({ statement: { uses, utilisation, costRecovery } }: { re
 const incomes = ['usageIncomeOfMembers', 'usageIncomeOfOthers', 'feeIncome', 'runIncome'] as const;
 const costs = ['variableCosts', 'fixedCosts', 'runCosts', 'depreciation'] as const;
 
-export async function financesTab(props: AssetProps) {
-  const { visit, asset } = props;
+export async function financesTab(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
-  const statement = await statementOf(props);
+  const statement = await statementOf(visit, asset);
   if (!statement) return <Notice>{t('frame.withheld')}</Notice>;
   const [rows, suppliers] = await Promise.all([
     allOf(async (after) => (await visit.query(costsDocument, { id: asset.id, after })).sharedAsset?.costs),
-    suppliersFor(props),
+    suppliersFor(visit),
   ]);
   const { costRecovery: sums, utilisation } = statement;
   const lines = (names: typeof incomes | typeof costs) =>
@@ -90,7 +89,7 @@ export async function financesTab(props: AssetProps) {
             <Facts of={lines(incomes)} total={[t('equipment.figures.income'), format.money(sums.income)]} />
             <Facts of={lines(costs)} total={[t('equipment.figures.cost'), format.money(sums.cost)]} />
           </Card>
-          <Costs {...props} rows={rows} />
+          <Costs asset={asset} rows={rows} />
         </Stack>
         <Stack>
           <Card title={t('equipment.figures.use')}>
@@ -111,15 +110,16 @@ export async function financesTab(props: AssetProps) {
               ]}
             />
           </Card>
-          <FindSupplier visit={visit} of={suppliers} />
-          <RecordCost {...props} suppliers={suppliers?.nodes} />
+          <FindSupplier of={suppliers} />
+          <RecordCost asset={asset} suppliers={suppliers?.nodes} />
         </Stack>
       </Columns>
     </>
   );
 }
 
-function Costs({ visit: { t }, asset, rows }: AssetProps & { readonly rows: readonly Cost[] }) {
+function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] }) {
+  const { t } = useVisit();
   const statusOf = ({ voidedAt, awaitsApproval }: Cost) =>
     voidedAt ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED';
   const tones = { COUNTED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
@@ -160,7 +160,8 @@ function Costs({ visit: { t }, asset, rows }: AssetProps & { readonly rows: read
   );
 }
 
-function RecordCost({ visit: { t }, asset, suppliers }: AssetProps & { readonly suppliers: Suppliers | undefined }) {
+function RecordCost({ asset, suppliers }: AssetProps & { readonly suppliers: Suppliers | undefined }) {
+  const { t } = useVisit();
   const { id, currency } = asset;
   if (!maySend(asset, 'recordAssetCost')) return null;
   return (

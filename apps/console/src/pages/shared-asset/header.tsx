@@ -5,6 +5,7 @@ import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
 import { priceWaits } from './steps';
 import { currentTariff, rateInWords } from './tariff';
+import { useAssetVisit } from './asset-visit';
 
 const tones = {
   PROPOSED: undefined,
@@ -34,7 +35,8 @@ export const PhaseBadge = ({ of }: { readonly of: Phased }) => (
 export const isBeingSetUp = ({ phase }: Asset): boolean => ['PROPOSED', 'FUNDING', 'ACQUIRED'].includes(phase);
 
 /** The name, price and state of an asset, and the tabs of its pages. */
-export function Header({ visit, asset }: AssetProps) {
+export function Header({ asset }: AssetProps) {
+  const visit = useAssetVisit();
   const { t, format, linkTo, who } = visit;
   const { id, title, phase, fundings, custodians } = asset;
   const tariff = currentTariff(asset, format.now);
@@ -68,7 +70,7 @@ export function Header({ visit, asset }: AssetProps) {
           current={stage}
         />
       )}
-      <OutOfService visit={visit} asset={asset} />
+      <OutOfService asset={asset} />
       {asset.maintenancePlan?.due && <Notice tone="bad" title={t('equipment.maintenanceDue')} />}
       {tabs.some(Boolean) && (
         <Tabs

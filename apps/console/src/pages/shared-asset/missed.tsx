@@ -2,12 +2,12 @@ import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../../api/mutations';
 import { Card, FoldedForm, ReasonField } from '../../components';
 import { joinWithCommas } from '../../texts/join-with-commas';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { isCoordinator } from '../../visit';
 import type { Asset } from './asset.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
+import { useAssetVisit } from './asset-visit';
 
 interface MissedProps {
-  readonly visit: MemberVisit;
   readonly asset: Pick<Asset, 'missed' | 'released' | 'retiredAt' | 'custodians' | 'meterUnit' | 'timeZone'>;
 }
 
@@ -16,7 +16,8 @@ interface MissedProps {
  * they only forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member, unless
  * they act for it.
  */
-export function Missed({ visit, asset }: MissedProps) {
+export function Missed({ asset }: MissedProps) {
+  const visit = useAssetVisit();
   const { who } = visit;
   const { missed, released } = asset;
   if (!isCoordinator(visit) && !asset.custodians.some(({ id }) => id === who.me?.person?.id)) return null;
@@ -27,11 +28,11 @@ export function Missed({ visit, asset }: MissedProps) {
   return (
     <>
       {!asset.retiredAt && canSayWhen(visit, asset) && (
-        <Bookings visit={visit} all={missed.nodes} textsAt="equipment.missed" mutation="recordHandOver">
-          <ExchangeInputs visit={visit} asset={asset} isLate />
+        <Bookings all={missed.nodes} textsAt="equipment.missed" mutation="recordHandOver">
+          <ExchangeInputs asset={asset} isLate />
         </Bookings>
       )}
-      <Bookings visit={visit} all={toExcuse} textsAt="equipment.excuse" mutation="excuseBooking">
+      <Bookings all={toExcuse} textsAt="equipment.excuse" mutation="excuseBooking">
         <ReasonField />
       </Bookings>
     </>
@@ -39,7 +40,6 @@ export function Missed({ visit, asset }: MissedProps) {
 }
 
 interface BookingsProps {
-  readonly visit: MemberVisit;
   readonly all: Asset['missed']['nodes'];
   readonly textsAt: 'equipment.missed' | 'equipment.excuse';
   readonly mutation: Mutation;
@@ -47,7 +47,8 @@ interface BookingsProps {
 }
 
 /** A list of bookings, each with the same folded form. */
-function Bookings({ visit: { t, format }, all, textsAt, mutation, children }: BookingsProps) {
+function Bookings({ all, textsAt, mutation, children }: BookingsProps) {
+  const { t, format } = useAssetVisit();
   if (all.length === 0) return null;
   return (
     <Card title={t(`${textsAt}.title`)} note={t(`${textsAt}.help`)}>

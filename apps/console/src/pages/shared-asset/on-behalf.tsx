@@ -3,9 +3,9 @@ import { withParameter, isCoordinator, type Firm, type MemberVisit } from '../..
 import { termsInWords } from '../../parts/approvals/decisions';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import type { Asset } from './asset.query';
+import { useAssetVisit } from './asset-visit';
 
 interface ChoiceProps {
-  readonly visit: MemberVisit;
   readonly members: readonly { readonly id: string; readonly name: string | null }[] | undefined;
 }
 
@@ -17,13 +17,17 @@ export const membersToBookFor = async (visit: MemberVisit): Promise<ChoiceProps[
   visit.address.searchParams.has('member') && isCoordinator(visit) ? membersByName(visit) : undefined;
 
 /** The chosen member. */
-export function memberIn({ visit, members }: ChoiceProps): Firm | undefined {
+export function memberIn(
+  visit: MemberVisit,
+  members: readonly { readonly id: string; readonly name: string | null }[] | undefined,
+): Firm | undefined {
   const found = members?.find(({ id }) => id === visit.address.searchParams.get('member'));
   return found && { id: found.id, name: found.name ?? visit.t('common.erasedName') };
 }
 
 /** Chooses a member without a phone, for which the coordinator then books a free time from a signed paper. */
-export function ChooseMember({ visit, members }: ChoiceProps) {
+export function ChooseMember({ members }: ChoiceProps) {
+  const visit = useAssetVisit();
   const { t } = visit;
   if (!members)
     return (
@@ -33,21 +37,21 @@ export function ChooseMember({ visit, members }: ChoiceProps) {
     );
   return (
     <form method="get" class="inline">
-      <SelectByName name="member" label={t('funding.member')} of={members} value={memberIn({ visit, members })?.id} />
+      <SelectByName name="member" label={t('funding.member')} of={members} value={memberIn(visit, members)?.id} />
       <button>{t('equipment.onBehalf.choose')}</button>
     </form>
   );
 }
 
 interface WaitingProps {
-  readonly visit: MemberVisit;
   readonly asset: Asset;
   /** The proposals on which the viewer can decide. The page shows them elsewhere. */
   readonly toDecide: readonly { readonly id: string }[];
 }
 
 /** What was entered from signed papers and waits for a second person, so that nobody enters it again. */
-export function WaitingOnPaper({ visit, asset, toDecide }: WaitingProps) {
+export function WaitingOnPaper({ asset, toDecide }: WaitingProps) {
+  const visit = useAssetVisit();
   const { t } = visit;
   const waiting = asset.proposals.filter(
     ({ id, kind }) => kind === 'WORD' && !toDecide.some((proposal) => proposal.id === id),

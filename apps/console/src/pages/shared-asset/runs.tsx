@@ -3,7 +3,8 @@ import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Badge, EmptyState, LinkButton, pageOf, Row, Table } from '../../components';
 import { PartLink } from '../../parts/funding/part-link';
-import type { AssetProps } from './asset.query';
+import type { Asset } from './asset.query';
+import type { MemberVisit } from '../../visit';
 
 const document = graphql(`
   query JointRuns($id: ID!, $first: Int!, $after: String) {
@@ -51,7 +52,7 @@ type Run = NonNullable<ResultOf<typeof document>['sharedAsset']>['runs']['nodes'
 const tones = { JOINING: 'wait', READY: 'good', COMPLETED: undefined, CANCELLED: undefined } as const;
 
 /** The runs in which several members use the asset together and share the cost. */
-export async function runsTab({ visit, asset }: AssetProps) {
+export async function runsTab(visit: MemberVisit, asset: Asset) {
   const { t, format, firm, linkTo } = visit;
   const { id } = asset;
   const rows = await pageOf(

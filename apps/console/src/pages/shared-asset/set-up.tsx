@@ -2,15 +2,15 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Columns, Facts, Notice, Stack, Table } from '../../components';
-import { useVisit } from '../../visit';
+import { useVisit, VisitContext, type MemberVisit } from '../../visit';
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, Raised } from '../../parts/funding/raised';
 import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/steps';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
-import type { AssetProps } from './asset.query';
 import { AssetSteps, isToBeBought, priceWaits, stepsBeforeService } from './steps';
 import { Prices } from './tariff';
+import type { Asset } from './asset.query';
 
 const suppliersDocument = graphql(`
   query SuppliersOfEquipment($search: String) {
@@ -28,11 +28,11 @@ const suppliersDocument = graphql(`
 `);
 
 /** The suppliers for the forms of officers. */
-export const suppliersFor = async ({ visit }: AssetProps) =>
+export const suppliersFor = async (visit: MemberVisit) =>
   visit.firm ? undefined : (await visit.query(suppliersDocument, { search: searchedSupplier(visit) })).suppliers;
 
 /** The target, the pledges and the grants, with what the viewer can do about them. */
-async function money({ visit, asset }: AssetProps) {
+async function money(visit: MemberVisit, asset: Asset) {
   const { firm } = visit;
   const funding = asset.fundings.at(-1);
   const needsMoney = isToBeBought(asset) && !isFunded(asset) && !priceWaits(asset);
@@ -41,12 +41,7 @@ async function money({ visit, asset }: AssetProps) {
       {firm && <Contribution firm={firm} action={asset} />}
       {funding && <Raised funding={funding} />}
       {!firm && (
-        <FundingSteps
-          visit={visit}
-          action={asset}
-          members={await membersToPledgeFor(visit, asset)}
-          needsMoney={needsMoney}
-        />
+        <FundingSteps action={asset} members={await membersToPledgeFor(visit, asset)} needsMoney={needsMoney} />
       )}
       <Contributors action={asset} />
     </>
@@ -54,23 +49,24 @@ async function money({ visit, asset }: AssetProps) {
 }
 
 /** Before an asset is in use. Members raise the money first, unless the association has the asset or pays for it. */
-export async function setUpTab(props: AssetProps) {
-  const { visit, asset } = props;
-  const suppliers = await suppliersFor(props);
+export async function setUpTab(visit: MemberVisit, asset: Asset) {
+  const suppliers = await suppliersFor(visit);
   const steps = stepsBeforeService(asset);
   const isMoneyFirst = isToBeBought(asset) && !isFunded(asset);
   const ownSteps = !visit.firm && (
     <>
-      {steps.includes('recordAcquisition') && <FindSupplier visit={visit} of={suppliers} />}
-      <AssetSteps {...props} suppliers={suppliers?.nodes} {...(isMoneyFirst ? { also: steps } : { next: steps })} />
+      {steps.includes('recordAcquisition') && <FindSupplier of={suppliers} />}
+      <AssetSteps asset={asset} suppliers={suppliers?.nodes} {...(isMoneyFirst ? { also: steps } : { next: steps })} />
     </>
   );
   return (
     <>
       {priceWaits(asset) && <Notice tone="wait">{visit.t('equipment.costAwaitingApproval')}</Notice>}
-      <RejectedPapers visit={visit} of={asset} />
+      <VisitContext.Provider value={visit}>
+        <RejectedPapers of={asset} />
+      </VisitContext.Provider>
       {!isMoneyFirst && ownSteps}
-      {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await money(props)}
+      {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await money(visit, asset)}
       {isMoneyFirst && ownSteps}
     </>
   );
@@ -113,9 +109,9 @@ const ownershipDocument = graphql(`
 `);
 
 /** Who paid for the asset, and who owns it. */
-export async function fundingTab(props: AssetProps) {
-  const ownership = (await props.visit.query(ownershipDocument, { id: props.asset.id })).sharedAsset!;
-  return [<Ownership of={ownership} />, await money(props)];
+export async function fundingTab(visit: MemberVisit, asset: Asset) {
+  const ownership = (await visit.query(ownershipDocument, { id: asset.id })).sharedAsset!;
+  return [<Ownership of={ownership} />, await money(visit, asset)];
 }
 
 function Ownership({ of }: { readonly of: NonNullable<ResultOf<typeof ownershipDocument>['sharedAsset']> }) {
@@ -159,11 +155,11 @@ function Ownership({ of }: { readonly of: NonNullable<ResultOf<typeof ownershipD
 }
 
 /** The prices and rules of an asset. */
-export const settingsTab = (props: AssetProps) => (
+export const settingsTab = (_visit: MemberVisit, asset: Asset) => (
   <Columns hasAside>
     <Stack>
-      <AssetSteps {...props} also={['setTariff', 'declareHireBaseline', 'changeAccessRules', 'retireAsset']} />
+      <AssetSteps asset={asset} also={['setTariff', 'declareHireBaseline', 'changeAccessRules', 'retireAsset']} />
     </Stack>
-    <Prices asset={props.asset} />
+    <Prices asset={asset} />
   </Columns>
 );

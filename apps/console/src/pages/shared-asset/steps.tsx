@@ -16,6 +16,7 @@ import type { Asset, AssetProps } from './asset.query';
 import { canSayWhen } from './exchanges';
 import { otherRules, RulesFields } from './rules';
 import { HirePriceFields, TariffFields } from './tariff';
+import { useAssetVisit } from './asset-visit';
 
 /** The phase stays `FUNDING` until the purchase, also once the funding is closed. */
 export const isToBeBought = ({ phase }: Pick<Asset, 'phase'>): boolean => phase === 'PROPOSED' || phase === 'FUNDING';
@@ -32,7 +33,7 @@ interface StepsProps extends AssetProps {
   readonly also?: readonly Step[];
 }
 
-const fieldsFor = ({ visit, asset, suppliers }: AssetProps & Pick<StepsProps, 'suppliers'>) => ({
+const fieldsFor = (visit: MemberVisit, { asset, suppliers }: AssetProps & Pick<StepsProps, 'suppliers'>) => ({
   recordAcquisition: <PurchaseFields asset={asset} suppliers={suppliers} />,
   setTariff: <TariffFields asset={asset} />,
   declareHireBaseline: <HirePriceFields asset={asset} />,
@@ -45,14 +46,15 @@ const fieldsFor = ({ visit, asset, suppliers }: AssetProps & Pick<StepsProps, 's
   commissionAsset: asset.meterUnit && (
     <NumberField name="reading" label={visit.t('equipment.meterReading', { unit: asset.meterUnit })} required />
   ),
-  correctUse: <CorrectionFields visit={visit} uses={asset.used?.nodes ?? []} />,
+  correctUse: <CorrectionFields uses={asset.used?.nodes ?? []} />,
   retireAsset: <ReasonField />,
 });
 
 /** Those of the given steps that the viewer may take. */
 export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
-  const { visit, asset } = props;
-  const fields = fieldsFor(props);
+  const visit = useAssetVisit();
+  const { asset } = props;
+  const fields = fieldsFor(visit, props);
   const may = (step: Step): boolean => {
     // `viewerActions` lists no actions on a single booking. This one is also possible once the asset is retired.
     if (step === 'correctUse')
@@ -117,12 +119,12 @@ function PurchaseFields({ asset: { currency, fundings }, suppliers }: Pick<Steps
 }
 
 interface CorrectionProps {
-  readonly visit: MemberVisit;
   readonly uses: Asset['missed']['nodes'];
 }
 
 /** Asks which use of the last week was recorded with a wrong time, and when the member really had the asset. */
-function CorrectionFields({ visit: { t, format }, uses }: CorrectionProps) {
+function CorrectionFields({ uses }: CorrectionProps) {
+  const { t, format } = useAssetVisit();
   const options = uses.map(({ id, enterprise, handOver, return: returned, ...booked }) => {
     const use = { start: handOver?.at ?? booked.start, end: returned?.at ?? booked.end };
     return [

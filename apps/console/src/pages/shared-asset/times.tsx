@@ -1,17 +1,16 @@
 import { Row, SelectField } from '../../components';
-import type { MemberVisit } from '../../visit';
 import type { Choice } from './hours';
+import { useAssetVisit } from './asset-visit';
 
 interface TimesProps {
-  /** Writes times in the time zone of the asset. */
-  readonly visit: MemberVisit;
   readonly of: Pick<Choice, 'starts' | 'ends'>;
   /** The end that is chosen at first. */
   readonly end?: string | undefined;
 }
 
 /** The fields for the start and the end of a booking. */
-export function Times({ visit: { t, format }, of: { starts, ends }, end = ends[0]! }: TimesProps) {
+export function Times({ of: { starts, ends }, end = ends[0]! }: TimesProps) {
+  const { t, format } = useAssetVisit();
   // A time on another day than the first start is shown with its day.
   const named = (times: readonly string[]) => Object.fromEntries(times.map((at) => [at, format.end(at, starts[0]!)]));
   return (

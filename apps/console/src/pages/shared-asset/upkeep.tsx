@@ -19,8 +19,10 @@ import {
   Timeline,
 } from '../../components';
 import { PartLink } from '../../parts/funding/part-link';
-import type { AssetProps } from './asset.query';
+import type { AssetProps, Asset } from './asset.query';
 import { WhenField } from './exchanges';
+import type { MemberVisit } from '../../visit';
+import { useAssetVisit } from './asset-visit';
 
 const readingsDocument = graphql(`
   query MeterReadings($id: ID!, $first: Int!, $after: String) {
@@ -71,25 +73,24 @@ const document = graphql(`
 
 type Upkeep = NonNullable<ResultOf<typeof document>['sharedAsset']>;
 
-export async function upkeepTab(props: AssetProps) {
-  const { visit, asset } = props;
+export async function upkeepTab(visit: MemberVisit, asset: Asset) {
   const upkeep = (await visit.query(document, { id: asset.id })).sharedAsset!;
-  const maintenance = <Maintenance {...props} upkeep={upkeep} />;
+  const maintenance = <Maintenance asset={asset} upkeep={upkeep} />;
   // The meter is null also for viewers who may not see it.
   if (!asset.meterUnit || asset.meter === null) return maintenance;
   return (
     <Columns hasAside>
       <Stack>
-        <Meter {...props} />
-        {await readings(props)}
+        <Meter asset={asset} />
+        {await readings(visit, asset)}
       </Stack>
       <Stack>{maintenance}</Stack>
     </Columns>
   );
 }
 
-function Meter({ visit, asset }: AssetProps) {
-  const { t, format } = visit;
+function Meter({ asset }: AssetProps) {
+  const { t, format } = useAssetVisit();
   const unit = asset.meterUnit!;
   return (
     <Card title={t('equipment.meter')}>
@@ -97,14 +98,14 @@ function Meter({ visit, asset }: AssetProps) {
       {maySend(asset, 'recordMeterReading') && (
         <Form mutation="recordMeterReading" values={{ assetId: asset.id }} submit={t('equipment.recordReading')}>
           <NumberField name="reading" label={t('equipment.meterReading', { unit })} required />
-          <WhenField visit={visit} asset={asset} />
+          <WhenField asset={asset} />
         </Form>
       )}
     </Card>
   );
 }
 
-async function readings({ visit, asset }: AssetProps) {
+async function readings(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
   const { id, meterUnit } = asset;
   const rows = await pageOf(
@@ -143,7 +144,8 @@ async function readings({ visit, asset }: AssetProps) {
   );
 }
 
-function Maintenance({ visit: { t, format, linkTo }, asset, upkeep }: AssetProps & { readonly upkeep: Upkeep }) {
+function Maintenance({ asset, upkeep }: AssetProps & { readonly upkeep: Upkeep }) {
+  const { t, format, linkTo } = useAssetVisit();
   const { maintenancePlan: plan, maintenance, damages } = upkeep;
   const commands = (
     ['scheduleMaintenance', 'completeMaintenance', 'setMaintenancePlan', 'reportDamage'] as const

@@ -4,7 +4,7 @@ import { textIn } from '../../form-text';
 import { Card, Field, Notice, PageHeader, Row, SelectField } from '../../components';
 import { renderPage } from '../../frame';
 import { sentTo } from '../../sent-to';
-import type { Visit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { signInPage } from './enter';
 import { hours } from '../../messages/hours';
 
@@ -18,7 +18,7 @@ export function askToSignIn(visit: Visit, messages: MessageServer | undefined): 
   const token = searchParams.get('text');
   const sendCode = messages && (
     <>
-      <SendCode visit={visit} then={pathname + search} />
+      <SendCode then={pathname + search} />
       {token && (
         <p>
           <a href={`/-/${pathname.split('/')[1]}/${encodeURIComponent(token)}?stop`}>
@@ -47,14 +47,11 @@ export async function followShortLink(
 export const firstPage = (visit: Visit, messages: MessageServer | undefined): Response =>
   renderPage(
     visit,
-    signInPage(
-      visit,
-      noCode,
-      messages && <SendCode visit={visit} then={visit.address.searchParams.get('then') ?? '/'} />,
-    ),
+    signInPage(visit, noCode, messages && <SendCode then={visit.address.searchParams.get('then') ?? '/'} />),
   );
 
-function SendCode({ visit: { address, t }, then }: { readonly visit: Visit; readonly then: string }) {
+function SendCode({ then }: { readonly then: string }) {
+  const { address, t } = useVisit();
   const contact = address.searchParams.get('to');
   return (
     <Card>

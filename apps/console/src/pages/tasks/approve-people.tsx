@@ -1,7 +1,7 @@
 // What one person entered about people, for the second person to check.
 import { unlessWithheld } from '../../api/withheld';
 import { Form } from '../../components';
-import { keepsBooks, type MemberVisit } from '../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { ApprovalCard } from '../../parts/approvals/approval-card';
 import { ApproveTogether, enteredTogether, type Proposal } from '../../parts/approvals/decisions';
 import type { Sheet } from '../../parts/approvals/approve-codes';
@@ -16,19 +16,19 @@ const kinds = ['MANDATE', 'ROLE', 'LOGIN', 'CONTACT', 'CORRECTION'] as const;
 export const isAboutPerson = ({ kind }: Pick<Proposal, 'kind'>): boolean => kinds.some((one) => one === kind);
 
 interface PeopleProps {
-  readonly visit: MemberVisit;
   readonly all: readonly Waiting[];
   /** The codes that people got or will get. */
   readonly sheets: readonly Sheet[];
 }
 
 /** New delegates, roles, logins, names and contacts. Those that were entered together are approved together. */
-export function ApprovePeople({ visit, all, sheets }: PeopleProps) {
+export function ApprovePeople({ all, sheets }: PeopleProps) {
+  const visit = useMemberVisit();
   const { t } = visit;
   return enteredTogether(all).map((group) => {
     const first = group[0]!;
     const kind = first.kind as (typeof kinds)[number];
-    const codes = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst visit={visit} all={group} sheets={sheets} />;
+    const codes = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst all={group} sheets={sheets} />;
     return group.length === 1 ? (
       <ApprovalCard proposal={first} aside={codes} />
     ) : (
@@ -55,7 +55,8 @@ function ownHandoverLast({ who }: MemberVisit, all: readonly Waiting[]): Waiting
  * Asks for sign-in codes for new officers before their roles are confirmed. Two officers each send one half of a code.
  * An officer whose role passes to the new one can't do this any more after the confirmation.
  */
-function CodesFirst({ visit: { t, format, linkTo }, all, sheets }: PeopleProps) {
+function CodesFirst({ all, sheets }: PeopleProps) {
+  const { t, format, linkTo } = useMemberVisit();
   const peopleWithCode = new Set(sheets.flatMap(({ persons }) => persons.map(({ id }) => id)));
   const people = all.flatMap(({ person }) => (person && !peopleWithCode.has(person.id) ? [person] : []));
   if (people.length === 0) return null;

@@ -5,7 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Facts, LinkButton, PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { ApproveCodes, sheetFields } from '../../parts/approvals/approve-codes';
 import { ApprovePeople, isAboutPerson } from './approve-people';
@@ -82,13 +82,12 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
       : t('tasks.count', { count: toDos.length });
   const body = (
     <>
-      <Header visit={visit} note={summary} />
-      <ApprovePeople visit={visit} all={all.filter(isAboutPerson)} sheets={sheets} />
-      <ApproveCodes visit={visit} all={all} sheets={sheets} />
+      <Header note={summary} />
+      <ApprovePeople all={all.filter(isAboutPerson)} sheets={sheets} />
+      <ApproveCodes all={all} sheets={sheets} />
       <ProposalsToDecide
-        visit={visit}
         all={all.filter((one) => !isAboutPerson(one) && one.kind !== 'SIGN_IN')}
-        asideOf={(one) => <About visit={visit} proposal={one} waiting={waiting} />}
+        asideOf={(one) => <About proposal={one} waiting={waiting} />}
       />
       {(toDos.length > 0 || all.length === 0) && (
         <Card title={all.length > 0 && t('tasks.others')} isFlush>
@@ -104,7 +103,7 @@ async function ofOthers(visit: MemberVisit): Promise<PageContent> {
   const { stuck } = await visit.query(othersDocument, {});
   const body = (
     <>
-      <Header visit={visit} note={visit.t('tasks.ofOthersHelp')} />
+      <Header note={visit.t('tasks.ofOthersHelp')} />
       <OthersTasks all={othersTasksIn(visit, stuck)} />
     </>
   );
@@ -114,14 +113,15 @@ async function ofOthers(visit: MemberVisit): Promise<PageContent> {
 async function done(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
-      <Header visit={visit} note={visit.t('tasks.doneHelp')} />
+      <Header note={visit.t('tasks.doneHelp')} />
       {await decidedRequests(visit)}
     </>
   );
   return { title: visit.t('tasks.done'), body };
 }
 
-function Header({ visit: { t, linkTo, who }, note }: { readonly visit: MemberVisit; readonly note: string }) {
+function Header({ note }: { readonly note: string }) {
+  const { t, linkTo, who } = useMemberVisit();
   const tabs = [
     { href: linkTo('tasks'), label: t('tasks.forYou') },
     { href: linkTo('tasks', 'others'), label: t('tasks.ofOthers') },
@@ -136,13 +136,13 @@ function Header({ visit: { t, linkTo, who }, note }: { readonly visit: MemberVis
 }
 
 interface AboutProps {
-  readonly visit: MemberVisit;
   readonly proposal: Proposal;
   readonly waiting: readonly Waiting[];
 }
 
 /** A link to the joint action, and how the supplier did before. */
-function About({ visit: { t, linkTo }, proposal, waiting }: AboutProps) {
+function About({ proposal, waiting }: AboutProps) {
+  const { t, linkTo } = useMemberVisit();
   const task = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
   const path = task?.__typename === 'Proposal' ? pathOf(task) : [];
   return (

@@ -29,7 +29,7 @@ function pageFor(phone: string | null): string {
   const changes = [{ field: 'email', before: [], after: [email] }];
   const terms = [{ field: 'people', value: '1' }];
   const all = [{ id: 'proposal_1', kind: 'SIGN_IN', proposedAt: now, terms, changes }] as never;
-  const children = h(ApproveCodes, { visit, all, sheets: [sheet] });
+  const children = h(ApproveCodes, { all, sheets: [sheet] });
   return renderToString(h(VisitContext.Provider, { value: visit, children }));
 }
 

@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Approval, Checks } from '../../components';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Changes } from './changes';
 import type { Proposal } from './decisions';
 
@@ -52,14 +52,14 @@ export const representedBy = ({ mandates }: Sheet, id: string | undefined) =>
   mandates.filter(({ person }) => person?.id === id).map(({ enterprise }) => enterprise);
 
 interface ApproveCodesProps {
-  readonly visit: MemberVisit;
   /** The proposals that wait for the viewer. */
   readonly all: readonly Proposal[];
   readonly sheets: readonly Sheet[];
 }
 
 /** Codes that another person asked for. The viewer checks who will get one, approves, and sends the other halves. */
-export function ApproveCodes({ visit, all, sheets }: ApproveCodesProps) {
+export function ApproveCodes({ all, sheets }: ApproveCodesProps) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   return all.map((proposal) => {
     if (proposal.kind !== 'SIGN_IN') return null;

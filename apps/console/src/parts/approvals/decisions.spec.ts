@@ -47,9 +47,7 @@ const textOf = (html: string): string =>
 
 function page(...all: Proposal[]): string {
   const visit = visitBy([]);
-  return textOf(
-    renderToString(h(VisitContext.Provider, { value: visit, children: h(ProposalsToDecide, { visit, all }) })),
-  );
+  return textOf(renderToString(h(VisitContext.Provider, { value: visit, children: h(ProposalsToDecide, { all }) })));
 }
 
 describe('Whoever decides on a proposal', () => {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import { Card, Field, FoldedForm, Meter, PaperLink, Row, SelectField, Table } from '../../components';
 import { groupBy } from '@jointly/kernel';
-import { useVisit, type MemberVisit } from '../../visit';
+import { Card, Field, FoldedForm, Meter, PaperLink, Row, SelectField, Table } from '../../components';
+import { useVisit } from '../../visit';
 import { ApprovalCard } from './approval-card';
 import { ChangesInBrief } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
@@ -117,7 +117,6 @@ export const enteredTogether = <One extends Proposal>(all: readonly One[]) => [
 ];
 
 interface DecisionsProps<One> {
-  readonly visit: MemberVisit;
   readonly all: readonly One[];
   /** Beside a proposal, such as a link to its joint action. */
   readonly asideOf?: (one: One) => ComponentChildren;
@@ -127,8 +126,8 @@ interface DecisionsProps<One> {
  * The proposals that wait for the viewer: who asks, all that takes effect, and the papers. A proposal of the kind WORD
  * is a member's answer or a supplier's bid that was recorded from a signed paper.
  */
-export function ProposalsToDecide<One extends Proposal>({ visit, all, asideOf }: DecisionsProps<One>) {
-  const { t } = visit;
+export function ProposalsToDecide<One extends Proposal>({ all, asideOf }: DecisionsProps<One>) {
+  const { t } = useVisit();
   const lists = enteredTogether(all.filter(({ kind }) => kind === 'WORD')).filter((list) => list.length > 1);
   const listed = new Set(lists.flat());
   return (

@@ -2,8 +2,8 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Task, Tasks } from '../../components';
 import { joinWithCommas } from '../../texts/join-with-commas';
-import type { MemberVisit } from '../../visit';
 import { termsInWords } from './decisions';
+import { useMemberVisit } from '../../visit';
 
 export const rejectedPaperFields = graphql(`
   fragment RejectedPapers on JointAction {
@@ -25,12 +25,12 @@ export const rejectedPaperFields = graphql(`
 `);
 
 interface RejectedPapersProps {
-  readonly visit: MemberVisit;
   readonly of: ResultOf<typeof rejectedPaperFields>;
 }
 
 /** What was recorded from signed papers and a second person rejected, with the reason, so that it is recorded again. */
-export function RejectedPapers({ visit, of: { rejectedPapers } }: RejectedPapersProps) {
+export function RejectedPapers({ of: { rejectedPapers } }: RejectedPapersProps) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   if (rejectedPapers.length === 0) return null;
   return (

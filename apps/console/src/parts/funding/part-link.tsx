@@ -1,5 +1,5 @@
 import type { Declared } from '../../api/declared';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useMemberVisit } from '../../visit';
 
 interface PartLinkProps {
   readonly actionId: string;
@@ -11,6 +11,6 @@ interface PartLinkProps {
 
 /** In a row of a table: leads to the form of a rare command on this row. */
 export function PartLink({ actionId, command, part, children }: PartLinkProps) {
-  const path = (useVisit() as MemberVisit).linkTo('actions', actionId, command);
+  const path = useMemberVisit().linkTo('actions', actionId, command);
   return <a href={`${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams(part)}`}>{children}</a>;
 }

@@ -1,6 +1,6 @@
 import { maySend } from '../../api/mutations';
 import { DateField, EvidenceField, Field, MoneyField, RadioField, SelectByName } from '../../components';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { NextSteps } from '../tasks/next-steps';
 import { membersByName } from '../pickers/members-by-name';
 import type { Funded } from './query';
@@ -16,7 +16,6 @@ export const membersToPledgeFor = async (visit: MemberVisit, action: Funded) =>
   isOpen(action) && isCoordinator(visit) ? membersByName(visit) : [];
 
 interface FundingStepsProps {
-  readonly visit: MemberVisit;
   readonly action: Funded;
   readonly members: Awaited<ReturnType<typeof membersToPledgeFor>>;
   /** Whether asking for money is the next step. */
@@ -28,7 +27,8 @@ interface FundingStepsProps {
 const twoWeeks = 14 * 86_400_000;
 
 /** What officers do to raise money: set a target, enter pledges from paper and grants, and ask for payment. */
-export function FundingSteps({ visit: { t, format }, action, members, needsMoney, target }: FundingStepsProps) {
+export function FundingSteps({ action, members, needsMoney, target }: FundingStepsProps) {
+  const { t, format } = useVisit();
   const { currency } = action;
   const amount = <MoneyField name="amount" label={t('funding.amount', { currency })} currency={currency} required />;
   const deadline = format.field(new Date(Date.parse(format.now) + twoWeeks).toISOString());

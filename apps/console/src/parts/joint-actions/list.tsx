@@ -57,7 +57,7 @@ export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, 
   const body = (
     <>
       <PageHeader title={title} actions={start} />
-      {isLong && hasDays && <PeriodForm visit={visit} />}
+      {isLong && hasDays && <PeriodForm />}
       <Table
         name={title}
         rows={inPeriod.sort((a, b) => Number(a.isOver) - Number(b.isOver))}

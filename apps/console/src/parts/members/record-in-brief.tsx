@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Badge } from '../../components';
-import { useVisit, type MemberVisit, type Visit } from '../../visit';
+import { useVisit, useMemberVisit, type Visit } from '../../visit';
 
 export const recordFields = graphql(`
   fragment RecordFields on Enterprise {
@@ -41,7 +41,7 @@ export function RecordBadge({ of }: { readonly of: { readonly overdue: number; r
 
 /** Nothing for a viewer who may not see it, such as another member. */
 export function RecordInBrief({ of }: { readonly of: Member | null }) {
-  const visit = useVisit() as MemberVisit;
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const reliability = unlessWithheld(() => of?.reliability);
   if (!of || !reliability) return null;

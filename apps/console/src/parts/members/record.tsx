@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from '../../components';
-import type { MemberVisit, Visit } from '../../visit';
+import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
 import { lastTwelveMonths, monthNames } from '../results/months';
 import { RecordBadge, reliabilityInWords, ticksOf } from './record-in-brief';
@@ -85,14 +85,14 @@ type MemberRecord = NonNullable<Awaited<ReturnType<typeof recordOf>>>;
 type Entry = NonNullable<NonNullable<ResultOf<typeof document>['enterprise']>['record']>['notKept'][number];
 
 interface RecordProps extends WithChildren {
-  readonly visit: MemberVisit;
   readonly of: MemberRecord;
   /** The member looks at its own. */
   readonly isOwn?: boolean;
 }
 
 /** The children stand at the foot of the card. */
-export function RecordCard({ visit, of, isOwn, children }: RecordProps) {
+export function RecordCard({ of, isOwn, children }: RecordProps) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const { kept, byKind, entries, notKept, reliability } = of;
   return (
@@ -114,15 +114,16 @@ export function RecordCard({ visit, of, isOwn, children }: RecordProps) {
           ]}
         />
         <small>{t(reliability.expected ? 'memberRecord.formula' : 'memberRecord.tooFewMonths')}</small>
-        <Trend visit={visit} of={of} />
+        <Trend of={of} />
         <Checks of={adviceFor(visit, of).map((text) => ({ text }))} />
       </Card>
-      {notKept.length > 0 && <NotKept visit={visit} of={of} />}
+      {notKept.length > 0 && <NotKept of={of} />}
     </>
   );
 }
 
-function Trend({ visit, of: { months } }: RecordProps) {
+function Trend({ of: { months } }: RecordProps) {
+  const visit = useMemberVisit();
   const values = months.map(({ reliability }) => (reliability?.expected ? Number(reliability.expected) : null));
   if (values.filter((value) => value !== null).length < 2) return null;
   const label = visit.t('memberRecord.reliability');
@@ -156,8 +157,8 @@ function adviceFor(visit: Visit, { outlook, reliability, kept }: MemberRecord): 
   ].filter((text) => typeof text === 'string');
 }
 
-function NotKept({ visit, of: { notKept, keptInARow } }: RecordProps) {
-  const { t, linkTo } = visit;
+function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
+  const { t, linkTo } = useMemberVisit();
   const result = ({ result: what, daysLate }: Entry) => t(`memberRecord.results.${what}`, { days: daysLate ?? 0 });
   return (
     <Table

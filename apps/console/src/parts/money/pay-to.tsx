@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Notice } from '../../components';
 import { joinWithCommas } from '../../texts/join-with-commas';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit, useMemberVisit } from '../../visit';
 import { billFor, type Bill } from './bill';
 
 /** The officers who take cash. */
@@ -27,13 +27,13 @@ interface BillToPay extends Bill {
 }
 
 interface PayToProps {
-  readonly visit: MemberVisit;
   readonly bills: readonly BillToPay[];
   readonly association: ResultOf<typeof cashierFields> | null | undefined;
 }
 
 /** Where a member pays to, and the reference of each bill, by which the payment is found on the bank's list. */
-export function PayTo({ visit, bills, association }: PayToProps) {
+export function PayTo({ bills, association }: PayToProps) {
+  const visit = useMemberVisit();
   const { t, format, who } = visit;
   const account = who.association?.paymentAccount;
   if (!account) return <PayInCash association={association} />;

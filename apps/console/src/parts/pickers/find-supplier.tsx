@@ -1,4 +1,4 @@
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Search } from './search';
 
 /** The parameter of the page's address with the searched name. */
@@ -8,7 +8,6 @@ const name = 'supplier';
 export const searchedSupplier = ({ address }: MemberVisit): string | null => address.searchParams.get(name);
 
 interface FindProps {
-  readonly visit: MemberVisit;
   /** The suppliers in the forms below. */
   readonly of:
     | { readonly nodes: readonly object[]; readonly pageInfo: { readonly hasNextPage: boolean } }
@@ -17,7 +16,8 @@ interface FindProps {
 }
 
 /** Forms list a hundred suppliers at most. Where there are more, this finds the others by name. */
-export function FindSupplier({ visit, of }: FindProps) {
+export function FindSupplier({ of }: FindProps) {
+  const visit = useMemberVisit();
   if (!of || (!of.pageInfo.hasNextPage && !searchedSupplier(visit))) return null;
-  return <Search visit={visit} found={of.nodes.length} name={name} label={visit.t('people.suppliers.search')} />;
+  return <Search found={of.nodes.length} name={name} label={visit.t('people.suppliers.search')} />;
 }

@@ -1,6 +1,6 @@
 // The days that a printed page covers. They are part of its address.
 import { Field, Hidden, Notice, type WithChildren } from '../../components';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 
 /** The days, such as "2026-11-01", of a page whose address names none. */
 export type UsualDays = Readonly<Partial<Record<'from' | 'until', string>>>;
@@ -23,12 +23,12 @@ export function periodIn(visit: MemberVisit, usual: UsualDays = {}) {
 }
 
 interface PeriodFormProps extends WithChildren {
-  readonly visit: MemberVisit;
   readonly usual?: UsualDays;
 }
 
 /** Chooses other days. The children are further fields. */
-export function PeriodForm({ visit, usual = {}, children }: PeriodFormProps) {
+export function PeriodForm({ usual = {}, children }: PeriodFormProps) {
+  const visit = useMemberVisit();
   const { t, address } = visit;
   const { from, until, moments } = typedPeriod(visit, usual);
   return (

@@ -1,8 +1,7 @@
 import { Field, LinkButton, Row } from '../../components';
-import { withParameter, type MemberVisit } from '../../visit';
+import { withParameter, useVisit, useMemberVisit } from '../../visit';
 
 interface SearchProps {
-  readonly visit: MemberVisit;
   /** How many names are shown. */
   readonly found: number;
   readonly label?: string;
@@ -11,12 +10,13 @@ interface SearchProps {
 }
 
 /** Searches for names in the list below. */
-export function Search({ visit: { t, address }, found, label = t('people.search.label'), name = 'q' }: SearchProps) {
+export function Search({ found, label, name = 'q' }: SearchProps) {
+  const { t, address } = useVisit();
   const search = address.searchParams.get(name) ?? '';
   return (
     <>
       <form method="get" class="inline">
-        <Field name={name} label={label} value={search} autocomplete="off" />
+        <Field name={name} label={label ?? t('people.search.label')} value={search} autocomplete="off" />
         <button>{t('people.search.submit')}</button>
       </form>
       {found === 0 && <p>{t('people.search.noMatch')}</p>}
@@ -25,21 +25,22 @@ export function Search({ visit: { t, address }, found, label = t('people.search.
 }
 
 interface AllOrNoneProps {
-  readonly visit: MemberVisit;
   readonly isTicked: boolean;
 }
 
 /** A link that ticks or clears the whole list below, by the parameter `all` of the address. */
-export const AllOrNone = ({ visit, isTicked }: AllOrNoneProps) => (
-  <p>
-    <a href={withParameter(visit, 'all', isTicked ? 'none' : 'people')}>
-      {isTicked ? visit.t('people.selectNone') : visit.t('people.selectAll')}
-    </a>
-  </p>
-);
+export function AllOrNone({ isTicked }: AllOrNoneProps) {
+  const visit = useMemberVisit();
+  return (
+    <p>
+      <a href={withParameter(visit, 'all', isTicked ? 'none' : 'people')}>
+        {isTicked ? visit.t('people.selectNone') : visit.t('people.selectAll')}
+      </a>
+    </p>
+  );
+}
 
 interface NextProps {
-  readonly visit: MemberVisit;
   readonly page: { readonly hasNextPage: boolean; readonly endCursor: string | null } | undefined;
 }
 
@@ -47,11 +48,13 @@ interface NextProps {
 const namesPerPage = 100;
 
 /** A link to the next names. */
-export const NextNames = ({ visit, page }: NextProps) =>
-  page?.hasNextPage && page.endCursor ? (
+export function NextNames({ page }: NextProps) {
+  const visit = useMemberVisit();
+  return page?.hasNextPage && page.endCursor ? (
     <Row>
       <LinkButton href={withParameter(visit, 'after', page.endCursor)}>
         {visit.t('people.nextPage', { count: namesPerPage })}
       </LinkButton>
     </Row>
   ) : null;
+}

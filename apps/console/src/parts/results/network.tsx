@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Columns, Facts, Stack, type WithChildren } from '../../components';
 import { actionsOfEach, Links } from '../../components/links';
-import type { MemberVisit } from '../../visit';
+import { useMemberVisit } from '../../visit';
 
 /** Only coordinators and treasurers get the `enterprises`. */
 export const tieFields = graphql(`
@@ -48,11 +48,11 @@ export const networkDocument = graphql(
 const mostListed = 40;
 
 interface NetworkProps extends WithChildren {
-  readonly visit: MemberVisit;
   readonly of: ResultOf<typeof tieFields>;
 }
 
-export function Network({ visit: { t, format, linkTo }, of, children }: NetworkProps) {
+export function Network({ of, children }: NetworkProps) {
+  const { t, format, linkTo } = useMemberVisit();
   const actions = of.actions.map(({ places }) => places);
   const shared = actionsOfEach(of.members, actions);
   const members = of.enterprises.map(({ id, name }, place) => ({

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
 import { MutationForm, Notice } from '../../../components';
-import { useVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
 
 export const formId = 'answer';
@@ -19,21 +19,21 @@ export const answeredQuantity = ({ part }: MyPurchase) =>
   (part?.commitment?.status === 'BINDING' ? part.commitment : part?.demand)?.quantity;
 
 /** Members who did not pay were left out, and the price rose. Only then can a member answer after the deadline. */
-const isAskedAgain = ({ visit, purchase }: Parts): boolean =>
+const isAskedAgain = (visit: MemberVisit, { purchase }: Parts): boolean =>
   answerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
 
 /** The member's order, unless the page offers another one in its place. */
-function standingOrder(parts: Parts) {
+function standingOrder(visit: MemberVisit, parts: Parts) {
   const { purchase, quantity } = parts;
   const order = purchase.part?.commitment;
   if (order?.status !== 'BINDING') return undefined;
-  const isUnchanged = order.counts && order.quantity.value === quantity?.value && !isAskedAgain(parts);
+  const isUnchanged = order.counts && order.quantity.value === quantity?.value && !isAskedAgain(visit, parts);
   return isUnchanged || !answerMutation(purchase) ? order : undefined;
 }
 
 /** The most that the member pays for a unit: what it agreed to or, for a new order, what it would agree to. */
-export const highestPrice = (parts: Parts) =>
-  standingOrder(parts)?.maximumLandedUnitPrice ?? parts.quote?.highest.unitPrice;
+export const highestPrice = (visit: MemberVisit, parts: Parts) =>
+  standingOrder(visit, parts)?.maximumLandedUnitPrice ?? parts.quote?.highest.unitPrice;
 
 /** Whether the member answered that it takes no part. It can still change its mind while members answer. */
 export const isDeclined = ({ part }: MyPurchase): boolean => part?.response === 'DECLINED';
@@ -43,13 +43,13 @@ const isTakenBack = (purchase: MyPurchase): boolean =>
   purchase.part?.commitment?.status === 'WITHDRAWN' && !isDeclined(purchase);
 
 /** Whether the page shows the answer that is saved, so that there is nothing to send. */
-export function isAnswered(parts: Parts): boolean {
+export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
   const { purchase, quantity } = parts;
-  if (answerMutation(purchase) === 'makeCommitment') return standingOrder(parts) !== undefined;
+  if (answerMutation(purchase) === 'makeCommitment') return standingOrder(visit, parts) !== undefined;
   return quantity !== undefined && answeredQuantity(purchase)?.value === quantity.value;
 }
 
-function valuesOf({ visit: { format }, firm, purchase, quantity, quote }: Parts) {
+function valuesOf({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
   const { id, termsVersion, item, currency } = purchase;
   const always = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
   if (answerMutation(purchase) === 'registerDemand')
@@ -67,20 +67,21 @@ function valuesOf({ visit: { format }, firm, purchase, quantity, quote }: Parts)
 
 /** The saved answer, or the one button of the page. Both say until when the answer can be changed. */
 export function AnswerForm(parts: Parts) {
-  const { visit, purchase, quantity } = parts;
+  const visit = useMemberVisit();
+  const { purchase, quantity } = parts;
   const { t, format } = visit;
   const mutation = answerMutation(purchase);
   if (!mutation) return null;
   const isOrder = mutation === 'makeCommitment';
-  const form = { mutation, id: formId, values: valuesOf(parts) };
+  const form = { mutation, id: formId, values: valuesOf(visit, parts) };
   const day = format.lastDay(isOrder ? purchase.commitmentsCloseAt : purchase.demandClosesAt);
-  const until = isAskedAgain(parts)
+  const until = isAskedAgain(visit, parts)
     ? t('purchase.prepayment.priceRose')
     : (t.rich(isOrder ? 'purchase.answer.changeUntilConfirmed' : 'purchase.answer.changeUntilClosed', {
         day,
         b: (content) => <b>{content}</b>,
       }) as ComponentChildren);
-  if (isAnswered(parts))
+  if (isAnswered(visit, parts))
     return (
       <MutationForm {...form}>
         <Notice
@@ -110,7 +111,8 @@ export function AnswerForm(parts: Parts) {
 }
 
 /** It says how much is ordered, and for which firm. An order needs its price first. */
-function SendButton({ visit: { t, format }, firm, purchase, quantity, quote }: Parts) {
+function SendButton({ firm, purchase, quantity, quote }: Parts) {
+  const { t, format } = useVisit();
   if (answerMutation(purchase) === 'registerDemand')
     return <button class="primary">{t('purchase.answer.submitDemand', { firm: firm.name })}</button>;
   if (!quote || !quantity) return <PriceButton />;

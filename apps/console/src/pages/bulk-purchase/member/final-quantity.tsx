@@ -1,6 +1,7 @@
 import { Card, Figure, Notice, present } from '../../../components';
 import { answeredQuantity } from './answer';
 import type { MyPurchase, Parts } from './member.query';
+import { useVisit } from '../../../visit';
 
 /** Phases in which nobody can order yet. What a member asked for is all that is known of it. */
 const beforeOrders: readonly MyPurchase['phase'][] = ['DRAFT', 'OPEN', 'POOLED', 'TENDERING', 'AWARDED'];
@@ -15,7 +16,8 @@ export function finalQuantity(purchase: MyPurchase) {
 }
 
 /** The member's quantity, while it can't be changed, and why it can't be or is less than the member ordered. */
-export function FinalQuantity({ visit: { t, format }, purchase }: Parts) {
+export function FinalQuantity({ purchase }: Parts) {
+  const { t, format } = useVisit();
   const quantity = finalQuantity(purchase);
   if (!quantity) return beforeOrders.includes(purchase.phase) ? null : <Notice>{t('purchase.myOrder.none')}</Notice>;
   const ordered = purchase.part?.commitment?.quantity;

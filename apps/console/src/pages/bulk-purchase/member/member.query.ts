@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import type { Quantity } from '../../../texts/formatter';
-import type { Firm, MemberVisit } from '../../../visit';
+import type { Firm } from '../../../visit';
 import { proposalFields } from '../../../parts/approvals/decisions';
 
 /** A purchase with one member's part, and the price for the member. */
@@ -179,7 +179,6 @@ export type Quote = Data['whatWillIPay'];
 
 /** What each part of a member's page gets. */
 export interface Parts {
-  readonly visit: MemberVisit;
   /** The member that the page is for. The visitor acts for it. */
   readonly firm: Firm;
   readonly purchase: MyPurchase;

@@ -1,7 +1,7 @@
 import { maySend } from '../../../api/mutations';
 import { Card, Checks, FoldedForm, FormWithReason, Notice, PageHeader, SelectField } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { QueryFailed, type Firm, type MemberVisit } from '../../../visit';
+import { QueryFailed, useVisit, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { answeredQuantity, AnswerForm, answerMutation, highestPrice, isAnswered, isDeclined } from './answer';
 import { declineReasonsIn } from '../../../parts/joint-actions/decline-reasons';
@@ -33,11 +33,11 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       />
       <PurchaseStages of={purchase} />
       <Ended purchase={purchase} />
-      <ProposalsToDecide visit={visit} all={proposalsAbout(id, proposals)} />
+      <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <MaximumTooLow {...parts} />
       <Bill {...parts} invoices={invoices} />
       {answerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
-      {isAnswered(parts) && <AnswerForm {...parts} />}
+      {isAnswered(visit, parts) && <AnswerForm {...parts} />}
       <Price {...parts} />
       {!showsOther && <Prepayment {...parts} />}
       <Collection {...parts} />
@@ -46,7 +46,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       <Wishes {...parts} />
       <Decline {...parts} />
       {/* The button comes last, so that it stays in view. */}
-      {!isAnswered(parts) && <AnswerForm {...parts} />}
+      {!isAnswered(visit, parts) && <AnswerForm {...parts} />}
     </>
   );
   return { title: purchase.title, body, isNarrow: true };
@@ -75,7 +75,6 @@ async function load(visit: MemberVisit, firm: Firm, id: string) {
   const hasPrice = !isRefused && !isUnclear;
   const reason = isUnclear ? visit.t.refusal(typedQuantity) : isRefused ? answer.errors[0]!.message : undefined;
   const parts: Parts = {
-    visit,
     firm,
     purchase,
     quantity: hasPrice ? (clearQuantity ? { value: clearQuantity, unit } : knownQuantity(purchase)) : undefined,
@@ -88,7 +87,8 @@ async function load(visit: MemberVisit, firm: Firm, id: string) {
 }
 
 /** Warns a member whose order would not count at the present price. */
-function MaximumTooLow({ visit: { t, format }, purchase: { part, phase, currency } }: Parts) {
+function MaximumTooLow({ purchase: { part, phase, currency } }: Parts) {
+  const { t, format } = useVisit();
   const order = part?.commitment;
   if (phase !== 'COMMITTING' || order?.status !== 'BINDING' || order.counts) return null;
   const maximum = `${format.price(order.maximumLandedUnitPrice)} ${currency}`;
@@ -96,7 +96,8 @@ function MaximumTooLow({ visit: { t, format }, purchase: { part, phase, currency
 }
 
 /** Where and when members collect their goods. */
-function Collection({ visit: { t }, purchase }: Parts) {
+function Collection({ purchase }: Parts) {
+  const { t } = useVisit();
   const { collection } = purchase;
   if (!collection || !isBuyer(purchase)) return null;
   return <Card title={t('purchase.collection.title')}>{collection}</Card>;
@@ -104,12 +105,9 @@ function Collection({ visit: { t }, purchase }: Parts) {
 
 /** What the member agrees to by its order, in a few sentences. */
 function Terms(parts: Parts) {
-  const {
-    visit: { t, format },
-    purchase,
-    quote,
-    rules,
-  } = parts;
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const { purchase, quote, rules } = parts;
   if (answerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt } = purchase;
   const { currency, item } = purchase;
@@ -119,11 +117,11 @@ function Terms(parts: Parts) {
       members: threshold.members,
       mine: format.quantity(quote.quantity),
     }),
-    t('purchase.terms.price', { price: `${format.price(highestPrice(parts)!)} ${currency}`, unit: item.unit }),
+    t('purchase.terms.price', { price: `${format.price(highestPrice(visit, parts)!)} ${currency}`, unit: item.unit }),
     t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 }),
     t('purchase.terms.shortfall'),
     t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) }),
-    ...prepaymentTerms(parts.visit, quote.prepayment),
+    ...prepaymentTerms(visit, quote.prepayment),
   ];
   return (
     <Card title={t('purchase.terms.title')}>
@@ -133,7 +131,8 @@ function Terms(parts: Parts) {
 }
 
 /** Takes the member's answer back or, if it is not bound by one, declines. */
-function Decline({ visit: { t }, firm, purchase }: Parts) {
+function Decline({ firm, purchase }: Parts) {
+  const { t } = useVisit();
   const values = { purchaseId: purchase.id, enterpriseId: firm.id };
   if (maySend(purchase, 'withdrawFromPurchase'))
     return <FormWithReason title={t('purchase.answer.withdraw')} mutation="withdrawFromPurchase" values={values} />;

@@ -3,9 +3,10 @@ import { Badge, Card, Figure, Row } from '../../../components';
 import { InvoiceLinks } from '../invoice-links';
 import type { Parts } from './member.query';
 import type { MemberInvoice } from '../outcome.query';
+import { useVisit, useMemberVisit, type Visit } from '../../../visit';
 
-/** What the member pays before the goods are ordered. */
-export function Prepayment({ visit: { t, format }, purchase: { part, terms } }: Parts) {
+export function Prepayment({ purchase: { part, terms } }: Parts) {
+  const { t, format } = useVisit();
   if (!part?.prepayment || !terms.prepayment) return null;
   const { settled, amount } = part.prepayment;
   const due = t('purchase.due', { day: format.lastDay(terms.prepayment.dueAt) });
@@ -20,10 +21,7 @@ export function Prepayment({ visit: { t, format }, purchase: { part, terms } }: 
 }
 
 /** What the member would pay ahead by its order, and what its record has to do with that. */
-export function prepaymentTerms(
-  { t, format }: Parts['visit'],
-  quoted: NonNullable<Parts['quote']>['prepayment'],
-): string[] {
+export function prepaymentTerms({ t, format }: Visit, quoted: NonNullable<Parts['quote']>['prepayment']): string[] {
   if (!quoted) return [];
   const { amount, allowance, dueAt } = quoted;
   const asked = t('purchase.prepayment.forMember', { amount: format.money(amount), day: format.lastDay(dueAt) });
@@ -34,8 +32,8 @@ export function prepaymentTerms(
 }
 
 /** What the member owes after the costs are shared: the exact amount, the due date, and its invoices. */
-export function Bill({ visit, firm, purchase, invoices }: Parts & { readonly invoices: readonly MemberInvoice[] }) {
-  const { t, format, linkAs } = visit;
+export function Bill({ firm, purchase, invoices }: Parts & { readonly invoices: readonly MemberInvoice[] }) {
+  const { t, format, linkAs } = useMemberVisit();
   const bills = purchase.part?.allocations ?? [];
   const openBills = bills.filter(({ settled }) => !settled);
   const latestBill = bills.at(-1);
@@ -54,7 +52,7 @@ export function Bill({ visit, firm, purchase, invoices }: Parts & { readonly inv
           <Badge tone={dueAt > format.now ? 'wait' : 'bad'}>{t('purchase.due', { day: format.lastDay(dueAt) })}</Badge>
         </Row>
       ))}
-      <InvoiceLinks visit={visit} of={invoices} />
+      <InvoiceLinks of={invoices} />
     </Card>
   );
 }

@@ -2,9 +2,11 @@ import { Card, Facts, Meter } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import { perUnit } from '../../../parts/money/amounts';
 import type { Parts } from './member.query';
+import { useMemberVisit } from '../../../visit';
 
 /** How full the pool is, and the price alone, at the minimum, now, and at the next quantity with a lower price. */
-export function Pool({ visit, purchase, quote }: Parts) {
+export function Pool({ purchase, quote }: Parts) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const { progress, threshold, item, phase } = purchase;
   if (phase !== 'OPEN' && phase !== 'COMMITTING') return null;

@@ -2,14 +2,15 @@ import Decimal from 'decimal.js';
 import { Card, Figure, SavingBar } from '../../../components';
 import { highestPrice } from './answer';
 import type { Parts } from './member.query';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 
 /**
  * The most that the member can be charged, in whole units of the currency: its highest price times the quantity, plus
  * sales tax. The saving is the cost of buying alone minus this, so that the three figures add up.
  */
-function sumsOf(parts: Parts) {
+function sumsOf(visit: MemberVisit, parts: Parts) {
   const { quote, quantity, rules } = parts;
-  const highest = highestPrice(parts);
+  const highest = highestPrice(visit, parts);
   if (!quote || !quantity || !highest) return undefined;
   const { alone } = quote;
   const withTax = new Decimal(1).plus(rules?.salesTax ?? 0);
@@ -23,8 +24,9 @@ function sumsOf(parts: Parts) {
 
 /** What the member pays at most, beside the cost of buying alone. */
 export function Price(parts: Parts) {
-  const { t, format } = parts.visit;
-  const sums = sumsOf(parts);
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const sums = sumsOf(visit, parts);
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
   const isCharged = Boolean(parts.purchase.part?.allocations.length);
   if (!sums || isCharged) return null;

@@ -1,8 +1,8 @@
 // The fields of a member's answer. They belong to the form in `answer.tsx`, although they stand apart from it.
 import Decimal from 'decimal.js';
-import { Card, Icon, Notice, NumberField, Row, Stack } from '../../../components';
 import type { Unclear } from '@jointly/console-contract';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { Card, Icon, Notice, NumberField, Row, Stack } from '../../../components';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { answerMutation, formId } from './answer';
 import type { MyPurchase, Parts } from './member.query';
 import { termsToNote } from '../terms-to-note';
@@ -43,7 +43,7 @@ interface StepButtonProps {
 
 /** A link to this page with another quantity, so that it also works without a script. */
 function StepButton({ id, value, label }: StepButtonProps) {
-  const { format, firm } = useVisit() as MemberVisit;
+  const { format, firm } = useMemberVisit();
   const parameters = new URLSearchParams({ quantity: format.typed(value.toFixed(6)), for: firm!.id });
   return (
     <a class="btn" id={id} href={`?${parameters}`} aria-label={label}>
@@ -54,7 +54,8 @@ function StepButton({ id, value, label }: StepButtonProps) {
 
 /** The field for the quantity, with − and +, while the member can answer. */
 export function Quantity(parts: Parts) {
-  const { visit, purchase, quantity, problem } = parts;
+  const visit = useMemberVisit();
+  const { purchase, quantity, problem } = parts;
   const { t, format } = visit;
   const { unit } = purchase.item;
   const value = Number(quantity?.value ?? 0);
@@ -103,7 +104,8 @@ export function Quantity(parts: Parts) {
 }
 
 /** What a member can add to its request. A new request replaces the whole of the earlier one, so they are filled in. */
-export function Wishes({ visit: { t, format, form }, purchase }: Parts) {
+export function Wishes({ purchase }: Parts) {
+  const { t, format, form } = useMemberVisit();
   if (answerMutation(purchase) !== 'registerDemand') return null;
   const { currency, item, part } = purchase;
   const fields = [

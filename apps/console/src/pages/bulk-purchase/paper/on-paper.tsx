@@ -11,13 +11,20 @@ import {
   Table,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { VisitContext, type MemberVisit } from '../../../visit';
+import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { termsInWords } from '../../../parts/approvals/decisions';
 import { priceToAgree, priceToSign } from '../staff/held-back';
 import { answersIn, refusedRows, typedRowsIn, type PaperAnswers, type TypedRow } from './answers';
 import { PaperPreview } from './preview';
 import { membersCanAnswer } from '../stage';
-import { byName, staffDataOf, waitingAnswers, type OfPurchase, type Participant } from '../staff/data';
+import {
+  byName,
+  staffDataOf,
+  waitingAnswers,
+  type OfPurchase,
+  type Participant,
+  type StaffPurchase,
+} from '../staff/data';
 import { termsToNote } from '../terms-to-note';
 
 /**
@@ -33,7 +40,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
   const rows = refused ? refusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
   const { answers, unclear } = answersIn(visit, purchase, rows);
   const isPreview = !refused && answers.length > 0 && unclear.size === 0;
-  const table = <AnswerTable visit={visit} purchase={purchase} rows={rows} unclear={unclear} />;
+  const table = <AnswerTable purchase={purchase} rows={rows} unclear={unclear} />;
   const title = t('purchase.onPaper.title');
   const then = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
   const body = (
@@ -64,13 +71,13 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
       )}
     </>
   );
-  return { title, body, table: sheetOf({ visit, purchase }) };
+  return { title, body, table: sheetOf(visit, purchase) };
 }
 
 /** A long list is typed in and saved page by page. */
 const isLong = ({ participants }: OfPurchase['purchase']): boolean => participants.length > rowsPerForm;
 
-const sheetOf = ({ visit: { t }, purchase: { title, item, participants } }: OfPurchase) => ({
+const sheetOf = ({ t }: MemberVisit, { title, item, participants }: StaffPurchase) => ({
   name: title,
   head: [
     t('purchase.fields.member'),
@@ -88,10 +95,10 @@ interface TableProps extends OfPurchase {
   readonly unclear: PaperAnswers['unclear'];
 }
 
-function rowsOf({ visit, purchase, rows, unclear }: TableProps) {
+function rowsOf(visit: MemberVisit, { purchase, rows, unclear }: TableProps) {
   return purchase.participants.map((member, place) => {
     const { id = '', name } = member.enterprise ?? {};
-    const known = knownAnswer({ visit, purchase }, member);
+    const known = knownAnswer(visit, purchase, member);
     const isOrdering = purchase.phase === 'COMMITTING';
     return {
       ...{ id, name: name ?? visit.t('common.erasedName'), field: `each..${place}`, known },
@@ -105,7 +112,8 @@ function rowsOf({ visit, purchase, rows, unclear }: TableProps) {
 
 /** The table to type into. Its button saves nothing: it shows the answers in words first. */
 function AnswerTable(props: TableProps) {
-  const { visit, purchase } = props;
+  const visit = useMemberVisit();
+  const { purchase } = props;
   const { t, format } = visit;
   const { currency, item, phase } = purchase;
   const quantity = t('purchase.fields.quantity', { unit: item.unit });
@@ -115,7 +123,7 @@ function AnswerTable(props: TableProps) {
     <VisitContext.Provider value={{ ...visit, refused: undefined }}>
       <Table
         name={t('purchase.onPaper.title')}
-        rows={rowsOf(props)}
+        rows={rowsOf(visit, props)}
         pageSize={rowsPerForm}
         {...(isLong(purchase) && { hasSearch: true, title: t('people.members.title'), note: t('table.saveEachPage') })}
         buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
@@ -147,12 +155,8 @@ function AnswerTable(props: TableProps) {
 }
 
 /** The fields for a member's new or corrected quantity. */
-function Quantity({
-  visit: { t, format },
-  purchase,
-  row,
-  label,
-}: OfPurchase & { row: ReturnType<typeof rowsOf>[number]; label: string }) {
+function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeof rowsOf>[number]; label: string }) {
+  const { t, format } = useVisit();
   const { id, name, field, asked, typed, problem } = row;
   return (
     <Stack isTight>
@@ -179,7 +183,11 @@ function Quantity({
 }
 
 /** The member's answer so far, in words. An order that does not count at the present price has to be given again. */
-function knownAnswer({ visit, purchase }: OfPurchase, { enterprise, demand, commitment, response }: Participant) {
+function knownAnswer(
+  visit: MemberVisit,
+  purchase: StaffPurchase,
+  { enterprise, demand, commitment, response }: Participant,
+) {
   const { t, format } = visit;
   const unconfirmed = waitingAnswers(purchase).find((one) => one.enterprise?.id === enterprise?.id);
   if (unconfirmed) return t('purchase.onPaper.unconfirmed', { answer: termsInWords(visit, unconfirmed.terms) });

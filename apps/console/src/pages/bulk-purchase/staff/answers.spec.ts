@@ -15,7 +15,7 @@ describe('The members of a purchase', () => {
       h(
         VisitContext.Provider,
         { value: visit },
-        h(Answers, { visit, purchase: { phase, participants }, invoices: [] } as never),
+        h(Answers, { purchase: { phase, participants }, invoices: [] } as never),
       ),
     ).replaceAll(/<[^>]*>/g, '|');
 

@@ -5,6 +5,7 @@ import { plus } from '../../../parts/money/amounts';
 import { InvoiceLinks } from '../invoice-links';
 import type { MemberInvoice } from '../outcome.query';
 import type { OfPurchase, Participant, StaffPurchase } from './data';
+import { useMemberVisit } from '../../../visit';
 
 const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
 
@@ -66,8 +67,8 @@ function rowsOf(purchase: StaffPurchase) {
 }
 type Row = ReturnType<typeof rowsOf>[number];
 
-export function Answers({ visit, purchase, invoices }: OfPurchase & { readonly invoices: readonly MemberInvoice[] }) {
-  const { t, format, linkTo } = visit;
+export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices: readonly MemberInvoice[] }) {
+  const { t, format, linkTo } = useMemberVisit();
   const rows = rowsOf(purchase);
   if (rows.length === 0) return null;
   const invoicesByMember = groupBy(invoices, ({ enterprise }) => enterprise?.id ?? '');
@@ -106,9 +107,7 @@ export function Answers({ visit, purchase, invoices }: OfPurchase & { readonly i
         },
         invoices: invoices.length > 0 && {
           label: t('purchase.invoices'),
-          cell: ({ enterprise }) => (
-            <InvoiceLinks visit={visit} of={invoicesByMember.get(enterprise?.id ?? '') ?? []} />
-          ),
+          cell: ({ enterprise }) => <InvoiceLinks of={invoicesByMember.get(enterprise?.id ?? '') ?? []} />,
           place: 'brief',
         },
         quantity: {

@@ -1,10 +1,12 @@
 import { maySend } from '../../../api/mutations';
 import { FormWithReason, Notice } from '../../../components';
 import type { OfPurchase } from './data';
+import { useMemberVisit } from '../../../visit';
 
 /** The officers who do not take part in the award because of a conflict of interest. Another officer can end this. */
-export const Conflicts = ({ visit: { t, who }, purchase }: OfPurchase) =>
-  purchase.conflictsOfInterest.map(({ person }) => (
+export function Conflicts({ purchase }: OfPurchase) {
+  const { t, who } = useMemberVisit();
+  return purchase.conflictsOfInterest.map(({ person }) => (
     <>
       <Notice>{t('purchase.conflict.notice', { name: person?.name ?? t('common.erasedName') })}</Notice>
       {person && person.id !== who.me?.person?.id && maySend(purchase, 'endConflictOfInterest') && (
@@ -16,3 +18,4 @@ export const Conflicts = ({ visit: { t, who }, purchase }: OfPurchase) =>
       )}
     </>
   ));
+}

@@ -26,7 +26,6 @@ export type Participant = StaffPurchase['participants'][number];
 
 /** What the parts of the officers' pages get. */
 export interface OfPurchase {
-  readonly visit: MemberVisit;
   readonly purchase: StaffPurchase;
 }
 

@@ -2,7 +2,7 @@
 import Decimal from 'decimal.js';
 import { Meter, Stat, Stats } from '../../../components';
 import type { Money } from '../../../texts/formatter';
-import { keepsBooks } from '../../../visit';
+import { keepsBooks, useVisit, useMemberVisit } from '../../../visit';
 import { perUnit } from '../../../parts/money/amounts';
 import { askedNotOrdered } from './answers';
 import { isOver } from '../stage';
@@ -12,7 +12,8 @@ export const Figures = (props: OfPurchase & { readonly saving: Money | undefined
   props.purchase.confirmation ? <AfterOrder {...props} /> : <BeforeOrder {...props} />;
 
 /** How far the purchase is from its minimum. Until members can order, their requests count. */
-function BeforeOrder({ visit: { t, format }, purchase }: OfPurchase) {
+function BeforeOrder({ purchase }: OfPurchase) {
+  const { t, format } = useVisit();
   const { threshold, committed, demanded, item, phase, participants } = purchase;
   const isOrdering = phase === 'COMMITTING';
   const reached = isOrdering ? committed : demanded;
@@ -49,7 +50,8 @@ function BeforeOrder({ visit: { t, format }, purchase }: OfPurchase) {
 }
 
 /** What was saved, what was ordered, and what it costs. */
-function AfterOrder({ visit, purchase, saving }: Parameters<typeof Figures>[0]) {
+function AfterOrder({ purchase, saving }: Parameters<typeof Figures>[0]) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { confirmation, acceptedQuantity, award, item } = purchase;
   const { quantity, landedCost, unitPrice } = confirmation!;

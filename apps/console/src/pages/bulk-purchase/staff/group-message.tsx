@@ -1,28 +1,30 @@
 import { Card, Row, Stack } from '../../../components';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useVisit } from '../../../visit';
 
 interface GroupMessageProps {
-  readonly visit: MemberVisit;
   /** It says what is asked, until when and how to answer. It contains no codes and no names. */
   readonly text: string;
 }
 
 /** A text for the members’ WhatsApp group, to copy or to send from the viewer’s own phone. */
-export const GroupMessage = ({ visit: { t }, text }: GroupMessageProps) => (
-  <Card>
-    <details>
-      <summary>{t('people.groupMessage.title')}</summary>
-      <Stack isTight>
-        <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
-        <Row>
-          <a class="btn" target="_blank" rel="noreferrer" href={`https://wa.me/?text=${encodeURIComponent(text)}`}>
-            WhatsApp
-          </a>
-        </Row>
-      </Stack>
-    </details>
-  </Card>
-);
+export function GroupMessage({ text }: GroupMessageProps) {
+  const { t } = useVisit();
+  return (
+    <Card>
+      <details>
+        <summary>{t('people.groupMessage.title')}</summary>
+        <Stack isTight>
+          <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
+          <Row>
+            <a class="btn" target="_blank" rel="noreferrer" href={`https://wa.me/?text=${encodeURIComponent(text)}`}>
+              WhatsApp
+            </a>
+          </Row>
+        </Stack>
+      </details>
+    </Card>
+  );
+}
 
 /** A text with a button that copies it. */
 export const TextToCopy = ({ label, text }: { readonly label: string; readonly text: string }) => (

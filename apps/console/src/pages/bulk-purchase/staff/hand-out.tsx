@@ -13,8 +13,8 @@ import {
 } from '../../../components';
 import { textIn } from '../../../form-text';
 import type { PageContent } from '../../../frame';
-import { useVisit, type MemberVisit } from '../../../visit';
-import { byName, staffDataOf, type OfPurchase } from './data';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
+import { byName, staffDataOf, type OfPurchase, type StaffPurchase } from './data';
 
 /** Records what members really took, where it differs from their share. Their bills follow once it is approved. */
 export async function handOut(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -45,7 +45,7 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
         then={back}
         cancel={back}
       >
-        <Taken visit={visit} purchase={purchase} />
+        <Taken purchase={purchase} />
         <EvidenceField label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} />
       </Form>
     </>
@@ -54,7 +54,7 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
 }
 
 /** A hand-out replaces the earlier one, so the quantities of that one are filled in. */
-function rowsOf({ visit, purchase }: OfPurchase) {
+function rowsOf(visit: MemberVisit, purchase: StaffPurchase) {
   const { form, format } = visit;
   return byName(visit, purchase)
     .filter(({ acceptedQuantity }) => acceptedQuantity)
@@ -69,10 +69,11 @@ function rowsOf({ visit, purchase }: OfPurchase) {
 type Row = ReturnType<typeof rowsOf>[number];
 
 /** A hand-out is saved as a whole. So its pages are turned inside the form, which carries what was typed on the others. */
-function Taken({ visit, purchase }: OfPurchase) {
+function Taken({ purchase }: OfPurchase) {
+  const visit = useMemberVisit();
   const { t, form } = visit;
   const { unit } = purchase.item;
-  const rows = rowsOf({ visit, purchase });
+  const rows = rowsOf(visit, purchase);
   const pages = Array.from({ length: Math.ceil(rows.length / rowsPerForm) }, (_, page) =>
     rows.slice(page * rowsPerForm, (page + 1) * rowsPerForm),
   );

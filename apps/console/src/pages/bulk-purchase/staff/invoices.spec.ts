@@ -19,7 +19,7 @@ function pageIn(phase: string, invoices: readonly object[]): string {
   };
   const visit = visitBy(['TREASURER']);
   const data = { purchase, members: [], suppliers: [] };
-  const steps = [false, true].map((areRare) => h(Steps, { visit, data, areRare } as never));
+  const steps = [false, true].map((areRare) => h(Steps, { data, areRare } as never));
   return renderToString(h(VisitContext.Provider, { value: visit }, steps));
 }
 

@@ -2,7 +2,7 @@
 import Decimal from 'decimal.js';
 import { Badge, Notice, present, Table, type Tone } from '../../../components';
 import type { Money } from '../../../texts/formatter';
-import { useVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { comparesOffers } from '../stage';
 import type { OfPurchase, StaffPurchase } from './data';
 
@@ -28,16 +28,17 @@ interface Row {
 }
 
 /** Until an offer is chosen, the table says what each one costs in total, the cheapest first. */
-export function Offers({ visit, purchase }: OfPurchase) {
+export function Offers({ purchase }: OfPurchase) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const { currency, item, phase } = purchase;
   // Null for viewers who may not see how much all members want.
   const compared = comparesOffers(phase) && purchase.offers.length > 0 ? purchase.offerComparison : null;
-  const rows = [...offerRows({ visit, purchase }, compared), ...aloneRows({ visit, purchase }, compared)].sort(byCost);
+  const rows = [...offerRows(visit, purchase, compared), ...aloneRows(visit, purchase, compared)].sort(byCost);
   if (rows.length === 0) return null;
   return (
     <>
-      {phase === 'AWARDED' && warningsOf({ visit, purchase }).map((warning) => <Notice tone="bad">{warning}</Notice>)}
+      {phase === 'AWARDED' && warningsOf(visit, purchase).map((warning) => <Notice tone="bad">{warning}</Notice>)}
       <Table
         name={t('purchase.offers.title')}
         title={t('purchase.offers.title')}
@@ -74,7 +75,11 @@ const byCost = ({ cost: a }: Row, { cost: b }: Row): number =>
   Number(b?.canBeOrdered ?? 0) - Number(a?.canBeOrdered ?? 0) ||
   Number(a?.total?.amount ?? 0) - Number(b?.total?.amount ?? 0);
 
-function offerRows({ visit: { t, format }, purchase }: OfPurchase, compared: StaffPurchase['offerComparison']): Row[] {
+function offerRows(
+  { t, format }: MemberVisit,
+  purchase: StaffPurchase,
+  compared: StaffPurchase['offerComparison'],
+): Row[] {
   const { offers, award, phase } = purchase;
   const cheapest = (compared?.offers.length ?? 0) > 1 ? compared!.offers.find((one) => one.canBeOrdered) : undefined;
   const badgeOf = (id: string): Row['badge'] => {
@@ -101,7 +106,7 @@ function offerRows({ visit: { t, format }, purchase }: OfPurchase, compared: Sta
 }
 
 /** A baseline is a price list for members that buy alone. The cost of several has a row of its own. */
-function aloneRows({ visit: { t }, purchase }: OfPurchase, compared: StaffPurchase['offerComparison']): Row[] {
+function aloneRows({ t }: MemberVisit, purchase: StaffPurchase, compared: StaffPurchase['offerComparison']): Row[] {
   const name = t('purchase.offers.alone');
   const rows = purchase.baselines.map(({ schedule, source, status }): Row => {
     const badge = [t(`purchase.offers.baseline.${status}`), status === 'VERIFIED' ? undefined : 'wait'] as const;
@@ -149,7 +154,7 @@ function UnitPrices({ canBeOrdered, unitPrice, atHalf, atDouble }: NonNullable<R
 }
 
 /** Why the proposed offer may be the wrong one: another offer costs less, or buying alone does. */
-function warningsOf({ visit: { t, format }, purchase }: OfPurchase): string[] {
+function warningsOf({ t, format }: MemberVisit, purchase: StaffPurchase): string[] {
   const { offerComparison, award } = purchase;
   const offers = offersByCost(purchase);
   const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);

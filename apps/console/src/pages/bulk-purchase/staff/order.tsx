@@ -1,5 +1,5 @@
 import { Card } from '../../../components';
-import { keepsBooks, type MemberVisit } from '../../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join-with-commas';
 import { perUnit } from '../../../parts/money/amounts';
 import { TextToCopy } from './group-message';
@@ -7,7 +7,8 @@ import { Send } from '../../../parts/members/send';
 import type { OfPurchase, StaffPurchase } from './data';
 
 /** The order as a text for the supplier, until the first delivery. An officer has to send it. */
-export function Order({ visit, purchase }: OfPurchase) {
+export function Order({ purchase }: OfPurchase) {
+  const visit = useMemberVisit();
   const { t, who } = visit;
   const { phase, title, award, book } = purchase;
   if (phase !== 'ORDERED' || !award || !keepsBooks(visit)) return null;

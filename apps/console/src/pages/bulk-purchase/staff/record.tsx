@@ -1,9 +1,10 @@
 import { Card, Timeline } from '../../../components';
 import type { OfPurchase } from './data';
+import { useMemberVisit } from '../../../visit';
 
 /** The supplier's invoices, the deliveries, the order and the opening of a purchase, the latest first. */
-export function PurchaseRecord({ visit, purchase }: OfPurchase) {
-  const { t, format, linkTo } = visit;
+export function PurchaseRecord({ purchase }: OfPurchase) {
+  const { t, format, linkTo } = useMemberVisit();
   const { invoices, deliveries, confirmation, award, openedAt, previous } = purchase;
   const supplier = award?.supplier?.name ?? t('common.erasedName');
   const billed = (invoices ?? [])

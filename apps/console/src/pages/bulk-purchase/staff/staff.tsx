@@ -1,7 +1,7 @@
 import { maySend } from '../../../api/mutations';
 import { LinkButton, MoreActions, Notice, PageHeader } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { useVisit, isCoordinator, type MemberVisit } from '../../../visit';
+import { useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { FindSupplier } from '../../../parts/pickers/find-supplier';
 import { GroupMessage } from './group-message';
@@ -29,40 +29,40 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
   const { purchase } = data;
   const { title, item, phase } = purchase;
   const { saving, invoices } = await outcomeOf(visit, purchase);
-  const parts = { visit, purchase };
   const body = (
     <>
       <PageHeader
         back={[linkTo('purchases'), t('navigation.to.purchases')]}
         title={title}
         note={[item.name, ...(isOver(phase) ? [] : termsToNote(visit, purchase))].join(' · ')}
-        actions={<Actions {...parts} />}
+        actions={<Actions purchase={purchase} />}
       />
       <PurchaseStages of={purchase} />
       <Ended purchase={purchase} />
       <HeldBack purchase={purchase} />
-      <Waiting {...parts} />
-      <Figures {...parts} saving={saving} />
-      <Conflicts {...parts} />
-      {comparesOffers(phase) && <Offers {...parts} />}
-      <ProposalsToDecide visit={visit} all={proposalsAbout(id, data.proposals)} />
-      <RejectedPapers visit={visit} of={purchase} />
-      <Invited {...parts} />
-      {(phase === 'POOLED' || phase === 'TENDERING') && <FindSupplier visit={visit} of={data.foundSuppliers} />}
-      <Order {...parts} />
-      <Steps visit={visit} data={data} />
-      <ForGroup {...parts} />
-      <Answers {...parts} invoices={invoices} />
-      {!comparesOffers(phase) && <Offers {...parts} />}
-      <PurchaseRecord {...parts} />
-      <Steps visit={visit} data={data} areRare />
+      <Waiting purchase={purchase} />
+      <Figures purchase={purchase} saving={saving} />
+      <Conflicts purchase={purchase} />
+      {comparesOffers(phase) && <Offers purchase={purchase} />}
+      <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
+      <RejectedPapers of={purchase} />
+      <Invited purchase={purchase} />
+      {(phase === 'POOLED' || phase === 'TENDERING') && <FindSupplier of={data.foundSuppliers} />}
+      <Order purchase={purchase} />
+      <Steps data={data} />
+      <ForGroup purchase={purchase} />
+      <Answers purchase={purchase} invoices={invoices} />
+      {!comparesOffers(phase) && <Offers purchase={purchase} />}
+      <PurchaseRecord purchase={purchase} />
+      <Steps data={data} areRare />
     </>
   );
   return { title, body };
 }
 
 /** What has a page of its own. */
-function Actions({ visit, purchase }: OfPurchase) {
+function Actions({ purchase }: OfPurchase) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const to = (part: string): string => linkTo('purchases', purchase.id, part);
   return (
@@ -102,8 +102,8 @@ function Waiting({ purchase }: OfPurchase) {
 }
 
 /** A message for the members' group while they can answer, with a link to this page. */
-function ForGroup({ visit, purchase }: OfPurchase) {
-  const { t, format, address } = visit;
+function ForGroup({ purchase }: OfPurchase) {
+  const { t, format, address } = useVisit();
   const { title, phase, demandClosesAt, commitmentsCloseAt } = purchase;
   if (!membersCanAnswer(purchase)) return null;
   const link = `${address.origin}${address.pathname}`;
@@ -111,5 +111,5 @@ function ForGroup({ visit, purchase }: OfPurchase) {
     phase === 'OPEN'
       ? t('people.groupMessage.askForDemand', { title, day: format.lastDay(demandClosesAt), link })
       : t('people.groupMessage.askForOrders', { title, day: format.lastDay(commitmentsCloseAt), link });
-  return <GroupMessage visit={visit} text={text} />;
+  return <GroupMessage text={text} />;
 }

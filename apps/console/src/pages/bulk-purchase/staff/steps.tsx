@@ -1,7 +1,7 @@
 // Which steps an officer can take in a purchase, and which of them is the next one.
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
-import { isCoordinator, type MemberVisit } from '../../../visit';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { NextSteps, type StepIn } from '../../../parts/tasks/next-steps';
 import { validInvoices } from './invoices';
 import { isEnoughAskedFor, type Phase } from '../stage';
@@ -42,7 +42,6 @@ const ifNeeded: readonly Step[] = [
 ];
 
 interface StepsProps extends StepProps {
-  readonly visit: MemberVisit;
   /** Only the steps that few purchases need. They come last on the page. */
   readonly areRare?: boolean;
 }
@@ -62,7 +61,7 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   );
 }
 
-function isOffered(step: Step, { visit, data }: StepsProps): boolean {
+function isOffered(visit: MemberVisit, step: Step, { data }: StepsProps): boolean {
   const { purchase } = data;
   if (step === 'inviteEnterprises' && uninvitedMembers(data).length === 0) return false;
   if (step === 'voidInvoice' && validInvoices(purchase).length === 0) return false;
@@ -75,10 +74,11 @@ function isOffered(step: Step, { visit, data }: StepsProps): boolean {
 }
 
 export function Steps(props: StepsProps) {
+  const visit = useMemberVisit();
   const { data, areRare = false } = props;
   const { id, phase } = data.purchase;
   const all = [...(stepsByPhase[phase] ?? []), 'cancelBulkPurchase' as const].filter(
-    (step) => ifNeeded.includes(step) === areRare && isOffered(step, props),
+    (step) => ifNeeded.includes(step) === areRare && isOffered(visit, step, props),
   );
   return (
     <NextSteps

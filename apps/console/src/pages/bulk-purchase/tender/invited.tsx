@@ -4,14 +4,15 @@ import type { OfPurchase } from '../staff/data';
 import { Send } from '../../../parts/members/send';
 import { Answers } from './bid';
 import { Restored } from './restored';
+import { useMemberVisit } from '../../../visit';
 
 /**
  * While bids are sealed: who is invited, and the viewer's half of each link to send. Another person sends the other
  * half, and suppliers need both to bid. Afterwards: who sent no bid.
  */
-export function Invited({ visit, purchase }: OfPurchase) {
+export function Invited({ purchase }: OfPurchase) {
+  const { t, format, address, who } = useMemberVisit();
   const { tender, title } = purchase;
-  const { t, format, address, who } = visit;
   if (!tender) return null;
   const nameOf = (one: { readonly name: string | null } | null): string => one?.name ?? t('common.erasedName');
   if (!tender.isSealed) {

@@ -18,7 +18,7 @@ import { textIn } from '../../../form-text';
 import { fieldsOf, understood } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
-import type { MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { answerField, compared, type Compared } from './changes';
 import { Group, Questions } from './groups';
 import { meanings, membersIn, type MemberList } from './member-list';
@@ -55,7 +55,7 @@ export const importMembers: Page = async (visit, step) => {
     <>
       <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
       {latest?.status === 'STOPPED' && <Notice tone="bad">{t('people.import.progress.stopped')}</Notice>}
-      {isPreview ? content : <ListForm visit={visit} fault={content} />}
+      {isPreview ? content : <ListForm fault={content} />}
     </>
   );
   return { title, body, isNarrow: !isPreview };
@@ -71,13 +71,8 @@ async function tableIn({ form, tableOf }: MemberVisit): Promise<Rows | Unreadabl
   return table.rows.length > mostRows ? 'TOO_MANY_ROWS' : table;
 }
 
-function ListForm({
-  visit: { t },
-  fault,
-}: {
-  readonly visit: MemberVisit;
-  readonly fault: UnreadableReason | undefined;
-}) {
+function ListForm({ fault }: { readonly fault: UnreadableReason | undefined }) {
+  const { t } = useVisit();
   return (
     <>
       {fault && (
@@ -116,12 +111,7 @@ async function preview(visit: MemberVisit, { rows, ...notRead }: Rows) {
   return (
     <Columns hasAside isAsideFirst>
       <Stack>
-        <Summary
-          visit={visit}
-          rows={changes}
-          values={{ cells, ...fieldsOf(chosen) }}
-          isFirst={clusters?.totalCount === 0}
-        />
+        <Summary rows={changes} values={{ cells, ...fieldsOf(chosen) }} isFirst={clusters?.totalCount === 0} />
       </Stack>
       <PreviewForm values={{ cells }}>
         <NotRead {...notRead} />
@@ -146,7 +136,6 @@ const problemsOf = ({ t }: MemberVisit, wrong: MemberList['wrong']) =>
   });
 
 interface SummaryProps {
-  readonly visit: MemberVisit;
   readonly rows: readonly Compared[];
   /** What shows the same preview again if the API refuses the list. */
   readonly values: Readonly<Record<string, string>>;
@@ -155,7 +144,8 @@ interface SummaryProps {
 }
 
 /** What the list would change, and the form that enters it. */
-function Summary({ visit, rows, values, isFirst }: SummaryProps) {
+function Summary({ rows, values, isFirst }: SummaryProps) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const count = (outcome: Compared['outcome']) => rows.filter((one) => one.outcome === outcome).length;
   const toEnter = rows.filter(({ outcome }) => outcome === 'NEW' || outcome === 'CHANGED').map(({ input }) => input);

@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Card, LinkButton, Meter, Notice, PageHeader, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 
 const document = graphql(`
   query MemberImport {
@@ -41,14 +41,15 @@ export function importProgress(visit: MemberVisit, of: Import | null): PageConte
       <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
       <Card title={of && t('people.import.progress.count', { done: of.done, total: of.total })}>
         {of && <Meter value={of.done} of={of.total} isThick />}
-        <Outcome visit={visit} of={of} />
+        <Outcome of={of} />
       </Card>
     </>
   );
   return { title, body, isNarrow: true, ...(of?.status === 'RUNNING' && { reloadAfter: 2 }) };
 }
 
-function Outcome({ visit, of }: { readonly visit: MemberVisit; readonly of: Import | null }) {
+function Outcome({ of }: { readonly of: Import | null }) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   if (of?.status === 'RUNNING') return <p>{t('people.import.progress.running')}</p>;
   const isDone = of?.status === 'DONE';

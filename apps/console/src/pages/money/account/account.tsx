@@ -6,7 +6,7 @@ import { sumOf } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join-with-commas';
-import type { Firm, MemberVisit } from '../../../visit';
+import { useMemberVisit, useVisit, type Firm, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
 import { countedFrom, daysOf, entryName, withJoinedSteps } from '../items/entry-name';
 import { DueBadge } from '../items/item-words';
@@ -139,12 +139,8 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
             {t('money.creditWrittenOff', { amount: visit.format.money(amount), day: visit.format.day(at) })}
           </Notice>
         ))}
-      {bills.length > 0 ? (
-        <Bills visit={visit} firm={firm} bills={bills} />
-      ) : (
-        <NothingToPay visit={visit} balance={latest?.nodes[0]?.balance} />
-      )}
-      {billsOfAssociation.length > 0 && <PayTo visit={visit} bills={billsOfAssociation} association={association} />}
+      {bills.length > 0 ? <Bills firm={firm} bills={bills} /> : <NothingToPay balance={latest?.nodes[0]?.balance} />}
+      {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: billName(visit, bill) }))} />}
       {memberStatement && nodes.length > 0 && (
         <Table
@@ -174,7 +170,8 @@ const billName = (visit: MemberVisit, { kind, ...bill }: Bill): string =>
   ) || visit.t('money.entryKinds.CHARGE');
 
 /** The sum, and below it the bills with the earliest due date first. */
-function Bills({ visit, firm, bills }: { visit: MemberVisit; firm: Firm; bills: readonly Bill[] }) {
+function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
+  const visit = useMemberVisit();
   const { t, linkAs } = visit;
   const total = sumOf(bills.map(({ open }) => open)) as Money;
   const report = ({ id, dispute }: Bill) => (
@@ -204,14 +201,17 @@ function Bills({ visit, firm, bills }: { visit: MemberVisit; firm: Firm; bills: 
 }
 
 /** A balance below zero is what the member still gets. */
-const NothingToPay = ({ visit: { t, format }, balance }: { visit: MemberVisit; balance: Money | undefined }) => (
-  <Card isFlush>
-    <EmptyState icon="check" title={t('money.empty.payables')}>
-      {balance?.amount.startsWith('-') &&
-        t('money.myCredit', { amount: format.money({ ...balance, amount: balance.amount.slice(1) }) })}
-    </EmptyState>
-  </Card>
-);
+function NothingToPay({ balance }: { balance: Money | undefined }) {
+  const { t, format } = useVisit();
+  return (
+    <Card isFlush>
+      <EmptyState icon="check" title={t('money.empty.payables')}>
+        {balance?.amount.startsWith('-') &&
+          t('money.myCredit', { amount: format.money({ ...balance, amount: balance.amount.slice(1) }) })}
+      </EmptyState>
+    </Card>
+  );
+}
 
 function historyColumns(visit: MemberVisit, firm: Firm): Parameters<typeof Table<Entry>>[0]['columns'] {
   const { t, linkAs } = visit;

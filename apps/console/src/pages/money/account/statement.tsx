@@ -3,7 +3,7 @@ import { Download } from '../../../components/table/controls';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join-with-commas';
-import { withParameter, type MemberVisit } from '../../../visit';
+import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
 import { billFor, lastDayOf } from '../../../parts/money/bill';
 import { countedFrom } from '../items/entry-name';
 import { isDownload } from '../items/items.query';
@@ -26,8 +26,8 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
           actions={<Download link={(type) => withParameter(visit, 'download', type)} />}
         />
       </div>
-      <PeriodForm visit={visit} />
-      <StatementSheet visit={visit} of={found} issuer={issuer} />
+      <PeriodForm />
+      <StatementSheet of={found} issuer={issuer} />
     </>
   );
   return { title: t('print.statementTitle'), body };
@@ -38,7 +38,8 @@ export function backToBook(visit: MemberVisit) {
   return [visit.linkTo('money', ...(book ? [book] : [])), visit.t('money.title')] as const;
 }
 
-export function StatementSheet({ visit, of, issuer }: { visit: MemberVisit; of: Statement; issuer: Issuer }) {
+export function StatementSheet({ of, issuer }: { of: Statement; issuer: Issuer }) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const { start, end } = periodIn(visit);
   const title = t('print.statementTitle');

@@ -62,12 +62,12 @@ export async function statements(visit: MemberVisit): Promise<PageContent> {
           actions={next && <LinkButton href={next}>{t('print.nextMembers')}</LinkButton>}
         />
       </div>
-      <PeriodForm visit={visit} />
+      <PeriodForm />
       {sheets.length === 0 && <EmptyState title={t('table.empty')} />}
       {sheets
         .sort((one, other) => compare(one.name, other.name))
         .map((one) => (
-          <StatementSheet visit={visit} of={one} issuer={issuer} />
+          <StatementSheet of={one} issuer={issuer} />
         ))}
     </>
   );

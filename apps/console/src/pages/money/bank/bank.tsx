@@ -4,7 +4,7 @@ import { textIn } from '../../../form-text';
 import type { PageContent } from '../../../frame';
 import { fieldsOf } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead as HiddenRows, PreviewForm } from '../../../parts/lists/preview';
-import type { MemberVisit } from '../../../visit';
+import { useVisit, type MemberVisit } from '../../../visit';
 import { argumentsOf, meanings, readList, partiesByName, type BankList, type Question } from './bank.query';
 import { Comparison } from './comparison';
 import { comparisonOf } from './comparison.query';
@@ -40,20 +40,18 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
       )}
       {question && (
         <PreviewForm values={withChoices}>
-          <ListQuestion visit={visit} {...question} />
+          <ListQuestion {...question} />
         </PreviewForm>
       )}
-      {rows.length > 0 && (
-        <Rows visit={visit} book={book} values={withChoices} rows={rows} parties={await partiesByName(visit)} />
-      )}
-      {compared && <Comparison visit={visit} book={book} values={withChoices} {...compared} />}
+      {rows.length > 0 && <Rows book={book} values={withChoices} rows={rows} parties={await partiesByName(visit)} />}
+      {compared && <Comparison book={book} values={withChoices} {...compared} />}
       {chosen && chosen.columns.length > 0 && (
         <PreviewForm values={values}>
           <ListColumns of={chosen} meanings={t.labels('money.bank.meanings', meanings)} />
           <ListCells of={chosen} wrong={wrongCells(t, list)} />
         </PreviewForm>
       )}
-      <ListForm visit={visit} {...list} />
+      <ListForm {...list} />
     </>
   );
   return { title, body, isNarrow: !form };
@@ -77,7 +75,8 @@ const wrongCells = (t: Translate, { rows, chosen }: BankList) =>
   );
 
 /** The form for a new list, or for changes in the text of this one. */
-function ListForm({ visit: { t }, text, rows }: BankList & { readonly visit: MemberVisit }) {
+function ListForm({ text, rows }: BankList) {
+  const { t } = useVisit();
   return (
     <Card title={text !== '' && t('money.bank.another')}>
       <PreviewForm>
@@ -99,7 +98,8 @@ function ListForm({ visit: { t }, text, rows }: BankList & { readonly visit: Mem
 }
 
 /** A question about a day or an amount that can be read in two ways, with a button for each. */
-function ListQuestion({ visit: { t, format }, question, example }: Question & { readonly visit: MemberVisit }) {
+function ListQuestion({ question, example }: Question) {
+  const { t, format } = useVisit();
   const texts = {
     DAY_ORDER: t('money.bank.askDay', { example }),
     DECIMAL_MARK: t('money.bank.askAmount', { example }),

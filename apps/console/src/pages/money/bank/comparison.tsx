@@ -2,14 +2,13 @@
 import { Card, Facts, FieldGroup, Notice, NumberField, Row as Buttons, Table } from '../../../components';
 import { PreviewForm } from '../../../parts/lists/preview';
 import type { Money } from '../../../texts/formatter';
-import type { MemberVisit } from '../../../visit';
 import type { Compared } from './comparison.query';
 import type { Book } from '../book';
 import { wordsFor } from '../items/item-words';
 import { TillField } from '../till';
+import { useVisit, useMemberVisit } from '../../../visit';
 
 interface ComparisonProps {
-  readonly visit: MemberVisit;
   readonly book: Book;
   readonly of: Compared;
   /** The list, and how to read it. */
@@ -19,8 +18,8 @@ interface ComparisonProps {
   readonly problem: string | undefined;
 }
 
-export function Comparison({ visit, book, of, values, typed, problem }: ComparisonProps) {
-  const { t, format } = visit;
+export function Comparison({ book, of, values, typed, problem }: ComparisonProps) {
+  const { t, format } = useVisit();
   const day = format.day(format.noonOf(of.lastDay));
   const unlessZero = (amount: Money | null) => amount && Number(amount.amount) !== 0 && format.money(amount);
   const difference = unlessZero(of.difference);
@@ -56,12 +55,13 @@ export function Comparison({ visit, book, of, values, typed, problem }: Comparis
           </Buttons>
         </PreviewForm>
       </Card>
-      <Explanation visit={visit} book={book} of={of} />
+      <Explanation book={book} of={of} />
     </>
   );
 }
 
-function Explanation({ visit, book, of }: Pick<ComparisonProps, 'visit' | 'book' | 'of'>) {
+function Explanation({ book, of }: Pick<ComparisonProps, 'book' | 'of'>) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const rows = [
     ...of.onlyInList.map(({ isWaiting, ...row }) => {

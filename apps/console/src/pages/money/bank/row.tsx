@@ -1,4 +1,4 @@
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join-with-commas';
 import type { Row } from './bank.query';
 import type { Book } from '../book';
@@ -13,14 +13,14 @@ import { partyKindOf } from '../payments/pay';
 // A row without a party is not entered.
 
 interface BankRowProps {
-  readonly visit: MemberVisit;
   readonly book: Book;
   readonly index: number;
   readonly row: Row;
 }
 
 /** A row of the bank's list, with the party that it is from or for, or a choice of parties. */
-export function BankRow({ visit: { t, format, who }, book, index, row }: BankRowProps) {
+export function BankRow({ book, index, row }: BankRowProps) {
+  const { t, format, who } = useMemberVisit();
   const { day, text, amount, direction, certainty, items } = row;
   // A payment can't settle an item in another currency.
   const canBeEntered = certainty !== 'ENTERED' && items.every(({ open }) => open.currency === amount.currency);
@@ -44,9 +44,7 @@ export function BankRow({ visit: { t, format, who }, book, index, row }: BankRow
             {items.length > 1 && <small>{t('money.bank.paysBills', { count: items.length })}</small>}
           </>
         )}
-        {certainty !== 'SURE' && canBeEntered && (
-          <PartyChoice t={t} format={format} book={book} index={index} row={row} />
-        )}
+        {certainty !== 'SURE' && canBeEntered && <PartyChoice book={book} index={index} row={row} />}
       </td>
     </tr>
   );
@@ -83,7 +81,8 @@ function partyAndItem(book: Book, row: Row, ...[item, ...further]: readonly Item
 }
 
 /** A choice between the items that the payment may be for, and a field for the name of another party. */
-function PartyChoice({ t, format, book, index, row }: Pick<MemberVisit, 't' | 'format'> & Omit<BankRowProps, 'visit'>) {
+function PartyChoice({ book, index, row }: BankRowProps) {
+  const { t, format } = useVisit();
   const { items, party } = row;
   return (
     <fieldset>
@@ -110,13 +109,14 @@ function PartyChoice({ t, format, book, index, row }: Pick<MemberVisit, 't' | 'f
         placeholder={t('money.bank.otherMember')}
         aria-label={t('money.bank.otherMember')}
       />
-      <CategoryChoice t={t} book={book} index={index} row={row} />
+      <CategoryChoice book={book} index={index} row={row} />
     </fieldset>
   );
 }
 
 /** A row that is no party's payment, such as a fee of the bank, is the book's own expense or income. */
-function CategoryChoice({ t, book, index, row }: Pick<MemberVisit, 't'> & Omit<BankRowProps, 'visit'>) {
+function CategoryChoice({ book, index, row }: BankRowProps) {
+  const { t } = useVisit();
   const kind = row.direction === 'IN' ? 'income' : 'expense';
   const label = t(kind === 'income' ? 'money.bank.asIncome' : 'money.bank.asExpense');
   const choiceOf = (category: string) =>
@@ -132,14 +132,14 @@ function CategoryChoice({ t, book, index, row }: Pick<MemberVisit, 't'> & Omit<B
 }
 
 interface NotReadProps {
-  readonly visit: MemberVisit;
   readonly rows: Row['notRead'];
   /** The number of rows that are listed. The heading counts all. */
   readonly most: number;
 }
 
 /** Rows that were not read as payments, each with the reason, so that none is left out unnoticed. */
-export function NotRead({ visit: { t }, rows, most }: NotReadProps) {
+export function NotRead({ rows, most }: NotReadProps) {
+  const { t } = useVisit();
   if (rows.length === 0) return null;
   return (
     <tbody>

@@ -1,7 +1,7 @@
 // The rows of a bank's list, a page at a time, in the form that enters them.
 import type { Translate } from '@jointly/languages';
 import { Card, EvidenceField, MutationForm, Row as Buttons } from '../../../components';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { BankRow, NotRead } from './row';
 import type { Row } from './bank.query';
 import type { Book } from '../book';
@@ -20,7 +20,6 @@ const groupOf = ({ certainty, direction }: Row) =>
 const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'OUT', 'ENTERED'] as const;
 
 interface RowsProps {
-  readonly visit: MemberVisit;
   readonly book: Book;
   /** The list and how to read it. If the API refuses a payment, it is shown again. */
   readonly values: Readonly<Record<string, string | undefined>>;
@@ -39,7 +38,8 @@ function pageOf({ form }: MemberVisit, all: readonly Row[]) {
 }
 
 /** Buttons named `ask` send the list again and enter nothing. */
-function Pager({ t, page, last, total }: Pick<MemberVisit, 't'> & Readonly<Record<'page' | 'last' | 'total', number>>) {
+function Pager({ page, last, total }: Readonly<Record<'page' | 'last' | 'total', number>>) {
+  const { t } = useVisit();
   if (last === 0) return null;
   const turn = (to: number, key: 'table.previous' | 'table.next') => (
     <button name="ask" value={to} formNoValidate>
@@ -58,7 +58,8 @@ function Pager({ t, page, last, total }: Pick<MemberVisit, 't'> & Readonly<Recor
 }
 
 /** The form that enters the payments. It enters only those of the page that is shown. */
-export function Rows({ visit, book, values, rows: all, parties }: RowsProps) {
+export function Rows({ book, values, rows: all, parties }: RowsProps) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const { page, last, shown } = pageOf(visit, all);
   const rows = shown.map(([, row]) => row);
@@ -98,25 +99,26 @@ export function Rows({ visit, book, values, rows: all, parties }: RowsProps) {
       >
         <table class="table" aria-label={t('money.bank.title')}>
           {groups.map((group) => (
-            <RowGroup visit={visit} book={book} group={group} shown={shown} />
+            <RowGroup book={book} group={group} shown={shown} />
           ))}
           {/* The API lists the rows that it could not read in the first row only. */}
-          <NotRead visit={visit} rows={all[0]!.notRead} most={pageSize} />
+          <NotRead rows={all[0]!.notRead} most={pageSize} />
         </table>
       </Card>
       <EvidenceField label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
-      <Pager t={t} page={page} last={last} total={all.length} />
+      <Pager page={page} last={last} total={all.length} />
     </MutationForm>
   );
 }
 
-interface RowGroupProps extends Pick<RowsProps, 'visit' | 'book'> {
+interface RowGroupProps extends Pick<RowsProps, 'book'> {
   readonly shown: readonly (readonly [index: number, row: Row])[];
   readonly group: (typeof groups)[number];
 }
 
 /** One part of the table, with a heading that counts its rows. */
-function RowGroup({ visit, book, group, shown }: RowGroupProps) {
+function RowGroup({ book, group, shown }: RowGroupProps) {
+  const visit = useMemberVisit();
   const rowsOfGroup = shown.filter(([, row]) => groupOf(row) === group);
   if (rowsOfGroup.length === 0) return null;
   return (
@@ -127,7 +129,7 @@ function RowGroup({ visit, book, group, shown }: RowGroupProps) {
         </th>
       </tr>
       {rowsOfGroup.map(([index, row]) => (
-        <BankRow visit={visit} book={book} index={index} row={row} />
+        <BankRow book={book} index={index} row={row} />
       ))}
     </tbody>
   );

@@ -29,8 +29,8 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
         </Notice>
       )}
       <OnHand balances={data.onHand} />
-      {waiting.length > 0 && <WaitingEntries visit={visit} book={book} rows={waiting} />}
-      {!data.isEmpty && <PeriodForm visit={visit} usual={data.usual} />}
+      {waiting.length > 0 && <WaitingEntries book={book} rows={waiting} />}
+      {!data.isEmpty && <PeriodForm usual={data.usual} />}
       <Table
         name={t('money.tabs.cashBook')}
         rows={data.isEmpty ? [] : rowsOf(visit, data)}

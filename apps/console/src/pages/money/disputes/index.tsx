@@ -34,7 +34,7 @@ export const dispute: Page = async (visit, id) => {
           title={title}
           note={joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name)}
         />
-        {found && <ProposalsToDecide visit={visit} all={proposalsAbout(found.id, proposals)} />}
+        {found && <ProposalsToDecide all={proposalsAbout(found.id, proposals)} />}
         <Columns>
           <Stack>
             {amount && (
@@ -42,10 +42,10 @@ export const dispute: Page = async (visit, id) => {
                 <Figure value={amount} />
               </Card>
             )}
-            {found && <Statements visit={visit} dispute={found} />}
+            {found && <Statements dispute={found} />}
           </Stack>
           <Stack>
-            {found && <Steps visit={visit} dispute={found} />}
+            {found && <Steps dispute={found} />}
             {firm && lineActions && maySend({ viewerActions: lineActions }, 'openDispute') && (
               <DisputeForm firm={firm} lineId={id} />
             )}

@@ -1,15 +1,14 @@
 import { Card, Notice, Timeline } from '../../../components';
-import type { MemberVisit } from '../../../visit';
 import type { Dispute } from './query';
+import { useMemberVisit } from '../../../visit';
 
 interface StatementsProps {
-  readonly visit: MemberVisit;
   readonly dispute: Dispute;
 }
 
 /** The status of a dispute, and all statements, the latest first. */
-export function Statements({ visit, dispute }: StatementsProps) {
-  const { t, format, linkTo, who } = visit;
+export function Statements({ dispute }: StatementsProps) {
+  const { t, format, linkTo, who } = useMemberVisit();
   const { status, reason, endsAt, statements, outcomes } = dispute;
   // Without an amount or an excuse, the disputed item stays as it was.
   const result = ({ amount, excused }: Dispute['outcomes'][number]): string =>

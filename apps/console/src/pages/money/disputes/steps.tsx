@@ -1,6 +1,6 @@
 import { maySend } from '../../../api/mutations';
 import { Card, Checkbox, EvidenceField, Form, LongTextField, MoneyField, SelectField } from '../../../components';
-import { useVisit, type Firm, type MemberVisit } from '../../../visit';
+import { useVisit, type Firm } from '../../../visit';
 import { NextSteps } from '../../../parts/tasks/next-steps';
 import type { Dispute } from './query';
 
@@ -30,8 +30,8 @@ export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly li
  * A person who is not involved proposes the outcome, the other side answers, and the member that opened the dispute can
  * withdraw it.
  */
-export function Steps({ visit, dispute }: { readonly visit: MemberVisit; readonly dispute: Dispute }) {
-  const { t } = visit;
+export function Steps({ dispute }: { readonly dispute: Dispute }) {
+  const { t } = useVisit();
   const { id, amount, status } = dispute;
   // Only the member that opened the dispute can withdraw it.
   const isMine = maySend(dispute, 'withdrawDispute');

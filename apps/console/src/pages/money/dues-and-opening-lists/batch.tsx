@@ -17,7 +17,7 @@ import {
 } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join-with-commas';
-import type { MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
 import { bookOf, withQuery, type Book } from '../book';
 import { DueBadge } from '../items/item-words';
@@ -85,7 +85,6 @@ type Batch = Extract<ResultOf<typeof document>['node'], { __typename: 'Batch' }>
 type Line = Batch['lines'][number];
 
 interface Props {
-  readonly visit: MemberVisit;
   readonly book: Book;
   readonly batch: Batch;
 }
@@ -94,7 +93,7 @@ export async function batchPage(visit: MemberVisit, id: string): Promise<PageCon
   const { t, format } = visit;
   const { node: batch } = await visit.query(document, { id });
   if (batch?.__typename !== 'Batch') return undefined;
-  const props = { visit, batch, book: await bookOf(visit, batch.book?.id) };
+  const props = { batch, book: await bookOf(visit, batch.book?.id) };
   const { dues, status, proposal, reason } = batch;
   const toDecide = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ? [proposal] : [];
   const title = dues?.title ?? t('opening.title');
@@ -105,11 +104,14 @@ export async function batchPage(visit: MemberVisit, id: string): Promise<PageCon
           dues ? [props.book.linkTo('dues'), t('money.tabs.dues')] : [props.book.linkTo('opening'), t('opening.page')]
         }
         title={title}
-        note={joinWithCommas(dues ? periodOf(visit, dues) : format.dayAndYear(batch.datedAt), ...peopleOf(props))}
+        note={joinWithCommas(
+          dues ? periodOf(visit, dues) : format.dayAndYear(batch.datedAt),
+          ...peopleOf(visit, props),
+        )}
         badge={<BatchBadge of={batch} />}
         actions={<Actions {...props} />}
       />
-      <ProposalsToDecide visit={visit} all={toDecide} />
+      <ProposalsToDecide all={toDecide} />
       {proposal && toDecide.length === 0 && (
         <Notice tone="wait">{t(status === 'PROPOSED' ? 'batch.waits' : 'batch.reversalWaits')}</Notice>
       )}
@@ -124,7 +126,7 @@ export async function batchPage(visit: MemberVisit, id: string): Promise<PageCon
   return { title, body };
 }
 
-const peopleOf = ({ visit: { t }, batch: { proposedBy, decidedBy, status } }: Props) => [
+const peopleOf = ({ t }: MemberVisit, { batch: { proposedBy, decidedBy, status } }: Props) => [
   t('batch.enteredBy', { name: proposedBy?.name ?? t('common.erasedName') }),
   decidedBy &&
     t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', {
@@ -132,7 +134,8 @@ const peopleOf = ({ visit: { t }, batch: { proposedBy, decidedBy, status } }: Pr
     }),
 ];
 
-function Actions({ visit: { t }, book, batch: { id, dues, status, evidence } }: Props) {
+function Actions({ book, batch: { id, dues, status, evidence } }: Props) {
+  const { t } = useVisit();
   if (!dues) return evidence?.path ? <LinkButton href={evidence.path}>{t('decision.paper')}</LinkButton> : null;
   const label = t(status === 'APPROVED' ? 'dues.chargeNew' : 'dues.chargeAgain');
   return book.mayRecord && status !== 'PROPOSED' ? (
@@ -140,20 +143,24 @@ function Actions({ visit: { t }, book, batch: { id, dues, status, evidence } }: 
   ) : null;
 }
 
-const Totals = ({ visit: { t }, batch: { dues, total, open } }: Props) => (
-  <Stats>
-    <Stat label={t(dues ? 'dues.charged' : 'opening.toReserve')} value={total} />
-    {dues && <Stat label={t('batch.settled')} value={{ ...total, amount: less(total.amount, open.amount) }} />}
-    <Stat label={t('batch.stillOwed')} value={open} />
-  </Stats>
-);
+function Totals({ batch: { dues, total, open } }: Props) {
+  const { t } = useVisit();
+  return (
+    <Stats>
+      <Stat label={t(dues ? 'dues.charged' : 'opening.toReserve')} value={total} />
+      {dues && <Stat label={t('batch.settled')} value={{ ...total, amount: less(total.amount, open.amount) }} />}
+      <Stat label={t('batch.stillOwed')} value={open} />
+    </Stats>
+  );
+}
 
 const isOpen = ({ item }: Line): boolean => Number(item?.open.amount) > 0;
 
 const nameOf = ({ t }: MemberVisit, { party, kind }: Line): string =>
   party ? (party.name ?? t('common.erasedName')) : t(`batch.lines.${kind}`);
 
-function Lines({ visit, batch: { lines, status, dues } }: Props) {
+function Lines({ batch: { lines, status, dues } }: Props) {
+  const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const statusOf = (line: Line) => {
     if (line.isReversed) return <Badge>{t('batch.status.REVERSED')}</Badge>;
@@ -192,7 +199,8 @@ function Lines({ visit, batch: { lines, status, dues } }: Props) {
 }
 
 /** What waits can be withdrawn. What counts can be taken back, for all or for one party. */
-function TakeBack({ visit, batch: { id, status, proposal, lines } }: Props) {
+function TakeBack({ batch: { id, status, proposal, lines } }: Props) {
+  const visit = useMemberVisit();
   const { t } = visit;
   if (proposal)
     return (

@@ -5,7 +5,7 @@ import { graphql } from '../../../api/graphql';
 import { Card, Columns, Figure, Form, Notice, PageHeader, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { PreviewForm } from '../../../parts/lists/preview';
-import { VisitContext, type MemberVisit } from '../../../visit';
+import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { duesRunsIn } from './dues';
 import { classesOf, DuesFields, inputOf, termsIn, textsAfter, textsLike } from './dues-terms';
@@ -86,8 +86,8 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
       {preview ? (
         <Columns hasAside>
           <Stack>
-            <Summary visit={visit} book={book} preview={preview} values={inputOf(visit, typed, terms)} />
-            <Members visit={visit} members={preview.members} />
+            <Summary book={book} preview={preview} values={inputOf(visit, typed, terms)} />
+            <Members members={preview.members} />
           </Stack>
           {fields}
         </Columns>
@@ -100,13 +100,13 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
 }
 
 interface SummaryProps {
-  readonly visit: MemberVisit;
   readonly book: Book;
   readonly preview: Preview;
   readonly values: Readonly<Record<string, string>>;
 }
 
-function Summary({ visit: { t, linkTo }, book, preview: { total, members }, values }: SummaryProps) {
+function Summary({ book, preview: { total, members }, values }: SummaryProps) {
+  const { t, linkTo } = useMemberVisit();
   const count = members.filter(({ dues, joiningFee }) => dues ?? joiningFee).length;
   if (count === 0) return <Notice tone="wait">{t('dues.nobody')}</Notice>;
   return (
@@ -123,7 +123,8 @@ function Summary({ visit: { t, linkTo }, book, preview: { total, members }, valu
   );
 }
 
-function Members({ visit: { t }, members }: { readonly visit: MemberVisit; readonly members: Preview['members'] }) {
+function Members({ members }: { readonly members: Preview['members'] }) {
+  const { t } = useVisit();
   const hasFees = members.some(({ joiningFee }) => joiningFee);
   return (
     <Table

@@ -19,7 +19,7 @@ import {
 import { textIn } from '../../../form-text';
 import { fieldsOf, understood } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm, UpdateButton } from '../../../parts/lists/preview';
-import { useVisit, VisitContext, type MemberVisit } from '../../../visit';
+import { useVisit, VisitContext, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { less, plus } from '../../../parts/money/amounts';
 import { meanings, openRowsIn, type OpenRow, type Party } from './opening-rows';
@@ -72,7 +72,7 @@ const [money, funds] = [
 
 /** The day of the list, and the balances that belong to no party. */
 export function BalanceFields({ currency }: { readonly currency: string }) {
-  const { t, format, form } = useVisit() as MemberVisit;
+  const { t, format, form } = useMemberVisit();
   const of = (name: string) => ({ name: `opening.${name}`, value: form && textIn(form, `opening.${name}`) });
   const amounts = (kinds: typeof money | typeof funds) =>
     kinds.map((kind) => <NumberField {...of(kind)} label={t(`batch.lines.${kind}`)} size={12} />);
@@ -213,7 +213,7 @@ interface SummaryProps {
 
 /** The balance sheet that the list gives, and the form that enters it. */
 function Summary({ book: { currency, consortium }, lines, values }: SummaryProps) {
-  const { t, format, linkTo } = useVisit() as MemberVisit;
+  const { t, format, linkTo } = useMemberVisit();
   const sumOf = (...kinds: readonly Line['kind'][]) =>
     lines.reduce((sum, { kind, amount }) => (kinds.includes(kind) ? plus(sum, amount) : sum), '0');
   const reserve = less(sumOf(...money, 'RECEIVABLE'), sumOf(...funds, 'PAYABLE'));

@@ -2,7 +2,7 @@
 import { graphql } from '../../../api/graphql';
 import { Card, Field, Form, LongTextField, PageHeader, Row, SelectByName } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { firmShown, type MemberVisit } from '../../../visit';
+import { firmShown, useVisit, type MemberVisit } from '../../../visit';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import type { Invoice } from './sheet';
 
@@ -30,31 +30,33 @@ const buyerDocument = graphql(`
 `);
 
 interface DetailsProps {
-  readonly visit: MemberVisit;
   readonly title: string;
   readonly details: Invoice['seller'];
   readonly form: Pick<Parameters<typeof Form>[0], 'mutation' | 'values'>;
 }
 
-const DetailsForm = ({ visit: { t, address }, title, details, form }: DetailsProps) => (
-  <Card title={title}>
-    <Form
-      {...form}
-      submit={t('invoices.details.submit')}
-      then={address.pathname + address.search}
-      done={t('invoices.details.done')}
-    >
-      <Field name="legalName" label={t('invoices.details.name')} value={details.name ?? undefined} />
-      <LongTextField
-        name="address"
-        label={t('invoices.details.address')}
-        value={details.address ?? undefined}
-        required={false}
-      />
-      <Field name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber ?? undefined} />
-    </Form>
-  </Card>
-);
+function DetailsForm({ title, details, form }: DetailsProps) {
+  const { t, address } = useVisit();
+  return (
+    <Card title={title}>
+      <Form
+        {...form}
+        submit={t('invoices.details.submit')}
+        then={address.pathname + address.search}
+        done={t('invoices.details.done')}
+      >
+        <Field name="legalName" label={t('invoices.details.name')} value={details.name ?? undefined} />
+        <LongTextField
+          name="address"
+          label={t('invoices.details.address')}
+          value={details.address ?? undefined}
+          required={false}
+        />
+        <Field name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber ?? undefined} />
+      </Form>
+    </Card>
+  );
+}
 
 async function buyerForm(visit: MemberVisit, enterpriseId: string) {
   const { enterprise } = await visit.query(buyerDocument, { id: enterpriseId });
@@ -62,7 +64,6 @@ async function buyerForm(visit: MemberVisit, enterpriseId: string) {
   const title = enterprise.name ?? visit.t('common.erasedName');
   return (
     <DetailsForm
-      visit={visit}
       title={title}
       details={enterprise.buyerDetails}
       form={{ mutation: 'setBuyerDetails', values: { enterpriseId } }}
@@ -77,7 +78,6 @@ async function sellerForm(visit: MemberVisit, book: string | null) {
     <>
       {sellerDetails && (
         <DetailsForm
-          visit={visit}
           title={t('invoices.details.seller')}
           details={sellerDetails}
           form={{ mutation: 'setSellerDetails', values: { book: book ?? undefined } }}

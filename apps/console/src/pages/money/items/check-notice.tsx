@@ -3,12 +3,13 @@ import { Card, Facts, Field, FoldedForm, Form, PaperLink, Stack } from '../../..
 import type { ItemProps } from './item-forms';
 import type { PaymentNotice } from '../account/notice.query';
 import { noReference } from '../payments/pay';
+import { useVisit } from '../../../visit';
 
 type NoticeProps = ItemProps & { readonly notice: PaymentNotice };
 
 export function CheckNotice(props: NoticeProps) {
-  const { visit, book, item, notice } = props;
-  const { t, format } = visit;
+  const { t, format } = useVisit();
+  const { book, item, notice } = props;
   const { amount, paidAt, through, reference, evidence, reportedAt } = notice;
   return (
     <Card title={t('money.notice.check.title')} note={t('money.notice.check.help', { day: format.day(reportedAt) })}>
@@ -41,7 +42,8 @@ export function CheckNotice(props: NoticeProps) {
 }
 
 /** The member's receipt becomes the evidence of the entry, so that the second officer sees it too. */
-function RecordAsReported({ visit: { t, format }, book, item, then, notice }: NoticeProps) {
+function RecordAsReported({ book, item, then, notice }: NoticeProps) {
+  const { t, format } = useVisit();
   const { amount, paidAt, through, reference, evidence } = notice;
   const payment = {
     ...{ 'party.kind': 'MEMBER', 'party.id': item.party?.id, book: book.consortium, obligationId: item.id },

@@ -1,8 +1,10 @@
 import { Card, EvidenceField, Form, Notice } from '../../../components';
 import type { ItemProps } from './item-forms';
+import { useVisit } from '../../../visit';
 
 /** For a payment that counts from a later day in the member's record, because it has no receipt. */
-export function EvidenceForm({ visit: { t }, item, isWaiting }: ItemProps & { readonly isWaiting: boolean }) {
+export function EvidenceForm({ item, isWaiting }: ItemProps & { readonly isWaiting: boolean }) {
+  const { t } = useVisit();
   if (isWaiting) return <Notice tone="wait">{t('money.evidence.waiting')}</Notice>;
   return (
     <Card title={t('money.evidence.add')} note={t('money.evidence.help')}>

@@ -1,15 +1,15 @@
 // Pays a supplier's bill in another currency, with both amounts from the bank's paper.
 import { Card, Field, Form, MoneyField, NumberField } from '../../../components';
 import type { Money } from '../../../texts/formatter';
-import { withParameter } from '../../../visit';
+import { withParameter, useVisit, useMemberVisit } from '../../../visit';
 import type { ItemProps } from './item-forms';
 import { PaymentFields } from '../payments/pay';
 
 const name = 'payments.0.foreignAmount';
 
 /** @param open what is open in the bill's currency; null if the bill was recorded in that of the book */
-export function ForeignPayForm({ visit, book, item, then, open }: ItemProps & { readonly open: Money | null }) {
-  const { t, format } = visit;
+export function ForeignPayForm({ book, item, then, open }: ItemProps & { readonly open: Money | null }) {
+  const { t, format } = useVisit();
   const form = {
     mutation: 'enterPayments',
     submit: t('money.submitPayment'),
@@ -48,7 +48,8 @@ export function ForeignPayForm({ visit, book, item, then, open }: ItemProps & { 
 }
 
 /** Changes between the form for a payment in the book's currency and the one for another. */
-export function CurrencyOfPayment({ visit, book, isForeign }: ItemProps & { readonly isForeign: boolean }) {
+export function CurrencyOfPayment({ book, isForeign }: ItemProps & { readonly isForeign: boolean }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   return (
     <p>

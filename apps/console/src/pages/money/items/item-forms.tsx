@@ -1,20 +1,20 @@
 // The forms on the page of an item. What they enter counts once a second person approves it.
 import { Card, Field, FoldedForm, Form } from '../../../components';
-import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Item } from './items.query';
 import { isCredit, wordsFor } from './item-words';
 import { AccountingDate, partyKindOf, PaymentFields } from '../payments/pay';
+import { useMemberVisit, useVisit } from '../../../visit';
 
 export interface ItemProps {
-  readonly visit: MemberVisit;
   readonly book: Book;
   readonly item: Item;
   /** The list to which a form leads back. */
   readonly then: string;
 }
 
-export function PayForm({ visit, book, item, then, amount }: ItemProps & { readonly amount: string }) {
+export function PayForm({ book, item, then, amount }: ItemProps & { readonly amount: string }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const { id, inFavourOf, party, open, undoes } = item;
   const isOut = inFavourOf === 'PARTY';
@@ -49,7 +49,8 @@ export function PayForm({ visit, book, item, then, amount }: ItemProps & { reado
   );
 }
 
-export function WriteOffForm({ visit: { t, format }, item, then }: ItemProps) {
+export function WriteOffForm({ item, then }: ItemProps) {
+  const { t, format } = useVisit();
   const { id, open, dueAt, dispute, inFavourOf } = item;
   if (dispute) return <small>{t('money.writeOff.afterDispute')}</small>;
   const isEarly = dueAt !== null && Date.parse(dueAt) > Date.parse(format.now);
@@ -73,7 +74,8 @@ export function WriteOffForm({ visit: { t, format }, item, then }: ItemProps) {
   );
 }
 
-export function ReverseForm({ visit: { t, format, address }, book, item }: ItemProps) {
+export function ReverseForm({ book, item }: ItemProps) {
+  const { t, format, address } = useVisit();
   const amount = format.money(item.amount);
   return (
     <FoldedForm

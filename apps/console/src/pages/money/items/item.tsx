@@ -4,7 +4,7 @@ import { Badge, Card, Facts, LinkButton, Notice, PageHeader } from '../../../com
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join-with-commas';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { bookOf, withQuery } from '../book';
 import { CheckNotice } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
@@ -75,7 +75,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
     ? ([book.linkTo(list[0]), t(`money.tabs.${list[1]}`)] as const)
     : ([book.linkTo(), t('money.title')] as const);
   const personOf = (person: typeof node.enteredBy) => person && (person.name ?? t('common.erasedName'));
-  const props = { visit, book, item, then: back[0] };
+  const props = { book, item, then: back[0] };
   const body = (
     <>
       <PageHeader
@@ -120,7 +120,8 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
 
 const invoiced: readonly string[] = ['BulkPurchase', 'OrderRound'];
 
-function Papers({ visit: { t, linkTo }, book, item }: ItemProps) {
+function Papers({ book, item }: ItemProps) {
+  const { t, linkTo } = useMemberVisit();
   const { id, party, action, kind, dispute } = item;
   const hasInvoice = kind === 'CHARGE' && !item.isPrepayment && action && invoiced.includes(action.__typename);
   return (
@@ -158,7 +159,8 @@ interface FormsProps extends ItemProps {
 
 /** Nothing is offered twice: a payment only for what no waiting entry covers, and a correction only if none waits. */
 function Forms({ waiting, foreignOpen, ...props }: FormsProps) {
-  const { visit, item } = props;
+  const visit = useMemberVisit();
+  const { item } = props;
   const rest = waiting.reduce(
     (open, { amount, foreignAmount }) => less(open, foreignAmount ? open : amount.amount),
     item.open.amount,

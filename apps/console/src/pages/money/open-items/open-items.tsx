@@ -4,7 +4,7 @@ import { Badge, EmptyState, LinkButton, Notice, Table } from '../../../component
 import { sumOf } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
 import { DueBadge, dueInWords, isCredit, partyOf, wordsFor } from '../items/item-words';
 import { lastDayOf } from '../../../parts/money/bill';
@@ -72,7 +72,7 @@ async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<Pa
           </EmptyState>
         }
       />
-      {held.length > 0 && <PaidInAdvance visit={visit} book={book} rows={held} />}
+      {held.length > 0 && <PaidInAdvance book={book} rows={held} />}
     </>
   );
   return { title: name, body };
@@ -181,7 +181,8 @@ function sheetColumns(visit: MemberVisit, book: Book): Columns {
   };
 }
 
-function PaidInAdvance({ visit, book, rows }: { visit: MemberVisit; book: Book; rows: readonly Row[] }) {
+function PaidInAdvance({ book, rows }: { book: Book; rows: readonly Row[] }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const { name, status, open } = columnsOf(visit, book, undefined);
   const title = t('money.entryKinds.DEPOSIT');

@@ -7,7 +7,7 @@ import { sumOf } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join-with-commas';
-import type { MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
@@ -123,7 +123,7 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
         buttons={<button class="primary">{t('approval.approveSelected')}</button>}
         empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
       />
-      {payments.length > 0 && <Reject visit={visit} payments={payments} />}
+      {payments.length > 0 && <Reject payments={payments} />}
     </>
   );
   return { title, body };
@@ -143,7 +143,7 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Payment>>[0]['co
       <div>{joinWithCommas(kindOf(visit, one), changesOf(visit, one))}</div>
       <div>{t('money.confirm.enteredBy', { name: one.proposedBy?.name ?? t('common.erasedName') })}</div>
       {one.evidence?.path && <a href={one.evidence.path}>{t('decision.paper')}</a>}
-      <Owed visit={visit} one={one} />
+      <Owed one={one} />
       {givesCredit(one) && <RecordInBrief of={one.enterprise} />}
     </>
   );
@@ -167,7 +167,8 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Payment>>[0]['co
 }
 
 /** What a member owes the association, to notice an amount that was mistyped. */
-function Owed({ visit: { t, format }, one }: { readonly visit: MemberVisit; readonly one: Payment }) {
+function Owed({ one }: { readonly one: Payment }) {
+  const { t, format } = useVisit();
   const open = unlessWithheld(() => one.enterprise?.owed?.open);
   const isToAssociation = one.terms.length === 0 && !one.changes?.some(({ field }) => field === 'book');
   if (!open || !one.amount || !isToAssociation) return null;
@@ -180,7 +181,8 @@ function Owed({ visit: { t, format }, one }: { readonly visit: MemberVisit; read
   );
 }
 
-function Reject({ visit, payments }: { readonly visit: MemberVisit; readonly payments: readonly Payment[] }) {
+function Reject({ payments }: { readonly payments: readonly Payment[] }) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const options = payments.map((one) => {
     const amount = one.amount && format.exact(one.amount);

@@ -38,7 +38,7 @@ export async function paymentDetails(visit: MemberVisit, book: Book) {
     book,
     { title: t('money.paymentAccount.details'), note: t('money.paymentAccount.help') },
     <>
-      {proposed && isForViewer && <ProposalsToDecide visit={visit} all={[proposed]} />}
+      {proposed && isForViewer && <ProposalsToDecide all={[proposed]} />}
       {proposed && !isForViewer && (
         <Card title={t('money.status.waiting')}>
           <Changes of={proposed} />

@@ -2,7 +2,7 @@
 import { Badge, EmptyState, LinkButton, Notice, PageHeader, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join-with-commas';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { withQuery, type Book } from '../book';
 import { flawOf, hasReceipt, partyOf, wordsFor } from '../items/item-words';
 import { isDownload, itemsOf, type Item, type Selection } from '../items/items.query';
@@ -55,7 +55,8 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
 }
 
 /** The entries that wait for a second person, so that whoever made one finds it beside the cash book. */
-export function WaitingEntries({ visit, book, rows }: { visit: MemberVisit; book: Book; rows: readonly Item[] }) {
+export function WaitingEntries({ book, rows }: { book: Book; rows: readonly Item[] }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const title = t('money.show.waiting');
   const all = (

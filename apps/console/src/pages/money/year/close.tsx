@@ -14,7 +14,7 @@ import {
   Tasks,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ApprovalCard } from '../../../parts/approvals/approval-card';
 import { Changes } from '../../../parts/approvals/changes';
 import { proposalFields, RejectForm } from '../../../parts/approvals/decisions';
@@ -68,7 +68,9 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
   const figures = await visit.query(document, { book: book.id, endsAt: year.endsAt });
   const isReopening = year.proposal?.kind === 'YEAR_REOPENING';
   const title = t(isReopening ? 'year.reopen' : 'year.close.title', { year: nameOfYear(visit, year) });
-  const form = year.isNextToClose && book.mayRecord && <CountForm {...{ visit, book, year, figures, title }} />;
+  const form = year.isNextToClose && book.mayRecord && (
+    <CountForm book={book} year={year} figures={figures} title={title} />
+  );
   const body = (
     <>
       <PageHeader
@@ -76,7 +78,7 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
         title={title}
         note={year.status !== 'CLOSED' && t('year.close.help')}
       />
-      {year.status !== 'CLOSED' && <Unfinished visit={visit} book={book} all={figures.unfinishedWork ?? []} />}
+      {year.status !== 'CLOSED' && <Unfinished book={book} all={figures.unfinishedWork ?? []} />}
       {year.proposal
         ? await waiting(visit, book, year.proposal.id)
         : form || <Notice>{t(`year.close.not.${year.status}`)}</Notice>}
@@ -86,15 +88,11 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
 }
 
 interface InBook {
-  readonly visit: MemberVisit;
   readonly book: Book;
 }
 
-function Unfinished({
-  visit: { t, format, linkTo },
-  book,
-  all,
-}: InBook & { readonly all: NonNullable<Figures['unfinishedWork']> }) {
+function Unfinished({ book, all }: InBook & { readonly all: NonNullable<Figures['unfinishedWork']> }) {
+  const { t, format, linkTo } = useMemberVisit();
   const places = {
     UNCONFIRMED_ENTRIES: linkTo('money', 'confirm'),
     UNAPPROVED_INVOICES: linkTo('tasks'),
@@ -123,7 +121,8 @@ function Unfinished({
   );
 }
 
-function CountForm({ visit, book, year, figures, title }: InBook & { year: Year; figures: Figures; title: string }) {
+function CountForm({ book, year, figures, title }: InBook & { year: Year; figures: Figures; title: string }) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const { currency } = book;
   const cash = figures.trialBalance?.find(({ account }) => account === 'cash')?.balance ?? { amount: '0', currency };

@@ -4,7 +4,7 @@ import { sumOf } from '../../../components/table/columns';
 import { formats, type Table as Sheet } from '../../../download';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join-with-commas';
-import { withParameter, type MemberVisit } from '../../../visit';
+import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
 import { PeriodForm, periodIn } from '../../../parts/pickers/period';
 import type { Book } from '../book';
 import { hledgerJournal, type Transaction } from './hledger';
@@ -45,9 +45,9 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
         back={[book.linkTo('statement'), t('money.tabs.statement')]}
         title={title}
         note={t('year.journal.help')}
-        actions={<Actions visit={visit} book={book} hasDownload={isRead && !isTooLong} />}
+        actions={<Actions book={book} hasDownload={isRead && !isTooLong} />}
       />
-      <PeriodForm visit={visit} />
+      <PeriodForm />
       {isTooLong && <Notice>{t('year.journalTooLong', { most: mostEntriesInFile })}</Notice>}
       <Table
         name={title}
@@ -60,20 +60,23 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
   return { title, body };
 }
 
-const Actions = ({ visit, book, hasDownload }: { visit: MemberVisit; book: Book; hasDownload: boolean }) => (
-  <>
-    {book.mayRecord && <LinkButton href={book.linkTo('account-numbers')}>{visit.t('year.numbers.title')}</LinkButton>}
-    {hasDownload && (
-      <Menu label={visit.t('table.download')}>
-        {Object.entries({ ...formats, hledger: 'hledger' }).map(([format, name]) => (
-          <a href={withParameter(visit, 'download', format)} download>
-            {name}
-          </a>
-        ))}
-      </Menu>
-    )}
-  </>
-);
+function Actions({ book, hasDownload }: { book: Book; hasDownload: boolean }) {
+  const visit = useMemberVisit();
+  return (
+    <>
+      {book.mayRecord && <LinkButton href={book.linkTo('account-numbers')}>{visit.t('year.numbers.title')}</LinkButton>}
+      {hasDownload && (
+        <Menu label={visit.t('table.download')}>
+          {Object.entries({ ...formats, hledger: 'hledger' }).map(([format, name]) => (
+            <a href={withParameter(visit, 'download', format)} download>
+              {name}
+            </a>
+          ))}
+        </Menu>
+      )}
+    </>
+  );
+}
 
 const isCredit = ({ amount }: AccountAmount): boolean => amount.amount.startsWith('-');
 

@@ -12,14 +12,13 @@ import {
   Stats,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
 import { balanceDay, CashCount, PartTable, stateInWords } from './figures';
 import { partsOf, statementOf, type Statement } from './statement.query';
 import { linkToJournal, linkToYear, nameOfYear, yearsOf, type Year } from './years';
 
 interface InYear {
-  readonly visit: MemberVisit;
   readonly book: Book;
   readonly year: Year;
 }
@@ -29,7 +28,7 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
   const { all, year } = await yearsOf(visit, book);
   const statement = year && (await statementOf(visit, book, year));
   if (!year || !statement) return undefined;
-  const inYear = { visit, book, year };
+  const inYear = { book, year };
   const title = t('year.title', { year: nameOfYear(visit, year) });
   const body = (
     <>
@@ -54,7 +53,7 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
         </Row>
       </div>
       <NextStep {...inYear} all={all} />
-      <Figures visit={visit} statement={statement} />
+      <Figures statement={statement} />
       {statement.lateEntryCount > 0 && <Notice>{t('year.lateEntries', { count: statement.lateEntryCount })}</Notice>}
       <Notice>{t('year.passedOn')}</Notice>
       {year.closings.length > 0 && <Closings {...inYear} statement={statement} />}
@@ -64,7 +63,8 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
 }
 
 /** Leads to what waits for a second person, or else to the year that can be closed. */
-function NextStep({ visit, book, year, all }: InYear & { readonly all: readonly Year[] }) {
+function NextStep({ book, year, all }: InYear & { readonly all: readonly Year[] }) {
+  const visit = useMemberVisit();
   const waiting = all.find(({ proposal }) => proposal);
   const next = waiting ?? (book.mayRecord && [year, ...all].find(({ isNextToClose }) => isNextToClose));
   if (!next) return null;
@@ -78,7 +78,8 @@ function NextStep({ visit, book, year, all }: InYear & { readonly all: readonly 
   );
 }
 
-function Figures({ visit, statement }: { readonly visit: MemberVisit; readonly statement: Statement }) {
+function Figures({ statement }: { readonly statement: Statement }) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const { income, expenses, result, assets, liabilities, saved } = partsOf(visit, statement);
   const { amount } = statement.surplus;
@@ -108,12 +109,8 @@ function Figures({ visit, statement }: { readonly visit: MemberVisit; readonly s
   );
 }
 
-function Closings({
-  visit,
-  book,
-  year,
-  statement: { closing, cashCount },
-}: InYear & { readonly statement: Statement }) {
+function Closings({ book, year, statement: { closing, cashCount } }: InYear & { readonly statement: Statement }) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const others = year.closings.filter(({ number }) => number !== closing?.number);
   return (

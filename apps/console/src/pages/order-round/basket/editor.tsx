@@ -15,7 +15,7 @@ import {
   SelectField,
 } from '../../../components';
 import { Checkout, Product, updateButtonId } from '../../../components/checkout';
-import { useVisit, VisitContext, type MemberVisit } from '../../../visit';
+import { useVisit, VisitContext, useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
 import { tiersOf } from '../prices/changes';
 import { comesInCases, isPositive, listPriceOf, packOf } from '../words';
@@ -142,19 +142,13 @@ function Articles({ editing }: Props) {
 }
 
 interface EditorProps extends Props {
-  readonly visit: MemberVisit;
   readonly roundId: string;
   readonly enterpriseId: string;
   readonly isFromPaper?: boolean;
 }
 
-export function BasketEditor({
-  visit: { t, format, linkTo, refused },
-  editing,
-  roundId,
-  enterpriseId,
-  isFromPaper,
-}: EditorProps) {
+export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: EditorProps) {
+  const { t, format, linkTo, refused } = useMemberVisit();
   const { place, quote, problem } = editing;
   const saving = quote?.savingOnGoods;
   const next = isFromPaper

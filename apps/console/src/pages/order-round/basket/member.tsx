@@ -2,7 +2,7 @@
 import { maySend } from '../../../api/mutations';
 import { Card, Checks, Facts, Form, LinkButton, Notice, PageHeader, Row, Stat, Stats } from '../../../components';
 import type { Page } from '../../../page';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { less } from '../../../parts/money/amounts';
 import { isCalledOff, Progress } from '../progress';
 import { dotted } from '../../../texts/join-with-commas';
@@ -14,18 +14,18 @@ import { BasketLines } from './lines';
 import { memberDocument, type MemberRound } from './member.query';
 
 interface Props {
-  readonly visit: MemberVisit;
   readonly round: MemberRound;
 }
 
-const basketForm = ({ visit, round }: Props, values: object) =>
+const basketForm = (visit: MemberVisit, round: MemberRound, values: object) =>
   ({
     mutation: 'setBasket',
     then: visit.linkTo('rounds', round.id),
     values: { roundId: round.id, enterpriseId: visit.firm!.id, ...values },
   }) as const;
 
-function SameAsLastTime({ visit, round }: Props) {
+function SameAsLastTime({ round }: Props) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const last = round.lastBasket;
   if (!last?.lines.length) return null;
@@ -49,14 +49,15 @@ function SameAsLastTime({ visit, round }: Props) {
         total={[t('round.basket.youPayAtMost'), format.money(last.limitWithTax)]}
       />
       <Row>
-        <Form {...basketForm({ visit, round }, Object.fromEntries(fields))} submit={t('round.last.submit')} />
+        <Form {...basketForm(visit, round, Object.fromEntries(fields))} submit={t('round.last.submit')} />
         <LinkButton href={linkTo('rounds', round.id, 'again')}>{t('round.last.change')}</LinkButton>
       </Row>
     </Card>
   );
 }
 
-function WhatHappensNext({ visit, round }: Props) {
+function WhatHappensNext({ round }: Props) {
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const { phase, closesAt, pickUp, deliveryAt, terms, progress, basket } = round;
   const isOpen = phase === 'OPEN';
@@ -80,7 +81,7 @@ function WhatHappensNext({ visit, round }: Props) {
       />
       {mayDecline && (
         <Form
-          {...basketForm({ visit, round }, { declines: 'true' })}
+          {...basketForm(visit, round, { declines: 'true' })}
           submit={t('round.basket.decline')}
           look="plain"
           done={t('round.basket.declined')}
@@ -90,7 +91,8 @@ function WhatHappensNext({ visit, round }: Props) {
   );
 }
 
-function Bill({ visit: { t, format, linkTo }, round: { id, basket } }: Props) {
+function Bill({ round: { id, basket } }: Props) {
+  const { t, format, linkTo } = useMemberVisit();
   const { total, saving, ...parts } = basket!.bill!;
   return (
     <>
@@ -117,8 +119,8 @@ function Bill({ visit: { t, format, linkTo }, round: { id, basket } }: Props) {
 }
 
 /** The answer first: the bill, or the most that the basket can cost. */
-function Standing({ visit, round }: Props) {
-  const { t, format, linkTo } = visit;
+function Standing({ round }: Props) {
+  const { t, format, linkTo } = useMemberVisit();
   const { basket, orderedAt } = round;
   if (basket?.status === 'LEFT_OUT')
     return (
@@ -126,7 +128,7 @@ function Standing({ visit, round }: Props) {
         {basket.leftOutReason}
       </Notice>
     );
-  if (basket?.bill) return <Bill visit={visit} round={round} />;
+  if (basket?.bill) return <Bill round={round} />;
   if (basket?.status !== 'FILLED') return <Notice>{t('round.basket.none')}</Notice>;
   const { limitWithTax, savingOnGoods, goods, isPaidAhead, credit, waived } = basket;
   const needed = { ...limitWithTax, amount: less(limitWithTax.amount, waived?.amount ?? '0') };
@@ -153,8 +155,8 @@ function Standing({ visit, round }: Props) {
   );
 }
 
-function Summary({ visit, round }: Props) {
-  const { t } = visit;
+function Summary({ round }: Props) {
+  const { t } = useVisit();
   const { basket, phase } = round;
   const refusal = phase === 'OPEN' && round.viewerActions.find(({ command }) => command === 'setBasket')?.refusal;
   if (isCalledOff(round)) return <Progress round={round} />;
@@ -162,10 +164,10 @@ function Summary({ visit, round }: Props) {
   return (
     <>
       {refusal && <Notice>{t.refusal(refusal)}</Notice>}
-      <Standing visit={visit} round={round} />
+      <Standing round={round} />
       {phase !== 'BILLED' && <Progress round={round} />}
       {isFilled && <BasketLines lines={basket.lines} title={t('round.basket.yours')} />}
-      {isFilled && phase !== 'BILLED' && <WhatHappensNext visit={visit} round={round} />}
+      {isFilled && phase !== 'BILLED' && <WhatHappensNext round={round} />}
     </>
   );
 }
@@ -195,12 +197,12 @@ export const memberPage: Page = async (visit, id = '', part) => {
       {basket?.paperWaits && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
       {editing ? (
         <>
-          {!part && editing.draft.size === 0 && <SameAsLastTime visit={visit} round={round} />}
-          <BasketEditor visit={visit} editing={editing} roundId={id} enterpriseId={firm.id} />
-          <WhatHappensNext visit={visit} round={round} />
+          {!part && editing.draft.size === 0 && <SameAsLastTime round={round} />}
+          <BasketEditor editing={editing} roundId={id} enterpriseId={firm.id} />
+          <WhatHappensNext round={round} />
         </>
       ) : (
-        <Summary visit={visit} round={round} />
+        <Summary round={round} />
       )}
     </>
   );

@@ -14,7 +14,7 @@ import {
   Timeline,
 } from '../../../components';
 import type { Page } from '../../../page';
-import { useVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { isCoordinator, roundsTable } from '../list';
 import { dotted } from '../../../texts/join-with-commas';
@@ -39,7 +39,11 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
 }
 
 /** The version that waits, with every price that it changes, or with all articles of a first list. */
-async function proposedVersion({ visit, agreement }: AgreementProps, proposals: Answer['proposals']) {
+async function proposedVersion(
+  visit: MemberVisit,
+  agreement: NonNullable<ResultOf<typeof agreementDocument>['supplyAgreement']>,
+  proposals: Answer['proposals'],
+) {
   const { t } = visit;
   const priceListId = versionWith(agreement, 'PROPOSED')?.priceList?.id;
   if (!priceListId) return null;
@@ -54,7 +58,7 @@ async function proposedVersion({ visit, agreement }: AgreementProps, proposals: 
         </Card>
       )}
       {proposal ? (
-        <ProposalsToDecide visit={visit} all={[proposal]} />
+        <ProposalsToDecide all={[proposal]} />
       ) : (
         <Notice tone="wait" title={`${title}.`}>
           {t('round.agreement.waits')}
@@ -65,7 +69,8 @@ async function proposedVersion({ visit, agreement }: AgreementProps, proposals: 
   );
 }
 
-function CurrentTerms({ visit: { t, format, linkTo }, agreement }: AgreementProps) {
+function CurrentTerms({ agreement }: AgreementProps) {
+  const { t, format, linkTo } = useMemberVisit();
   const { terms, priceList } = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
   const used = unlessWithheld(() => agreement.ceiling);
   return (
@@ -94,7 +99,8 @@ function CurrentTerms({ visit: { t, format, linkTo }, agreement }: AgreementProp
   );
 }
 
-function Versions({ visit, agreement }: AgreementProps) {
+function Versions({ agreement }: AgreementProps) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const entries = agreement.versions.map(({ version, status, priceList, evidence, approvedBy, ...one }) => ({
     at: one.proposedAt,
@@ -148,12 +154,12 @@ export const agreementPage: Page = async (visit, id = '', part) => {
         actions={actions}
       />
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
-      {await proposedVersion({ visit, agreement }, unlessWithheld(() => answer.proposals) ?? null)}
+      {await proposedVersion(visit, agreement, unlessWithheld(() => answer.proposals) ?? null)}
       <Columns>
-        <CurrentTerms visit={visit} agreement={agreement} />
-        <Versions visit={visit} agreement={agreement} />
+        <CurrentTerms agreement={agreement} />
+        <Versions agreement={agreement} />
       </Columns>
-      <Interests visit={visit} agreement={agreement} />
+      <Interests agreement={agreement} />
       {agreement.nextRound.number > 1 && (await roundsTable(visit, id))}
     </>
   );

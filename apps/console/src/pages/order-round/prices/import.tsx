@@ -21,8 +21,8 @@ import { textIn } from '../../../form-text';
 import { fieldsOf } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
-import type { MemberVisit } from '../../../visit';
 import { inputOf, previewOf, type Preview } from './preview';
+import { useVisit, useMemberVisit } from '../../../visit';
 
 const document = graphql(`
   query SuppliersOfPrices($after: String) {
@@ -41,7 +41,8 @@ const document = graphql(`
 `);
 
 /** What the list does not show is asked once the import needs it. Answers stay in the form. */
-function Questions({ visit: { t, refused } }: { readonly visit: MemberVisit }) {
+function Questions() {
+  const { t, refused } = useVisit();
   const isAsked = (name: string) =>
     refused && (refused.reasons.some(({ path }) => path === name) || textIn(refused.form, name));
   return (
@@ -89,16 +90,17 @@ export const importPage: Page = async (visit) => {
           <EmptyState icon="truck" title={t('round.import.noSupplier')} action={addSupplier} />
         </Card>
       ) : typeof preview === 'object' ? (
-        <ImportForm visit={visit} suppliers={suppliers} {...preview} />
+        <ImportForm suppliers={suppliers} {...preview} />
       ) : (
-        <ListForm visit={visit} fault={preview} />
+        <ListForm fault={preview} />
       )}
     </>
   );
   return { title, body, isNarrow: true };
 };
 
-function ListForm({ visit: { t }, fault }: { readonly visit: MemberVisit; readonly fault: string | undefined }) {
+function ListForm({ fault }: { readonly fault: string | undefined }) {
+  const { t } = useVisit();
   return (
     <Card>
       {fault && (
@@ -124,12 +126,11 @@ function ListForm({ visit: { t }, fault }: { readonly visit: MemberVisit; readon
 }
 
 interface ImportProps extends Preview {
-  readonly visit: MemberVisit;
   readonly suppliers: Parameters<typeof SelectByName>[0]['of'];
 }
 
-function ImportForm({ visit, suppliers, content, chosen, hidden }: ImportProps) {
-  const { t, linkTo, address } = visit;
+function ImportForm({ suppliers, content, chosen, hidden }: ImportProps) {
+  const { t, linkTo, address } = useMemberVisit();
   return (
     <>
       <NotRead hidden={hidden} />
@@ -151,7 +152,7 @@ function ImportForm({ visit, suppliers, content, chosen, hidden }: ImportProps) 
             of={suppliers}
             value={address.searchParams.get('supplier') ?? undefined}
           />
-          <Questions visit={visit} />
+          <Questions />
         </Form>
       </Card>
     </>

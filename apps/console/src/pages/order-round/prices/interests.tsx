@@ -2,16 +2,16 @@
 import type { ResultOf } from 'gql.tada';
 import { maySend } from '../../../api/mutations';
 import { Card, FormWithReason } from '../../../components';
-import type { MemberVisit } from '../../../visit';
 import { nameOf } from '../words';
 import type { agreementDocument } from './agreement.query';
+import { useMemberVisit } from '../../../visit';
 
 export interface AgreementProps {
-  readonly visit: MemberVisit;
   readonly agreement: NonNullable<ResultOf<typeof agreementDocument>['supplyAgreement']>;
 }
 
-export function Interests({ visit, agreement }: AgreementProps) {
+export function Interests({ agreement }: AgreementProps) {
+  const visit = useMemberVisit();
   const { t, who } = visit;
   const { id: agreementId, interests } = agreement;
   const mayState = maySend(agreement, 'stateSupplierInterest');

@@ -39,7 +39,7 @@ export const pricesPage: Page = async (visit) => {
     agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id)?.status;
   const body = (
     <>
-      <RoundsHeader visit={visit} isFirst />
+      <RoundsHeader isFirst />
       {agreements.length > 0 && (
         <Table
           id="agreements"

@@ -3,7 +3,7 @@ import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import { Card, DateTimeField, Field, Form, PageHeader, SelectByName } from '../../../components';
 import type { PageContent } from '../../../frame';
-import type { MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { nameOf, typedMoment } from '../words';
 import type { Agreement } from './agreement.query';
 
@@ -32,7 +32,8 @@ function formFor({ t, linkTo }: MemberVisit, { id, code, nextRound: { number } }
   } as const;
 }
 
-export function OpenAsUsual({ visit, agreement }: { readonly visit: MemberVisit; readonly agreement: Agreement }) {
+export function OpenAsUsual({ agreement }: { readonly agreement: Agreement }) {
+  const visit = useMemberVisit();
   const { closesAt, deliveryAt, pickUp, cluster } = agreement.nextRound;
   const usual = { closesAt, deliveryAt: deliveryAt ?? undefined, pickUp: pickUp ?? undefined, clusterId: cluster?.id };
   return <Form {...formFor(visit, agreement, usual)} />;

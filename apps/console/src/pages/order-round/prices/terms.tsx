@@ -14,7 +14,7 @@ import {
   SelectField,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Terms } from '../fields.query';
 import { nameOf } from '../words';
 import { versionWith, type Agreement } from './agreement.query';
@@ -43,13 +43,8 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
 /** Terms last a year at most, and the form sends the end of the day. */
 const usualValidity = 363 * 86_400_000;
 
-function TermsFields({
-  visit: { t, format, who },
-  terms,
-}: {
-  readonly visit: MemberVisit;
-  readonly terms: Terms | undefined;
-}) {
+function TermsFields({ terms }: { readonly terms: Terms | undefined }) {
+  const { t, format, who } = useMemberVisit();
   const money = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom') => ({
     name: `terms.${name}`,
     currency: who.association!.currency,
@@ -152,7 +147,7 @@ export function proposePage(
               required
             />
           )}
-          <TermsFields visit={visit} terms={version?.terms} />
+          <TermsFields terms={version?.terms} />
           <EvidenceField label={t('round.propose.offer')} required />
           <Field name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
           <FieldGroup label={t('round.propose.shopPrices')}>

@@ -7,11 +7,12 @@ import { Send } from '../../../parts/members/send';
 import { momentOf, nameOf } from '../words';
 import { partOf, tabOf } from './head';
 import { PlaceOrder } from './place-order';
-import { answersIn, roundFor, type StaffProps } from './query';
+import { answersIn, roundFor, type StaffRound } from './query';
+import type { MemberVisit } from '../../../visit';
 
 type Answer = Awaited<ReturnType<typeof answersIn>>[number];
 
-function memberColumns({ visit, round }: StaffProps): Record<'member' | 'status', Column<Answer>> {
+function memberColumns(visit: MemberVisit, round: StaffRound): Record<'member' | 'status', Column<Answer>> {
   const { t, linkTo } = visit;
   const statusOf = ({ status, paperWaits, isPaidAhead, waived }: Answer) => {
     if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' } as const;
@@ -38,7 +39,7 @@ function memberColumns({ visit, round }: StaffProps): Record<'member' | 'status'
 }
 
 /** Shows the order without the ticked baskets, before it is placed. */
-async function withoutTicked({ visit, round }: StaffProps, ticked: readonly Answer[]): Promise<PageContent> {
+async function withoutTicked(visit: MemberVisit, round: StaffRound, ticked: readonly Answer[]): Promise<PageContent> {
   const leftOut = ticked.map(({ enterprise }) => ({ id: enterprise!.id, name: nameOf(visit, enterprise) }));
   const smaller = (await roundFor(
     visit,
@@ -46,29 +47,30 @@ async function withoutTicked({ visit, round }: StaffProps, ticked: readonly Answ
     leftOut.map(({ id }) => id),
   ))!;
   const page = partOf(
-    { visit, round },
+    visit,
+    round,
     { title: visit.t('round.place.leaveOut') },
-    <PlaceOrder visit={visit} round={smaller} leftOut={leftOut} />,
+    <PlaceOrder round={smaller} leftOut={leftOut} />,
   );
   return { ...page, isNarrow: true };
 }
 
-export async function basketsPage(props: StaffProps): Promise<PageContent> {
-  const { visit, round } = props;
+export async function basketsPage(visit: MemberVisit, round: StaffRound): Promise<PageContent> {
   const { t, form } = visit;
   const rows = await answersIn(visit, round.id);
   const mayLeaveOut = round.phase === 'CLOSED' && maySend(round, 'changeRoundDeadline');
   const ticked = rows.filter(
     ({ enterprise, status }) => status === 'FILLED' && form?.getAll('without').includes(enterprise!.id),
   );
-  if (mayLeaveOut && ticked.length > 0) return withoutTicked(props, ticked);
+  if (mayLeaveOut && ticked.length > 0) return withoutTicked(visit, round, ticked);
   const seesBills = unlessWithheld(() => rows.some(({ bill }) => bill));
   const filters = {
     all: { label: t('round.answer.all') },
     unpaid: { label: t('round.answer.unpaid'), keeps: (one: Answer) => one.isPaidAhead === false },
   };
   return tabOf(
-    props,
+    visit,
+    round,
     <Table
       name={t('round.baskets')}
       rows={rows}
@@ -80,7 +82,7 @@ export async function basketsPage(props: StaffProps): Promise<PageContent> {
         buttons: <button>{t('round.place.leaveOutTicked')}</button>,
       })}
       columns={{
-        ...memberColumns(props),
+        ...memberColumns(visit, round),
         goods: { label: t('round.sum.goods'), value: (one) => one.goods, total: true, place: 'key' },
         limit: !round.orderedAt && { label: t('round.atMost'), value: (one) => one.limitWithTax, place: 'brief' },
         billed: seesBills && {
@@ -95,14 +97,14 @@ export async function basketsPage(props: StaffProps): Promise<PageContent> {
   );
 }
 
-export async function silentPage(props: StaffProps): Promise<PageContent> {
-  const { visit, round } = props;
+export async function silentPage(visit: MemberVisit, round: StaffRound): Promise<PageContent> {
   const { t, linkAs, address } = visit;
   const rows = await answersIn(visit, round.id, 'NO_ANSWER');
   const link = new URL(linkAs(undefined, 'rounds', round.id), address).href;
   const text = t('round.remind.text', { title: round.title, time: momentOf(visit, round.closesAt), link });
   return tabOf(
-    props,
+    visit,
+    round,
     <>
       {rows.length > 0 && (
         <Card title={t('round.remind.title', { count: rows.length })}>
@@ -115,7 +117,7 @@ export async function silentPage(props: StaffProps): Promise<PageContent> {
         rows={rows}
         hasSearch={rows.length > 8}
         hasDownload
-        columns={memberColumns(props)}
+        columns={memberColumns(visit, round)}
         empty={<EmptyState icon="check" title={t('round.remind.nobody')} />}
       />
     </>,

@@ -2,12 +2,13 @@
 import { maySend } from '../../../api/mutations';
 import { Badge, Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { keepsBooks } from '../../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { isViewersStep, tabOf } from './head';
 import { invoiceOf } from './invoice';
-import type { StaffProps } from './query';
+import type { StaffProps, StaffRound } from './query';
 
-export function BillingCard({ visit, round }: StaffProps) {
+export function BillingCard({ round }: StaffProps) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { id, billing, billedAt, nextStep, viewerActions } = round;
   if (!billing) return null;
@@ -48,7 +49,8 @@ export function BillingCard({ visit, round }: StaffProps) {
 
 const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
 
-function SupplierInvoices({ visit: { t, linkTo }, round }: StaffProps) {
+function SupplierInvoices({ round }: StaffProps) {
+  const { t, linkTo } = useMemberVisit();
   const { id, invoices } = round;
   if (!invoices) return null;
   const last = invoices.findLast(({ status }) => status !== 'VOIDED');
@@ -97,11 +99,12 @@ function SupplierInvoices({ visit: { t, linkTo }, round }: StaffProps) {
   );
 }
 
-export const billingPage = (props: StaffProps): PageContent =>
+export const billingPage = (visit: MemberVisit, round: StaffRound): PageContent =>
   tabOf(
-    props,
+    visit,
+    round,
     <>
-      <BillingCard {...props} />
-      <SupplierInvoices {...props} />
+      <BillingCard round={round} />
+      <SupplierInvoices round={round} />
     </>,
   );

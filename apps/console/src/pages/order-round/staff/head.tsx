@@ -6,9 +6,11 @@ import type { PageContent } from '../../../frame';
 import { isCalledOff, Progress } from '../progress';
 import { dotted } from '../../../texts/join-with-commas';
 import { isPositive, nameOf } from '../words';
-import type { StaffProps } from './query';
+import type { StaffProps, StaffRound } from './query';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 
-function Figures({ visit: { t, format }, round: { order, billing, orderedAt, terms, billedAt } }: StaffProps) {
+function Figures({ round: { order, billing, orderedAt, terms, billedAt } }: StaffProps) {
+  const { t, format } = useVisit();
   if (!order) return null;
   const saving = billing ? billing.saving : order.savingOnGoods;
   const unfilled = order.lines.filter(({ toFillCase }) => isPositive(toFillCase)).length;
@@ -40,10 +42,11 @@ function Figures({ visit: { t, format }, round: { order, billing, orderedAt, ter
 }
 
 /** Whether the step is the viewer's, also if something has to be corrected before it. */
-export const isViewersStep = ({ viewerActions }: StaffProps['round'], mutation: Mutation): boolean =>
+export const isViewersStep = ({ viewerActions }: StaffRound, mutation: Mutation): boolean =>
   viewerActions.some(({ command, refusal }) => command === mutation && refusal?.remedy !== 'ASK_SOMEBODY');
 
-function Actions({ visit: { t, linkTo }, round }: StaffProps) {
+function Actions({ round }: StaffProps) {
+  const { t, linkTo } = useMemberVisit();
   const { id, phase, orderedAt, receivedAt, agreement, deliveryNote, order } = round;
   const link = (part: string, text: string) => <a href={linkTo('rounds', id, part)}>{text}</a>;
   const isOrdered = orderedAt && !isCalledOff(round);
@@ -76,7 +79,7 @@ function Actions({ visit: { t, linkTo }, round }: StaffProps) {
   );
 }
 
-export function tabOf({ visit, round }: StaffProps, content: ComponentChildren): PageContent {
+export function tabOf(visit: MemberVisit, round: StaffRound, content: ComponentChildren): PageContent {
   const { t, linkTo } = visit;
   const { id, title, reference, phase, order, billing } = round;
   const tabs = [
@@ -91,10 +94,10 @@ export function tabOf({ visit, round }: StaffProps, content: ComponentChildren):
         title={title}
         note={dotted(title !== reference && reference, nameOf(visit, round.supplier), round.pickUp)}
         back={[linkTo('rounds'), t('navigation.to.rounds')]}
-        actions={<Actions visit={visit} round={round} />}
+        actions={<Actions round={round} />}
       />
       <Progress round={round} />
-      {!isCalledOff(round) && <Figures visit={visit} round={round} />}
+      {!isCalledOff(round) && <Figures round={round} />}
       <Tabs label={title} tabs={tabs} />
       {content}
     </>
@@ -104,7 +107,8 @@ export function tabOf({ visit, round }: StaffProps, content: ComponentChildren):
 
 /** A page below the round, with the way back to it. A printed sheet has a heading of its own. */
 export function partOf(
-  { visit, round }: StaffProps,
+  visit: MemberVisit,
+  round: StaffRound,
   header: Omit<Parameters<typeof PageHeader>[0], 'title'> & { title: string },
   content: ComponentChildren,
 ): PageContent {

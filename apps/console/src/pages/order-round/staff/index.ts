@@ -8,12 +8,13 @@ import { meetingPage } from './meeting';
 import { memberPage } from './member';
 import { overviewPage } from './overview';
 import { purchaseOrderPage, slipsPage } from './papers';
-import { roundFor, type StaffProps } from './query';
+import { roundFor, type StaffRound } from './query';
 import { receiptPage } from './receipt';
+import type { MemberVisit } from '../../../visit';
 
 type Shown = PageContent | undefined;
 
-const parts = new Map<string, (props: StaffProps, id?: string) => Shown | Promise<Shown>>([
+const parts = new Map<string, (visit: MemberVisit, round: StaffRound, id?: string) => Shown | Promise<Shown>>([
   ['baskets', basketsPage],
   ['no-answer', silentPage],
   ['meeting', meetingPage],
@@ -27,5 +28,5 @@ const parts = new Map<string, (props: StaffProps, id?: string) => Shown | Promis
 
 export const staffPage: Page = async (visit, id = '', part, ...rest) => {
   const round = await roundFor(visit, id);
-  return round && (parts.get(part ?? '') ?? overviewPage)({ visit, round }, ...rest);
+  return round && (parts.get(part ?? '') ?? overviewPage)(visit, round, ...rest);
 };

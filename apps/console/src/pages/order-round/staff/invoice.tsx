@@ -18,14 +18,16 @@ import type { PageContent } from '../../../frame';
 import { isPositive } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { partOf } from './head';
-import type { OrderLine, StaffProps } from './query';
+import type { OrderLine, StaffProps, StaffRound } from './query';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 
 /** The invoice that stands. A credit note names it. */
-export const invoiceOf = ({ invoices }: StaffProps['round']) =>
+export const invoiceOf = ({ invoices }: StaffRound) =>
   invoices?.find(({ status, isCreditNote }) => status !== 'VOIDED' && !isCreditNote);
 
 /** The total is typed from the paper, so that a difference from the order is noticed. */
-function DocumentFields({ visit: { t, format }, round }: StaffProps) {
+function DocumentFields({ round }: StaffProps) {
+  const { t, format } = useVisit();
   const isCredit = Boolean(invoiceOf(round));
   return (
     <>
@@ -53,8 +55,8 @@ function DocumentFields({ visit: { t, format }, round }: StaffProps) {
 }
 
 /** For an invoice that is as agreed. */
-export function InvoiceForm({ visit, round }: StaffProps) {
-  const { t, format, linkTo } = visit;
+export function InvoiceForm({ round }: StaffProps) {
+  const { t, format, linkTo } = useMemberVisit();
   const { id, billing } = round;
   if (!billing) return null;
   return (
@@ -64,13 +66,14 @@ export function InvoiceForm({ visit, round }: StaffProps) {
       action={<a href={linkTo('rounds', id, 'invoice')}>{t('round.invoice.differs')}</a>}
     >
       <Form mutation="recordRoundInvoice" values={{ roundId: id }} submit={t('round.invoice.submit')}>
-        <DocumentFields visit={visit} round={round} />
+        <DocumentFields round={round} />
       </Form>
     </Card>
   );
 }
 
-function Lines({ visit: { t, format }, round }: StaffProps) {
+function Lines({ round }: StaffProps) {
+  const { t, format } = useVisit();
   const isCredit = Boolean(invoiceOf(round));
   const lines = (round.order?.lines ?? []).filter((one) =>
     isCredit ? one.invoiced : isPositive(one.quantity) || isPositive(one.received),
@@ -131,14 +134,14 @@ function Lines({ visit: { t, format }, round }: StaffProps) {
 }
 
 /** For an invoice that differs, and for a credit note. */
-export function invoicePage(props: StaffProps): PageContent | undefined {
-  const { visit, round } = props;
+export function invoicePage(visit: MemberVisit, round: StaffRound): PageContent | undefined {
   const { t, format, linkTo } = visit;
   const { id, billing, currency } = round;
   if (!billing) return undefined;
   const credits = invoiceOf(round)?.id;
   return partOf(
-    props,
+    visit,
+    round,
     { title: t(credits ? 'round.credit.title' : 'round.steps.recordRoundInvoice.title') },
     <MutationForm
       mutation="recordRoundInvoice"
@@ -147,7 +150,7 @@ export function invoicePage(props: StaffProps): PageContent | undefined {
       done={credits && t('round.credit.done')}
     >
       <Stack>
-        <Lines {...props} />
+        <Lines round={round} />
         <Card>
           <div class="form">
             <MoneyField
@@ -157,7 +160,7 @@ export function invoicePage(props: StaffProps): PageContent | undefined {
               value={format.typed(billing.supplierFreight.amount)}
               required
             />
-            <DocumentFields {...props} />
+            <DocumentFields round={round} />
             <Row>
               <button class="primary">{t(credits ? 'round.credit.submit' : 'round.invoice.submit')}</button>
             </Row>

@@ -14,11 +14,11 @@ import {
   type Column,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { withParameter, type MemberVisit } from '../../../visit';
+import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
 import { listPriceOf, nameOf, packOf } from '../words';
 import { partOf } from './head';
-import { answersIn, type StaffProps } from './query';
+import { answersIn, type StaffProps, type StaffRound } from './query';
 
 const document = graphql(
   `
@@ -52,7 +52,7 @@ const mostColumns = 8;
 /** The address names the columns, since a table's search keeps only one value of each parameter. */
 const linkWith = (visit: MemberVisit, codes: readonly string[]) => withParameter(visit, 'columns', codes.join('\n'));
 
-async function chooser({ visit, round: { id } }: StaffProps, codes: readonly string[]) {
+async function chooser(visit: MemberVisit, { id }: StaffRound, codes: readonly string[]) {
   const { t, query } = visit;
   const rows = await pageOf(
     visit,
@@ -95,7 +95,8 @@ async function chooser({ visit, round: { id } }: StaffProps, codes: readonly str
 type Member = { readonly id: string; readonly name: string; readonly row: number };
 type GridProps = StaffProps & { readonly members: readonly Member[]; readonly articles: readonly Article[] };
 
-function Grid({ visit: { t, linkTo, address }, round: { id }, members, articles }: GridProps) {
+function Grid({ round: { id }, members, articles }: GridProps) {
+  const { t, linkTo, address } = useMemberVisit();
   const isLong = members.length > rowsPerForm;
   const column = ({ code, name, unit }: Article, place: number): Column<Member> => ({
     label: `${name} (${unit})`,
@@ -142,7 +143,8 @@ function Grid({ visit: { t, linkTo, address }, round: { id }, members, articles 
   );
 }
 
-function ListToSign({ visit: { t, format, who }, round, members, articles }: GridProps) {
+function ListToSign({ round, members, articles }: GridProps) {
+  const { t, format, who } = useMemberVisit();
   const headings = [
     ...articles.map((one) => `${one.name}, ${format.exact(listPriceOf(one))} / ${one.unit}`),
     t('round.signature'),
@@ -165,8 +167,7 @@ function ListToSign({ visit: { t, format, who }, round, members, articles }: Gri
   );
 }
 
-export async function meetingPage(props: StaffProps): Promise<PageContent | undefined> {
-  const { visit, round } = props;
+export async function meetingPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
   const { t, address, query } = visit;
   if (round.phase !== 'OPEN' && !visit.refused) return undefined;
   const isShort = round.articles.nodes.length <= mostColumns;
@@ -183,21 +184,23 @@ export async function meetingPage(props: StaffProps): Promise<PageContent | unde
   const members = listed
     .sort((a, b) => a.name.localeCompare(b.name, visit.format.language, { numeric: true }))
     .map((one, row) => ({ ...one, row }));
-  const [grid, title] = [{ ...props, members, articles }, t('round.meeting.title')];
-  if (address.searchParams.has('paper')) return partOf(props, { title }, <ListToSign {...grid} />);
+  const [grid, title] = [{ round, members, articles }, t('round.meeting.title')];
+  if (address.searchParams.has('paper')) return partOf(visit, round, { title }, <ListToSign {...grid} />);
   const actions = articles.length > 0 && (
     <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">
       {t('round.meeting.print')}
     </LinkButton>
   );
   return partOf(
-    props,
+    visit,
+    round,
     { title, note: t('round.meeting.about'), actions },
     <>
       {articles.length > 0 && <Grid {...grid} />}
       {!isShort &&
         (await chooser(
-          props,
+          visit,
+          round,
           articles.map(({ code }) => code),
         ))}
     </>,

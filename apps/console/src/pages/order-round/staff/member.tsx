@@ -11,13 +11,11 @@ import { isCoordinator } from '../list';
 import { isPositive, nameOf } from '../words';
 import { partOf } from './head';
 import { OtherArticles } from './other-articles';
-import { basketDocument, type StaffProps } from './query';
+import { basketDocument, type StaffProps, type StaffRound } from './query';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 
-function HandOutForm({
-  visit: { t, format, linkTo },
-  round,
-  basket: { lines, enterprise },
-}: StaffProps & { readonly basket: Basket }) {
+function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { readonly basket: Basket }) {
+  const { t, format, linkTo } = useMemberVisit();
   const arrived = round.order?.lines.filter(({ received }) => isPositive(received)).map(({ article }) => article);
   const others = arrived?.filter(({ code }) => !lines.some(({ article }) => article.code === code));
   const values = { roundId: round.id, 'members.0.enterpriseId': enterprise?.id };
@@ -47,8 +45,11 @@ function HandOutForm({
   );
 }
 
-export async function memberPage(props: StaffProps, enterpriseId = ''): Promise<PageContent | undefined> {
-  const { visit, round } = props;
+export async function memberPage(
+  visit: MemberVisit,
+  round: StaffRound,
+  enterpriseId = '',
+): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
   const basket = (await visit.query(basketDocument, { id: round.id, enterpriseId })).orderRound?.basket;
   if (!basket?.enterprise) return undefined;
@@ -56,7 +57,7 @@ export async function memberPage(props: StaffProps, enterpriseId = ''): Promise<
   const editing = isFromPaper && (await editingOf(visit, round.id, draftOf(basket.lines, format)));
   const note = isFromPaper ? t('round.paper.about') : t(`round.answer.${basket.status}`);
   const content = editing ? (
-    <BasketEditor visit={visit} editing={editing} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />
+    <BasketEditor editing={editing} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />
   ) : (
     <>
       {basket.lines.length > 0 ? (
@@ -64,9 +65,11 @@ export async function memberPage(props: StaffProps, enterpriseId = ''): Promise<
       ) : (
         <EmptyState icon="basket" title={t(`round.answer.${basket.status}`)} />
       )}
-      {basket.status === 'FILLED' && maySend(round, 'recordRoundHandOut') && <HandOutForm {...props} basket={basket} />}
+      {basket.status === 'FILLED' && maySend(round, 'recordRoundHandOut') && (
+        <HandOutForm round={round} basket={basket} />
+      )}
     </>
   );
   const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;
-  return { ...partOf(props, { title: nameOf(visit, basket.enterprise), note, back }, content), isNarrow: true };
+  return { ...partOf(visit, round, { title: nameOf(visit, basket.enterprise), note, back }, content), isNarrow: true };
 }

@@ -13,7 +13,7 @@ import {
   Timeline,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { useVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { RoundDecisions } from '../decisions';
 import { comesInCases, isPositive, nameOf, packOf, quantityOf, typedMoment } from '../words';
 import { priced } from '../../../parts/money/amounts';
@@ -21,7 +21,7 @@ import { BillingCard } from './billing';
 import { isViewersStep, tabOf } from './head';
 import { InvoiceForm } from './invoice';
 import { PlaceOrder } from './place-order';
-import type { OrderLine, StaffProps } from './query';
+import type { OrderLine, StaffProps, StaffRound } from './query';
 import { ReceiptForm } from './receipt';
 
 function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: OrderLine }) {
@@ -40,7 +40,8 @@ function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: 
   );
 }
 
-function Articles({ visit, round: { order, receivedAt, orderedAt, reference } }: StaffProps) {
+function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffProps) {
+  const visit = useMemberVisit();
   const { t } = visit;
   if (!order) return null;
   const quantity = (label: string, name: 'wanted' | 'quantity' | 'received' | 'taken') =>
@@ -80,21 +81,22 @@ const forms = {
 };
 
 /** The form of the next step for those who take it. Others read whose step it is. */
-function NextStep({ visit, round }: StaffProps) {
-  const { t } = visit;
+function NextStep({ round }: StaffProps) {
+  const { t } = useVisit();
   const { nextStep } = round;
   if (nextStep?.command === null) return <Notice tone="wait">{t('round.busy')}</Notice>;
   const command = (Object.keys(forms) as (keyof typeof forms)[]).find((one) => one === nextStep?.command);
   if (!command) return null;
   const StepForm = forms[command];
   return isViewersStep(round, command) ? (
-    <StepForm visit={visit} round={round} />
+    <StepForm round={round} />
   ) : (
     <Notice tone="wait">{t(`round.steps.${command}.waits`)}</Notice>
   );
 }
 
-function ChangeRound({ visit, round }: StaffProps) {
+function ChangeRound({ round }: StaffProps) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const [mayMove, mayCancel] = [maySend(round, 'changeRoundDeadline'), maySend(round, 'cancelOrderRound')];
   const [values, isOpen] = [{ roundId: round.id }, round.phase === 'OPEN'];
@@ -130,8 +132,7 @@ function ChangeRound({ visit, round }: StaffProps) {
   );
 }
 
-export function overviewPage(props: StaffProps): PageContent {
-  const { visit, round } = props;
+export function overviewPage(visit: MemberVisit, round: StaffRound): PageContent {
   const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
   const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
     text: nameOf(visit, enterprise),
@@ -139,17 +140,18 @@ export function overviewPage(props: StaffProps): PageContent {
     at: proposedAt,
   }));
   return tabOf(
-    props,
+    visit,
+    round,
     <>
-      <RoundDecisions visit={visit} all={round.proposals} />
-      <NextStep {...props} />
-      {!isCounting && <Articles {...props} />}
+      <RoundDecisions all={round.proposals} />
+      <NextStep round={round} />
+      {!isCounting && <Articles round={round} />}
       {!round.orderedAt && rejected.length > 0 && (
         <Card title={visit.t('round.paper.rejected')}>
           <Timeline entries={rejected} />
         </Card>
       )}
-      <ChangeRound {...props} />
+      <ChangeRound round={round} />
     </>,
   );
 }

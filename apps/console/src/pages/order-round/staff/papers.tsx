@@ -3,7 +3,7 @@ import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { Facts, LinkButton, PrintSheet, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { withParameter } from '../../../visit';
+import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import type { Basket } from '../fields.query';
@@ -13,7 +13,7 @@ import { dotted } from '../../../texts/join-with-commas';
 import { priced } from '../../../parts/money/amounts';
 import { partOf } from './head';
 import { OrderSums } from './place-order';
-import { slipsDocument, type OrderLine, type StaffProps } from './query';
+import { slipsDocument, type OrderLine, type StaffProps, type StaffRound } from './query';
 
 const sellerDocument = graphql(`
   query BuyerOfOrder {
@@ -26,7 +26,8 @@ const sellerDocument = graphql(`
 `);
 
 function orderAsText(
-  { visit: { t, format, who }, round: { reference, order, deliveryAt } }: StaffProps,
+  { t, format, who }: MemberVisit,
+  { reference, order, deliveryAt }: StaffRound,
   lines: readonly OrderLine[],
 ) {
   const subject = t('round.purchaseOrder.subject', { reference, association: who.association!.name });
@@ -42,8 +43,7 @@ function orderAsText(
 }
 
 /** It goes to the supplier, so it has no members, shop prices or savings. */
-export async function purchaseOrderPage(props: StaffProps): Promise<PageContent | undefined> {
-  const { visit, round } = props;
+export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
   const { t, format, who } = visit;
   const { order, orderedAt, deliveryAt, reference, supplier, terms } = round;
   if (!order || !orderedAt || isCalledOff(round)) return undefined;
@@ -61,8 +61,13 @@ export async function purchaseOrderPage(props: StaffProps): Promise<PageContent 
     [t('round.terms.payment'), t(`round.terms.pay.${terms.payment}`)],
   ] as const;
   return partOf(
-    props,
-    { title, note: t('round.purchaseOrder.about'), actions: <Send to={contact} {...orderAsText(props, lines)} /> },
+    visit,
+    round,
+    {
+      title,
+      note: t('round.purchaseOrder.about'),
+      actions: <Send to={contact} {...orderAsText(visit, round, lines)} />,
+    },
     <PrintSheet
       from={<Party of={buyer} />}
       title={`${title} ${reference}`}
@@ -99,7 +104,8 @@ export async function purchaseOrderPage(props: StaffProps): Promise<PageContent 
 }
 
 /** Each member signs a slip of its own, and so sees no other member's quantities. */
-function Slip({ visit, round, basket }: StaffProps & { readonly basket: Basket }) {
+function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
+  const visit = useMemberVisit();
   const { t, who } = visit;
   const name = nameOf(visit, basket.enterprise);
   const details = dotted(
@@ -130,8 +136,7 @@ function Slip({ visit, round, basket }: StaffProps & { readonly basket: Basket }
   );
 }
 
-export async function slipsPage(props: StaffProps): Promise<PageContent | undefined> {
-  const { visit, round } = props;
+export async function slipsPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
   const { t, linkTo, address } = visit;
   if (!round.orderedAt || isCalledOff(round)) return undefined;
   const page = (await visit.query(slipsDocument, { id: round.id, after: address.searchParams.get('after') }))
@@ -151,8 +156,9 @@ export async function slipsPage(props: StaffProps): Promise<PageContent | undefi
     actions,
   };
   return partOf(
-    props,
+    visit,
+    round,
     header,
-    page.nodes.map((basket) => <Slip {...props} basket={basket} />),
+    page.nodes.map((basket) => <Slip round={round} basket={basket} />),
   );
 }

@@ -1,5 +1,5 @@
 import { Card, Facts, Form, Hidden, Notice, ReasonField } from '../../../components';
-import { useVisit } from '../../../visit';
+import { useVisit, useMemberVisit } from '../../../visit';
 import type { StaffProps } from './query';
 
 export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['round']['order']> }) {
@@ -13,12 +13,8 @@ export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['r
 /** The members whose baskets the order leaves out. `round.order` has to be without them. */
 type LeftOut = readonly { readonly id: string; readonly name: string }[];
 
-export function PlaceOrder({
-  visit,
-  round: { id, order, terms },
-  leftOut = [],
-}: StaffProps & { readonly leftOut?: LeftOut }) {
-  const { t, format, linkTo } = visit;
+export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffProps & { readonly leftOut?: LeftOut }) {
+  const { t, format, linkTo } = useMemberVisit();
   if (!order) return null;
   const names = format.list(leftOut.map(({ name }) => name));
   return (

@@ -192,7 +192,6 @@ export async function roundFor({ query }: MemberVisit, id: string, without: stri
 }
 
 export interface StaffProps {
-  readonly visit: MemberVisit;
   readonly round: StaffRound;
 }
 

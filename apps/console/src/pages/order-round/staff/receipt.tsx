@@ -4,9 +4,11 @@ import type { PageContent } from '../../../frame';
 import { isPositive, packOf, quantityOf } from '../words';
 import { partOf } from './head';
 import { OtherArticles } from './other-articles';
-import type { OrderLine, StaffProps } from './query';
+import type { OrderLine, StaffProps, StaffRound } from './query';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 
-export function ReceiptForm({ visit, round: { id, order, articles, receivedAt } }: StaffProps) {
+export function ReceiptForm({ round: { id, order, articles, receivedAt } }: StaffProps) {
+  const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   if (!order) return null;
   const lines = order.lines.filter(({ quantity, received }) => isPositive(quantity) || isPositive(received));
@@ -65,7 +67,7 @@ export function ReceiptForm({ visit, round: { id, order, articles, receivedAt } 
   );
 }
 
-export const receiptPage = (props: StaffProps): PageContent | undefined =>
-  props.round.orderedAt
-    ? partOf(props, { title: props.visit.t('round.receipt.correct') }, <ReceiptForm {...props} />)
+export const receiptPage = (visit: MemberVisit, round: StaffRound): PageContent | undefined =>
+  round.orderedAt
+    ? partOf(visit, round, { title: visit.t('round.receipt.correct') }, <ReceiptForm round={round} />)
     : undefined;

@@ -14,7 +14,7 @@ import {
   Table,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { isPlannerIn, type Named } from '../header';
 import { lastDay } from '../revise';
 import { computed } from '../target-fields';
@@ -78,7 +78,7 @@ const progress = (visit: MemberVisit, target: Target): string =>
   `${target.reached === null ? '–' : figureOf(visit, target, target.reached)} / ${figureOf(visit, target, target.value)}`;
 
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {
-  const visit = useVisit() as MemberVisit;
+  const visit = useMemberVisit();
   const { t, format } = visit;
   const added = [...Object.keys(computed).filter((one) => one !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as NonNullable<
     Target['indicator']
@@ -146,7 +146,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
   const title = t('programme.all.title');
   const body = (
     <>
-      <ProgrammeHeader visit={visit} />
+      <ProgrammeHeader />
       {(strategy ?? isPlannerIn(visit)) && (
         <Card
           title={strategy?.title ?? t('programme.all.strategy')}

@@ -18,7 +18,7 @@ import {
   Table,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { isPlannerIn, type Named } from '../header';
 import { PaperLink } from '../paper-link';
 import { withEmptyRows } from '../text-rows';
@@ -66,7 +66,7 @@ const isChosen = ({ decision }: Selection, { cluster }: Candidate): boolean =>
   decision?.clusters.some(({ id }) => id === cluster?.id) ?? false;
 
 function Ranking(selection: Selection) {
-  const { t, format, linkTo } = useVisit() as MemberVisit;
+  const { t, format, linkTo } = useMemberVisit();
   const byCriterion = selection.criteria.map(({ name, weight }, place) => {
     const column = {
       label: `${name} (× ${weight})`,
@@ -212,7 +212,7 @@ export async function selectionPage(visit: MemberVisit, clusters: readonly Named
   const [isPlanner, title] = [isPlannerIn(visit), visit.t('programme.selection.title')];
   const body = (
     <>
-      <ProgrammeHeader visit={visit} />
+      <ProgrammeHeader />
       <Ranking {...selection} />
       <Columns>
         {isPlanner && (

@@ -67,7 +67,7 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
         </Tasks>
       </Card>
       <OthersTasks title={t('tasks.ofOthers')} all={ofOthers} />
-      <Totals visit={visit} groups={groups} />
+      <Totals groups={groups} />
     </>
   );
   return { title: t('myDay.title'), body };

@@ -1,5 +1,5 @@
 import { Card, EmptyState, Field, NumberField, Table } from '../../../components';
-import type { MemberVisit, Visit } from '../../../visit';
+import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 
 /** An association with its totals; null if there are none that the person may see. */
 interface Group {
@@ -26,7 +26,8 @@ export function dayIn({ address, format }: Visit): string {
 const sumOf = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0);
 
 /** The totals of several associations side by side, and added up in one currency at rates that the person states. */
-export function Totals({ visit, groups }: { readonly visit: Visit; readonly groups: readonly Group[] }) {
+export function Totals({ groups }: { readonly groups: readonly Group[] }) {
+  const visit = useVisit();
   const { t, format, address } = visit;
   const groupsWithTotals = groups.flatMap(({ member, totals }) =>
     totals ? [{ ...totals, name: member.who.association?.name }] : [],
